@@ -60,11 +60,13 @@ PrivateGalera::~PrivateGalera() {
 
 void PrivateGalera::start(std::size_t number, bool first) {
     Node& node = nodes_[number];
+    // Galera holds some join messages back until join_retrans_period has passed, 1 s by default.
+    // Unless that is well below the timeouts, nodes give each other up at every attempt to merge.
     const std::string options = "gmcast.listen_addr=tcp://" + local(node.group_port) +
                                 ";ist.recv_addr=" + local(node.transfer_port) +
                                 ";gcache.size=16M;pc.weight=" + (number == 0 ? "2" : "1") +
                                 ";evs.keepalive_period=PT0.3S;evs.suspect_timeout=PT1S"
-                                ";evs.inactive_timeout=PT2S";
+                                ";evs.inactive_timeout=PT2S;evs.join_retrans_period=PT0.2S";
     std::vector<std::string> arguments = {kServer,
                                           "--no-defaults",
                                           "--datadir=" + node.data(),

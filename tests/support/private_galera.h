@@ -27,6 +27,8 @@ class PrivateGalera {
     void run(std::size_t node, const std::string& database, const std::string& sql) const;
     /// What SHOW STATUS says, empty if the node knows no such variable or does not answer.
     std::string status(std::size_t node, const std::string& name) const;
+    /// Waits for that status. Stops the program, with the node's log, if it does not come.
+    void wait_for(std::size_t node, const std::string& name, const std::string& value) const;
 
   private:
     struct Node {
@@ -43,7 +45,6 @@ class PrivateGalera {
     ~PrivateGalera();
 
     void start(std::size_t node, bool first);
-    void wait_for(std::size_t node, const std::string& name, const std::string& value) const;
 
     ScratchFolder folder_;
     std::array<Node, kNodes> nodes_;

@@ -44,22 +44,6 @@ bool comes_soon(Session& session, const std::string& question) {
     return false;
 }
 
-/// Now and then a node that was cut off does not find the others, until it is cut off once more.
-void rejoin(Session& control) {
-    const std::string isolate = "SET GLOBAL wsrep_provider_options = 'gmcast.isolate=";
-    for (unsigned tries = 0; tries < 4; ++tries) {
-        ASSERT_TRUE(control.run_raw(isolate + "0'"));
-        if (comes_soon(control,
-                       "SELECT 1 FROM information_schema.global_status WHERE "
-                       "variable_name = 'wsrep_local_state_comment' AND "
-                       "variable_value = 'Synced'")) {
-            return;
-        }
-        ASSERT_TRUE(control.run_raw(isolate + "1'"));
-    }
-    FAIL() << "the node does not come back";
-}
-
 /// The claim of one client for one address, in the transaction that the session has begun.
 SessionResult<Answer> claim_at(Session& session, const Lease& lease) {
     const std::vector<ClaimRow> rows = {{&lease, 1}};
@@ -215,7 +199,8 @@ TEST_F(MariaDbGalera, ANodeThatIsCutOffIsNoDatabase) {
     EXPECT_FALSE(there_->commit(std::vector{claim(2, address(2))}));
     // The repeat of a commit in doubt goes to another node, too.
     EXPECT_EQ(here_->commit(std::vector{claim(1, address(1))})->front().kind, kApplied);
-    rejoin(*control);
+    ASSERT_TRUE(control->run_raw("SET GLOBAL wsrep_provider_options = 'gmcast.isolate=0'"));
+    PrivateGalera::cluster().wait_for(1, "wsrep_local_state_comment", "Synced");
     EXPECT_EQ(there_->commit(std::vector{claim(2, address(2))})->front().kind, kApplied);
     EXPECT_EQ(bed_->rows().size(), 2U);
 }
