@@ -27,9 +27,10 @@ std::optional<std::string> from_file(const Section& client, std::string_view key
     const std::string path = beside ? directory + "/" + name : name;
     const auto secret = read_secret(path, read_file);
     if (!secret) return refuse(secret.error().message);
-    if (!secret->doubt.empty()) return refuse(secret->doubt);
     const std::string_view text = trimmed(secret->text);
-    if (text.empty()) return refuse(path + ": the file is empty");
+    const std::string& doubt = secret->doubt;
+    if (text.empty()) return refuse(doubt.empty() ? path + ": the file is empty" : doubt);
+    if (!doubt.empty()) client.note(key, doubt);
     if (text.size() != secret->text.size()) {
         client.note(key, path + ": the blanks around the text do not count");
     }

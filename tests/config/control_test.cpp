@@ -7,6 +7,7 @@ namespace {
 using config_test::errors;
 using config_test::loaded;
 using config_test::notes;
+using config_test::parse;
 using config_test::texts;
 using Type = ControlSocketConfig::Type;
 
@@ -122,6 +123,16 @@ TEST(ConfigControl, ReadsFilesOfUsersAndPasswordsAsEditorsSaveThem) {
     }
 }
 
+// Python's requests sends passwords in Latin-1, and the first release took such files.
+TEST(ConfigControl, TakesAPasswordFileInLatin1WithANote) {
+    const std::string socket = with_client(R"({ "user": "a", "password-file": "/p" })");
+    const auto read =
+        parse(R"({"Dhcp4": {"control-sockets": [)" + socket + "]}}", {{"/p", "p\xe4ss\n"}});
+    ASSERT_NE(read.config, nullptr) << texts(read.errors);
+    EXPECT_EQ(read.config->control_sockets.at(0).clients.at(0).password, "p\xe4ss");
+    EXPECT_NE(texts(read.notes).find("/p: the file is not in UTF-8"), std::string::npos);
+}
+
 // Each of them would be another password than was meant, or none.
 TEST(ConfigControl, RefusesPasswordsThatNobodyMeans) {
     const std::string of_file = R"({ "user": "a", "password-file": "/p" })";
@@ -134,7 +145,6 @@ TEST(ConfigControl, RefusesPasswordsThatNobodyMeans) {
         {of_file, "\n\nsecret\n", "/p: the first line counts, and it is empty"},
         {of_file, std::string("\xff\xfes\0e\0", 6), "/p: the file is saved as UTF-16"},
         {of_file, std::string("s\0e\0", 4), "/p: the file is saved as UTF-16"},
-        {of_file, "p\xe4ss\n", "/p: the file is not in UTF-8"},
         {R"({ "password-file": "/p" })", "a:\n", "is empty, which would let in"},
         {R"({ "user": "a", "password-file": "" })", "", "expected the name of a file"},
         {R"({ "user": "a", "password": "*****" })", "", "was hidden by config-get"},
