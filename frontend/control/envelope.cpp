@@ -1,6 +1,7 @@
 #include "control/envelope.h"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 
 #include "config/document/text.h"
@@ -14,17 +15,37 @@ namespace {
 constexpr std::string_view kParameters[] = {"command", "arguments", "service", "remote-address"};
 constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
-/// Finds a key that stands twice in one map, of which the library would take the last.
-struct KeyWatch {
-    std::string twice;
+/// Finds a key that stands twice in one map, of which the library would take the last. It reads the
+/// text by itself: given a callback, Json::parse takes quadratic time for a list of maps.
+class KeyWatch final : public Json::json_sax_t {
+  public:
+    std::optional<std::string> twice;
 
-    void see(Json::parse_event_t event, const Json& value) {
-        if (event == Json::parse_event_t::object_start) open_.emplace_back();
-        if (event == Json::parse_event_t::object_end) open_.pop_back();
-        if (event != Json::parse_event_t::key) return;
-        const auto& key = value.get_ref<const std::string&>();
-        if (!open_.back().insert(key).second) twice = key;
+    bool start_object(std::size_t) override {
+        open_.emplace_back();
+        return true;
     }
+    bool key(std::string& name) override {
+        if (!open_.back().insert(name).second) twice = name;
+        return !twice;
+    }
+    bool end_object() override {
+        open_.pop_back();
+        return true;
+    }
+    bool parse_error(std::size_t, const std::string&, const Json::exception&) override {
+        return false;
+    }
+
+    bool null() override { return true; }
+    bool boolean(bool) override { return true; }
+    bool number_integer(std::int64_t) override { return true; }
+    bool number_unsigned(std::uint64_t) override { return true; }
+    bool number_float(double, const std::string&) override { return true; }
+    bool string(std::string&) override { return true; }
+    bool binary(Json::binary_t&) override { return true; }
+    bool start_array(std::size_t) override { return true; }
+    bool end_array() override { return true; }
 
   private:
     std::vector<std::set<std::string>> open_;  ///< the keys of each map that is not closed yet
@@ -39,15 +60,9 @@ Result<Json> parse_json(std::string_view text) {
     if (JsonScan().add(plain) != JsonScan::State::Complete) return fail(json_fault(plain));
     blank_comments(plain);
     KeyWatch keys;
-    const auto watch = [&](int, Json::parse_event_t event, const Json& value) {
-        keys.see(event, value);
-        return true;
-    };
-    // Without exceptions: what is wrong becomes a discarded value.
-    Json json = Json::parse(plain, watch, false);
-    if (json.is_discarded()) return fail(json_fault(plain));
-    if (!keys.twice.empty()) return fail("'" + keys.twice + "' stands twice in one map: keep one");
-    return json;
+    if (Json::sax_parse(plain, &keys)) return Json::parse(plain, nullptr, false);
+    if (keys.twice) return fail("'" + *keys.twice + "' stands twice in one map: keep one");
+    return fail(json_fault(plain));
 }
 
 Result<Command> read_command(Json message) {
