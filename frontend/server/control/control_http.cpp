@@ -36,9 +36,8 @@ constexpr std::string_view kNoCommand =
     "commands are sent by POST, as curl's --data does, and pages for monitors are /healthz, "
     "/readyz and /metrics";
 constexpr std::string_view kOtherPage =
-    "a web page at another address may not send commands: for one of your own, let the proxy "
-    "remove the headers Origin and Sec-Fetch-Site, or name its origin in the http-headers of this "
-    "control socket";
+    "a web page at another address may not send commands: for one of your own, name its origin "
+    "as Access-Control-Allow-Origin in the http-headers of this control socket";
 constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
 /// Whoever was refused may still be sending: what it sends is thrown away for so long, since a
 /// socket closed over unread data takes the answer along.

@@ -121,7 +121,7 @@ TEST(ControlHttp, RefusesWebPagesWithAndWithoutAPassword) {
             const std::string heard = lab.call().say(post(kAsk, password + page)).hear("}");
             EXPECT_TRUE(heard.starts_with("HTTP/1.1 403 Forbidden\r\n")) << page << heard;
             // A proxy before a page of one's own may have passed it on.
-            EXPECT_NE(heard.find("remove the headers Origin"), std::string::npos) << heard;
+            EXPECT_NE(heard.find("name its origin"), std::string::npos) << heard;
         }
         // curl, Stork's agent, kea-shell: they say nothing of that kind.
         EXPECT_TRUE(lab.call().say(post(kAsk, password)).hear("]").ends_with("]"));
