@@ -289,6 +289,8 @@ LoadedConfig parse_config(std::string_view text, const std::string& file, const 
             complete_sections(*root);
             for (Config& config : configs) {
                 config.document = json_document(*root, config.family);
+                config.agent_document = json_agent(*root);
+                config.reservation_rules = json_reservation_rules(*root, config.family);
                 (config.family == Family::V4 ? loaded.config : loaded.config6) =
                     std::make_shared<const Config>(std::move(config));
             }

@@ -476,6 +476,10 @@ struct Config {
     /// All of the above as it was written, as Kea's JSON: {"Dhcp4": …} or {"Dhcp6": …} with sorted
     /// keywords, the same for every file that says the same.
     std::string document;
+    /// The same of what stands beside it: {"Control-agent": …}, or an empty map.
+    std::string agent_document = "{}";
+    /// The few keywords of `document` that decide how a reservation is read, as a map.
+    std::string reservation_rules = "{}";
 
     const Subnet* subnet(std::uint32_t id) const;
     /// nullptr: the address is of no subnet.

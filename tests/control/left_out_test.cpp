@@ -3,7 +3,10 @@
 
 #include <gtest/gtest.h>
 
+#include "control/configuration/config_hash.h"
+#include "control/requests.h"
 #include "tests/config/parsing.h"
+#include "tests/control/small_frontend.h"
 
 namespace leasehold {
 namespace {
@@ -63,9 +66,13 @@ constexpr const char* kWhole =
     "  lease-database: {type: postgresql, name: leases, user: dhcp}\n"
     "  valid-lifetime: 600\n";
 
+Json completed(const Json& dhcp) {
+    const Json in_use = written_document({config_test::parse(kWhole).config, nullptr});
+    return with_kept_settings({{"Dhcp4", dhcp}}, in_use).at("Dhcp4");
+}
+
 TEST(KeptSettings, AreTheControlSocketsAndWhatNeedsARestart) {
-    Json dhcp{{"subnet4", Json::array()}};
-    keep_settings(dhcp, config_test::loaded(kWhole));
+    const Json dhcp = completed({{"subnet4", Json::array()}});
     EXPECT_EQ(dhcp, Json::parse(R"({"subnet4": [],
         "control-socket": {"socket-type": "unix", "socket-name": "/run/leasehold/socket"},
         "lease-database": {"type": "postgresql", "name": "leases", "user": "dhcp"}})"));
@@ -73,9 +80,64 @@ TEST(KeptSettings, AreTheControlSocketsAndWhatNeedsARestart) {
 
 TEST(KeptSettings, AreNotThoseThatTheCommandHas) {
     const Json sent{{"control-sockets", Json::array()}, {"lease-database", {{"type", "memfile"}}}};
-    Json dhcp = sent;
-    keep_settings(dhcp, config_test::loaded(kWhole));
-    EXPECT_EQ(dhcp, sent);
+    EXPECT_EQ(completed(sent), sent);
+}
+
+class KeptSockets : public testing::Test {
+  protected:
+    void load(const std::string& file) {
+        frontend_.file = file;
+        ASSERT_TRUE(frontend_.reload());
+    }
+    Json send(const std::string& command, const Json& arguments = Json::object()) {
+        const Json request{{"command", command}, {"arguments", arguments}};
+        Json answer = Json::parse(answer_unix(request.dump(), {}, frontend_).value());
+        EXPECT_EQ(answer["result"], 0) << answer;
+        return answer["arguments"];
+    }
+    std::vector<ControlSocketConfig> sockets() const {
+        return frontend_.configs().main()->control_sockets;
+    }
+    static Json listening_at(int port) {
+        return {{"control-sockets", {{{"socket-type", "http"}, {"socket-port", port}}}}};
+    }
+
+    test::SmallFrontend frontend_;
+};
+
+constexpr const char* kWithAgent =
+    "Dhcp4: {control-socket: {socket-type: unix, socket-name: kea4}}\n"
+    "Control-agent: {http-port: 8001, authentication: {clients: [{user: a, password: secret}]}}\n";
+
+TEST_F(KeptSockets, AreThoseOfAControlAgentWithItsPasswords) {
+    load(kWithAgent);
+    const auto before = sockets();
+    ASSERT_EQ(before.size(), 2U);
+    send("config-set", send("config-get"));
+    EXPECT_EQ(sockets(), before);
+    send("interface-add", {{"interfaces", {"eth0"}}});
+    EXPECT_EQ(sockets(), before);
+    send("config-write");
+    send("config-reload");
+    EXPECT_EQ(sockets(), before);
+}
+
+TEST_F(KeptSockets, AreNotThatOfAnAgentWhosePlaceTheCommandTakes) {
+    load(kWithAgent);
+    send("config-set", {{"Dhcp4", listening_at(8002)}});
+    EXPECT_EQ(sockets().size(), 2U);
+    send("config-set", {{"Dhcp4", listening_at(8001)}});
+    EXPECT_EQ(sockets().size(), 1U);
+}
+
+TEST_F(KeptSockets, ChangeForBothFamiliesWhenOneSectionNamesThem) {
+    load(Json{{"Dhcp4", listening_at(8001)}, {"Dhcp6", Json::object()}}.dump());
+    send("config-set", {{"Dhcp4", listening_at(8002)}, {"Dhcp6", Json::object()}});
+    EXPECT_EQ(sockets().at(0).port, 8002);
+    send("config-set", {{"Dhcp6", listening_at(8003)}});
+    EXPECT_EQ(sockets().at(0).port, 8003);
+    send("config-set", {{"Dhcp4", Json::object()}});
+    EXPECT_EQ(sockets().at(0).port, 8003);
 }
 
 }  // namespace

@@ -49,19 +49,16 @@ CommandAnswer config_hash_get(const Json&, ControlledFrontend& frontend) {
 Result<std::string> document_in(const Json& arguments, const ControlledFrontend& frontend) {
     if (!arguments.is_object()) return fail("Missing mandatory 'arguments' parameter.");
     const Configs configs = frontend.configs();
-    Json document = written_document(configs);
-    bool found = false;
+    Json document = Json::object();
     for (const Family family : configs.families()) {
         const std::string name = numbered("Dhcp", family);
         const auto section = arguments.find(name);
         if (section == arguments.end()) continue;
         if (!section->is_object()) return fail("'" + name + "' parameter expected to be a map.");
         document[name] = *section;
-        keep_settings(document[name], *configs.of(family));
         keep_ids(document[name], *configs.of(family));
-        found = true;
     }
-    if (!found) {
+    if (document.empty()) {
         return fail("Missing mandatory '" + numbered("Dhcp", configs.main_family()) +
                     "' parameter.");
     }
@@ -70,10 +67,12 @@ Result<std::string> document_in(const Json& arguments, const ControlledFrontend&
         if (key == "hash" || document.contains(key)) continue;
         return fail("Unsupported '" + key + "' parameter.");
     }
+    const Json before = written_document(configs);
+    document = with_kept_settings(document, before);
     if (has_hidden_secrets(document)) {
         return fail("a password is hidden by '*****': ask config-get as an admin, who sees them");
     }
-    return check_named_files(document, configs).map([&] { return to_text(document); });
+    return check_named_files(document, before).map([&] { return to_text(document); });
 }
 
 CommandAnswer in_use(const ControlledFrontend& frontend) {

@@ -13,7 +13,7 @@
 namespace leasehold {
 
 Json written_document(const Configs& configs) {
-    Json document = Json::object();
+    Json document = Json::parse(configs.main()->agent_document, nullptr, false);
     for (const Family family : configs.families()) {
         document.update(Json::parse(configs.of(family)->document, nullptr, false));
     }

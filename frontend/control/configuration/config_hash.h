@@ -9,7 +9,7 @@
 
 namespace leasehold {
 
-/// What stands in the file, or came by config-set: {"Dhcp4": …, "Dhcp6": …}.
+/// What stands in the file, or came by config-set: {"Dhcp4": …, "Dhcp6": …, "Control-agent": …}.
 Json written_document(const Configs& configs);
 /// As config-write writes it.
 std::string file_text(const Json& document);

@@ -14,10 +14,13 @@ namespace {
 /// Keywords of which a section has one.
 struct Kept {
     std::string_view key, older = {};
+    bool shared = true;  ///< either section sets it for both families
+
+    bool stands_in(const Json& dhcp) const { return dhcp.contains(key) || dhcp.contains(older); }
 };
 /// The way by which commands come, and the keywords that server/reload.cpp takes only at a start.
 constexpr Kept kKept[] = {{"control-sockets", "control-socket"},
-                          {"hosts-databases", "hosts-database"},
+                          {"hosts-databases", "hosts-database", false},
                           {"lease-database"},
                           {"lease-history"},
                           {"cluster"},
@@ -52,17 +55,55 @@ std::string prefix_of(const Json& subnet) {
     return prefix ? prefix->text() : "";
 }
 
-}  // namespace
-
-void keep_settings(Json& dhcp, const Config& in_use) {
-    const Json document = Json::parse(in_use.document, nullptr, false);
-    const Json& own = document.at(numbered("Dhcp", in_use.family));
-    for (const auto& [key, older] : kKept) {
-        if (dhcp.contains(key) || dhcp.contains(older)) continue;
-        for (const std::string_view name : {key, older}) {
-            if (own.contains(name)) dhcp[std::string(name)] = own.at(std::string(name));
+void keep_setting(const Kept& kept, const Json& sent, const Json& in_use, Json& document) {
+    const bool replaced =
+        kept.shared && std::any_of(sent.begin(), sent.end(),
+                                   [&](const Json& dhcp) { return kept.stands_in(dhcp); });
+    for (const char* section : {"Dhcp4", "Dhcp6"}) {
+        if (!in_use.contains(section)) continue;
+        if (sent.contains(section) && kept.stands_in(sent[section])) continue;
+        for (const std::string& key : {std::string(kept.key), std::string(kept.older)}) {
+            if (!in_use[section].contains(key)) continue;
+            if (replaced) {
+                document[section].erase(key);
+            } else {
+                document[section][key] = in_use[section][key];
+            }
         }
     }
+}
+
+/// Would one of the section's HTTP sockets listen where the control agent does?
+bool replaces_agent(Json& dhcp, const Json& agent) {
+    const ControlSocketConfig usual;
+    const Json port = usual.port, address = usual.address.text();
+    std::vector<Json*> sockets;
+    add_maps(dhcp, "control-sockets", sockets);
+    if (dhcp.contains("control-socket")) sockets.push_back(&dhcp["control-socket"]);
+    return std::ranges::any_of(sockets, [&](const Json* socket) {
+        if (!socket->contains("socket-type") || socket->contains("socket-name")) return false;
+        const Json own = socket->value("socket-address", address),
+                   its = agent.value("http-host", address);
+        const auto is_any = [](const Json& one) { return one == "0.0.0.0" || one == "::"; };
+        return socket->value("socket-port", port) == agent.value("http-port", port) &&
+               (own == its || is_any(own) || is_any(its));
+    });
+}
+
+}  // namespace
+
+Json with_kept_settings(const Json& sent, const Json& in_use) {
+    Json document = sent;
+    for (const auto& [name, section] : in_use.items()) {
+        if (!sent.contains(name)) document[name] = section;
+    }
+    for (const Kept& kept : kKept) keep_setting(kept, sent, in_use, document);
+    const auto agent = in_use.find("Control-agent");
+    if (agent == in_use.end() || !agent->is_object()) return document;
+    for (const auto& section : sent.items()) {
+        if (replaces_agent(document[section.key()], *agent)) document.erase(agent.key());
+    }
+    return document;
 }
 
 void keep_ids(Json& dhcp, const Config& in_use) {

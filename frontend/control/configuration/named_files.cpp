@@ -1,11 +1,10 @@
 #include "control/configuration/named_files.h"
 
 #include <algorithm>
+#include <map>
 #include <string>
 #include <string_view>
 #include <utility>
-
-#include "base/text.h"
 
 namespace leasehold {
 namespace {
@@ -26,43 +25,51 @@ bool is_in(auto& folders, std::string_view path) {
                                [&](std::string_view folder) { return path.starts_with(folder); });
 }
 
-/// The keyword's value, if it may not stand there.
-bool is_strange(std::string_view keyword, std::string_view value) {
-    const bool writes = std::ranges::find(kWritingKeywords, keyword) != std::end(kWritingKeywords);
-    const bool reads = keyword.ends_with("-file") ||
-                       std::ranges::find(kReadingKeywords, keyword) != std::end(kReadingKeywords);
-    if (!writes && !reads) return false;
-    std::string path = "/";
-    path.append(value).append("/");
-    if (path.find("/../") != std::string::npos) return true;
-    return value.starts_with('/') && !is_in(kWritten, value) && !(reads && is_in(kRead, value));
+/// `in_directory`: a `directory` says where relative names are read. Without one they are read in
+/// the working folder, which is / for a service.
+bool is_strange(const std::string& name, bool writes, bool in_directory) {
+    if (name.empty()) return false;
+    const std::string path = name + "/";
+    if (path.starts_with("../") || path.find("/../") != std::string::npos) return true;
+    if (!path.starts_with('/')) return !writes && !in_directory;
+    return !is_in(kWritten, path) && (writes || !is_in(kRead, path));
 }
 
-bool names(const Configs& in_use, const std::string& value) {
-    return std::ranges::any_of(in_use.families(), [&](Family family) {
-        return in_use.of(family)->document.find(json_text(value)) != std::string::npos;
-    });
+/// A file's name and whether it is written, with the keyword that names it.
+using StrangeFiles = std::map<std::pair<std::string, bool>, std::string>;
+
+void find_strange_files(const Json& json, bool in_directory, StrangeFiles& found) {
+    const auto directory = json.find("directory");
+    const bool has_directory = directory != json.end() && directory->is_string() &&
+                               !directory->get_ref<const std::string&>().empty();
+    for (const auto& [keyword, value] : json.items()) {
+        if (value.is_structured() && keyword != "user-context") {
+            find_strange_files(value, in_directory || (has_directory && keyword == "clients"),
+                               found);
+        }
+        if (!value.is_string()) continue;
+        const bool writes = std::ranges::count(kWritingKeywords, keyword) > 0;
+        const bool reads =
+            keyword.ends_with("-file") || std::ranges::count(kReadingKeywords, keyword) > 0;
+        const auto& name = value.get_ref<const std::string&>();
+        if ((writes || reads) && is_strange(name, writes, in_directory))
+            found[{name, writes}] = keyword;
+    }
 }
 
 }  // namespace
 
-Result<void> check_named_files(const Json& document, const Configs& in_use) {
-    for (const auto& [keyword, value] : document.items()) {
-        if (value.is_structured()) {
-            if (keyword == "user-context") continue;
-            if (auto checked = check_named_files(value, in_use); !checked) return checked;
-        } else if (document.is_object() && value.is_string()) {
-            const auto path = value.get<std::string>();
-            if (!is_strange(keyword, path) || names(in_use, path)) continue;
-            std::string why = "'";
-            why.append(keyword).append("': a command may not name the file '").append(path);
-            why +=
-                "': move it to the folders of Kea or Leasehold, or name it in the configuration's "
-                "file and send config-reload";
-            return fail(std::move(why));
-        }
-    }
-    return {};
+Result<void> check_named_files(const Json& document, const Json& in_use) {
+    StrangeFiles wanted, known;
+    find_strange_files(document, false, wanted);
+    find_strange_files(in_use, false, known);
+    std::erase_if(wanted, [&](const auto& one) { return known.contains(one.first); });
+    if (wanted.empty()) return {};
+    const auto& [file, keyword] = *wanted.begin();
+    return fail("'" + keyword + "': a command may not name the file '" + file.first +
+                "': " + (file.first.starts_with('/') ? "move it to" : "give its full path in") +
+                " the folders of Kea or Leasehold, or name it in the configuration's file and send "
+                "config-reload");
 }
 
 }  // namespace leasehold

@@ -4,12 +4,11 @@
 
 #include "base/result.h"
 #include "control/envelope.h"
-#include "domain/configs.h"
 
 namespace leasehold {
 
 /// Error: a file outside the folders of Kea and Leasehold, which the configuration in use does not
-/// name either. Says which, and under which keyword.
-Result<void> check_named_files(const Json& document, const Configs& in_use);
+/// name for the same use, reading or writing. Says which, and under which keyword.
+Result<void> check_named_files(const Json& document, const Json& in_use);
 
 }  // namespace leasehold

@@ -1,0 +1,38 @@
+// Which files a configuration may name when it comes by a command.
+#include "control/configuration/named_files.h"
+
+#include <gtest/gtest.h>
+
+namespace leasehold {
+namespace {
+
+bool may_name(const char* sent, const char* in_use = "{}") {
+    return check_named_files(Json::parse(sent), Json::parse(in_use)).has_value();
+}
+
+TEST(NamedFiles, AreInTheFoldersOfKeaAndLeasehold) {
+    EXPECT_TRUE(may_name(R"({"output": "kea.log", "key-file": "/etc/kea/key", "cert-file": ""})"));
+    EXPECT_FALSE(may_name(R"({"output": "/etc/kea/key"})"));
+    EXPECT_FALSE(may_name(R"({"output": "../kea.log"})"));
+    EXPECT_FALSE(may_name(R"({"key-file": "/etc/kea/../key"})"));
+    EXPECT_FALSE(may_name(R"({"directory": "/etc/kea-old"})"));
+}
+
+TEST(NamedFiles, AreReadByARelativeNameOnlyInADirectory) {
+    EXPECT_TRUE(may_name(R"({"directory": "/etc/kea", "clients": [{"user-file": "a"}]})"));
+    EXPECT_FALSE(may_name(R"({"directory": "srv", "clients": [{"user-file": "a"}]})"));
+    EXPECT_FALSE(may_name(R"({"directory": "", "clients": [{"user-file": "srv/a"}]})"));
+    EXPECT_FALSE(may_name(R"({"password-file": "srv/a"})"));
+}
+
+TEST(NamedFiles, MayBeAnywhereIfTheConfigurationUsesThemSoAlready) {
+    EXPECT_TRUE(may_name(R"({"output": "/srv/a"})", R"({"output": "/srv/a"})"));
+    EXPECT_TRUE(may_name(R"({"key-file": "a"})", R"({"key-file": "a"})"));
+    EXPECT_FALSE(may_name(R"({"output": "/srv/a"})", R"({"key-file": "/srv/a"})"));
+    // An earlier command may have put it there.
+    EXPECT_FALSE(may_name(R"({"output": "/srv/a"})", R"({"comment": "/srv/a"})"));
+    EXPECT_FALSE(may_name(R"({"output": "/srv/a"})", R"({"user-context": {"output": "/srv/a"}})"));
+}
+
+}  // namespace
+}  // namespace leasehold
