@@ -44,6 +44,11 @@ std::uint32_t Arguments::number(const std::string& key, std::optional<std::uint3
     return static_cast<std::uint32_t>(value);
 }
 
+std::uint64_t Arguments::long_number(const std::string& key) {
+    const Json* found = find(key, false, &Json::is_number_unsigned, "a whole number, 0 or more");
+    return found != nullptr ? found->get<std::uint64_t>() : 0;
+}
+
 bool Arguments::flag(const std::string& key, std::optional<bool> otherwise) {
     const Json* found = find(key, !otherwise, &Json::is_boolean, "a boolean");
     return found != nullptr ? found->get<bool>() : otherwise.value_or(false);

@@ -20,6 +20,8 @@ class Arguments {
     // An argument without a default must be there.
     std::string text(const std::string& key, const std::optional<std::string>& otherwise = {});
     std::uint32_t number(const std::string& key, std::optional<std::uint32_t> otherwise = {});
+    /// 0 if it is not there.
+    std::uint64_t long_number(const std::string& key);
     bool flag(const std::string& key, std::optional<bool> otherwise = {});
     /// As in the configuration: "02:00", "0200", "02-00", "0200.0000", 'text'.
     Bytes bytes(const std::string& key, const std::optional<std::string>& otherwise = {});

@@ -63,17 +63,13 @@ Json json_in(const Row& row, Family family, std::string_view column, const Json&
     return value.type() == otherwise.type() ? value : otherwise;
 }
 
-/// What a reservation means is what it would mean in the file.
-Result<Reservation> read_as_file(Json reservation, const Config& config, const Json& dhcp) {
+/// What a reservation means is what it would mean in the file. `around`: the rules there.
+Result<Reservation> read_as_file(Json reservation, const Config& config, Json around) {
     const std::string name = numbered("Dhcp", config.family);
     Arguments arguments(reservation);
     const std::uint32_t id = arguments.number("subnet-id", kGlobalReservations);
     if (arguments.wrong()) return fail(arguments.wrong()->text);
     reservation.erase("subnet-id");
-    Json around = Json::object();
-    for (const char* key : {"option-def", "ip-reservations-unique"}) {
-        if (dhcp.contains(key)) around[key] = dhcp[key];
-    }
     Json reservations = Json::array({std::move(reservation)});
     if (id == kGlobalReservations) {
         around["reservations"] = std::move(reservations);
@@ -189,12 +185,12 @@ std::string no_subnet(std::uint32_t id, Family family) {
 }
 
 Result<WantedHost> wanted_host(const Json& reservation, const Config& config) {
-    const Json dhcp = Json::parse(config.document).at(numbered("Dhcp", config.family));
-    const auto read = read_as_file(reservation, config, dhcp);
+    const Json rules = Json::parse(config.reservation_rules);
+    const auto read = read_as_file(reservation, config, rules);
     if (!read) return tl::unexpected(read.error());
     WantedHost wanted;
     wanted.host = *read;
-    wanted.is_shared = !dhcp.value("ip-reservations-unique", true);
+    wanted.is_shared = rules.value("ip-reservations-unique", Json()) == false;
     std::string classes;
     for (const std::string& name : read->classes) classes += (classes.empty() ? "" : ",") + name;
     const Cell options = cell_of(reservation.value("option-data", Json()));

@@ -76,32 +76,41 @@ HostSearch one_host(Arguments& arguments, Family family) {
     return search;
 }
 
+/// Disregards the host name. Asks the loaded reservations, since hosts_of_file() parses the whole
+/// configuration.
+bool stands_in_file(const HostCommand& command, const HostSearch& search) {
+    return std::ranges::any_of(command.config.reservations.all(), [&](const Reservation& host) {
+        return (!search.subnet_id || host.subnet_id == *search.subnet_id) &&
+               (!search.identifier || host.identifier == *search.identifier) &&
+               (!search.address || std::ranges::count(addresses_of(host), *search.address) > 0);
+    });
+}
+
 /// Adds what a database has.
-Result<void> add_stored(const HostCommand& command, HostTable& table, const HostSearch& search,
-                        std::vector<Json>& hosts) {
-    const auto stored = table.find(command.config.family, search);
-    if (!stored) return tl::unexpected(stored.error());
+void add_stored(const HostCommand& command, const std::vector<HostRows>& stored,
+                std::vector<Json>& hosts) {
     std::vector<Json> found;
-    for (const HostRows& rows : *stored) {
+    found.reserve(stored.size());
+    for (const HostRows& rows : stored) {
         found.push_back(host_to_json(rows, command.config.family));
     }
     complete_hosts(found, command.config);
     std::ranges::move(found, std::back_inserter(hosts));
-    return {};
 }
 
 Result<std::vector<Json>> find_hosts(const HostCommand& command, const HostSearch& search,
                                      Target target) {
     std::vector<Json> hosts;
-    if (target.file) {
+    if (target.file && stands_in_file(command, search)) {
         hosts = hosts_of_file(command.config);
         std::erase_if(hosts, [&](const Json& host) { return !is_searched(host, search); });
         complete_hosts(hosts, command.config);
     }
     if (!target.database) return hosts;
     for (HostTable* table : command.tables) {
-        const auto added = add_stored(command, *table, search, hosts);
-        if (!added) return tl::unexpected(added.error());
+        const auto stored = table->find(command.config.family, search);
+        if (!stored) return tl::unexpected(stored.error());
+        add_stored(command, *stored, hosts);
     }
     return hosts;
 }
@@ -173,12 +182,13 @@ CommandAnswer get_hosts_by_address(const HostCommand& command) {
     return search_hosts(command, arguments, search);
 }
 
-/// Source 0 is the file, 1 the first database. `from` counts the reservations before this page.
+/// Source 0 is the file, 1 the first database. In the file `from` counts the reservations before
+/// this page; in a database it is HostPage::next.
 CommandAnswer get_host_page(const HostCommand& command) {
     Arguments arguments(command.arguments);
     HostSearch search;
     search.limit = std::min<std::size_t>(arguments.number("limit"), kHostsMax);
-    search.skip = arguments.number("from", 0);
+    std::uint64_t from = arguments.long_number("from");
     std::uint32_t source = arguments.number("source-index", 0);
     if (arguments.has("subnet-id")) search.subnet_id = arguments.number("subnet-id");
     if (arguments.wrong()) return *arguments.wrong();
@@ -186,25 +196,25 @@ CommandAnswer get_host_page(const HostCommand& command) {
     if (source == 0) {
         auto hosts = find_hosts(command, search, {true, false});
         if (!hosts) return failed(hosts.error().message);
-        const std::size_t first = std::min(search.skip, hosts->size());
+        const std::size_t first = std::min<std::uint64_t>(from, hosts->size());
         const std::size_t count = std::min(search.limit, hosts->size() - first);
         page.assign(hosts->begin() + static_cast<std::ptrdiff_t>(first),
                     hosts->begin() + static_cast<std::ptrdiff_t>(first + count));
-        if (page.empty()) search.skip = 0;
+        from = page.empty() ? 0 : first + count;
     }
     if (page.empty()) source = std::max(source, 1U);
     while (page.empty() && source <= command.tables.size()) {
-        const auto added = add_stored(command, *command.tables[source - 1], search, page);
-        if (!added) return failed(added.error().message);
-        if (!page.empty()) break;
-        ++source;
-        search.skip = 0;
+        const auto stored = command.tables[source - 1]->page(command.config.family, search, from);
+        if (!stored) return failed(stored.error().message);
+        add_stored(command, stored->hosts, page);
+        from = stored->next;
+        if (page.empty()) ++source;
     }
     const std::size_t count = page.size();
     CommandAnswer answer = list_hosts(command, std::move(page));
     answer.arguments["count"] = count;
     if (count > 0) {
-        answer.arguments["next"] = {{"source-index", source}, {"from", search.skip + count}};
+        answer.arguments["next"] = {{"source-index", source}, {"from", from}};
     }
     return answer;
 }
@@ -247,11 +257,6 @@ Result<std::string> obstacle(const HostCommand& command, const WantedHost& wante
         }
     }
     return "";
-}
-
-bool stands_in_file(const HostCommand& command, const HostSearch& search) {
-    return std::ranges::any_of(hosts_of_file(command.config),
-                               [&](const Json& host) { return is_searched(host, search); });
 }
 
 /// Why a reservation that commands show cannot be changed by one. "": there is none.

@@ -47,7 +47,7 @@ class LastReservation final : public Session {
   private:
     static bool is_of_ipv6(const Statement& statement) {
         return &statement == &statements::kReserve6 || &statement == &statements::kHostSearch6 ||
-               &statement == &statements::kHostForget6;
+               &statement == &statements::kHostList6 || &statement == &statements::kHostForget6;
     }
     static Cell cell_of(const Scalar& value) {
         if (const auto* number = std::get_if<std::int64_t>(&value)) return *number;

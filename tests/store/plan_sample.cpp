@@ -1,6 +1,7 @@
 #include "tests/store/plan_sample.h"
 #include "tests/support/private_mariadb.h"
 
+#include "store/statements/statements_hosts.h"
 #include "store/statements/statements_index.h"
 
 namespace leasehold::test {
@@ -11,6 +12,7 @@ constexpr unsigned kValues = 256;
 
 Argument one(std::int64_t value) { return Argument::scalar(value); }
 Argument one(const Bytes& value) { return Argument::scalar(ByteView(value)); }
+Argument word(std::string_view value) { return Argument::scalar(value); }
 
 /// As people write it in PostgreSQL's SQL: a session sends it in binary.
 std::string literal(const Scalar& value) {
@@ -161,6 +163,15 @@ std::vector<PlanSample::Call> PlanSample::calls() const {
          {one(4), one(least_), one(least_), one(greatest_), one(-1), one(100), one(-1), one(0),
           one(greatest_), Argument::scalar(std::string_view("")), one(1), one(INT64_MAX - second)},
          20},
+        {&statements::kHostSearch,
+         {one(1), word(""), one(1), word("00:01:00:00"), word("hw-address"), word("")},
+         20},
+        {&statements::kHostSearch,
+         {one(-1), word(""), one(1), word(""), word(""), word("10.1.0.0")},
+         20},
+        {&statements::kHostList,
+         {one(-1), word(""), one(10), one(1), word("00:01:00:00"), word("hw-address"), one(0)},
+         40},
         {&statements::kReservations, hosts(4, 1), 60},
         {&statements::kReservations, hosts(64, 192), 3000},
         {&statements::kReservations, hosts(256, 64), 3000}};

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/check.h"
+#include "base/hash.h"
 #include "store/sql/host_row.h"
 #include "store/statements/statements_hosts.h"
 #include "store/store_options.h"
@@ -35,6 +36,22 @@ bool same_client(const Row& left, const Row& right) {
     return std::equal(left.begin(), left.begin() + kKeyColumns, right.begin());
 }
 
+constexpr std::size_t kBookmarksMax = 1024;
+
+/// The key that stands before all others.
+Row first_host_key() { return {std::int64_t{-1}, std::string(), std::string()}; }
+
+/// The lower 32 bits count clients. 20 bits of the key's hash above them tell apart readers that
+/// have counted equally far. JavaScript and jq hold the whole exactly.
+std::uint64_t bookmark_number(std::uint32_t clients, const Row& key) {
+    std::string text;
+    for (const Cell& cell : std::span(key).first(kKeyColumns)) {
+        if (const auto* number = std::get_if<std::int64_t>(&cell)) text += std::to_string(*number);
+        if (const auto* word = std::get_if<std::string>(&cell)) text += *word;
+    }
+    return (hash64(as_bytes(text), HashSeed::Name) >> 44U << 32U) | clients;
+}
+
 }  // namespace
 
 HostTable::HostTable(std::unique_ptr<Session> session, bool readonly)
@@ -58,19 +75,45 @@ Result<Answer> HostTable::run(const std::function<SessionResult<Answer>()>& work
 }
 
 Result<std::vector<HostRows>> HostTable::find(Family family, const HostSearch& search) {
+    if (!search.identifier && !search.address) return list(family, search, first_host_key(), 0);
     const std::string identifier = search.identifier ? stored_identifier(*search.identifier) : "";
     const std::string address = search.address ? search.address->text() : "";
     const std::string_view type = search.identifier ? name_of(search.identifier->type) : "";
-    const std::vector<Argument> arguments = {
-        Argument::scalar(search.subnet_id ? std::int64_t{*search.subnet_id} : std::int64_t{-1}),
-        Argument::scalar(std::string_view(identifier)),
-        Argument::scalar(type),
-        Argument::scalar(std::string_view(search.hostname)),
-        Argument::scalar(std::string_view(address)),
-        Argument::scalar(static_cast<std::int64_t>(search.limit)),
-        Argument::scalar(static_cast<std::int64_t>(search.skip))};
-    const Statement& statement =
-        family == Family::V4 ? statements::kHostSearch : statements::kHostSearch6;
+    return read(family == Family::V4 ? statements::kHostSearch : statements::kHostSearch6, search,
+                {Argument::scalar(std::string_view(identifier)), Argument::scalar(type),
+                 Argument::scalar(std::string_view(address))});
+}
+
+Result<HostPage> HostTable::page(Family family, const HostSearch& search, std::uint64_t from) {
+    const auto before = static_cast<std::uint32_t>(from);
+    const auto mark = std::ranges::find(bookmarks_, from, &Bookmark::number);
+    auto hosts = mark == bookmarks_.end() ? list(family, search, first_host_key(), before)
+                                          : list(family, search, mark->key, 0);
+    if (!hosts) return tl::unexpected(hosts.error());
+    if (hosts->empty()) return HostPage();
+    const Row& last = hosts->back().front();
+    const auto next = bookmark_number(before + static_cast<std::uint32_t>(hosts->size()), last);
+    bookmarks_.push_front({next, Row(last.begin(), last.begin() + kKeyColumns)});
+    if (bookmarks_.size() > kBookmarksMax) bookmarks_.pop_back();
+    return HostPage{std::move(*hosts), next};
+}
+
+Result<std::vector<HostRows>> HostTable::list(Family family, const HostSearch& search,
+                                              const Row& after, std::uint32_t skip) {
+    std::vector<Argument> arguments = key_of(after);
+    arguments.push_back(Argument::scalar(std::int64_t{skip}));
+    return read(family == Family::V4 ? statements::kHostList : statements::kHostList6, search,
+                std::move(arguments));
+}
+
+/// `arguments`: those from $4 on.
+Result<std::vector<HostRows>> HostTable::read(const Statement& statement, const HostSearch& search,
+                                              std::vector<Argument> arguments) {
+    arguments.insert(
+        arguments.begin(),
+        {Argument::scalar(search.subnet_id ? std::int64_t{*search.subnet_id} : std::int64_t{-1}),
+         Argument::scalar(std::string_view(search.hostname)),
+         Argument::scalar(static_cast<std::int64_t>(search.limit))});
     return run([&] { return session_->run(statement, arguments); }).map([](Answer answer) {
         std::vector<HostRows> hosts;
         for (Row& row : answer.rows) {

@@ -3,6 +3,7 @@
 // them. Belongs to one thread; calls block. Connects when it is first asked, and again after a
 // loss.
 
+#include <deque>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -22,12 +23,17 @@ struct HostSearch {
     std::optional<HostIdentifier> identifier = std::nullopt;
     std::optional<Ip> address = std::nullopt;
     std::string hostname = {};  ///< in lower case; empty: any
-    std::size_t skip = 0, limit = 1000;
+    std::size_t limit = 1000;
 };
 
 /// What is kept for one client: a row, and of IPv6 one for each further address or prefix. In the
 /// order of kHostColumns or kHostColumns6.
 using HostRows = std::vector<Row>;
+
+struct HostPage {
+    std::vector<HostRows> hosts;
+    std::uint64_t next = 0;  ///< where the next page begins; 0 if this one is empty
+};
 
 class HostTable {
   public:
@@ -37,6 +43,10 @@ class HostTable {
     bool readonly() const { return readonly_; }
 
     Result<std::vector<HostRows>> find(Family family, const HostSearch& search);
+    /// `from`: 0, or HostPage::next of the page before. `search` has no identifier and no address.
+    /// The page begins behind the last client of that one, whatever was added or deleted since. If
+    /// this object does not remember that page, it skips as many clients as all pages before had.
+    Result<HostPage> page(Family family, const HostSearch& search, std::uint64_t from);
     /// `is_shared`: others may have its addresses, too. Error: also what the table refuses.
     Result<void> add(Family family, const HostRows& rows, bool is_shared);
     /// False: there is none.
@@ -45,11 +55,22 @@ class HostTable {
     Result<bool> replace(Family family, const HostRows& rows, bool is_shared);
 
   private:
+    /// Kea's `from` is a number, but the key of a client is too long for one.
+    struct Bookmark {
+        std::uint64_t number;
+        Row key;
+    };
+
+    Result<std::vector<HostRows>> list(Family family, const HostSearch& search, const Row& after,
+                                       std::uint32_t skip);
+    Result<std::vector<HostRows>> read(const Statement& statement, const HostSearch& search,
+                                       std::vector<Argument> arguments);
     Result<Answer> run(const std::function<SessionResult<Answer>()>& work);
     SessionResult<Answer> insert(Family family, const HostRows& rows, bool is_shared);
 
     std::unique_ptr<Session> session_;
     bool readonly_;
+    std::deque<Bookmark> bookmarks_;  ///< the newest first
 };
 
 }  // namespace leasehold

@@ -132,6 +132,39 @@ std::string host_columns(std::span<const std::string_view> columns, Dialect dial
     });
 }
 
+/// The end of kHostSearch and kHostList. `indexed`: their own condition, which an index serves.
+std::string hosts_where(const std::string& indexed, Dialect dialect) {
+    const std::string order = " ORDER BY identifier, identifier_type, subnet_id LIMIT $3";
+    if (dialect == Dialect::Postgres) {
+        return "WHERE $1::bigint IN (-1, subnet_id) AND $2::text IN ('', lower(hostname)) AND " +
+               indexed + order + "::bigint";
+    }
+    return "WHERE $1 IN (-1, subnet_id) AND $2 IN ('', lower(hostname)) AND " + indexed + order;
+}
+
+std::string hosts_named(Dialect dialect) {
+    if (dialect == Dialect::Postgres) {
+        return hosts_where(
+            "(identifier = $4::text AND identifier_type = $5::text AND $6::text IN ('', "
+            "host(address)) OR $4::text = '' AND address = nullif($6::text, '')::inet)",
+            dialect);
+    }
+    return hosts_where(
+        "($4 <> '' AND identifier = $4 AND identifier_type = $5 AND $6 IN ('', address) OR $4 = '' "
+        "AND address = $6)",
+        dialect);
+}
+
+std::string hosts_behind(Dialect dialect) {
+    const std::string key = "(identifier, identifier_type, subnet_id)";
+    if (dialect == Dialect::Postgres) {
+        return hosts_where(key + " > ($5::text, $6::text, $4::bigint)", dialect) +
+               " OFFSET $7::bigint";
+    }
+    // MariaDB uses no index to compare rows.
+    return hosts_where("identifier >= $5 AND " + key + " > ($5, $6, $4)", dialect) + " OFFSET $7";
+}
+
 std::string keyed(Dialect dialect) {
     if (dialect == Dialect::Postgres) {
         return "CASE $8::smallint WHEN 0 THEN hwaddr = $9::bytea WHEN 1 THEN client_id = $9::bytea "
@@ -176,6 +209,8 @@ std::string fragment(std::string_view name, Dialect dialect) {
     }
     if (name == "ended") return ended(dialect);
     if (name == "alike") return alike(dialect);
+    if (name == "hostsnamed") return hosts_named(dialect);
+    if (name == "hostsbehind") return hosts_behind(dialect);
     if (name == "keyed") return keyed(dialect);
     if (name == "indexed") {
         return "address, kind, subnet_id, pool_id, state, hwaddr_hash, client_id_hash, "

@@ -403,7 +403,7 @@ std::span<const Statement* const> all() {
         &kAnnounce,      &kAnnounced,    &kWithdraw,      &kReservations6,  &kReserve6,
         &kHostSearch,    &kHostSearch6,  &kHostForget,    &kHostForget6,    &kIndexState,
         &kIndexRows,     &kIndexTurn,    &kIndexWrite,    &kIndexDelete,    &kCountAdd,
-        &kFind,          &kIndexBound};
+        &kFind,          &kIndexBound,   &kHostList,      &kHostList6};
     return kAll;
 }
 

@@ -78,37 +78,23 @@ const Statement kReserve6 = {
                                      client_classes, option_data, user_context, address_unique)
        VALUES {($1,$2,$3,$4,$5,$6,$7,$8,$9,$10,$11,$12,$13)})"};
 
-constexpr std::string_view kSearchHosts = R"(SELECT @host FROM reservation
-       WHERE $1 IN (-1, subnet_id) AND $2 IN ('', identifier) AND $3 IN ('', identifier_type)
-       AND $4 IN ('', lower(hostname)) AND $5 IN ('', address)
-       ORDER BY identifier, identifier_type, subnet_id LIMIT $6 OFFSET $7)";
+constexpr std::string_view kSearchHosts = "SELECT @host FROM reservation @hostsnamed";
+const Statement kHostSearch = {"host_search", false, kSearchHosts, kSearchHosts, kSearchHosts};
 
-const Statement kHostSearch = {"host_search", false,
-                               R"(SELECT @host FROM reservation
-       WHERE $1::bigint IN (-1, subnet_id) AND $2::text IN ('', identifier)
-       AND $3::text IN ('', identifier_type) AND $4::text IN ('', lower(hostname))
-       AND ($5::text = '' OR address = nullif($5::text, '')::inet)
-       ORDER BY identifier, identifier_type, subnet_id LIMIT $6::bigint OFFSET $7::bigint)",
-                               kSearchHosts, kSearchHosts};
+constexpr std::string_view kListHosts = "SELECT @host FROM reservation @hostsbehind";
+const Statement kHostList = {"host_list", false, kListHosts, kListHosts, kListHosts};
 
-constexpr std::string_view kSearchHosts6 = R"(SELECT @hostsix FROM reservation_ipv6
-       JOIN (SELECT DISTINCT identifier AS its, identifier_type AS its_type, subnet_id AS its_subnet
-             FROM reservation_ipv6 WHERE $1 IN (-1, subnet_id) AND $2 IN ('', identifier) AND $3 IN ('', identifier_type)
-             AND $4 IN ('', lower(hostname)) AND $5 IN ('', address)
-             ORDER BY its, its_type, its_subnet LIMIT $6 OFFSET $7) found
-       ON identifier = its AND identifier_type = its_type AND subnet_id = its_subnet
+constexpr std::string_view kSearchHosts6 = R"(SELECT @hostsix
+       FROM (SELECT DISTINCT identifier, identifier_type, subnet_id FROM reservation_ipv6 @hostsnamed) found
+       JOIN reservation_ipv6 USING (identifier, identifier_type, subnet_id)
        ORDER BY identifier, identifier_type, subnet_id, number)";
+const Statement kHostSearch6 = {"host_search6", false, kSearchHosts6, kSearchHosts6, kSearchHosts6};
 
-const Statement kHostSearch6 = {"host_search6", false,
-                                R"(SELECT @hostsix FROM reservation_ipv6
-       JOIN (SELECT DISTINCT identifier AS its, identifier_type AS its_type, subnet_id AS its_subnet
-             FROM reservation_ipv6 WHERE $1::bigint IN (-1, subnet_id) AND $2::text IN ('', identifier)
-             AND $3::text IN ('', identifier_type) AND $4::text IN ('', lower(hostname))
-             AND ($5::text = '' OR address = nullif($5::text, '')::inet)
-             ORDER BY its, its_type, its_subnet LIMIT $6::bigint OFFSET $7::bigint) found
-       ON identifier = its AND identifier_type = its_type AND subnet_id = its_subnet
-       ORDER BY identifier, identifier_type, subnet_id, number)",
-                                kSearchHosts6, kSearchHosts6};
+constexpr std::string_view kListHosts6 = R"(SELECT @hostsix
+       FROM (SELECT DISTINCT identifier, identifier_type, subnet_id FROM reservation_ipv6 @hostsbehind) found
+       JOIN reservation_ipv6 USING (identifier, identifier_type, subnet_id)
+       ORDER BY identifier, identifier_type, subnet_id, number)";
+const Statement kHostList6 = {"host_list6", false, kListHosts6, kListHosts6, kListHosts6};
 
 const Statement kHostForget = {
     "host_forget", true,

@@ -5,13 +5,15 @@
 
 namespace leasehold::statements {
 
-/// $1 subnet or -1; $2 identifier, $3 its type, $4 host name in lower case, $5 address, each "" for
-/// all; $6 how many, $7 how many before them are left out. Rows: kHostColumns, in the order of the
-/// table's key.
+// The next four take $1 subnet or -1, $2 host name in lower case or "", $3 how many clients. Rows:
+// kHostColumns or kHostColumns6, in the order of the table's key. A client comes with all its rows.
+
+/// $4 identifier, $5 its type, $6 address. Either the first two or the last may be "" for any.
 extern const Statement kHostSearch;
-/// The same of IPv6; $6 and $7 count clients, each of which comes with all its rows. Rows:
-/// kHostColumns6.
 extern const Statement kHostSearch6;
+/// The clients behind $4 subnet, $5 identifier and $6 its type, without the first $7 of them.
+extern const Statement kHostList;
+extern const Statement kHostList6;
 
 /// $1 subnet, $2 identifier, $3 its type.
 extern const Statement kHostForget;

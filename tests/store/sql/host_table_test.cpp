@@ -63,7 +63,7 @@ TEST_P(HostTableContract, FindsByEachCondition) {
     EXPECT_EQ(found({2, mac(1)}), Hosts{elsewhere});
     EXPECT_EQ(found({.address = address(1)}), (Hosts{one, elsewhere}));
     EXPECT_EQ(found({.hostname = "printer"}), Hosts{one});
-    EXPECT_EQ(found({.skip = 1, .limit = 1}), Hosts{elsewhere});
+    EXPECT_EQ(table_.page(Family::V4, {.limit = 1}, 1).value().hosts, Hosts{elsewhere});
     EXPECT_EQ(found({3}), Hosts());
 }
 
@@ -71,11 +71,34 @@ TEST_P(HostTableContract, CountsClientsOfIpv6AndNotTheirRows) {
     ASSERT_TRUE(table_.add(Family::V6, host6(1), false));
     ASSERT_TRUE(table_.add(Family::V6, host6(2), false));
     EXPECT_EQ(found({.limit = 1}, Family::V6), Hosts{host6(1)});
-    EXPECT_EQ(found({.skip = 1, .limit = 1}, Family::V6), Hosts{host6(2)});
+    EXPECT_EQ(table_.page(Family::V6, {.limit = 1}, 1).value().hosts, Hosts{host6(2)});
     const auto prefix = Ip::from_text("2001:db8:2::");
     EXPECT_EQ(found({.address = *prefix}, Family::V6), Hosts{host6(2)});
     EXPECT_TRUE(table_.remove(Family::V6, host6(2)).value());
     EXPECT_EQ(found({}, Family::V6), Hosts{host6(1)});
+}
+
+TEST_P(HostTableContract, PagesSkipNobodyWhenEarlierOnesAreDeleted) {
+    const std::pair<Family, Hosts> tables[] = {
+        {Family::V4, {host4(1, 1, ""), host4(1, 2, ""), host4(2, 1, "")}},
+        {Family::V6, {host6(1), host6(2), host6(3)}}};
+    for (const auto& [family, hosts] : tables) {
+        for (const HostRows& rows : hosts) ASSERT_TRUE(table_.add(family, rows, false));
+        HostPage page;
+        for (const HostRows& rows : hosts) {
+            page = table_.page(family, {.limit = 1}, page.next).value();
+            EXPECT_EQ(page.hosts, Hosts{rows});
+            ASSERT_TRUE(table_.remove(family, rows));
+        }
+    }
+}
+
+TEST_P(HostTableContract, AnotherFrontendGoesOnWithTheNextPage) {
+    for (std::uint8_t n = 1; n <= 3; ++n) ASSERT_TRUE(table_.add(Family::V6, host6(n), false));
+    const auto second = table_.page(Family::V6, {.limit = 1}, 0).value().next;
+    const auto third = table_.page(Family::V6, {.limit = 1}, second).value().next;
+    EXPECT_EQ(HostTable(bed_->session()).page(Family::V6, {}, third).value().hosts,
+              Hosts{host6(3)});
 }
 
 TEST_P(HostTableContract, ReplacesAllOrNothing) {
