@@ -20,8 +20,8 @@ option(BUILD_TESTING "Build the tests too" ${LEASEHOLD_TESTS_THERE})
 # Only the programs: several files are compiled as one, which takes a third of the time.
 if(NOT BUILD_TESTING AND NOT LEASEHOLD_FUZZ AND NOT DEFINED CMAKE_UNITY_BUILD)
     set(CMAKE_UNITY_BUILD ON)
-    set(CMAKE_UNITY_BUILD_BATCH_SIZE 16)
 endif()
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 16)
 
 # The compiler cache works across clones: paths below the source directory are made relative.
 find_program(CCACHE_PROGRAM ccache)
@@ -45,7 +45,7 @@ endif()
 if(LEASEHOLD_FUZZ)
     add_compile_options(-fsanitize=fuzzer-no-link)
 endif()
-# Several files as one (preset programs): what is in an unnamed namespace then seems to come from a header.
+# Several files as one: what is in an unnamed namespace then seems to come from a header.
 if(CMAKE_UNITY_BUILD)
     add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
     # It has the names of a whole enumeration as its own.

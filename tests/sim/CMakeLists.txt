@@ -4,6 +4,7 @@ add_library(leasehold_sim STATIC answer_book.cpp client.cpp cluster_part.cpp fib
             gossip_world.cpp language.cpp language4.cpp language6.cpp lease_book.cpp node.cpp oracle.cpp
             process.cpp samples.cpp scenario.cpp seeds.cpp sim_config.cpp sim_registry.cpp sim_session.cpp
             sim_store.cpp timeline.cpp world.cpp)
+leasehold_batches(leasehold_sim)
 target_include_directories(leasehold_sim PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(leasehold_sim PUBLIC leasehold_server Boost::context)
 

@@ -4,8 +4,7 @@
     tests/tidy/changed.py [--all] [FILE…]      exit 0: nothing to say; 1: something to do
 
 Where there is no such base (CI has a bare clone of one commit) the files of the last commit are taken,
-and where there is not even that it says so and passes. Bounded: some files, a time for all. Needs
-build/release/compile_commands.json (./dev build).
+and where there is not even that it says so and passes. Bounded: some files, a time for all.
 """
 
 import argparse
@@ -17,7 +16,7 @@ import sys
 import time
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
-DATABASE = ROOT / "build" / "release"
+DATABASE = ROOT / "build" / "dev"  # the release has no command for each file
 FILES_MAX = 12
 SECONDS_MAX = 180
 JOBS = 2
@@ -63,9 +62,7 @@ def main():
     parser.add_argument("file", nargs="*", help="only these")
     options = parser.parse_args()
     commands = DATABASE / "compile_commands.json"
-    if not commands.exists():
-        print(f"clang-tidy: {commands.relative_to(ROOT)} is missing: ./dev build makes it")
-        return 1
+    subprocess.run(["cmake", "--preset", "dev"], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
     known = {pathlib.Path(entry["file"]) for entry in json.loads(commands.read_text())}
     known = {path.relative_to(ROOT).as_posix() for path in known
              if path.is_relative_to(ROOT) and not path.is_relative_to(ROOT / "build")}
