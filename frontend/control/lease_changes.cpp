@@ -76,6 +76,9 @@ Result<void> settle_end(WantedLease& wanted, DatabaseTime now) {
     const std::int64_t left = wanted.expire - now.us / 1'000'000;
     if (left <= 0) return fail("'expire' has passed by the database's clock");
     Lease& lease = wanted.lease;
+    // Whoever copies a lease without end sends its start plus that lifetime.
+    if (lease.valid_lifetime == kInfiniteLifetime && left > kInfiniteLifetime / 2) return {};
+    if (left >= kInfiniteLifetime) return fail("'expire' is too late: expected seconds since 1970");
     lease.valid_lifetime = static_cast<std::uint32_t>(left);
     lease.preferred_lifetime = std::min(lease.preferred_lifetime, lease.valid_lifetime);
     return {};

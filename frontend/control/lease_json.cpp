@@ -1,12 +1,15 @@
 #include "control/lease_json.h"
 
 #include <algorithm>
+#include <limits>
 
 #include "config/document/section.h"
 #include "domain/clients/client_of_lease.h"
 
 namespace leasehold {
 namespace {
+
+constexpr std::uint64_t kExpireMax = std::numeric_limits<std::int64_t>::max();
 
 /// Whoever released a lease keeps nothing of it.
 std::uint32_t lifetime_of(const Lease& lease) {
@@ -164,7 +167,8 @@ WantedLease wanted_lease(Arguments& arguments, const Config& config) {
     read_state(arguments, lease);
     read_name(arguments, lease);
     read_context(arguments, lease);
-    wanted.expire = arguments.number("expire", 0);
+    wanted.expire =
+        static_cast<std::int64_t>(std::min(arguments.long_number("expire"), kExpireMax));
     wanted.create = arguments.flag("force-create", false);
     if (arguments.wrong()) return wanted;
     const Subnet& subnet = *wanted.subnet;

@@ -23,7 +23,7 @@ struct WantedLease {
     ClientId client;  ///< empty of a declined address, which belongs to nobody
     const Subnet* subnet = nullptr;
     /// When it is to end, in seconds since 1970 by the database's clock; 0: after its lifetime.
-    std::uint32_t expire = 0;
+    std::int64_t expire = 0;
     bool create = false;  ///< force-create
 };
 

@@ -169,6 +169,11 @@ CommandAnswer get_by_state(const LeaseCommand& command) {
     return list_leases(command, walk, {}, about);
 }
 
+/// A device may have several leases, such as one from booting by PXE. People mean the one in use.
+std::pair<bool, DatabaseTime> rank_of(const Lease& lease) {
+    return {lease.state == LeaseState::Assigned, lease.expires_at};
+}
+
 constexpr auto kGets = "shows a lease, by `ip-address`, or by `subnet-id` and an identifier";
 constexpr auto kGetsAll = "lists all leases, or those of `subnets`";
 constexpr auto kGetsPage =
@@ -210,30 +215,18 @@ bool is_lease(const Lease& row) {
 Result<void> for_each_lease(LeaseStore& leases, const LeaseWalk& walk,
                             const std::function<bool(const Lease&)>& next) {
     LeaseFilter filter = walk.filter;
+    filter.kind = walk.kinds.front();
+    filter.with_prefixes = walk.kinds.size() > 1;
     // Few of the rows may be leases, even if few are wanted.
-    Cursor cursor{walk.from.after, kPageMax};
-    for (bool last = false; !last;) {
-        last = true;
-        std::vector<Lease> rows;
-        for (const LeaseKind kind : walk.kinds) {
-            filter.kind = kind;
-            auto page = leases.list(filter, cursor);
-            if (!page) return tl::unexpected(page.error());
-            last = last && page->last;
-            std::ranges::move(page->rows, std::back_inserter(rows));
-        }
-        std::ranges::sort(rows, {}, &Lease::address);
-        // Of what lies behind this only one kind may have been read.
-        if (rows.size() > cursor.limit) {
-            rows.resize(cursor.limit);
-            last = false;
-        }
-        for (const Lease& row : rows) {
+    for (Cursor cursor{walk.from.after, kPageMax};;) {
+        const auto page = leases.list(filter, cursor);
+        if (!page) return tl::unexpected(page.error());
+        for (const Lease& row : page->rows) {
             if (is_lease(row) && !next(row)) return {};
         }
-        if (!last) cursor.after = rows.back().address;
+        if (page->last) return {};
+        cursor.after = page->rows.back().address;
     }
-    return {};
 }
 
 std::optional<Lease> find_lease(Arguments& arguments, const LeaseCommand& command) {
@@ -253,8 +246,9 @@ std::optional<Lease> find_lease(Arguments& arguments, const LeaseCommand& comman
     if (arguments.wrong()) return std::nullopt;
     std::optional<Lease> found;
     const auto read = for_each_lease(command.leases, walk, [&](const Lease& lease) {
-        if (walk.filter.range || lease.iaid == iaid) found = lease;
-        return !found;
+        if (!walk.filter.range && lease.iaid != iaid) return true;
+        if (!found || rank_of(lease) > rank_of(*found)) found = lease;
+        return true;
     });
     if (!read) arguments.complain(read.error().message);
     return found;

@@ -46,6 +46,7 @@ struct LeaseFilter {
     std::optional<IpRange> range;
     std::optional<LeaseState> state = std::nullopt;
     std::optional<LeaseKey> key = std::nullopt;
+    bool with_prefixes = false;  ///< beside the kind Na
 };
 
 /// Where a page starts: after this address; nothing: from the start.

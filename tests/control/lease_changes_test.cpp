@@ -76,6 +76,31 @@ TEST(LeaseCommands, GiveWayToAClientThatIsQuicker) {
               "02:00:00:00:00:01");
 }
 
+TEST(LeaseCommands, MeanTheLeaseInUseOfADeviceThatHasTwo) {
+    Desk desk;
+    const std::string device = "02:00:00:00:00:01";
+    desk.ask("lease4-add", {{"ip-address", "10.0.0.1"}, {"hw-address", device}, {"valid-lft", 60}});
+    desk.ask("lease4-add",
+             {{"ip-address", "10.0.0.2"}, {"hw-address", device}, {"client-id", "ff:01:02"}});
+    const Json named{{"subnet-id", 1}, {"identifier-type", "hw-address"}, {"identifier", device}};
+    EXPECT_EQ(desk.ask("lease4-get", named)["arguments"]["ip-address"], "10.0.0.2");
+    EXPECT_EQ(desk.ask("lease4-del", named)["result"], 0);
+    EXPECT_EQ(desk.ask("lease4-get", named)["arguments"]["ip-address"], "10.0.0.1");
+}
+
+TEST(LeaseCommands, CopyALeaseWithoutEnd) {
+    Desk desk;
+    const std::int64_t now = desk.frontend.host_time().us / 1'000'000;
+    Json lease{{"ip-address", "10.0.0.1"}, {"hw-address", "02:00:00:00:00:01"}};
+    lease["expire"] = now * 1000;
+    EXPECT_EQ(desk.ask("lease4-add", lease)["text"],
+              "'expire' is too late: expected seconds since 1970");
+    lease["valid-lft"] = kInfiniteLifetime;
+    lease["expire"] = now - 86'400 + kInfiniteLifetime;
+    EXPECT_EQ(desk.ask("lease4-add", lease)["result"], 0);
+    EXPECT_EQ(desk.ask("lease4-get", lease)["arguments"]["valid-lft"], kInfiniteLifetime);
+}
+
 TEST(LeaseCommands, DeleteALeaseThatIsRenewedMeanwhile) {
     Desk desk;
     desk.lease(kTen + 1, 1);

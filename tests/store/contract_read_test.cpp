@@ -64,6 +64,27 @@ TEST_P(Contract, AListIsFilteredByKindSubnetAndRange) {
     EXPECT_EQ(count({LeaseKind::V4, 77, {}}), 0U);
 }
 
+TEST_P(Contract, AListOfIpv6HasAddressesAndPrefixesInOneOrder) {
+    taken(0, address(0));
+    std::vector<Ip> wanted;
+    for (unsigned n = 1; n <= 4; ++n) {
+        Lease lease = wish(n, *Ip::from_text("2001:db8:" + std::to_string(n) + "::"));
+        lease.kind = n % 2 == 0 ? LeaseKind::Pd : LeaseKind::Na;
+        lease.prefix_length = n % 2 == 0 ? 56 : 128;
+        lease.hostname = "router";
+        wanted.push_back(taken(lease).address);
+    }
+    LeaseFilter all{LeaseKind::Na, {}, {}};
+    all.with_prefixes = true;
+    LeaseFilter by_state = all, by_name = all;
+    by_state.state = LeaseState::Assigned;
+    by_name.key = {LeaseKey::By::Hostname, to_bytes(as_bytes("router"))};
+    for (const LeaseFilter& filter : {all, by_state, by_name}) {
+        const Page<Lease> page = store_->list(filter, {}).value();
+        EXPECT_TRUE(std::ranges::equal(page.rows, wanted, {}, &Lease::address));
+    }
+}
+
 TEST_P(Contract, AListIsOfWhatIsSearched) {
     using By = LeaseKey::By;
     for (unsigned n = 0; n < 6; ++n) {

@@ -259,7 +259,8 @@ Page<Lease> MemoryDatabase::list(const LeaseFilter& filter, const Cursor& cursor
     auto row = cursor.after ? rows_.upper_bound(*cursor.after) : rows_.begin();
     for (; row != rows_.end(); ++row) {
         const Lease& lease = row->second;
-        if (lease.kind != filter.kind) continue;
+        if (lease.kind != filter.kind && !(filter.with_prefixes && lease.kind == LeaseKind::Pd))
+            continue;
         if (filter.subnet_id && lease.subnet_id != *filter.subnet_id) continue;
         if (filter.range && !filter.range->contains(lease.address)) continue;
         if (filter.state && lease.state != *filter.state) continue;

@@ -196,7 +196,7 @@ Result<Page<Lease>> SqlLeaseStore::list(const LeaseFilter& filter, const Cursor&
     const Bytes least;
     const Bytes greatest(17, 0xff);  // behind every address of 4 or 16 bytes
     std::vector<Argument> arguments = {
-        Argument::scalar(static_cast<std::int64_t>(filter.kind)),
+        Argument::scalar(filter.with_prefixes ? 0 : static_cast<std::int64_t>(filter.kind)),
         Argument::scalar(filter.range ? filter.range->first.bytes() : ByteView(least)),
         Argument::scalar(cursor.after ? cursor.after->bytes() : ByteView(least)),
         Argument::scalar(filter.range ? filter.range->last.bytes() : ByteView(greatest)),

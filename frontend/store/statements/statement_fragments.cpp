@@ -165,6 +165,15 @@ std::string hosts_behind(Dialect dialect) {
     return hosts_where("identifier >= $5 AND " + key + " > ($5, $6, $4)", dialect) + " OFFSET $7";
 }
 
+std::string kinds(Dialect dialect) {
+    // A CASE: of a condition that seems rare the planner would read and sort all leases.
+    if (dialect == Dialect::Postgres) {
+        return "CASE $1::smallint WHEN -1 THEN TRUE WHEN kind THEN TRUE WHEN 0 THEN kind <> 4 "
+               "ELSE FALSE END";
+    }
+    return "($1 IN (-1, kind) OR $1 = 0 AND kind <> 4)";
+}
+
 std::string keyed(Dialect dialect) {
     if (dialect == Dialect::Postgres) {
         return "CASE $8::smallint WHEN 0 THEN hwaddr = $9::bytea WHEN 1 THEN client_id = $9::bytea "
@@ -211,6 +220,7 @@ std::string fragment(std::string_view name, Dialect dialect) {
     if (name == "alike") return alike(dialect);
     if (name == "hostsnamed") return hosts_named(dialect);
     if (name == "hostsbehind") return hosts_behind(dialect);
+    if (name == "kinds") return kinds(dialect);
     if (name == "keyed") return keyed(dialect);
     if (name == "indexed") {
         return "address, kind, subnet_id, pool_id, state, hwaddr_hash, client_id_hash, "

@@ -273,33 +273,33 @@ const Statement kWithdraw = {
 // whole table for each page, and go on doing so: its statistics change no plan that a session has.
 const Statement kList = {"list", false,
                          R"(SELECT @columns FROM (SELECT @now AS now) d, lease
-       WHERE CASE WHEN $1::smallint = -1 THEN TRUE ELSE kind = $1::smallint END
+       WHERE @kinds
        AND address >= $2::bytea AND address > $3::bytea AND address <= $4::bytea
        AND CASE WHEN $5::bigint = -1 THEN TRUE ELSE subnet_id = $5::bigint END
        ORDER BY address LIMIT $6::bigint)",
                          // SQLite begins at one lower bound, whichever stands there first.
                          R"(SELECT @columns FROM (SELECT @now AS now) d,
-       (SELECT * FROM lease WHERE $1 IN (-1, kind) AND address >= max($2, $3)
+       (SELECT * FROM lease WHERE @kinds AND address >= max($2, $3)
         AND +address > $3 AND address <= $4 AND $5 IN (-1, subnet_id)
         ORDER BY address LIMIT $6) page ORDER BY address)",
                          // A join would be sorted once more, which takes longer than the rest.
                          R"(SELECT @now AS now, @all FROM lease FORCE INDEX (PRIMARY)
-       WHERE $1 IN (-1, kind) AND address >= $2 AND address > $3 AND address <= $4
+       WHERE @kinds AND address >= $2 AND address > $3 AND address <= $4
        AND $5 IN (-1, subnet_id) ORDER BY address LIMIT $6)"};
 
 const Statement kSearch = {"search", false,
                            R"(SELECT @columns FROM (SELECT @now AS now) d, lease
-       WHERE CASE kind WHEN $1::smallint THEN TRUE ELSE FALSE END
+       WHERE @kinds
        AND address >= $2::bytea AND address > $3::bytea AND address <= $4::bytea
        AND CASE WHEN $5::bigint = -1 THEN TRUE ELSE subnet_id = $5::bigint END
        AND CASE WHEN $7::smallint = -1 THEN TRUE ELSE state = $7::smallint END
        AND @keyed ORDER BY address LIMIT $6::bigint)",
                            R"(SELECT @columns FROM (SELECT @now AS now) d,
-       (SELECT * FROM lease WHERE kind = $1 AND address >= max($2, $3) AND +address > $3
+       (SELECT * FROM lease WHERE @kinds AND address >= max($2, $3) AND +address > $3
         AND address <= $4 AND $5 IN (-1, subnet_id) AND $7 IN (-1, state) AND @keyed
         ORDER BY address LIMIT $6) page ORDER BY address)",
                            R"(SELECT @now AS now, @all FROM lease FORCE INDEX (PRIMARY)
-       WHERE kind = $1 AND address >= $2 AND address > $3 AND address <= $4
+       WHERE @kinds AND address >= $2 AND address > $3 AND address <= $4
        AND $5 IN (-1, subnet_id) AND $7 IN (-1, state) AND @keyed ORDER BY address LIMIT $6)"};
 
 const Statement kChangedSince = {"changed_since", false,

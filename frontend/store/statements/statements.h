@@ -117,8 +117,8 @@ extern const Statement kAnnounce;
 extern const Statement kAnnounced;
 /// $1 as $5 of kAnnounce.
 extern const Statement kWithdraw;
-/// $1 kind or -1, $2 from (inclusive), $3 after (exclusive), $4 to (inclusive), $5 subnet or -1,
-/// $6 limit. Rows as of kLookUp.
+/// $1 kind, 0 for those of IPv6 or -1 for all, $2 from (inclusive), $3 after (exclusive), $4 to
+/// (inclusive), $5 subnet or -1, $6 limit. Rows as of kLookUp.
 extern const Statement kList;
 /// The same, of those that somebody searches: $7 state, or -1 for all; $8 what by (LeaseKey::By),
 /// or -1; $9 the value, which is a text for $10 where it is a host name.

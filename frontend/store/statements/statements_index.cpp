@@ -101,7 +101,7 @@ const Statement kFind = {"find", false,
          UNION SELECT address FROM lease_index WHERE client_id_hash = $11::integer
          UNION SELECT address FROM lease_index WHERE hostname_hash = $11::integer
          UNION SELECT address FROM lease WHERE changed_at >= $12::bigint AND @keyed))
-       AND kind = $1::smallint AND address >= $2::bytea AND address > $3::bytea
+       AND @kinds AND address >= $2::bytea AND address > $3::bytea
        AND address <= $4::bytea AND $5::bigint IN (-1, subnet_id) AND $7::smallint IN (-1, state)
        AND @keyed ORDER BY address LIMIT $6::bigint)",
                          R"(SELECT @columns FROM (SELECT @now AS now) d,
@@ -111,7 +111,7 @@ const Statement kFind = {"find", false,
           UNION SELECT address FROM lease_index WHERE hostname_hash = $11
           UNION SELECT address FROM lease WHERE changed_at >= $12 AND @keyed) h
         CROSS JOIN lease ON address = found
-        WHERE kind = $1 AND address >= $2 AND address > $3 AND address <= $4
+        WHERE @kinds AND address >= $2 AND address > $3 AND address <= $4
         AND $5 IN (-1, subnet_id) AND $7 IN (-1, state) AND @keyed
         ORDER BY address LIMIT $6) page ORDER BY address)",
                          R"(SELECT @columns FROM (SELECT @now AS now) d,
@@ -122,7 +122,7 @@ const Statement kFind = {"find", false,
           UNION SELECT address FROM lease FORCE INDEX (lease_changed_at)
                 WHERE changed_at >= $12 AND @keyed) h
         STRAIGHT_JOIN lease FORCE INDEX (PRIMARY) ON address = found
-        WHERE kind = $1 AND address >= $2 AND address > $3 AND address <= $4
+        WHERE @kinds AND address >= $2 AND address > $3 AND address <= $4
         AND $5 IN (-1, subnet_id) AND $7 IN (-1, state) AND @keyed
         ORDER BY address LIMIT $6) page ORDER BY address)"};
 
