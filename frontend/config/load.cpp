@@ -4,6 +4,7 @@
 
 #include "config/check.h"
 #include "config/document/document.h"
+#include "config/document/parts.h"
 #include "config/document/secrets.h"
 #include "config/document/value.h"
 #include "config/keywords/keywords.h"
@@ -290,7 +291,7 @@ LoadedConfig parse_config(std::string_view text, const std::string& file, const 
             for (Config& config : configs) {
                 config.document = json_document(*root, config.family);
                 config.agent_document = json_agent(*root);
-                config.reservation_rules = json_reservation_rules(*root, config.family);
+                config.parts = find_parts(config.document, config.family);
                 (config.family == Family::V4 ? loaded.config : loaded.config6) =
                     std::make_shared<const Config>(std::move(config));
             }

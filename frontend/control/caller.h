@@ -21,6 +21,8 @@ struct Caller {
 
 /// Puts "*****" in place of every password, secret and key, as Kea does in its logs.
 Json without_secrets(Json json);
+/// For the log, where a command may have "pasword". It hides "street" too, which is as near.
+Json without_likely_secrets(Json json);
 /// Would the stars become a password?
 bool has_hidden_secrets(const Json& json);
 

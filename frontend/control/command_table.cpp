@@ -52,7 +52,7 @@ std::string text_for_log(const Json& arguments) {
     constexpr std::size_t kSizeMax = 2000;
     if (arguments.is_null()) return "";
     const std::string text =
-        " " + without_secrets(arguments).dump(-1, ' ', true, Json::error_handler_t::replace);
+        " " + without_likely_secrets(arguments).dump(-1, ' ', true, Json::error_handler_t::replace);
     return text.size() <= kSizeMax ? text : text.substr(0, kSizeMax) + "...";
 }
 
@@ -72,7 +72,22 @@ std::string misspelt(const Command& command) {
     return "unsupported argument '" + wrong->first + "': write '" + right(wrong->first) + "'";
 }
 
+/// Those of the command's service, or all if it names none of ours.
+Configs asked(const Command& command, const Configs& served) {
+    const std::string_view service =
+        command.services.size() == 1 ? trimmed(command.services[0]) : "";
+    if (service == "dhcp4" && served.v4 != nullptr) return {served.v4, nullptr};
+    if (service == "dhcp6" && served.v6 != nullptr) return {nullptr, served.v6};
+    return served;
+}
+
 }  // namespace
+
+bool differs_by_service(const std::string& command) {
+    const CommandRow* row = find_row(command);
+    return row != nullptr && (std::holds_alternative<CommandRow::RunWithStore>(row->run) ||
+                              std::holds_alternative<CommandRow::RunForService>(row->run));
+}
 
 CommandAnswer not_served(Family family) {
     return {CommandResult::Unsupported,
@@ -115,6 +130,11 @@ std::optional<CommandAnswer> run_command(const Command& command, const Caller& c
     try {
         if (std::string why = misspelt(command); !why.empty()) {
             answer = failed(std::move(why));
+        } else if (row->role > Role::ReadOnly && has_hidden_secrets(command.arguments)) {
+            answer = failed("a password is hidden by '*****': ask for it as an admin, who sees it");
+        } else if (const auto* for_service = std::get_if<CommandRow::RunForService>(&row->run)) {
+            answer =
+                (*for_service)(command.arguments, frontend, asked(command, frontend.configs()));
         } else if (with_store != nullptr) {
             answer = (*with_store)(command.arguments, frontend, *access);
         } else if (const auto* run = std::get_if<CommandRow::Run>(&row->run)) {

@@ -19,13 +19,15 @@ struct CommandRow {
     /// Needs leases, and runs on the thread of their store.
     using RunWithStore = CommandAnswer (*)(const Json& arguments, ControlledFrontend& frontend,
                                            StoreAccess& access);
-
+    /// As Run, but tells only of the families that were `asked`: the service's, or else all.
+    using RunForService = CommandAnswer (*)(const Json& arguments, ControlledFrontend& frontend,
+                                            const Configs& asked);
     /// Tells who asks what he may do.
     using RunForCaller = CommandAnswer (*)(const Caller& caller);
 
     std::string_view name;
     std::string_view says;  ///< what it does, for docs/control-api.md
-    std::variant<Run, RunWithStore, RunForCaller> run;
+    std::variant<Run, RunWithStore, RunForService, RunForCaller> run;
     /// Who may send it. If not everybody may, it changes something: the log tells what was asked,
     /// by whom, and the answer.
     Role role = Role::ReadOnly;
@@ -39,6 +41,8 @@ std::optional<std::string> refusal(const std::string& command, const Caller& cal
 /// it needs leases, and `access` is nullptr. Only an admin is shown passwords.
 std::optional<CommandAnswer> run_command(const Command& command, const Caller& caller,
                                          ControlledFrontend& frontend, StoreAccess* access);
+/// May dhcp4 and dhcp6 answer it differently, where one frontend is both?
+bool differs_by_service(const std::string& command);
 CommandAnswer not_supported(const std::string& name);
 /// To a command about a family that this frontend does not serve.
 CommandAnswer not_served(Family family);

@@ -154,14 +154,17 @@ class Completion {
         for (Json& one : dhcp["client-classes"]) complete_class(one);
         complete_loggers(dhcp["loggers"]);
         hosts(dhcp);
-        const std::string subnets = numbered("subnet", config_.family);
-        for (Json& network : dhcp["shared-networks"]) {
-            network_defaults_(network);
-            fill_lifetime(network, dhcp);
-            options(network);
-            for (Json& subnet : network[subnets]) complete_subnet(subnet);
-        }
-        for (Json& subnet : dhcp[subnets]) complete_subnet(subnet);
+        for (Json& network : dhcp["shared-networks"]) complete_network(network, dhcp);
+        for (Json& subnet : dhcp[numbered("subnet", family_)]) complete_subnet(subnet);
+    }
+
+    /// `dhcp`: the server's lifetimes at least.
+    void complete_network(Json& network, Json& dhcp) {
+        fill_lifetime(dhcp, Json::object());
+        network_defaults_(network);
+        fill_lifetime(network, dhcp);
+        options(network);
+        for (Json& subnet : network[numbered("subnet", family_)]) complete_subnet(subnet);
     }
 
     void complete_subnet(Json& json) {
@@ -180,6 +183,15 @@ class Completion {
                 pool_defaults_(pool);
                 options(pool);
             }
+        }
+    }
+
+    void complete_class(Json& one) {
+        class_defaults_(one);
+        for (Json& option : one["option-data"]) {
+            option_defaults_(option);
+            // It may be defined in the class itself.
+            if (definition_of(option)) complete_option(option);
         }
     }
 
@@ -267,7 +279,7 @@ class Completion {
         }
     }
 
-    auto definition_of(const Json& option) const {
+    std::optional<OptionDef> definition_of(const Json& option) const {
         const std::string space = option["space"].get<std::string>();
         const OptionSchema& schema = config_.option_schema;
         return option.contains("code") ? schema.find(space, option["code"].get<std::uint16_t>())
@@ -280,15 +292,6 @@ class Completion {
         if (def) fill(option, {{"code", def->code}, {"name", std::string(def->name)}});
         if (option["csv-format"] == false && option.contains("data")) {
             spell_octets(option["data"], false);
-        }
-    }
-
-    void complete_class(Json& one) {
-        class_defaults_(one);
-        for (Json& option : one["option-data"]) {
-            option_defaults_(option);
-            // It may be defined in the class itself.
-            if (definition_of(option)) complete_option(option);
         }
     }
 
@@ -325,21 +328,42 @@ Json effective_document(const Config& config) {
 }
 
 Json effective_subnet(const Subnet& subnet, const Config& config) {
-    Json document = Json::parse(config.document, nullptr, false);
-    Json& dhcp = document[numbered("Dhcp", config.family)];
-    SubnetIds ids;
-    Json found;
-    const auto look = [&](Json& around) {
-        for (Json& one : around[numbered("subnet", config.family)]) {
-            if (ids.of(one.value("id", 0U)) == subnet.id) found = std::move(one);
-        }
-    };
-    for (Json& network : dhcp["shared-networks"]) look(network);
-    look(dhcp);
-    found["id"] = subnet.id;
-    move_comments(found);
-    Completion(config).complete_subnet(found);
-    return found;
+    Json json = Json::parse(config.parts.subnets.at(subnet.id).text.of(config.document));
+    json["id"] = subnet.id;
+    move_comments(json);
+    Completion(config).complete_subnet(json);
+    return json;
+}
+
+Json effective_network(std::size_t place, const Config& config) {
+    const auto& [text, subnet_ids] = config.parts.networks.at(place);
+    Json network = Json::parse(text.of(config.document));
+    for (std::size_t i = 0; i < subnet_ids.size(); ++i) {
+        network[numbered("subnet", config.family)][i]["id"] = subnet_ids[i];
+    }
+    move_comments(network);
+    Json dhcp =
+        written_values(config, {"valid-lifetime", "min-valid-lifetime", "max-valid-lifetime"});
+    Completion(config).complete_network(network, dhcp);
+    return network;
+}
+
+Json effective_classes(const Config& config) {
+    Json classes = written_values(config, {"client-classes"})["client-classes"];
+    move_comments(classes);
+    Completion completion(config);
+    for (Json& one : classes) completion.complete_class(one);
+    return classes;
+}
+
+Json written_values(const Config& config, std::initializer_list<std::string_view> keywords) {
+    Json values = Json::object();
+    for (const std::string_view keyword : keywords) {
+        const auto part = config.parts.server.find(keyword);
+        if (part == config.parts.server.end()) continue;
+        values[part->first] = Json::parse(part->second.of(config.document));
+    }
+    return values;
 }
 
 void complete_hosts(std::vector<Json>& hosts, const Config& config) {

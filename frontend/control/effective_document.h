@@ -12,9 +12,15 @@ namespace leasehold {
 /// shared networks, subnets, pools, options, classes and hosts that Kea shows. Loaded again it
 /// is the same configuration.
 Json effective_document(const Config& config);
-/// One of its subnets, without the work for all others.
+// Parts of it, without the work for the rest.
 Json effective_subnet(const Subnet& subnet, const Config& config);
+/// `place`: in Config::shared_networks.
+Json effective_network(std::size_t place, const Config& config);
+Json effective_classes(const Config& config);
 /// Shows these hosts in the same way.
 void complete_hosts(std::vector<Json>& hosts, const Config& config);
+
+/// A map of what Dhcp4 or Dhcp6 says to these keywords, as it was written.
+Json written_values(const Config& config, std::initializer_list<std::string_view> keywords);
 
 }  // namespace leasehold

@@ -8,7 +8,8 @@
 #include "config/load.h"
 #include "config/stored_options.h"
 #include "control/arguments.h"
-#include "domain/subnet_ids.h"
+#include "control/effective_document.h"
+#include "domain/clients/hosts.h"
 #include "store/sql/host_row.h"
 
 namespace leasehold {
@@ -111,6 +112,12 @@ Cell cell_of(const std::optional<Prefix>& prefix) {
 /// Absent, empty and null are NULL.
 Cell cell_of(const Json& value) { return cell_of(value.empty() ? "" : to_text(value)); }
 
+bool is_searched(const Reservation& host, const HostSearch& search) {
+    return (!search.identifier || host.identifier == *search.identifier) &&
+           (search.hostname.empty() || lower_case(host.hostname) == search.hostname) &&
+           (!search.address || std::ranges::count(addresses_of(host), *search.address) > 0);
+}
+
 }  // namespace
 
 Json host_to_json(const HostRows& rows, Family family) {
@@ -134,49 +141,27 @@ Json host_to_json(const HostRows& rows, Family family) {
     return host;
 }
 
-std::vector<Json> hosts_of_file(const Config& config) {
-    Json document = Json::parse(config.document, nullptr, false);
-    Json& dhcp = document[numbered("Dhcp", config.family)];
+std::vector<Json> hosts_of_file(const Config& config, const HostSearch& search,
+                                std::uint64_t skip) {
+    std::size_t place = 0, end = config.parts.reservations.size();
+    if (search.subnet_id) {
+        const auto subnet = config.parts.subnets.find(*search.subnet_id);
+        if (subnet == config.parts.subnets.end()) return {};
+        place = subnet->second.first_reservation;
+        end = subnet->second.end_reservation;
+    }
     std::vector<Json> hosts;
-    SubnetIds ids;
-    const auto add = [&](Json& around, std::uint32_t subnet_id) {
-        for (const Json& written : around["reservations"]) {
-            Json& host = hosts.emplace_back(Json{{"subnet-id", subnet_id}});
-            for (const auto& [key, value] : written.items()) {
-                if (!value.is_null()) host[key] = value;
-            }
+    for (place += std::min<std::uint64_t>(skip, end); place < end && hosts.size() < search.limit;
+         ++place) {
+        const Reservation& loaded = config.reservations.written(place);
+        if (!is_searched(loaded, search)) continue;
+        Json& host = hosts.emplace_back(Json{{"subnet-id", loaded.subnet_id}});
+        const Json written = Json::parse(config.parts.reservations[place].of(config.document));
+        for (const auto& [key, value] : written.items()) {
+            if (!value.is_null()) host[key] = value;
         }
-    };
-    const auto add_subnets = [&](Json& around) {
-        for (Json& subnet : around[numbered("subnet", config.family)]) {
-            add(subnet, ids.of(subnet.value("id", 0U)));
-        }
-    };
-    add(dhcp, kGlobalReservations);
-    for (Json& network : dhcp["shared-networks"]) add_subnets(network);
-    add_subnets(dhcp);
+    }
     return hosts;
-}
-
-bool is_searched(const Json& host, const HostSearch& search) {
-    if (search.subnet_id && host.at("subnet-id") != *search.subnet_id) return false;
-    if (!search.hostname.empty() && lower_case(host.value("hostname", "")) != search.hostname) {
-        return false;
-    }
-    if (search.identifier) {
-        const auto value =
-            option_from_hex(host.value(std::string(name_of(search.identifier->type)), ""));
-        if (!value || *value != search.identifier->value) return false;
-    }
-    if (!search.address) return true;
-    Json places = host.value("ip-addresses", Json::array());
-    for (const Json& prefix : host.value("prefixes", Json::array())) places.push_back(prefix);
-    places.push_back(host.value("ip-address", ""));
-    return std::ranges::any_of(places, [&](const Json& place) {
-        const std::string text = place.get<std::string>();
-        const auto address = Ip::from_text(trimmed(text.substr(0, text.find('/'))));
-        return address && *address == *search.address;
-    });
 }
 
 std::string no_subnet(std::uint32_t id, Family family) {
@@ -185,7 +170,7 @@ std::string no_subnet(std::uint32_t id, Family family) {
 }
 
 Result<WantedHost> wanted_host(const Json& reservation, const Config& config) {
-    const Json rules = Json::parse(config.reservation_rules);
+    const Json rules = written_values(config, {"option-def", "ip-reservations-unique"});
     const auto read = read_as_file(reservation, config, rules);
     if (!read) return tl::unexpected(read.error());
     WantedHost wanted;

@@ -12,10 +12,10 @@ namespace leasehold {
 /// What the tables have of one client.
 Json host_to_json(const HostRows& rows, Family family);
 
-/// The reservations of the configuration file as written, each with its `subnet-id`.
-std::vector<Json> hosts_of_file(const Config& config);
-/// Is it one of those that are searched, whatever its spelling?
-bool is_searched(const Json& host, const HostSearch& search);
+/// The reservations of the configuration file as written, each with its `subnet-id`: those
+/// that are searched, behind the first `skip` of the file or of the subnet.
+std::vector<Json> hosts_of_file(const Config& config, const HostSearch& search,
+                                std::uint64_t skip = 0);
 
 struct WantedHost {
     Reservation host;

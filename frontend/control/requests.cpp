@@ -50,8 +50,9 @@ bool is_of_other_family(const std::string& command, const std::string& service) 
 }
 
 /// A list with an answer for each service: those that are not ours are other programs', which hear
-/// nothing. What is sent to both of ours is done once. Nothing: as run_command().
-std::optional<std::string> answer_services(const Command& command, const Caller& caller,
+/// nothing. What is sent to both of ours is done once, unless it differs by the service. Nothing:
+/// as run_command().
+std::optional<std::string> answer_services(Command command, const Caller& caller,
                                            ControlledFrontend& frontend, StoreAccess* access) {
     const std::vector<std::string> own = own_services(frontend);
     std::vector<std::string> services = command.services;
@@ -71,7 +72,9 @@ std::optional<std::string> answer_services(const Command& command, const Caller&
         } else if (is_of_other_family(command.name, *at)) {
             answer = to_text(to_json(not_supported(command.name)));
         } else {
-            if (done.empty()) {
+            if (done.empty() || differs_by_service(command.name)) {
+                if (!at->empty()) command.services = {*at};
+                if (access != nullptr) access->family = family_of(command, frontend);
                 auto told = run_command(command, caller, frontend, access);
                 if (!told) return std::nullopt;
                 done = to_text(to_json(std::move(*told)));
@@ -100,12 +103,11 @@ std::optional<HttpAnswer> answer_http(std::string_view body, const Caller& calle
                                       ControlledFrontend& frontend, StoreAccess* access) {
     auto message = parse_json(body);
     if (!message) return http_refusal(400, message.error().message);
-    const auto command = read_command(std::move(*message));
+    auto command = read_command(std::move(*message));
     if (!command)
         return HttpAnswer{200, "[" + to_text(to_json(failed(malformed(command.error())))) + "]"};
     if (const auto why = refusal(command->name, caller)) return http_refusal(403, *why);
-    if (access != nullptr) access->family = family_of(*command, frontend);
-    auto answers = answer_services(*command, caller, frontend, access);
+    auto answers = answer_services(std::move(*command), caller, frontend, access);
     if (!answers) return std::nullopt;
     return HttpAnswer{200, std::move(*answers)};
 }

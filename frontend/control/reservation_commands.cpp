@@ -28,10 +28,12 @@ struct HostCommand {
 template <CommandAnswer (*command)(const HostCommand&)>
 CommandAnswer about_hosts(const Json& arguments, ControlledFrontend& frontend,
                           StoreAccess& access) {
-    const std::vector<HostTable*> tables = frontend.host_tables();
+    const auto config = frontend.configs().of(access.family);
+    // Those that only the other family names are never asked for a client of this one.
+    const bool of_other = !config->asks_hosts_databases && !config->hosts_databases.empty();
+    const auto tables = of_other ? std::vector<HostTable*>() : frontend.host_tables();
     const auto writable = std::ranges::find(tables, false, &HostTable::readonly);
-    return command({arguments, *frontend.configs().of(access.family), tables,
-                    writable == tables.end() ? nullptr : *writable});
+    return command({arguments, *config, tables, writable == tables.end() ? nullptr : *writable});
 }
 
 /// Where it is looked: Kea's operation-target.
@@ -76,14 +78,8 @@ HostSearch one_host(Arguments& arguments, Family family) {
     return search;
 }
 
-/// Disregards the host name. Asks the loaded reservations, since hosts_of_file() parses the whole
-/// configuration.
 bool stands_in_file(const HostCommand& command, const HostSearch& search) {
-    return std::ranges::any_of(command.config.reservations.all(), [&](const Reservation& host) {
-        return (!search.subnet_id || host.subnet_id == *search.subnet_id) &&
-               (!search.identifier || host.identifier == *search.identifier) &&
-               (!search.address || std::ranges::count(addresses_of(host), *search.address) > 0);
-    });
+    return !hosts_of_file(command.config, search).empty();
 }
 
 /// Adds what a database has.
@@ -101,11 +97,8 @@ void add_stored(const HostCommand& command, const std::vector<HostRows>& stored,
 Result<std::vector<Json>> find_hosts(const HostCommand& command, const HostSearch& search,
                                      Target target) {
     std::vector<Json> hosts;
-    if (target.file && stands_in_file(command, search)) {
-        hosts = hosts_of_file(command.config);
-        std::erase_if(hosts, [&](const Json& host) { return !is_searched(host, search); });
-        complete_hosts(hosts, command.config);
-    }
+    if (target.file) hosts = hosts_of_file(command.config, search);
+    complete_hosts(hosts, command.config);
     if (!target.database) return hosts;
     for (HostTable* table : command.tables) {
         const auto stored = table->find(command.config.family, search);
@@ -194,13 +187,9 @@ CommandAnswer get_host_page(const HostCommand& command) {
     if (arguments.wrong()) return *arguments.wrong();
     std::vector<Json> page;
     if (source == 0) {
-        auto hosts = find_hosts(command, search, {true, false});
-        if (!hosts) return failed(hosts.error().message);
-        const std::size_t first = std::min<std::uint64_t>(from, hosts->size());
-        const std::size_t count = std::min(search.limit, hosts->size() - first);
-        page.assign(hosts->begin() + static_cast<std::ptrdiff_t>(first),
-                    hosts->begin() + static_cast<std::ptrdiff_t>(first + count));
-        from = page.empty() ? 0 : first + count;
+        page = hosts_of_file(command.config, search, from);
+        complete_hosts(page, command.config);
+        from = page.empty() ? 0 : from + page.size();
     }
     if (page.empty()) source = std::max(source, 1U);
     while (page.empty() && source <= command.tables.size()) {
@@ -225,9 +214,8 @@ void check_target(const HostCommand& command, Arguments& arguments) {
         arguments.complain("a command changes no reservation of the configuration file");
     }
     if (command.table == nullptr) {
-        arguments.complain(
-            "Host database not available: name one in hosts-databases, without "
-            "'readonly'");
+        arguments.complain("Host database not available: name one in hosts-databases of " +
+                           numbered("Dhcp", command.config.family) + ", without 'readonly'");
     }
 }
 
@@ -251,7 +239,8 @@ Result<std::string> obstacle(const HostCommand& command, const WantedHost& wante
         if (!others) return tl::unexpected(others.error());
         for (const HostRows& rows : *others) {
             const Json other = host_to_json(rows, command.config.family);
-            if (!is_searched(other, {.identifier = host.identifier})) {
+            const std::string type(name_of(host.identifier.type));
+            if (option_from_hex(other.value(type, "")) != host.identifier.value) {
                 return address.text() + " is reserved for another client already";
             }
         }
@@ -268,9 +257,11 @@ std::string remark_on_file(const HostCommand& command, const HostSearch& search)
 /// The file is not asked before a reservation is written, as in Kea: but two clients then wait for
 /// one address.
 std::string remark_on_addresses(const HostCommand& command, const WantedHost& wanted) {
-    if (wanted.is_shared) return "";
     const std::uint32_t subnet_id = wanted.host.subnet_id;
-    if (stands_in_file(command, {subnet_id, wanted.host.identifier})) return "";
+    if (stands_in_file(command, {subnet_id, wanted.host.identifier})) {
+        return " The client's reservation in the configuration file comes first: remove it there.";
+    }
+    if (wanted.is_shared) return "";
     for (const Ip& address : addresses_of(wanted.host)) {
         if (!stands_in_file(command, {subnet_id, std::nullopt, address})) continue;
         return " The configuration file reserves " + address.text() + " for another client, too.";
@@ -336,18 +327,26 @@ CommandAnswer update_host(const HostCommand& command) {
 CommandAnswer delete_host(const HostCommand& command) {
     Arguments arguments(command.arguments);
     check_target(command, arguments);
-    const HostSearch search = one_host(arguments, command.config.family);
+    HostSearch search = one_host(arguments, command.config.family);
     if (arguments.wrong()) return *arguments.wrong();
+    search.limit = kHostsMax;  // several clients may share an address
     const auto found = command.table->find(command.config.family, search);
     if (!found) return failed(found.error().message);
-    Result<bool> gone = false;
-    if (!found->empty()) gone = command.table->remove(command.config.family, found->front());
-    if (!gone) return failed(gone.error().message);
-    if (!*gone) {
+    bool deleted = false;
+    for (const HostRows& rows : *found) {
+        const auto gone = command.table->remove(command.config.family, rows);
+        if (!gone) return failed(gone.error().message);
+        deleted = deleted || *gone;
+    }
+    if (!deleted) {
         return {CommandResult::Empty,
                 "Host not deleted (not found)." + remark_on_file(command, search), nullptr};
     }
-    return {CommandResult::Done, "Host deleted.", nullptr};
+    return {CommandResult::Done,
+            stands_in_file(command, search)
+                ? "Host deleted. Its reservation in the configuration file stays."
+                : "Host deleted.",
+            nullptr};
 }
 
 constexpr CommandRow kReservationCommands[] = {

@@ -48,8 +48,11 @@ Result<std::uint32_t> origin_of(const Json& arguments) {
                 (name.empty() ? "(empty string)" : name));
 }
 
+/// A frontend has one switch for both families, whichever service is named.
 std::string disabled(const ControlledFrontend& frontend) {
-    return numbered("DHCPv", frontend.configs().main_family()) + " service disabled";
+    const Configs configs = frontend.configs();
+    return (configs.families().size() > 1 ? "DHCPv6 and " : "") +
+           numbered("DHCPv", configs.main_family()) + " service disabled";
 }
 
 CommandAnswer dhcp_disable(const Json& arguments, ControlledFrontend& frontend) {

@@ -89,14 +89,12 @@ CommandAnswer network_get(const Json& arguments, ControlledFrontend& frontend) {
     const auto name = arguments.is_object() ? arguments.find("name") : arguments.end();
     if (name == arguments.end()) return failed("missing mandatory 'name' parameter");
     if (!name->is_string()) return failed("'name' parameter must be a string");
-    const Json document = effective_document(*config);
-    for (const Json& network :
-         document.at(numbered("Dhcp", family)).value("shared-networks", Json::array())) {
-        if (network.value("name", Json()) != *name) continue;
+    for (std::size_t place = 0; place < config->shared_networks.size(); ++place) {
+        if (config->shared_networks[place].name != name->get_ref<const std::string&>()) continue;
         return {CommandResult::Done,
                 "Info about " + std::string(name_of(family)) + " shared network '" +
                     name->get<std::string>() + "' returned",
-                {{"shared-networks", Json::array({network})}}};
+                {{"shared-networks", Json::array({effective_network(place, *config)})}}};
     }
     return {CommandResult::Empty, "No '" + name->get<std::string>() + "' shared network found",
             nullptr};

@@ -13,6 +13,7 @@
 #include "base/result.h"
 #include "codec/option_defs.h"
 #include "domain/address_set.h"
+#include "domain/document_parts.h"
 #include "domain/expression.h"
 #include "domain/high_availability.h"
 #include "domain/hostname.h"
@@ -478,8 +479,7 @@ struct Config {
     std::string document;
     /// The same of what stands beside it: {"Control-agent": …}, or an empty map.
     std::string agent_document = "{}";
-    /// The few keywords of `document` that decide how a reservation is read, as a map.
-    std::string reservation_rules = "{}";
+    DocumentParts parts;  ///< of `document`
 
     const Subnet* subnet(std::uint32_t id) const;
     /// nullptr: the address is of no subnet.

@@ -1,6 +1,7 @@
 #include "domain/reservation.h"
 
 #include <algorithm>
+#include <numeric>
 #include <tuple>
 
 namespace leasehold {
@@ -33,9 +34,14 @@ std::string HostIdentifier::text() const {
     return std::string(name_of(type)) + "=" + to_hex(value, ':');
 }
 
-Reservations::Reservations(std::vector<Reservation> reservations) : all_(std::move(reservations)) {
-    std::ranges::stable_sort(all_, {}, sort_key);
-    for (std::uint32_t i = 0; i < all_.size(); ++i) {
+Reservations::Reservations(std::vector<Reservation> reservations) : written_(reservations.size()) {
+    std::vector<std::uint32_t> order(reservations.size());
+    std::iota(order.begin(), order.end(), 0U);
+    std::ranges::stable_sort(order, {}, [&](std::uint32_t i) { return sort_key(reservations[i]); });
+    all_.reserve(order.size());
+    for (std::uint32_t i = 0; i < order.size(); ++i) {
+        written_[order[i]] = i;
+        all_.push_back(std::move(reservations[order[i]]));
         if (all_[i].address) by_address_.push_back(i);
     }
     std::ranges::stable_sort(by_address_, {}, [&](std::uint32_t i) {

@@ -94,6 +94,8 @@ class Reservations {
     bool empty() const { return all_.empty(); }
     /// Ascending by identifier, then by subnet.
     const std::vector<Reservation>& all() const { return all_; }
+    /// In the order in which they were given.
+    const Reservation& written(std::size_t place) const { return all_[written_.at(place)]; }
     /// nullptr: there is none.
     const Reservation* find(const HostIdentifier& identifier, std::uint32_t subnet_id) const;
     /// Is one of those that keep this address there (several, if ip-reservations-unique is false)
@@ -107,13 +109,14 @@ class Reservations {
         }
         return false;
     }
-    bool operator==(const Reservations&) const = default;
+    bool operator==(const Reservations& other) const { return all_ == other.all_; }
 
   private:
     std::size_t first_at(const Ip& address, std::uint32_t subnet_id) const;
 
     std::vector<Reservation> all_;
     std::vector<std::uint32_t> by_address_;  ///< of all_; ascending by address, then by subnet
+    std::vector<std::uint32_t> written_;     ///< of all_
 };
 
 }  // namespace leasehold

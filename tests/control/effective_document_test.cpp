@@ -1,12 +1,16 @@
 // What config-get shows can be changed, tested and loaded again, as clients of Kea's API do.
 #include <gtest/gtest.h>
 
+#include <chrono>
 #include <filesystem>
 #include <fstream>
+#include <iostream>
 #include <sstream>
 
+#include "config/document/section.h"
 #include "control/effective_document.h"
 #include "control/envelope.h"
+#include "control/host_json.h"
 #include "control/requests.h"
 #include "tests/config/parsing.h"
 #include "tests/control/small_frontend.h"
@@ -23,7 +27,8 @@ std::string text_of(const std::filesystem::path& path) {
 
 Json ask(test::SmallFrontend& frontend, const std::string& command, const Json& arguments) {
     const Json request{{"command", command}, {"arguments", arguments}};
-    return Json::parse(*answer_unix(request.dump(), {}, frontend), nullptr, false);
+    return Json::parse(*answer_unix(request.dump(), {}, frontend, &frontend.access), nullptr,
+                       false);
 }
 
 TEST(EffectiveDocument, LoadsAgainAsTheSameConfiguration) {
@@ -61,6 +66,72 @@ TEST(EffectiveDocument, OfDhcpv6IsTheSameConfigurationToo) {
         ++shown;
     }
     EXPECT_GE(shown, 20U);
+}
+
+void expect_parts_of_the_whole(const Config& config) {
+    Json dhcp = effective_document(config)[numbered("Dhcp", config.family)];
+    EXPECT_EQ(effective_classes(config).size(), dhcp["client-classes"].size());
+    EXPECT_TRUE(std::ranges::equal(effective_classes(config), dhcp["client-classes"]));
+    std::vector<Json> whole;
+    const auto add_hosts = [&](Json& around, const Json& id) {
+        for (const Json& host : around["reservations"]) whole.emplace_back(host)["subnet-id"] = id;
+    };
+    const auto add_subnets = [&](Json& around) {
+        for (Json& subnet : around[numbered("subnet", config.family)]) {
+            EXPECT_EQ(effective_subnet(*config.subnet(subnet["id"]), config), subnet);
+            add_hosts(subnet, subnet["id"]);
+        }
+    };
+    add_hosts(dhcp, kGlobalReservations);
+    for (std::size_t place = 0; place < config.shared_networks.size(); ++place) {
+        Json& network = dhcp["shared-networks"][place];
+        EXPECT_EQ(network["name"], config.shared_networks[place].name);
+        EXPECT_EQ(effective_network(place, config), network);
+        add_subnets(network);
+    }
+    add_subnets(dhcp);
+    std::vector<Json> hosts = hosts_of_file(config, {});
+    complete_hosts(hosts, config);
+    EXPECT_EQ(hosts, whole);
+}
+
+TEST(EffectiveDocument, HasThePartsThatAreShownByThemselves) {
+    for (const char* folder : {"tests/configurations", "tests/configurations6"}) {
+        for (const auto& entry : std::filesystem::directory_iterator(folder)) {
+            SCOPED_TRACE(entry.path().string());
+            const LoadedConfig loaded = config_test::parse(text_of(entry.path()));
+            if (loaded.config) expect_parts_of_the_whole(*loaded.config);
+            if (loaded.config6) expect_parts_of_the_whole(*loaded.config6);
+        }
+    }
+    expect_parts_of_the_whole(config_test::loaded(R"({"Dhcp4": {"comment": "\\\"],{:\\",
+        "subnet4": [{"subnet": "10.0.2.0/24", "reservations": [{"flex-id": "'\"}'"}]}],
+        "shared-networks": [{"name": "a", "subnet4": [{"subnet": "10.0.0.0/24"}]},
+                            {"name": "b", "subnet4": [{"subnet": "10.0.1.0/24"}]}]}})"));
+}
+
+/// Stork and scripts ask for one subnet after the other.
+TEST(EffectiveDocument, ShowsEachOfManySubnetsInLinearTime) {
+    constexpr std::uint32_t kSubnets = 1000;
+    Json subnets = Json::array();
+    for (std::uint32_t id = 1; id <= kSubnets; ++id) {
+        subnets.push_back({{"id", id},
+                           {"subnet", Ip::v4(0x0a000000 + (id << 8U)).text() + "/24"},
+                           {"reservations", {{{"hw-address", "02:00:00:00:00:01"}}}}});
+    }
+    test::SmallFrontend frontend;
+    frontend.file = Json{{"Dhcp4", {{"subnet4", subnets}}}}.dump();
+    ASSERT_TRUE(frontend.reload());
+    const auto start = std::chrono::steady_clock::now();
+    for (std::uint32_t id = 1; id <= kSubnets; ++id) {
+        const std::string total = "subnet[" + std::to_string(id) + "].total-addresses";
+        EXPECT_TRUE(ask(frontend, "statistic-get", {{"name", total}})["arguments"].contains(total));
+        EXPECT_EQ(ask(frontend, "subnet4-get", {{"id", id}})["result"], 0);
+        EXPECT_EQ(ask(frontend, "reservation-get-all", {{"subnet-id", id}})["result"], 0);
+    }
+    const std::chrono::duration<double> took = std::chrono::steady_clock::now() - start;
+    std::cout << kSubnets << " subnets in " << took.count() << " s\n";
+    EXPECT_LT(took.count(), 30);
 }
 
 constexpr const char* kShownByKea[] = {"allocator",

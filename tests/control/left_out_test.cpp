@@ -122,6 +122,15 @@ TEST_F(KeptSockets, AreThoseOfAControlAgentWithItsPasswords) {
     EXPECT_EQ(sockets(), before);
 }
 
+TEST_F(KeptSockets, ComeBackInWhatConfigWriteWrote) {
+    load(kWithAgent);
+    send("config-write");
+    Json written = Json::parse(frontend_.file);
+    written["Control-agent"]["http-port"] = 8002;
+    send("config-set", written);
+    EXPECT_EQ(std::ranges::count(sockets(), 8002, &ControlSocketConfig::port), 1);
+}
+
 TEST_F(KeptSockets, AreNotThatOfAnAgentWhosePlaceTheCommandTakes) {
     load(kWithAgent);
     send("config-set", {{"Dhcp4", listening_at(8002)}});

@@ -67,20 +67,6 @@ std::string map(const ConfigNode& node, Scope scope) {
     return "{" + entries + "}";
 }
 
-std::string part_of_map(const ConfigNode& node, Scope scope,
-                        std::initializer_list<std::string_view> keys) {
-    ConfigNode part;
-    for (const std::string_view key : keys) {
-        const ConfigNode* child = node.find(key);
-        if (child == nullptr) continue;
-        part.keys.emplace_back(key);
-        part.children.push_back(*child);
-    }
-    return map(part, scope);
-}
-
-Scope server_scope(Family family) { return family == Family::V4 ? Scope::Dhcp4 : Scope::Dhcp6; }
-
 }  // namespace
 
 std::string json_quoted(std::string_view text) {
@@ -103,18 +89,14 @@ std::string json_quoted(std::string_view text) {
 std::string json_document(const ConfigNode& root, Family family) {
     const std::string name = numbered("Dhcp", family);
     const ConfigNode* dhcp = root.find(name);
-    const Scope scope = server_scope(family);
+    const Scope scope = family == Family::V4 ? Scope::Dhcp4 : Scope::Dhcp6;
     return "{" + json_quoted(name) + ":" + (dhcp == nullptr ? "{}" : map(*dhcp, scope)) + "}";
 }
 
 std::string json_agent(const ConfigNode& root) {
-    return part_of_map(root, Scope::File, {"Control-agent"});
-}
-
-std::string json_reservation_rules(const ConfigNode& root, Family family) {
-    const ConfigNode* dhcp = root.find(numbered("Dhcp", family));
-    if (dhcp == nullptr) return "{}";
-    return part_of_map(*dhcp, server_scope(family), {"option-def", "ip-reservations-unique"});
+    const ConfigNode* agent = root.find("Control-agent");
+    return agent == nullptr ? "{}"
+                            : R"({"Control-agent":)" + map(*agent, Scope::ControlAgent) + "}";
 }
 
 }  // namespace leasehold

@@ -16,8 +16,7 @@ std::string json_quoted(std::string_view text);
 /// same text.
 std::string json_document(const ConfigNode& root, Family family);
 
-/// Config::agent_document and Config::reservation_rules, in the same form.
+/// Config::agent_document, in the same form.
 std::string json_agent(const ConfigNode& root);
-std::string json_reservation_rules(const ConfigNode& root, Family family);
 
 }  // namespace leasehold

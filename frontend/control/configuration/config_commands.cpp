@@ -1,6 +1,5 @@
 // The configuration: config-get, config-hash-get, config-test, config-set, config-reload.
 #include "config/document/section.h"
-#include "control/caller.h"
 #include "control/command_table.h"
 #include "control/configuration/config_hash.h"
 #include "control/configuration/config_relationships.h"
@@ -62,6 +61,7 @@ Result<std::string> document_in(const Json& arguments, const ControlledFrontend&
         return fail("Missing mandatory '" + numbered("Dhcp", configs.main_family()) +
                     "' parameter.");
     }
+    if (arguments.contains("Control-agent")) document["Control-agent"] = arguments["Control-agent"];
     for (const auto& [key, value] : arguments.items()) {
         // What config-get has put there may come back.
         if (key == "hash" || document.contains(key)) continue;
@@ -69,9 +69,6 @@ Result<std::string> document_in(const Json& arguments, const ControlledFrontend&
     }
     const Json before = written_document(configs);
     document = with_kept_settings(document, before);
-    if (has_hidden_secrets(document)) {
-        return fail("a password is hidden by '*****': ask config-get as an admin, who sees them");
-    }
     return check_named_files(document, before).map([&] { return to_text(document); });
 }
 

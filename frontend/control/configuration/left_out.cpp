@@ -99,7 +99,7 @@ Json with_kept_settings(const Json& sent, const Json& in_use) {
     }
     for (const Kept& kept : kKept) keep_setting(kept, sent, in_use, document);
     const auto agent = in_use.find("Control-agent");
-    if (agent == in_use.end() || !agent->is_object()) return document;
+    if (agent == in_use.end() || !agent->is_object() || sent.contains(agent.key())) return document;
     for (const auto& section : sent.items()) {
         if (replaces_agent(document[section.key()], *agent)) document.erase(agent.key());
     }

@@ -1,6 +1,7 @@
 // What this frontend counts, and how many leases its cluster has: statistic-get, statistic-get-all,
 // stat-lease4-get, stat-lease6-get. Of leases and subnets there is one sample, the newest.
 #include <algorithm>
+#include <charconv>
 #include <limits>
 #include <map>
 #include <memory>
@@ -49,38 +50,45 @@ void add_count(Statistics& all, const std::string& prefix, LeaseKind kind,
     add("reclaimed-declined-addresses", count.reclaimed_declined);
 }
 
-/// Of the server, its subnets and their pools. Without `counts` only what there is to give.
-void add_leases(Statistics& all, const Config& config, LeaseKind kind, const LeaseCounts* counts) {
+/// Of a subnet and its pools. Without `counts` only what there is to give.
+void add_leases(Statistics& all, const Subnet& subnet, LeaseKind kind, const LeaseCounts* counts) {
     const auto [pool_word, leases] = words_of(kind);
     const std::string total = "total-" + leases;
-    for (const Subnet& subnet : config.subnets) {
-        const std::string of_subnet = "subnet[" + std::to_string(subnet.id) + "].";
-        all[of_subnet + total];
-        for (const Pool& pool : subnet.pools_of(kind)) {
-            const std::string of_pool =
-                of_subnet + pool_word + "[" + std::to_string(pool.pool_id) + "].";
-            const bool is_first = all.emplace(of_pool + total, 0).second;
-            add_total(all[of_pool + total], pool.size());
-            add_total(all[of_subnet + total], pool.size());
-            if (counts == nullptr || !is_first) continue;
-            const auto counted = counts->pools.find({kind, subnet.id, pool.pool_id});
-            add_count(all, of_pool, kind,
-                      counted != counts->pools.end() ? counted->second : LeaseCount{});
-        }
-        if (counts != nullptr) add_count(all, of_subnet, kind, counts->of(kind, subnet.id));
+    const std::string of_subnet = "subnet[" + std::to_string(subnet.id) + "].";
+    all[of_subnet + total];
+    for (const Pool& pool : subnet.pools_of(kind)) {
+        const std::string of_pool =
+            of_subnet + pool_word + "[" + std::to_string(pool.pool_id) + "].";
+        const bool is_first = all.emplace(of_pool + total, 0).second;
+        add_total(all[of_pool + total], pool.size());
+        add_total(all[of_subnet + total], pool.size());
+        if (counts == nullptr || !is_first) continue;
+        const auto counted = counts->pools.find({kind, subnet.id, pool.pool_id});
+        add_count(all, of_pool, kind,
+                  counted != counts->pools.end() ? counted->second : LeaseCount{});
     }
-    if (counts == nullptr) return;
+    if (counts != nullptr) add_count(all, of_subnet, kind, counts->of(kind, subnet.id));
+}
+
+void add_sums(Statistics& all, LeaseKind kind, const LeaseCounts& counts) {
     LeaseCount sum;
-    for (const auto& [pool, count] : counts->pools) {
+    for (const auto& [pool, count] : counts.pools) {
         if (pool.kind == kind) sum += count;
     }
     add_count(all, "", kind, sum);
 }
 
+/// "pkt4-sent", "subnet[1].v6-allocation-fail": the first digit of a counter's own name tells.
+bool is_of(const Configs& asked, std::string_view counter) {
+    const std::size_t digit = counter.find_first_of("46", counter.find('.') + 1);
+    return digit == std::string_view::npos ||
+           asked.of(counter[digit] == '4' ? Family::V4 : Family::V6) != nullptr;
+}
+
 /// What happened in the subnets that there are: "subnet[1].v4-lease-reuses".
-void add_events(Statistics& all, const ControlledFrontend& frontend) {
+void add_events(Statistics& all, const ControlledFrontend& frontend, const Configs& asked) {
     for (const auto& [name, value] : frontend.counters()) {
-        if (!name.starts_with("subnet[")) continue;
+        if (!name.starts_with("subnet[") || !is_of(asked, name)) continue;
         const std::string subnet = name.substr(0, name.find('.') + 1);
         if (all.contains(subnet + "total-addresses") || all.contains(subnet + "total-nas")) {
             all[name] = value;
@@ -94,43 +102,64 @@ std::shared_ptr<const LeaseCounts> whole_counts(const ControlledFrontend& fronte
     return counts != nullptr && counts->complete ? counts : nullptr;
 }
 
-Json statistics(ControlledFrontend& frontend, const std::string& wanted) {
+/// No subnet has this id.
+constexpr std::uint32_t kNoSubnet = 0;
+
+/// Those of the server, and of the subnets: of all, or of `only` one.
+Json statistics(ControlledFrontend& frontend, const Configs& asked,
+                std::optional<std::uint32_t> only) {
     Statistics values;
     const auto counts = whole_counts(frontend);
-    const Configs configs = frontend.configs();
-    for (const Family family : configs.families()) {
+    for (const Family family : asked.families()) {
+        const Config& config = *asked.of(family);
+        std::span<const Subnet> subnets = config.subnets;
+        if (only) {
+            const Subnet* subnet = config.subnet(*only);
+            subnets = {subnet, subnet == nullptr ? 0U : 1U};
+        }
         for (const LeaseKind kind : kinds_of(family)) {
-            add_leases(values, *configs.of(family), kind, counts.get());
+            for (const Subnet& subnet : subnets) add_leases(values, subnet, kind, counts.get());
+            if (counts != nullptr) add_sums(values, kind, *counts);
         }
     }
-    add_events(values, frontend);
+    add_events(values, frontend, asked);
     Json all = counter_samples(frontend);
+    std::erase_if(all.get_ref<Json::object_t&>(),
+                  [&](const auto& counter) { return !is_of(asked, counter.first); });
     const std::string now = kea_time(frontend.host_time());
     for (const auto& [name, value] : values) all[name] = Json::array({Json::array({value, now})});
-    if (wanted.empty()) return all;
-    const auto found = all.find(wanted);
-    return found == all.end() ? Json::object() : Json{{wanted, *found}};
+    return all;
 }
 
-CommandAnswer statistic_get_all(const Json&, ControlledFrontend& frontend) {
-    return {CommandResult::Done, "", statistics(frontend, "")};
+CommandAnswer statistic_get_all(const Json&, ControlledFrontend& frontend, const Configs& asked) {
+    return {CommandResult::Done, "", statistics(frontend, asked, std::nullopt)};
 }
 
-CommandAnswer statistic_global_get_all(const Json&, ControlledFrontend& frontend) {
-    Json all = statistics(frontend, "");
-    for (auto at = all.begin(); at != all.end();) {
-        at = at.key().starts_with("subnet[") ? all.erase(at) : std::next(at);
+CommandAnswer statistic_global_get_all(const Json&, ControlledFrontend& frontend,
+                                       const Configs& asked) {
+    return {CommandResult::Done, "", statistics(frontend, asked, kNoSubnet)};
+}
+
+std::uint32_t subnet_in(std::string_view statistic) {
+    constexpr std::string_view kStart = "subnet[";
+    std::uint32_t id = kNoSubnet;
+    if (statistic.starts_with(kStart)) {
+        std::from_chars(statistic.data() + kStart.size(), statistic.data() + statistic.size(), id);
     }
-    return {CommandResult::Done, "", std::move(all)};
+    return id;
 }
 
-CommandAnswer statistic_get(const Json& arguments, ControlledFrontend& frontend) {
+CommandAnswer statistic_get(const Json& arguments, ControlledFrontend& frontend,
+                            const Configs& asked) {
     const auto name = arguments.find("name");
     if (name == arguments.end() || !name->is_string() ||
         name->get_ref<const std::string&>().empty()) {
         return failed("'name' parameter is missing, or no text");
     }
-    return {CommandResult::Done, "", statistics(frontend, name->get<std::string>())};
+    const auto& wanted = name->get_ref<const std::string&>();
+    const Json all = statistics(frontend, asked, subnet_in(wanted));
+    const auto found = all.find(wanted);
+    return {CommandResult::Done, "", found == all.end() ? Json::object() : Json{{wanted, *found}}};
 }
 
 /// The subnets that are asked for: one, a range, or all.
