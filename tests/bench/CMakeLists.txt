@@ -4,6 +4,9 @@ if(benchmark_FOUND)
     file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
     add_executable(bench ${sources} ../store/contract_words.cpp)
     target_link_libraries(bench PRIVATE test_beds leasehold_cluster benchmark::benchmark_main)
+    leasehold_batches(bench)
+    # Inlined, its operator delete seems to free what malloc did not give.
+    set_source_files_properties(allocations.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     target_include_directories(bench PRIVATE ${CMAKE_SOURCE_DIR})
 endif()
 
