@@ -265,9 +265,16 @@ Json failure(const Json& asked, const CommandAnswer& answer) {
     return told;
 }
 
+CommandAnswer about_entry(const std::string& list, std::size_t place, CommandAnswer refusal) {
+    refusal.text = list + "[" + std::to_string(place) + "]: " + refusal.text;
+    return refusal;
+}
+
 /// Nothing is changed if any of it cannot be read.
 CommandAnswer bulk_apply(const LeaseCommand& command) {
     Arguments arguments(command.arguments);
+    constexpr std::string_view kLists[] = {"deleted-leases", "leases"};
+    arguments.refuse_slips(kLists);
     const Json& deleted = arguments.list("deleted-leases");
     const Json& leases = arguments.list("leases");
     if (!arguments.has("deleted-leases") && !arguments.has("leases")) {
@@ -282,12 +289,13 @@ CommandAnswer bulk_apply(const LeaseCommand& command) {
     for (const Json& one : deleted) {
         Arguments of_lease(one);
         unwanted.push_back(find_lease(of_lease, {one, command.config, command.leases}));
-        if (of_lease.wrong()) return *of_lease.wrong();
+        if (of_lease.wrong())
+            return about_entry("deleted-leases", unwanted.size() - 1, *of_lease.wrong());
     }
     for (const Json& one : leases) {
         Arguments of_lease(one);
         wanted.push_back(wanted_lease(of_lease, command.config));
-        if (of_lease.wrong()) return *of_lease.wrong();
+        if (of_lease.wrong()) return about_entry("leases", wanted.size() - 1, *of_lease.wrong());
     }
     std::size_t count = 0;
     Json failures = Json::object();

@@ -9,6 +9,10 @@
 namespace leasehold {
 namespace {
 
+constexpr std::string_view kLeaseKeywords[] = {
+    "client-id",  "cltt",     "comment",    "duid", "expire",       "force-create", "fqdn-fwd",
+    "fqdn-rev",   "hostname", "hw-address", "iaid", "ip-address",   "pool-id",      "preferred-lft",
+    "prefix-len", "state",    "subnet-id",  "type", "user-context", "valid-lft"};
 constexpr std::uint64_t kExpireMax = std::numeric_limits<std::int64_t>::max();
 
 /// Whoever released a lease keeps nothing of it.
@@ -161,6 +165,7 @@ LeaseKind kind_in(Arguments& arguments, Family family) {
 WantedLease wanted_lease(Arguments& arguments, const Config& config) {
     WantedLease wanted;
     Lease& lease = wanted.lease;
+    arguments.refuse_slips(kLeaseKeywords);
     read_place(arguments, config, lease);
     wanted.subnet = subnet_for(arguments, config, lease);
     read_client(arguments, lease);

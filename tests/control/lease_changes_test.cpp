@@ -88,6 +88,24 @@ TEST(LeaseCommands, MeanTheLeaseInUseOfADeviceThatHasTwo) {
     EXPECT_EQ(desk.ask("lease4-get", named)["arguments"]["ip-address"], "10.0.0.1");
 }
 
+TEST(LeaseCommands, RefuseAMisspeltArgumentAndOverlookAStrangeOne) {
+    const auto added_with = [](const std::string& key) {
+        return Desk().ask(
+            "lease4-add",
+            {{"ip-address", "10.0.0.1"}, {"hw-address", "02:00:00:00:00:01"}, {key, 60}});
+    };
+    EXPECT_EQ(added_with("valid-lifetime")["text"],
+              "unsupported argument 'valid-lifetime': write 'valid-lft'");
+    for (const char* key : {"host-name", "clientid", "expires"})
+        EXPECT_EQ(added_with(key)["result"], 1) << key;
+    for (const char* key : {"cltt", "origin", "origin-id", "update-ddns", "remote", "id"}) {
+        EXPECT_EQ(added_with(key)["result"], 0) << key;
+    }
+    const Json bulk{{"deleted-leases", Json::array()}, {"lease", Json::array()}};
+    EXPECT_EQ(Desk().ask("lease6-bulk-apply", bulk)["text"],
+              "unsupported argument 'lease': write 'leases'");
+}
+
 TEST(LeaseCommands, CopyALeaseWithoutEnd) {
     Desk desk;
     const std::int64_t now = desk.frontend.host_time().us / 1'000'000;
