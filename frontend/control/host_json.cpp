@@ -177,7 +177,13 @@ Result<WantedHost> wanted_host(const Json& reservation, const Config& config) {
     wanted.host = *read;
     wanted.is_shared = rules.value("ip-reservations-unique", Json()) == false;
     std::string classes;
-    for (const std::string& name : read->classes) classes += (classes.empty() ? "" : ",") + name;
+    for (const std::string& name : read->classes) {
+        if (read_stored_classes(name) != ClassNames{name}) {
+            return fail("client-classes: a hosts database cannot keep the name '" + name +
+                        "': rename the class, without commas and without blanks at its ends");
+        }
+        classes += (classes.empty() ? "" : ",") + name;
+    }
     const Cell options = cell_of(reservation.value("option-data", Json()));
     Json context = reservation.value("user-context", Json());
     if (reservation.contains("comment")) context.emplace("comment", reservation["comment"]);

@@ -184,15 +184,16 @@ CommandAnswer get_host_page(const HostCommand& command) {
     std::uint64_t from = arguments.long_number("from");
     std::uint32_t source = arguments.number("source-index", 0);
     if (arguments.has("subnet-id")) search.subnet_id = arguments.number("subnet-id");
+    const Target target = target_in(arguments);
     if (arguments.wrong()) return *arguments.wrong();
     std::vector<Json> page;
-    if (source == 0) {
+    if (source == 0 && target.file) {
         page = hosts_of_file(command.config, search, from);
         complete_hosts(page, command.config);
         from = page.empty() ? 0 : from + page.size();
     }
     if (page.empty()) source = std::max(source, 1U);
-    while (page.empty() && source <= command.tables.size()) {
+    while (page.empty() && target.database && source <= command.tables.size()) {
         const auto stored = command.tables[source - 1]->page(command.config.family, search, from);
         if (!stored) return failed(stored.error().message);
         add_stored(command, stored->hosts, page);
