@@ -72,13 +72,12 @@ std::string misspelt(const Command& command) {
     return "unsupported argument '" + wrong->first + "': write '" + right(wrong->first) + "'";
 }
 
-/// Those of the command's service, or all if it names none of ours.
-Configs asked(const Command& command, const Configs& served) {
+Asked asked(const Command& command, const Configs& served) {
     const std::string_view service =
         command.services.size() == 1 ? trimmed(command.services[0]) : "";
-    if (service == "dhcp4" && served.v4 != nullptr) return {served.v4, nullptr};
-    if (service == "dhcp6" && served.v6 != nullptr) return {nullptr, served.v6};
-    return served;
+    if (service == "dhcp4" && served.v4 != nullptr) return {{served.v4, nullptr}};
+    if (service == "dhcp6" && served.v6 != nullptr) return {{nullptr, served.v6}};
+    return {served, command.is_for_agent};
 }
 
 }  // namespace

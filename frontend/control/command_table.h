@@ -13,15 +13,21 @@
 
 namespace leasehold {
 
+/// Whom a command is sent to, where Kea has several programs.
+struct Asked {
+    Configs configs;        ///< of the service that it names, or else all
+    bool is_agent = false;  ///< as Command::is_for_agent
+};
+
 struct CommandRow {
     /// Runs on the control server's thread, and keeps others waiting.
     using Run = CommandAnswer (*)(const Json& arguments, ControlledFrontend& frontend);
     /// Needs leases, and runs on the thread of their store.
     using RunWithStore = CommandAnswer (*)(const Json& arguments, ControlledFrontend& frontend,
                                            StoreAccess& access);
-    /// As Run, but tells only of the families that were `asked`: the service's, or else all.
+    /// As Run, but only about the families that were `asked`.
     using RunForService = CommandAnswer (*)(const Json& arguments, ControlledFrontend& frontend,
-                                            const Configs& asked);
+                                            const Asked& asked);
     /// Tells who asks what he may do.
     using RunForCaller = CommandAnswer (*)(const Caller& caller);
 

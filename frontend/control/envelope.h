@@ -36,6 +36,8 @@ struct Command {
     std::string name;
     Json arguments;  ///< null: none
     std::vector<std::string> services;
+    bool is_for_agent =
+        false;  ///< over HTTP and without a service: Kea's control agent would answer
 };
 
 /// One JSON map or list, with Kea's comments. Error: what keeps it from being one, and where.

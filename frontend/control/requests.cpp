@@ -49,6 +49,12 @@ bool is_of_other_family(const std::string& command, const std::string& service) 
     return at != std::string::npos && !service.empty() && command[at] != service.back();
 }
 
+CommandAnswer of_other_family(const std::string& command, const std::string& service) {
+    return {CommandResult::Unsupported,
+            "'" + command + "' command not supported. It is not for the service " + service + ".",
+            nullptr};
+}
+
 /// A list with an answer for each service: those that are not ours are other programs', which hear
 /// nothing. What is sent to both of ours is done once, unless it differs by the service. Nothing:
 /// as run_command().
@@ -57,6 +63,7 @@ std::optional<std::string> answer_services(Command command, const Caller& caller
     const std::vector<std::string> own = own_services(frontend);
     std::vector<std::string> services = command.services;
     for (std::string& service : services) service = std::string(trimmed(service));
+    command.is_for_agent = services.empty();
     if (services.empty()) services.emplace_back();
     std::string done, list;
     for (auto at = services.begin(); at != services.end(); ++at) {
@@ -70,7 +77,7 @@ std::optional<std::string> answer_services(Command command, const Caller& caller
         } else if (std::find(services.begin(), at, *at) != at) {
             answer = to_text(to_json(failed("service '" + *at + "' is named a second time")));
         } else if (is_of_other_family(command.name, *at)) {
-            answer = to_text(to_json(not_supported(command.name)));
+            answer = to_text(to_json(of_other_family(command.name, *at)));
         } else {
             if (done.empty() || differs_by_service(command.name)) {
                 if (!at->empty()) command.services = {*at};

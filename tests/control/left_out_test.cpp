@@ -131,6 +131,32 @@ TEST_F(KeptSockets, ComeBackInWhatConfigWriteWrote) {
     EXPECT_EQ(std::ranges::count(sockets(), 8002, &ControlSocketConfig::port), 1);
 }
 
+TEST_F(KeptSockets, AreShownToWhoeverAsksTheControlAgent) {
+    load(kWithAgent);
+    const auto shows_agent = [&](const char* request) {
+        const Json answer = Json::parse(answer_http(request, {}, frontend_).value().body);
+        return answer[0]["arguments"].contains("Control-agent");
+    };
+    EXPECT_TRUE(shows_agent(R"({"command": "config-get"})"));
+    EXPECT_FALSE(shows_agent(R"({"command": "config-get", "service": ["dhcp4"]})"));
+}
+
+TEST(ConfigSet, ForOneServiceUndoesNoChangeOfTheOther) {
+    test::SmallFrontend frontend;
+    frontend.file = "Dhcp4: {}\nDhcp6: {}\n";
+    ASSERT_TRUE(frontend.reload());
+    const auto send = [&](const char* command, const char* service, const Json& arguments) {
+        const Json request{{"command", command}, {"service", {service}}, {"arguments", arguments}};
+        return Json::parse(answer_http(request.dump(), {}, frontend).value().body)[0];
+    };
+    const Json shown = send("config-get", "dhcp4", Json::object())["arguments"];
+    const Json changed{{"Dhcp6", {{"subnet6", {{{"id", 6}, {"subnet", "2001:db8::/64"}}}}}}};
+    EXPECT_EQ(send("config-set", "dhcp4", changed)["result"], 1);
+    EXPECT_EQ(send("config-set", "dhcp6", changed)["result"], 0);
+    EXPECT_EQ(send("config-set", "dhcp4", shown)["result"], 0);
+    EXPECT_NE(frontend.configs().v6->subnet(6), nullptr);
+}
+
 TEST_F(KeptSockets, AreNotThatOfAnAgentWhosePlaceTheCommandTakes) {
     load(kWithAgent);
     send("config-set", {{"Dhcp4", listening_at(8002)}});

@@ -64,6 +64,7 @@ def test_exporters_find_subnets_and_statistics(database):
         expect(all(isinstance(one["id"], int) and one["subnet"] for one in subnets), f"{subnets}")
         statistics = ask_unix(path, "statistic-get-all")["arguments"]
         expect("pkt4-ack-sent" in statistics, f"{sorted(statistics)}")
+        expect("assigned-addresses" not in statistics, "kea-exporter 0.7 stops at this sum")
         for name, samples in statistics.items():
             expect(re.fullmatch(r"(subnet\[\d+\]\.(pool\[\d+\]\.)?)?[a-z0-9-]+", name), f"a name of no use: {name}")
             for value, at in samples:

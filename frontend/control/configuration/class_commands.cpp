@@ -20,20 +20,20 @@ Json classes_of(const Configs& configs) {
     return all;
 }
 
-CommandAnswer class_list(const Json&, ControlledFrontend&, const Configs& asked) {
+CommandAnswer class_list(const Json&, ControlledFrontend&, const Asked& asked) {
     Json names = Json::array();
-    for (const Json& one : classes_of(asked)) names.push_back({{"name", one["name"]}});
+    for (const Json& one : classes_of(asked.configs)) names.push_back({{"name", one["name"]}});
     const std::size_t count = names.size();
     return {count == 0 ? CommandResult::Empty : CommandResult::Done,
             std::to_string(count) + (count == 1 ? " class found" : " classes found"),
             {{"client-classes", std::move(names)}}};
 }
 
-CommandAnswer class_get(const Json& given, ControlledFrontend&, const Configs& asked) {
+CommandAnswer class_get(const Json& given, ControlledFrontend&, const Asked& asked) {
     Arguments arguments(given);
     const std::string name = arguments.text("name");
     if (arguments.wrong()) return *arguments.wrong();
-    for (const Json& one : classes_of(asked)) {
+    for (const Json& one : classes_of(asked.configs)) {
         if (one["name"] != name) continue;
         return {CommandResult::Done,
                 "Class '" + name + "' definition returned",

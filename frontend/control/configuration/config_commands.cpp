@@ -28,13 +28,15 @@ Json document_of(const Config& config, const std::string& server_name) {
     return document;
 }
 
-CommandAnswer config_get(const Json&, ControlledFrontend& frontend) {
-    const Configs configs = frontend.configs();
+CommandAnswer config_get(const Json&, ControlledFrontend& frontend, const Asked& asked) {
+    const Configs& configs = asked.configs;
     const std::string name = frontend.status().name;
     Json document = Json::object();
     for (const Family family : configs.families()) {
         document.update(document_of(*configs.of(family), name));
     }
+    // Tools for Kea's control agent look there for the services.
+    if (asked.is_agent) document.update(Json::parse(configs.main()->agent_document));
     document["hash"] = document_hash(document);
     return {CommandResult::Done, "", std::move(document)};
 }
@@ -45,9 +47,10 @@ CommandAnswer config_hash_get(const Json&, ControlledFrontend& frontend) {
 
 /// The text of the configuration in a command. Where this frontend serves both families, as two
 /// servers of Kea's would, a family that the command leaves out stays as it is.
-Result<std::string> document_in(const Json& arguments, const ControlledFrontend& frontend) {
+Result<std::string> document_in(const Json& arguments, const ControlledFrontend& frontend,
+                                const Asked& asked) {
     if (!arguments.is_object()) return fail("Missing mandatory 'arguments' parameter.");
-    const Configs configs = frontend.configs();
+    const Configs& configs = asked.configs;
     Json document = Json::object();
     for (const Family family : configs.families()) {
         const std::string name = numbered("Dhcp", family);
@@ -57,17 +60,17 @@ Result<std::string> document_in(const Json& arguments, const ControlledFrontend&
         document[name] = *section;
         keep_ids(document[name], *configs.of(family));
     }
+    if (arguments.contains("Control-agent")) document["Control-agent"] = arguments["Control-agent"];
     if (document.empty()) {
         return fail("Missing mandatory '" + numbered("Dhcp", configs.main_family()) +
                     "' parameter.");
     }
-    if (arguments.contains("Control-agent")) document["Control-agent"] = arguments["Control-agent"];
     for (const auto& [key, value] : arguments.items()) {
         // What config-get has put there may come back.
         if (key == "hash" || document.contains(key)) continue;
         return fail("Unsupported '" + key + "' parameter.");
     }
-    const Json before = written_document(configs);
+    const Json before = written_document(frontend.configs());
     document = with_kept_settings(document, before);
     return check_named_files(document, before).map([&] { return to_text(document); });
 }
@@ -78,17 +81,19 @@ CommandAnswer in_use(const ControlledFrontend& frontend) {
             {{"hash", config_hash(frontend.configs())}}};
 }
 
-CommandAnswer config_set(const Json& arguments, ControlledFrontend& frontend) {
-    const auto done = document_in(arguments, frontend).and_then([&](const std::string& document) {
-        return frontend.use(document);
-    });
+CommandAnswer config_set(const Json& arguments, ControlledFrontend& frontend, const Asked& asked) {
+    const auto done =
+        document_in(arguments, frontend, asked).and_then([&](const std::string& document) {
+            return frontend.use(document);
+        });
     return done ? in_use(frontend) : failed(done.error().message);
 }
 
-CommandAnswer config_test(const Json& arguments, ControlledFrontend& frontend) {
-    const auto sane = document_in(arguments, frontend).and_then([&](const std::string& document) {
-        return frontend.check(document);
-    });
+CommandAnswer config_test(const Json& arguments, ControlledFrontend& frontend, const Asked& asked) {
+    const auto sane =
+        document_in(arguments, frontend, asked).and_then([&](const std::string& document) {
+            return frontend.check(document);
+        });
     if (!sane) return failed(sane.error().message);
     return {CommandResult::Done,
             "Configuration seems sane. Control-socket, hook-libraries, and D2 configuration were "

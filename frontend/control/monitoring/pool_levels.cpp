@@ -5,6 +5,24 @@
 namespace leasehold {
 namespace {
 
+/// Kea writes a prefix wherever the range is one.
+std::string kea_text(const IpRange& range) {
+    const ByteView first = range.first.bytes(), last = range.last.bytes();
+    std::size_t length = 0;
+    bool is_prefix = true;
+    for (std::size_t bit = 0; bit < first.size() * 8; ++bit) {
+        const unsigned mask = 0x80U >> (bit % 8);
+        const bool low = (first[bit / 8] & mask) != 0, high = (last[bit / 8] & mask) != 0;
+        if (length == bit && low == high) {
+            ++length;
+        } else if (low || !high) {
+            is_prefix = false;
+        }
+    }
+    return range.first.text() +
+           (is_prefix ? "/" + std::to_string(length) : "-" + range.last.text());
+}
+
 void add_levels(std::vector<PoolLevel>& all, const Subnet& subnet, LeaseKind kind,
                 const PoolCounts& counts) {
     const std::ptrdiff_t first = std::ssize(all);
@@ -17,8 +35,7 @@ void add_levels(std::vector<PoolLevel>& all, const Subnet& subnet, LeaseKind kin
             continue;
         }
         const auto counted = counts.find(key);
-        all.push_back({key, subnet.prefix.text(),
-                       pool.range.first.text() + "-" + pool.range.last.text(),
+        all.push_back({key, subnet.prefix.text(), kea_text(pool.range),
                        static_cast<double>(pool.size()),
                        counted == counts.end() ? LeaseCount{} : counted->second});
     }

@@ -15,7 +15,7 @@ namespace leasehold {
 struct PoolLevel {
     CountedPool pool;
     std::string subnet;  ///< "192.0.2.0/24"
-    std::string range;   ///< "192.0.2.10-192.0.2.99": of the first of them
+    std::string range;   ///< "192.0.2.10-192.0.2.99" or "192.0.2.0/25": of the first of them
     double size = 0;
     LeaseCount leases;
 };

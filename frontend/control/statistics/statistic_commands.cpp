@@ -131,13 +131,16 @@ Json statistics(ControlledFrontend& frontend, const Configs& asked,
     return all;
 }
 
-CommandAnswer statistic_get_all(const Json&, ControlledFrontend& frontend, const Configs& asked) {
-    return {CommandResult::Done, "", statistics(frontend, asked, std::nullopt)};
+CommandAnswer statistic_get_all(const Json&, ControlledFrontend& frontend, const Asked& asked) {
+    Json all = statistics(frontend, asked.configs, std::nullopt);
+    // Kea 3.0 lacks these sums, and kea-exporter 0.7 stops at them.
+    for (const char* sum : {"assigned-addresses", "assigned-nas", "assigned-pds"}) all.erase(sum);
+    return {CommandResult::Done, "", std::move(all)};
 }
 
 CommandAnswer statistic_global_get_all(const Json&, ControlledFrontend& frontend,
-                                       const Configs& asked) {
-    return {CommandResult::Done, "", statistics(frontend, asked, kNoSubnet)};
+                                       const Asked& asked) {
+    return {CommandResult::Done, "", statistics(frontend, asked.configs, kNoSubnet)};
 }
 
 std::uint32_t subnet_in(std::string_view statistic) {
@@ -150,14 +153,14 @@ std::uint32_t subnet_in(std::string_view statistic) {
 }
 
 CommandAnswer statistic_get(const Json& arguments, ControlledFrontend& frontend,
-                            const Configs& asked) {
+                            const Asked& asked) {
     const auto name = arguments.find("name");
     if (name == arguments.end() || !name->is_string() ||
         name->get_ref<const std::string&>().empty()) {
         return failed("'name' parameter is missing, or no text");
     }
     const auto& wanted = name->get_ref<const std::string&>();
-    const Json all = statistics(frontend, asked, subnet_in(wanted));
+    const Json all = statistics(frontend, asked.configs, subnet_in(wanted));
     const auto found = all.find(wanted);
     return {CommandResult::Done, "", found == all.end() ? Json::object() : Json{{wanted, *found}}};
 }

@@ -74,7 +74,7 @@ def run(chosen, bench):
         url = f"http://{servers[0].address}:{PORT}/"
         servers[0].knows_its_pools()
         say("waiting until all leases are counted")
-        until(lambda: "assigned-addresses" in ask(bench.wire.client, url, "statistic-get-all")["arguments"], 7200,
+        until(lambda: "declined-addresses" in ask(bench.wire.client, url, "statistic-get-all")["arguments"], 7200,
               "all leases to be counted")
         # Otherwise PostgreSQL cleans up after the counting while the runs are measured.
         bench.database(kind).settle()

@@ -123,6 +123,17 @@ TEST(KeaExporter, ShowsSubnetsAndPools) {
     EXPECT_EQ(page.find("} 4\n"), std::string::npos) << "of a subnet that is gone";
 }
 
+TEST(KeaExporter, NamesAPoolByItsPrefixIfItIsOne) {
+    test::SmallFrontend frontend;
+    frontend.file =
+        "Dhcp4: {subnet4: [{id: 7, subnet: 192.0.2.0/24, pools: [{pool: 192.0.2.128 - "
+        "192.0.2.191}]}]}";
+    ASSERT_TRUE(frontend.reload());
+    expect_line(
+        shown(frontend, "/metrics/kea-exporter"),
+        R"(kea_dhcp4_addresses_total{subnet="192.0.2.0/24",subnet_id="7",pool="192.0.2.128/26"} 64)");
+}
+
 TEST(Pages, TellWhetherClientsAreServed) {
     test::SmallFrontend frontend;
     EXPECT_EQ(shown(frontend, "/readyz"), "ok\n");
