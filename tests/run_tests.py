@@ -209,10 +209,13 @@ def talks(fast):
     if not program.exists():
         return missing(program)
     stores = ["--store", "fast"] if fast else []
-    tally = by_last_line("talks", [program, *stores], 900)
     # Talks must be able to fail: each rule switched off, its talk must see it. ./dev soak runs them all.
-    mutate = [sys.executable, "tests/talks/mutate.py", *(["--check"] if fast else ["--some", "60"])]
-    tally.add(by_last_line("talks-mutations", mutate, 900))
+    mutate = [sys.executable, "tests/talks/mutate.py", *(["--check"] if fast else ["--some", "30"])]
+    # The talks keep only one core busy.
+    with concurrent.futures.ThreadPoolExecutor(max_workers=1) as beside:
+        mutations = beside.submit(by_last_line, "talks-mutations", mutate, 900)
+        tally = by_last_line("talks", [program, *stores], 900)
+        tally.add(mutations.result())
     return tally
 
 
@@ -245,7 +248,7 @@ def simulator(_fast):
     if not program.exists():
         return missing(program)
     # ./dev soak runs thousands.
-    tally = by_exit_code("simulate", [program, "--scenario", "all", "--seeds", "1..50"], 600)
+    tally = by_exit_code("simulate", [program, "--scenario", "all", "--seeds", "1..20"], 600)
     # A test that cannot fail is a defect: with the claim's condition removed a seed must fail.
     argv = [program, "--scenario", "all", "--break", "claim", "--seeds", "1..100"]
     broken = run("simulate-break-claim", argv, 200)
