@@ -21,7 +21,7 @@ option(BUILD_TESTING "Build the tests too" ${LEASEHOLD_TESTS_THERE})
 if(NOT BUILD_TESTING AND NOT LEASEHOLD_FUZZ AND NOT DEFINED CMAKE_UNITY_BUILD)
     set(CMAKE_UNITY_BUILD ON)
 endif()
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 16)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are none, and scanning preprocesses each file twice
 
 # The compiler cache works across clones: paths below the source directory are made relative.
 find_program(CCACHE_PROGRAM ccache)
@@ -48,10 +48,22 @@ endif()
 # Several files as one: what is in an unnamed namespace then seems to come from a header.
 if(CMAKE_UNITY_BUILD)
     add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
-    # It has the names of a whole enumeration as its own.
-    set_source_files_properties(frontend/domain/expression/parser_values.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
-    # Instantiates the same templates as responder.cpp, each with the functions that it has.
-    set_source_files_properties(frontend/server/packets/responder_pools.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+    set_source_files_properties(
+        frontend/domain/expression/parser_values.cpp  # imports all names of an enumeration
+        frontend/server/packets/responder_pools.cpp   # instantiates the same class templates as responder.cpp
+        frontend/server/control/control_http.cpp      # Boost.Beast makes it slower than the rest of its folder
+        PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+endif()
+
+# The package and the image hold the very programs that were tested, so every release build is hardened like
+# Debian's packages. Tests link the same libraries, but need no hardening of their own.
+if(CMAKE_BUILD_TYPE STREQUAL Release)
+    set(LEASEHOLD_HARDENING -fstack-protector-strong -fstack-clash-protection -Werror=format-security
+        -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2)
+    if(CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)
+        list(APPEND LEASEHOLD_HARDENING -fcf-protection)
+    endif()
+    add_link_options(LINKER:-z,relro,-z,now)
 endif()
 
 find_package(Threads REQUIRED)
@@ -75,6 +87,14 @@ function(leasehold_floor name folder)
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/${folder}/*.cpp)
     list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
     add_library(leasehold_${name} STATIC ${sources})
+    # Each folder is one batch, so an edit or a new file recompiles only its own folder.
+    foreach(source ${sources})
+        cmake_path(GET source PARENT_PATH parent)
+        cmake_path(GET parent FILENAME batch)
+        set_source_files_properties(${source} PROPERTIES UNITY_GROUP ${batch})
+    endforeach()
+    set_target_properties(leasehold_${name} PROPERTIES UNITY_BUILD_MODE GROUP)
+    target_compile_options(leasehold_${name} PRIVATE ${LEASEHOLD_HARDENING})
     target_include_directories(leasehold_${name} PUBLIC ${PROJECT_SOURCE_DIR}/frontend ${PROJECT_SOURCE_DIR})
     target_link_libraries(leasehold_${name} PUBLIC ${ARGN})
     if(LEASEHOLD_FUZZ)  # only the floors that a target links
@@ -124,6 +144,8 @@ if(NOT LEASEHOLD_FUZZ)
     add_executable(leasehold-admin admin/main.cpp)
     target_link_libraries(leasehold-admin PRIVATE leasehold_admin CLI11::CLI11)
     target_include_directories(leasehold-admin PRIVATE ${PROJECT_BINARY_DIR}/generated)
+    target_compile_options(leasehold PRIVATE ${LEASEHOLD_HARDENING})
+    target_compile_options(leasehold-admin PRIVATE ${LEASEHOLD_HARDENING})
     if(PROJECT_IS_TOP_LEVEL)
         include(packaging/install.cmake)
     endif()

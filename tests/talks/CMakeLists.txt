@@ -5,8 +5,3 @@ leasehold_batches(talks)
 target_include_directories(talks PRIVATE ${CMAKE_CURRENT_SOURCE_DIR} ${CMAKE_SOURCE_DIR})
 target_link_libraries(talks PRIVATE leasehold_server test_beds CLI11::CLI11)
 add_test(NAME talks COMMAND talks --store fast WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
-
-# mutate.py puts an object of its own in the place of one file's, so these files are compiled by themselves.
-file(STRINGS mutations.txt mutated REGEX "^in ")
-list(TRANSFORM mutated REPLACE "^in +" ${PROJECT_SOURCE_DIR}/frontend/)
-set_source_files_properties(${mutated} DIRECTORY ${PROJECT_SOURCE_DIR} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
