@@ -82,13 +82,14 @@ def main():
     parser.add_argument("--suite", help="all of this suite: system (default), compose, soak")
     parser.add_argument("names", nargs="*", metavar="NAME", help="parts of the names of the cases to run")
     options = parser.parse_args()
+    if options.only:
+        topic = options.only.partition(".")[0]
+        sys.exit(run_in_process(next(case for case in find_cases(HERE, topic) if case.name == options.only)))
     suite = options.suite or (None if options.names else "system")
     cases = [
         case for case in find_cases(HERE)
         if suite in (None, case.suite) and (not options.names or any(name in case.name for name in options.names))
     ]
-    if options.only:
-        sys.exit(run_in_process(next(case for case in find_cases(HERE) if case.name == options.only)))
     if options.list:
         print("\n".join(case.name for case in cases))
         sys.exit(0)

@@ -6,11 +6,12 @@ import inspect
 import os
 
 
-def case(*databases, seconds=60, suite="system"):
-    """Marks a test: it runs once per database named, or once without one, and may take `seconds`.
-    A suite of its own keeps what takes the whole machine away from what measures time."""
+def case(*databases, seconds=60, suite="system", soak=()):
+    """Marks a test: it runs once for each database named, or once without one, and may take `seconds`.
+    `soak` names further databases, on which only `./dev soak` repeats the test."""
     def mark(function):
-        function.databases, function.seconds, function.suite = databases or (None,), seconds, suite
+        function.suites = {database: suite for database in databases or (None,)} | dict.fromkeys(soak, "soak")
+        function.seconds = seconds
         return function
 
     return mark
@@ -29,10 +30,10 @@ class Case:
         self.function(*([self.database] if self.database else []))
 
 
-def find_cases(directory):
-    """Every test_* function of every test_*.py, as cases named file.function[database]."""
+def find_cases(directory, topic="*"):
+    """Every test_* function of test_<topic>.py, as cases named topic.function[database]."""
     found = []
-    for path in sorted(glob.glob(os.path.join(directory, "test_*.py"))):
+    for path in sorted(glob.glob(os.path.join(directory, f"test_{topic}.py"))):
         module = importlib.import_module(os.path.basename(path)[:-3])
         functions = [
             function for name, function in inspect.getmembers(module, inspect.isfunction)
@@ -40,9 +41,6 @@ def find_cases(directory):
         ]
         for function in sorted(functions, key=lambda one: one.__code__.co_firstlineno):
             name = f"{module.__name__[5:]}.{function.__name__[5:]}"
-            found += [
-                Case(f"{name}[{database}]" if database else name, function, database, function.seconds,
-                     function.suite)
-                for database in function.databases
-            ]
+            found += [Case(f"{name}[{database}]" if database else name, function, database, function.seconds, suite)
+                      for database, suite in function.suites.items()]
     return found
