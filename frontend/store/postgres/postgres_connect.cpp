@@ -113,24 +113,16 @@ std::string postgres_conninfo(const DatabaseConfig& database, const ConnectTarge
     return text;
 }
 
-PostgresConnection::PostgresConnection(const std::string& conninfo, Session::Deadline deadline)
-    : pqxx::connection_base(policy_), policy_(conninfo, deadline) {
-    init();
-}
-
-PostgresConnection::~PostgresConnection() noexcept { close(); }
-
-pqxx::connectionpolicy::handle PostgresConnection::Policy::do_startconnect(handle before) {
-    if (before != nullptr) return before;
-    std::unique_ptr<PGconn, void (*)(PGconn*)> owned(PQconnectStart(options().c_str()), PQfinish);
-    made = owned.get();
+OwnedPGconn connect_postgres(const std::string& conninfo, Session::Deadline deadline) {
+    OwnedPGconn owned(PQconnectStart(conninfo.c_str()), PQfinish);
+    PGconn* const made = owned.get();
     if (made == nullptr) throw std::bad_alloc();
     for (auto state = PGRES_POLLING_WRITING; state != PGRES_POLLING_OK;) {
         if (state == PGRES_POLLING_FAILED || PQstatus(made) == CONNECTION_BAD) {
             throw pqxx::broken_connection(PQerrorMessage(made));
         }
         const auto left = std::chrono::ceil<std::chrono::milliseconds>(
-            deadline_ - Session::Deadline::clock::now());
+            deadline - Session::Deadline::clock::now());
         const short wanted = state == PGRES_POLLING_READING ? POLLIN : POLLOUT;
         pollfd waiting{PQsocket(made), wanted, 0};
         const auto patience = std::clamp<std::int64_t>(left.count(), 0, 3'600'000);
@@ -139,7 +131,7 @@ pqxx::connectionpolicy::handle PostgresConnection::Policy::do_startconnect(handl
         if (ready <= 0) throw pqxx::broken_connection("timeout expired");
         state = PQconnectPoll(made);
     }
-    return owned.release();
+    return owned;
 }
 
 SessionResult<void> set_up_postgres(const PostgresRun& run) {

@@ -17,36 +17,28 @@ namespace {
 
 using Kind = SessionError::Kind;
 
-/// Notices the server's warnings. One that comes with a commit may be "canceling wait for
-/// synchronous replication", in whatever language the server speaks: then the commit is not proven.
-/// Others (transaction numbers running out, an operator's trigger) prove nothing against it.
-class WarningEar final : public pqxx::errorhandler {
-  public:
-    explicit WarningEar(pqxx::connection_base& connection) : pqxx::errorhandler(connection) {}
-    bool operator()(const char message[]) noexcept override {
-        try {
-            if (doubts_commit(message)) heard_ = message;
-        } catch (const std::bad_alloc&) {
-            heard_.assign("?");  // fits without an allocation
-        }
-        return false;
+/// Listens to the server's warnings. One that comes with a commit may be "canceling wait for
+/// synchronous replication", in the server's language: then the commit is not proven. Others
+/// (transaction numbers running out, an operator's trigger) say nothing against it.
+void keep_commit_warning(void* kept, const PGresult* notice) noexcept {
+    std::string& warning = *static_cast<std::string*>(kept);
+    const char* const message = PQresultErrorMessage(notice);
+    try {
+        if (doubts_commit(message)) warning = message;
+    } catch (const std::bad_alloc&) {
+        warning.assign("?");  // fits without an allocation
     }
-    void forget() { heard_.clear(); }
-    const std::string& heard() const { return heard_; }
-
-  private:
-    std::string heard_;
-};
+}
 
 struct Connection {
     Connection(const std::string& conninfo, Session::Deadline deadline)
-        : connection(conninfo, deadline), warnings(connection), direct(connection) {}
+        : server(connect_postgres(conninfo, deadline)) {
+        PQsetNoticeReceiver(&server.raw(), keep_commit_warning, &commit_warning);
+    }
 
-    PostgresConnection connection;
-    WarningEar warnings;
-    /// Transactions are begun and committed by statements of our own through this.
-    pqxx::nontransaction direct;
-    /// The statements that the server knows by their names, and what they take.
+    std::string commit_warning;  ///< declared first, because `server` writes to it until its end
+    PostgresConnection server;
+    /// The prepared statements, and the types of their parameters.
     std::unordered_map<const Statement*, std::vector<PostgresType>> prepared;
 };
 
@@ -89,24 +81,22 @@ std::string with_advice(const std::string& error) {
     return text;
 }
 
-Cell cell_of(const pqxx::field& field, pqxx::oid type) {
-    if (field.is_null()) return std::monostate();
-    return read_text({field.c_str(), field.size()}, type);
-}
-
 Answer answer_of(const pqxx::result& result) {
     Answer answer;
     answer.affected = static_cast<std::size_t>(result.affected_rows());
-    std::vector<pqxx::oid> types(result.columns());
-    for (pqxx::row_size_type i = 0; i < types.size(); ++i) types[i] = result.column_type(i);
-    answer.rows.reserve(result.size());
-    for (const pqxx::row& from : result) {
-        Row row;
+    std::vector<pqxx::oid> types;
+    for (pqxx::row_size_type i = 0; i < result.columns(); ++i) {
+        types.push_back(result.column_type(i));
+    }
+    answer.rows.reserve(static_cast<std::size_t>(result.size()));
+    for (const auto& from : result) {
+        Row& row = answer.rows.emplace_back();
         row.reserve(types.size());
-        for (pqxx::row_size_type i = 0; i < types.size(); ++i) {
-            row.push_back(cell_of(from[i], types[i]));
+        for (const pqxx::oid type : types) {
+            const auto field = from[static_cast<pqxx::row_size_type>(row.size())];
+            row.push_back(field.is_null() ? Cell()
+                                          : read_text({field.c_str(), field.size()}, type));
         }
-        answer.rows.push_back(std::move(row));
     }
     return answer;
 }
@@ -151,10 +141,7 @@ class PostgresSession final : public Session {
                               std::span<const Argument> arguments) override {
         const bool commits = statement.writes && !in_transaction_;
         return proven(commits, [&](Connection& to) {
-            const std::vector<std::string> values = parameters_of(to, statement, arguments);
-            const std::vector<pqxx::binarystring> parameters(values.begin(), values.end());
-            return to.direct.exec_prepared(statement.name,
-                                           pqxx::prepare::make_dynamic_params(parameters));
+            return to.server.run_prepared(statement.name, parameters_of(to, statement, arguments));
         });
     }
 
@@ -165,31 +152,31 @@ class PostgresSession final : public Session {
                 calls.push_back(
                     {step.statement->name, parameters_of(to, *step.statement, step.arguments)});
             }
-            return run_pipeline(*to.connection.raw(), calls);
+            return run_pipeline(to.server.raw(), calls);
         });
     }
 
     SessionResult<Answer> run_raw(std::string_view sql) override {
         const bool commits = !in_transaction_;
-        return guarded(commits, [&](Connection& to) { return to.direct.exec(std::string(sql)); });
+        return guarded(commits, [&](Connection& to) { return to.server.run(std::string(sql)); });
     }
 
     SessionResult<void> begin() override {
-        auto begun = guarded(false, [](Connection& to) { return to.direct.exec("BEGIN"); });
+        auto begun = guarded(false, [](Connection& to) { return to.server.run("BEGIN"); });
         in_transaction_ = begun.has_value();
         return begun.map([](const Answer&) {});
     }
 
     SessionResult<void> commit() override {
         in_transaction_ = false;
-        return proven(true, [](Connection& to) { return to.direct.exec("COMMIT"); })
+        return proven(true, [](Connection& to) { return to.server.run("COMMIT"); })
             .map([](const Answer&) {});
     }
 
     void rollback() override {
         in_transaction_ = false;
         if (!connected()) return;
-        const auto done = guarded(false, [](Connection& to) { return to.direct.exec("ROLLBACK"); });
+        const auto done = guarded(false, [](Connection& to) { return to.server.run("ROLLBACK"); });
         if (!done) connection_.reset();
     }
 
@@ -224,11 +211,10 @@ class PostgresSession final : public Session {
                                                     std::size_t parameters) {
         const auto known = to.prepared.find(&statement);
         if (known != to.prepared.end()) return known->second;
-        to.connection.prepare(statement.name, statement.text(Dialect::Postgres));
-        to.connection.prepare_now(statement.name);
+        to.server.prepare(statement.name, statement.text(Dialect::Postgres));
         std::vector<PostgresType> types;
-        for (const pqxx::row& row : to.direct.exec(std::string(statements::kParameterTypes) +
-                                                   to.direct.quote(statement.name))) {
+        for (const auto& row : to.server.run(std::string(statements::kParameterTypes) +
+                                             to.server.quote(statement.name))) {
             types.push_back(row[0].as<PostgresType>());
         }
         // As behind a pooler that lends sessions out by the transaction.
@@ -248,7 +234,7 @@ class PostgresSession final : public Session {
         if (!connected()) {
             return tl::unexpected(SessionError{Kind::Lost, where_ + "not connected"});
         }
-        watchdog_.watch(connection_->connection.sock(), deadline_);
+        watchdog_.watch(PQsocket(&connection_->server.raw()), deadline_);
         SessionResult<Answer> answer = caught(commits, call);
         watchdog_.release();
         if (answer) return answer;
@@ -263,14 +249,14 @@ class PostgresSession final : public Session {
     template <class Call>
     SessionResult<Answer> proven(bool commits, Call call) {
         if (connected()) {
-            connection_->warnings.forget();
-            connection_->connection.set_verbosity(commits ? pqxx::connection_base::verbose
-                                                          : pqxx::connection_base::normal);
+            connection_->commit_warning.clear();
+            PQsetErrorVerbosity(&connection_->server.raw(),
+                                commits ? PQERRORS_VERBOSE : PQERRORS_DEFAULT);
         }
         auto answer = guarded(commits, call);
-        if (!answer || !commits || connection_->warnings.heard().empty()) return answer;
+        if (!answer || !commits || connection_->commit_warning.empty()) return answer;
         const SessionError error{Kind::InDoubt, where_ + "the server warned about the commit: " +
-                                                    one_line(connection_->warnings.heard())};
+                                                    one_line(connection_->commit_warning)};
         connection_.reset();
         return tl::unexpected(error);
     }
@@ -279,7 +265,7 @@ class PostgresSession final : public Session {
     SessionResult<Answer> caught(bool commits, Call call) {
         const Kind loss = commits ? Kind::InDoubt : Kind::Lost;
         const auto failed = [&](Kind kind, const std::exception& error, bool unwritten = false) {
-            const bool lost = kind == Kind::Lost || !connection_->connection.is_open();
+            const bool lost = kind == Kind::Lost || !connection_->server.is_open();
             if (lost && !unwritten) kind = loss;
             const bool late = Deadline::clock::now() >= deadline_;
             return tl::unexpected(SessionError{
@@ -287,12 +273,12 @@ class PostgresSession final : public Session {
         };
         try {
             return answer_of(call(*connection_));
-        } catch (const pqxx::sql_error& error) {
-            return failed(kind_of(error.sqlstate()), error, error.sqlstate() == kReadOnly);
         } catch (const pqxx::statement_completion_unknown& error) {
             return failed(Kind::Lost, error);
         } catch (const pqxx::transaction_rollback& error) {
             return failed(Kind::Retry, error);
+        } catch (const pqxx::sql_error& error) {
+            return failed(kind_of(error.sqlstate()), error, error.sqlstate() == kReadOnly);
         } catch (const pqxx::failure& error) {
             return failed(Kind::Lost, error);
         } catch (const std::exception& error) {

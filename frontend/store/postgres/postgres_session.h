@@ -1,5 +1,5 @@
 #pragma once
-// A Session over PostgreSQL. The only part of Leasehold that knows libpqxx, and only in its .cpp.
+// A Session over PostgreSQL. This header shows nothing of libpqxx, which stays within this folder.
 // Every statement of the table is prepared once per connection, and a batch goes as one array per
 // column: one round trip whatever its size.
 

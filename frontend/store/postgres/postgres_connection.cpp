@@ -1,0 +1,116 @@
+#include "store/postgres/postgres_connection.h"
+
+#include <unordered_set>
+#include <utility>
+
+namespace leasehold {
+namespace {
+
+#if PQXX_VERSION_MAJOR < 7
+
+/// libpqxx 6 can adopt a connection only by way of a policy that pretends to make it.
+class AdoptingPolicy final : public pqxx::connectionpolicy {
+  public:
+    explicit AdoptingPolicy(OwnedPGconn established)
+        : pqxx::connectionpolicy(""), established_(std::move(established)) {}
+
+    handle do_startconnect(handle current) override {
+        if (current != nullptr) return current;
+        // The library would reconnect silently, without the settings of the session.
+        if (established_ == nullptr) throw pqxx::broken_connection("the connection was lost");
+        return established_.release();
+    }
+
+  private:
+    OwnedPGconn established_;
+};
+
+class DriverConnection final : public pqxx::connection_base {
+  public:
+    explicit DriverConnection(OwnedPGconn established)
+        : pqxx::connection_base(policy_), policy_(std::move(established)) {
+        init();
+    }
+    ~DriverConnection() noexcept { close(); }
+
+  private:
+    AdoptingPolicy policy_;
+};
+
+DriverConnection adopt(OwnedPGconn established) { return DriverConnection(std::move(established)); }
+
+void prepare_at_once(DriverConnection& connection, const std::string& name,
+                     const std::string& sql) {
+    connection.prepare(name, sql);
+    connection.prepare_now(name);
+}
+
+pqxx::result run_with_binary(pqxx::nontransaction& direct, const std::string& name,
+                             const std::vector<std::string>& values) {
+    const std::vector<pqxx::binarystring> parameters(values.begin(), values.end());
+    return direct.exec_prepared(name, pqxx::prepare::make_dynamic_params(parameters));
+}
+
+#else
+
+using DriverConnection = pqxx::connection;
+
+DriverConnection adopt(OwnedPGconn established) {
+    return pqxx::connection::seize_raw_connection(established.release());
+}
+
+void prepare_at_once(DriverConnection& connection, const std::string& name,
+                     const std::string& sql) {
+    connection.prepare(name, sql);
+}
+
+pqxx::result run_with_binary(pqxx::nontransaction& direct, const std::string& name,
+                             const std::vector<std::string>& values) {
+    pqxx::params parameters;
+    parameters.reserve(values.size());
+    for (const std::string& value : values) parameters.append(pqxx::binary_cast(value));
+#if PQXX_VERSION_MAJOR == 7 && PQXX_VERSION_MINOR < 10
+    return direct.exec_prepared(name, parameters);
+#else
+    return direct.exec(pqxx::prepped(name), parameters);
+#endif
+}
+
+#endif
+
+}  // namespace
+
+struct PostgresConnection::Driver {
+    explicit Driver(OwnedPGconn established)
+        : connection(adopt(std::move(established))), direct(connection) {}
+
+    DriverConnection connection;
+    pqxx::nontransaction direct;
+    std::unordered_set<std::string> prepared;
+};
+
+PostgresConnection::PostgresConnection(OwnedPGconn established)
+    : raw_(established.get()), driver_(std::make_unique<Driver>(std::move(established))) {}
+
+PostgresConnection::~PostgresConnection() = default;
+
+pqxx::result PostgresConnection::run(const std::string& sql) { return driver_->direct.exec(sql); }
+
+void PostgresConnection::prepare(const std::string& name, const std::string& sql) {
+    if (driver_->prepared.contains(name)) return;
+    prepare_at_once(driver_->connection, name, sql);
+    driver_->prepared.insert(name);
+}
+
+pqxx::result PostgresConnection::run_prepared(const std::string& name,
+                                              const std::vector<std::string>& parameters) {
+    return run_with_binary(driver_->direct, name, parameters);
+}
+
+std::string PostgresConnection::quote(const std::string& text) const {
+    return driver_->direct.quote(text);
+}
+
+bool PostgresConnection::is_open() const { return driver_->connection.is_open(); }
+
+}  // namespace leasehold
