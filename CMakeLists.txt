@@ -29,6 +29,10 @@ if(CCACHE_PROGRAM AND NOT CMAKE_CXX_COMPILER_LAUNCHER)
     set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1 ${CCACHE_PROGRAM})
 endif()
 
+if(BUILD_TESTING)
+    list(PREPEND CMAKE_CXX_COMPILER_LAUNCHER ${PROJECT_SOURCE_DIR}/tests/compile_quickly.sh)
+endif()
+
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion)
 # Not where only the programs are built: another compiler warns of other things.
 if(BUILD_TESTING)
@@ -67,7 +71,7 @@ if(CMAKE_BUILD_TYPE STREQUAL Release)
 endif()
 
 find_package(Threads REQUIRED)
-find_package(Boost 1.74 REQUIRED COMPONENTS context)
+find_package(Boost 1.74 CONFIG REQUIRED COMPONENTS context)
 find_package(yaml-cpp REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(nlohmann_json REQUIRED)
@@ -147,6 +151,7 @@ if(NOT LEASEHOLD_FUZZ)
     target_compile_options(leasehold PRIVATE ${LEASEHOLD_HARDENING})
     target_compile_options(leasehold-admin PRIVATE ${LEASEHOLD_HARDENING})
     if(PROJECT_IS_TOP_LEVEL)
+        add_custom_target(programs DEPENDS leasehold leasehold-admin)  # all that is installed
         include(packaging/install.cmake)
     endif()
 endif()

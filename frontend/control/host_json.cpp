@@ -89,10 +89,10 @@ Result<Reservation> read_as_file(Json reservation, const Config& config, Json ar
                      [](const std::string&) { return std::nullopt; });
     if (!loaded.errors.empty()) {
         const ConfigProblem& error = loaded.errors.front();
-        constexpr std::string_view kHost = "reservations[0]";
-        const std::size_t at = error.path.find(kHost);
+        constexpr std::string_view kHostPath = "reservations[0]";
+        const std::size_t at = error.path.find(kHostPath);
         const std::string place =
-            at == error.path.npos ? error.path : error.path.substr(at + kHost.size());
+            at == error.path.npos ? error.path : error.path.substr(at + kHostPath.size());
         return fail((place.starts_with('/') ? place.substr(1) + ": " : "") + error.message);
     }
     const auto& read = config.family == Family::V4 ? loaded.config : loaded.config6;
