@@ -1,105 +1,168 @@
 #!/usr/bin/env python3
-"""The long ones, each bounded: sanitizers, many seeds, hours of fuzz, frontends killed again and again.
+"""Runs what is too long for `./dev test`, part by part, and ends with "N passed, N failed", counting steps.
 
-Ends with one line, N passed, N failed, where a step of the soak is a case. With the defaults it takes
-about four hours on two cores; every length is an argument.
+With the defaults it takes more than a day on two cores, most of it for fuzzing. Name parts to run only those.
 """
-
 import argparse
-import os
+import dataclasses
 import signal
-import subprocess
 import sys
 import time
+from collections.abc import Iterator
 
-from run_tests import BIN, ROOT, Tally
+from runner.counting import Tally, own_network
+from runner.process import BIN, ROOT, Command, interrupt_all, run
+from runner.suites import PYTHON, unit_folders
 
-
-def step(name, argv, timeout):
-    """Runs one step with its output on the terminal; True if it exits with 0 in its time."""
-    print(f"==> soak: {name}", flush=True)
-    start = time.monotonic()
-    try:
-        process = subprocess.Popen([str(a) for a in argv], cwd=ROOT, stdin=subprocess.DEVNULL,
-                                   start_new_session=True)
-    except OSError as error:
-        print(f"==> soak: {name}: FAILED, cannot start it: {error}", flush=True)
-        return False
-    try:
-        good = process.wait(timeout) == 0
-    except subprocess.TimeoutExpired:
-        print(f"    stopped after {timeout} s")
-        os.killpg(process.pid, signal.SIGTERM)
-        try:
-            process.wait(20)
-        except subprocess.TimeoutExpired:
-            os.killpg(process.pid, signal.SIGKILL)
-            process.wait()
-        good = False
-    seconds = time.monotonic() - start
-    print(f"==> soak: {name}: {'done' if good else 'FAILED'} in {seconds:.0f} s", flush=True)
-    return good
+HOUR = 3600
+SYSTEM = [PYTHON, "tests/system/run.py", "--once"]
+FRESH_MACHINE = "tests/debian/fresh_machine.sh"
+Options = argparse.Namespace
 
 
-# The simulator changes stacks (fibers), which neither sanitizer follows; it has one thread anyway.
-LEFT_OUT = ("sim_tests",)
+@dataclasses.dataclass
+class Step:
+    name: str
+    command: Command
+    seconds_max: float = HOUR
+    environment: dict[str, str] = dataclasses.field(default_factory=dict)
 
 
-def sanitizer(preset):
-    """Builds the preset and runs its unit tests."""
-    if not step(f"{preset}: build", ["./dev", "build", preset], 3600):
-        return [False]
-    programs = sorted((ROOT / "build" / preset / "bin").glob("*_tests"))
-    programs = [p for p in programs if p.name not in LEFT_OUT]
-    return [step(f"{preset}: {p.name}", [p, "--gtest_brief=1"], 1800) for p in programs] or [False]
+def gtest(program: object, chosen: str = "*") -> Command:
+    return [*own_network(), program, "--gtest_brief=1", f"--gtest_filter={chosen}"]
 
 
-def main():
-    parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    parser.add_argument("--fuzz-seconds", type=int, default=3600, help="for each target (3600)")
-    parser.add_argument("--seeds", type=int, default=500,
-                        help="of each of the simulator's scenarios, of which there are over 20 (500)")
-    parser.add_argument("--race-rounds", type=int, default=5000, help="of each of eight writers (5000)")
-    parser.add_argument("--checkpoint-seconds", type=int, default=600,
-                        help="of writers and checkpoints on one SQLite file (600)")
-    parser.add_argument("--kills", type=int, default=10, help="system tests with a kill, this often (10)")
-    parser.add_argument("--fresh-machine", action="store_true",
-                        help="also: setup and test in a clean Debian chroot (root, debootstrap)")
-    options = parser.parse_args()
-    good = sanitizer("asan") + sanitizer("tsan")
-    good.append(step("every rule switched off, and missed by its talk",
-                     [sys.executable, "tests/talks/mutate.py"], 3600))
-    good.append(step(f"simulate {options.seeds} seeds of each scenario",
-                     [BIN / "simulate", "--scenario", "all", "--seeds", f"1..{options.seeds}"],
-                     600 + 10 * options.seeds))
-    # Eight writers over a few addresses and clients; and the migrator killed at every single moment.
-    good.append(step(f"race of {options.race_rounds} rounds a writer",
-                     ["env", f"LEASEHOLD_RACE_ROUNDS={options.race_rounds}", BIN / "store_tests",
-                      "--gtest_brief=1", "--gtest_filter=*Writers.*"], 7200))
-    good.append(step(f"checkpoints beside writers for {options.checkpoint_seconds} s",
-                     ["env", f"LEASEHOLD_CHECKPOINT_SECONDS={options.checkpoint_seconds}", BIN / "store_tests",
-                      "--gtest_brief=1", "--gtest_filter=SqliteCheckpoint.*"], 120 + options.checkpoint_seconds))
-    good.append(step("every moment of an upgrade",
-                     ["env", "LEASEHOLD_KILL_STRIDE=1", BIN / "admin_tests", "--gtest_brief=1",
-                      "--gtest_filter=*KilledUpgrade*"], 3600))
+def stores(options: Options) -> Iterator[Step]:
+    """every unit test and talk on every store; long races"""
+    everything = {"LEASEHOLD_SOAK": "1"}
+    for folder in unit_folders():
+        yield Step(f"{folder}_tests", gtest(BIN / f"{folder}_tests"), environment=everything)
+    yield Step("talks", [*own_network(), BIN / "talks"], environment=everything)
+    yield Step(f"a race of {options.race_rounds} rounds for each writer", gtest(BIN / "store_tests", "*Writers.*"), 2 * HOUR,
+               {**everything, "LEASEHOLD_RACE_ROUNDS": str(options.race_rounds)})
+    yield Step(f"checkpoints beside writers for {options.checkpoint_seconds} s", gtest(BIN / "store_tests", "SqliteCheckpoint.*"),
+               600 + options.checkpoint_seconds, {"LEASEHOLD_CHECKPOINT_SECONDS": str(options.checkpoint_seconds)})
+    yield Step("an upgrade killed at every moment", gtest(BIN / "admin_tests", "*KilledUpgrade*"),
+               environment={**everything, "LEASEHOLD_KILL_STRIDE": "1"})
+
+
+def sanitizers(_: Options) -> Iterator[Step]:
+    """the unit tests with the address and thread sanitizers"""
+    for preset in ("asan", "tsan"):
+        yield Step(f"{preset}: build", ["./dev", "build", preset], 3 * HOUR)
+        # The simulator switches stacks, which neither sanitizer follows. It has only one thread anyway.
+        for program in (f"{folder}_tests" for folder in unit_folders() if folder != "sim"):
+            yield Step(f"{preset}: {program}", gtest(ROOT / "build" / preset / "bin" / program))
+
+
+def mutations(_: Options) -> Iterator[Step]:
+    """every rule of mutations.txt is switched off, and its talk must fail"""
+    yield Step("all mutations", [PYTHON, "tests/talks/mutate.py"], 2 * HOUR)
+
+
+def simulator(options: Options) -> Iterator[Step]:
+    """many seeds of every scenario"""
+    yield Step(f"{options.seeds} seeds", [BIN / "simulate", "--scenario", "all", "--seeds", f"1..{options.seeds}"],
+               600 + 10 * options.seeds)
+
+
+def system(options: Options) -> Iterator[Step]:
+    """long system cases, the others on further databases, and repeated kills"""
+    yield Step("the cases of the suite soak", [*SYSTEM, "--jobs", "3", "--suite", "soak"], 2 * HOUR)
     for number in range(1, options.kills + 1):
-        good.append(step(f"kill {number} of {options.kills}",
-                         [sys.executable, "tests/system/run.py", "killed"], 900))
-    good.append(step(f"databases killed {options.kills} times in a row",
-                     ["env", f"LAB_KILLS={options.kills}", sys.executable, "tests/system/run.py", "--jobs", "1",
-                      "the_server_is_killed"], 300 + 240 * options.kills))
-    good.append(step("long system cases", [sys.executable, "tests/system/run.py", "--jobs", "1", "--suite", "soak"],
-                     1800))
-    good.append(step("import 10,000 leases of Kea's",
-                     ["env", "LEASEHOLD_KEA_LEASES=10000", sys.executable, "tests/system/run.py", "--jobs", "1",
-                      "leases_that_kea_gave"], 900))
-    # Targets run one after another: about a dozen decoders at most.
-    good.append(step(f"fuzz {options.fuzz_seconds} s a target",
-                     ["./dev", "fuzz", options.fuzz_seconds], 16 * (options.fuzz_seconds + 120)))
-    if options.fresh_machine:
-        good.append(step("fresh machine", ["bash", "tests/system/fresh_machine.sh"], 5400))
-    tally = Tally(good.count(True), good.count(False))
-    print(tally.text())
+        yield Step(f"kill {number} of {options.kills}", [*SYSTEM, "--suite", "system", "killed"])
+    yield Step(f"databases killed {options.kills} times in a row", [*SYSTEM, "--jobs", "1", "the_server_is_killed"],
+               600 + 240 * options.kills, {"LAB_KILLS": str(options.kills)})
+    yield Step("an import of 10,000 leases of Kea", [*SYSTEM, "--jobs", "1", "leases_that_kea_gave"],
+               environment={"LEASEHOLD_KEA_LEASES": "10000"})
+
+
+def kea3(_: Options) -> Iterator[Step]:
+    """answers and speed beside the Kea 3 of Debian testing"""
+    peer = {"LEASEHOLD_KEA": str(ROOT / "build" / "kea3")}
+    yield Step("install Kea 3", ["tests/debian/install_kea.sh", "testing", peer["LEASEHOLD_KEA"]])
+    yield Step("the same answers", [*SYSTEM, "diff_kea", "classes_kea"], environment=peer)
+    yield Step("a short bench", ["./dev", "bench", "leases", "--runs", "1", "--seconds", "2"], environment=peer)
+
+
+def debian13(_: Options) -> Iterator[Step]:
+    """the demo, the package and all tests on a bare Debian 13"""
+    # The demo comes first, so that it finds only the packages that it installs itself.
+    yield Step("Debian 13", [FRESH_MACHINE, "trixie", "./dev demo && ./dev package && ./dev test"], 3 * HOUR)
+
+
+def testing(_: Options) -> Iterator[Step]:
+    """the programs on a bare Debian testing, and a lease on PostgreSQL and on MariaDB"""
+    packages = "python3 iproute2 procps udhcpc postgresql mariadb-server"
+    command = f"./dev programs && ./dev setup {packages} && tests/system/one_lease.py"
+    yield Step("Debian testing", [FRESH_MACHINE, "testing", command])
+
+
+def image(_: Options) -> Iterator[Step]:
+    """the Dockerfile compiles the programs, on Debian 12 and 13; needs Docker"""
+    yield Step("images from source", [*SYSTEM, "--jobs", "1", "--suite", "image"], 2 * HOUR)
+
+
+def tidy(_: Options) -> Iterator[Step]:
+    """clang-tidy on every file"""
+    yield Step("clang-tidy", [PYTHON, "tests/tidy/changed.py", "--all"], 8 * HOUR)
+
+
+def fuzz(options: Options) -> Iterator[Step]:
+    """every fuzz target, one after the other"""
+    targets = len(list((ROOT / "tests" / "fuzz").glob("fuzz_*.cpp")))
+    yield Step(f"{options.fuzz_seconds} s for each target", ["./dev", "fuzz", options.fuzz_seconds],
+               HOUR + targets * (options.fuzz_seconds + 120))
+
+
+PARTS = {part.__name__: part
+         for part in (stores, mutations, simulator, system, kea3, debian13, testing, image, sanitizers, tidy, fuzz)}
+# These build what they need by themselves.
+WITHOUT_RELEASE_BUILD = {"debian13", "testing", "sanitizers", "tidy", "fuzz"}
+
+
+def passes(part: str, step: Step) -> bool:
+    print(f"==> soak: {part}: {step.name}", flush=True)
+    start = time.monotonic()
+    result = run("soak", step.command, step.seconds_max, step.environment, logged=False)
+    verdict = "done" if result.code == 0 else f"FAILED, it {result.ending}"
+    print(f"==> soak: {part}: {step.name}: {verdict} ({time.monotonic() - start:.0f} s)", flush=True)
+    return result.code == 0
+
+
+def parse_options() -> Options:
+    parser = argparse.ArgumentParser(prog="./dev soak", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter,
+                                     epilog="parts:\n" + "\n".join(f"  {name:<12}{part.__doc__}" for name, part in PARTS.items()))
+    parser.add_argument("--fuzz-seconds", type=int, default=3600, help="for each target (3600)")
+    parser.add_argument("--seeds", type=int, default=500, help="for each of the simulator's scenarios (500)")
+    parser.add_argument("--race-rounds", type=int, default=5000, help="for each of eight writers (5000)")
+    parser.add_argument("--checkpoint-seconds", type=int, default=600, help="of writers and checkpoints on one SQLite file (600)")
+    parser.add_argument("--kills", type=int, default=10, help="how often the system tests with a kill are repeated (10)")
+    parser.add_argument("parts", nargs="*", metavar="PART", help="only these")
+    options = parser.parse_args()
+    if unknown := [name for name in options.parts if name not in PARTS]:
+        parser.error(f"no part '{unknown[0]}'; there are {' '.join(PARTS)}")
+    return options
+
+
+def main() -> int:
+    options = parse_options()
+    parts = options.parts or list(PARTS)
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    tally = Tally()
+    try:
+        if set(parts) - WITHOUT_RELEASE_BUILD and not passes("build", Step("everything", ["./dev", "build"], 2 * HOUR)):
+            tally.fail("the build")
+            parts = []
+        for part, step in ((part, step) for part in parts for step in PARTS[part](options)):
+            if passes(part, step):
+                tally.passed += 1
+            else:
+                tally.fail(f"{part}: {step.name}")
+    except KeyboardInterrupt:
+        interrupt_all()
+        return 130
+    print(*tally.notes, tally.text(), sep="\n")
     return 1 if tally.failed else 0
 
 

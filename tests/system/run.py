@@ -4,17 +4,19 @@ machine.
 
     tests/system/run.py [--list] [--jobs N] [--suite SUITE] [NAME…]
 
-Runs every case whose name contains one of NAMEs (without: all of the suite), one PASS or FAIL line each with its
-seconds, and ends with the names of those that failed and "N passed, N failed". A case that fails shows
-what it said and the end of every log. Most cases measure time, and the machine may be busy: the few that
-fail beside others run once more with nothing beside them, and that counts. Needs root. Each case
-is a process of its own with a limit in time; nothing of it outlives that process."""
+Runs every case whose name contains one of the NAMEs, or the whole suite. Prints PASS or FAIL for each, with its wall
+and processor time, and ends with "N passed, N failed". A case that fails shows what it said and the end of every log.
+It is tried once more, and the last lines name it if it passes then: that is a fault of the test or a race in the
+product. Needs root. Each case is a process with a time limit, and nothing that it starts outlives it."""
 import argparse
 import concurrent.futures
 import os
+import resource
+import shutil
 import signal
 import subprocess
 import sys
+import tempfile
 import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
@@ -25,8 +27,7 @@ from lab.cases import find_cases  # noqa: E402 (the path comes first)
 from lab.process import LabError  # noqa: E402
 from lab.programs import missing  # noqa: E402
 
-
-# More failures than this are no accident of a busy machine.
+# With more failures than this, a second try would only delay the report.
 AGAIN_MAX = 4
 
 
@@ -34,6 +35,8 @@ def run_in_process(case):
     """What a case's own process does."""
     try:
         case.run()
+        used = sum(sum(resource.getrusage(who)[:2]) for who in (resource.RUSAGE_SELF, resource.RUSAGE_CHILDREN))
+        print(f"{used:.1f} s of processor time")
         return 0
     except (LabError, AssertionError, subprocess.TimeoutExpired) as error:
         print(f"{type(error).__name__}: {error}", file=sys.stderr)
@@ -43,9 +46,10 @@ def run_in_process(case):
 def run_bounded(case):
     """Runs the case in a process of its own; (passed, seconds, what it said)."""
     start = time.monotonic()
+    # With a session of its own, a case gets its own share of the processors from the kernel.
     with subprocess.Popen(["setpriv", "--pdeathsig", "TERM", sys.executable, __file__, "--only", case.name],
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-                          errors="replace") as child:
+                          errors="replace", start_new_session=True) as child:
         try:
             said = child.communicate(timeout=case.seconds)[0]
         except subprocess.TimeoutExpired:
@@ -67,19 +71,30 @@ def report(case, passed, seconds, said):
         print(f"      {line}", flush=True)
 
 
-def passes_alone(case):
-    print(f"once more, alone: {case.name}", flush=True)
-    result = run_bounded(case)
-    report(case, *result)
-    return result[0]
+def failures_of(cases, jobs):
+    """Runs the cases, those with the longest limit first; returns those that failed."""
+    failed = []
+    with concurrent.futures.ThreadPoolExecutor(jobs) as pool:
+        running = {pool.submit(run_bounded, case): case for case in sorted(cases, key=lambda case: -case.seconds)}
+        try:
+            for done in concurrent.futures.as_completed(running):
+                report(running[done], *done.result())
+                if not done.result()[0]:
+                    failed.append(running[done])
+        except KeyboardInterrupt:
+            # Dying at once sends SIGTERM to every running case, which then cleans up.
+            shutil.rmtree(os.environ["LAB_SHARED"], ignore_errors=True)
+            os._exit(130)
+    return failed
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
     parser.add_argument("--list", action="store_true", help="print the names of the cases")
-    parser.add_argument("--jobs", type=int, default=3, help="cases at a time (3)")
+    parser.add_argument("--jobs", type=int, default=6, help="cases at a time (6)")
+    parser.add_argument("--once", action="store_true", help="give no case a second try")
     parser.add_argument("--only", help=argparse.SUPPRESS)
-    parser.add_argument("--suite", help="all of this suite: system (default), compose, soak")
+    parser.add_argument("--suite", help="all of this suite: system (default), package, compose, image, soak")
     parser.add_argument("names", nargs="*", metavar="NAME", help="parts of the names of the cases to run")
     options = parser.parse_args()
     if options.only:
@@ -98,15 +113,17 @@ def main():
         print("\n".join(lacks or [f"no case is named {' or '.join(options.names)}"]))
         print("0 passed, 1 failed")
         sys.exit(1)
-    failed = []
-    with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
-        running = {pool.submit(run_bounded, case): case for case in cases}
-        for done in concurrent.futures.as_completed(running):
-            report(running[done], *done.result())
-            if not done.result()[0]:
-                failed.append(running[done])
-    if len(failed) <= AGAIN_MAX and min(options.jobs, len(cases)) > 1:
-        failed = [case for case in failed if not passes_alone(case)]
+    with tempfile.TemporaryDirectory(prefix="leasehold-shared.") as shared:
+        # For what is prepared once and copied by many cases, such as a database's folder.
+        os.chmod(shared, 0o755)
+        os.environ["LAB_SHARED"] = shared
+        failed = at_first = failures_of(cases, options.jobs)
+        if 0 < len(failed) <= AGAIN_MAX and not options.once:
+            print("second tries:", flush=True)
+            failed = failures_of(failed, 1)
+    for case in at_first:
+        if case not in failed:
+            print(f"passed only at its second try: {case.name}")
     for case in failed:
         print(f"failed: {case.name}")
     print(f"{len(cases) - len(failed)} passed, {len(failed)} failed")

@@ -1,10 +1,7 @@
 #!/usr/bin/env python3
 """Proves that talks can fail: switches off each rule of mutations.txt and plays its talk, which must fail.
 
-Usage: mutate.py [--build build/release] [--talks build/bin/talks] [--check] [WORD ...]
-  --check  only that each line still stands in the engine, exactly once
-  WORD     only rules or talks that contain it
-Prints a line for what is wrong, then "N passed, N failed"; exit code 1 if anything failed.
+Prints a line for each fault, then "N passed, N failed"; exits with 1 if anything failed.
 """
 import argparse
 import concurrent.futures
@@ -17,7 +14,12 @@ import tempfile
 from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
-ROOT = HERE.parent.parent
+sys.path.insert(0, str(HERE.parent))
+
+from runner.changes import changed_files  # noqa: E402 (the path comes first)
+from runner.process import ROOT  # noqa: E402
+
+SECONDS_MAX = 600  # for one step
 FRONTEND = ROOT / "frontend"
 
 
@@ -49,6 +51,10 @@ def source_of(mutation):
     return FRONTEND / name if "/" in name else FRONTEND / "domain" / name
 
 
+def talk_of(mutation):
+    return HERE / (mutation["talk"] + ".talk")
+
+
 def mutated(mutation):
     """The source with the rule switched off, or None if its line is not there exactly once."""
     source = source_of(mutation).read_text()
@@ -57,15 +63,36 @@ def mutated(mutation):
     return source.replace(mutation["line"], mutation["off"])
 
 
-def compile_command(build, source):
+def unit_of(build, source):
+    """The entry of compile_commands.json that compiles the source, and the other files of its batch as #includes."""
+    include = f'#include "{source}"'
     for entry in json.loads((build / "compile_commands.json").read_text()):
         if entry["file"] == str(source):
-            words = shlex.split(entry["command"])
-            # Without the compiler's cache and its output; quick rather than optimised, warnings no matter.
-            compiler = next(i for i, word in enumerate(words) if word.endswith(("c++", "g++", "clang++")))
-            words = [w for w in words[compiler:] if w not in ("-Werror", "-O2", "-c", entry["file"])]
-            return words[: words.index("-o")] + ["-O0", "-w"], entry["directory"]
+            return entry, ""
+        if "/Unity/" in entry["file"] and "/tests/" not in entry["file"].removeprefix(str(build)):
+            batch = Path(entry["file"]).read_text()
+            if include in batch:
+                return entry, batch.replace(include, "")
     sys.exit(f"mutate: {source} is not in {build}/compile_commands.json; run ./dev build")
+
+
+def compile_like(entry, text, object_file):
+    """Compiles the text with the entry's options, but unoptimised and without warnings. Returns the errors."""
+    source = object_file.with_suffix(".cpp")
+    source.write_text(text)
+    words = shlex.split(entry["command"])
+    words = [*words[:words.index("-o")], "-O0", "-g0", "-U_FORTIFY_SOURCE", "-w", "-c", source, "-o", object_file]
+    done = subprocess.run(words, cwd=entry["directory"], capture_output=True, text=True, timeout=SECONDS_MAX)
+    return (done.stderr or f"exit code {done.returncode}") if done.returncode else ""
+
+
+def rest_of_batch(build, source, folder):
+    """Compiles the source's batch without it, once for all its mutations. Returns the entry and the object."""
+    entry, others = unit_of(build, source)
+    object_file = folder / ("_".join(source.relative_to(FRONTEND).parts) + ".rest.o")
+    if errors := compile_like(entry, others, object_file):
+        sys.exit(f"mutate: the batch of {source} does not compile without it:\n{errors}")
+    return entry, object_file
 
 
 def link_command(build):
@@ -77,65 +104,65 @@ def link_command(build):
     return words[:end]
 
 
-def run(mutation, build, folder):
-    """Empty if the talk fails with the rule switched off, else what is wrong."""
-    text = mutated(mutation)
-    if text is None:
+def fault_of_text(mutation):
+    if mutated(mutation) is None:
         return f"its line does not stand exactly once in {mutation['in']}"
-    number = mutation["number"]
-    source, object_file, program = (Path(folder) / f"{number}{end}" for end in (".cpp", ".o", ".talks"))
-    source.write_text(text)
-    command, directory = compile_command(build, source_of(mutation))
-    done = subprocess.run(command + ["-c", str(source), "-o", str(object_file)], cwd=directory,
-                          capture_output=True, text=True, timeout=120)
-    if done.returncode:
-        return "the mutation does not compile:\n" + done.stderr
+    return "" if talk_of(mutation).exists() else f"there is no talk {talk_of(mutation).name}"
+
+
+def fault_of_run(mutation, build, entry, rest):
+    """Empty if the talk fails with the rule switched off, else what is wrong."""
+    object_file, program = (rest.parent / f"{mutation['number']}{end}" for end in (".o", ".talks"))
+    if errors := compile_like(entry, mutated(mutation), object_file):
+        return "the mutation does not compile:\n" + errors
     words = link_command(build)
-    words[words.index("-o") + 1] = str(program)
-    # An object of its own wins over the same member of the library.
-    words.insert(words.index("-o"), str(object_file))
-    done = subprocess.run(words, cwd=build, capture_output=True, text=True, timeout=120)
+    output = words.index("-o")
+    # These objects define all that the batch does, so the linker does not take the batch from its library.
+    words[output:output + 2] = [object_file, rest, "-o", program]
+    done = subprocess.run(words, cwd=build, capture_output=True, text=True, timeout=SECONDS_MAX)
     if done.returncode:
         return "the mutation does not link:\n" + done.stderr
-    talk = HERE / (mutation["talk"] + ".talk")
-    if not talk.exists():
-        return f"there is no talk {talk.name}"
-    done = subprocess.run([str(program), "--store", "memory", str(talk)], cwd=ROOT,
-                          capture_output=True, text=True, timeout=60)
+    done = subprocess.run([program, "--store", "memory", talk_of(mutation)], cwd=ROOT, capture_output=True,
+                          timeout=SECONDS_MAX)
     program.unlink()
-    return "" if done.returncode else f"the talk {mutation['talk']} goes on as if nothing was changed"
+    object_file.unlink()
+    return "" if done.returncode else f"the talk {mutation['talk']} passes without the rule"
 
 
-def number_of_commit():
-    """Another one with each commit; 0 where there is none."""
-    head = subprocess.run(["git", "-c", "safe.directory=*", "rev-parse", "--short=7", "HEAD"], cwd=ROOT,
-                          capture_output=True, text=True, check=False).stdout
-    return int(head or "0", 16)
+def faults_of_runs(mutations, build):
+    sources = sorted({source_of(mutation) for mutation in mutations})
+    with tempfile.TemporaryDirectory() as folder, concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
+        batches = dict(zip(sources, pool.map(lambda source: rest_of_batch(build, source, Path(folder)), sources)))
+        return list(pool.map(lambda mutation: fault_of_run(mutation, build, *batches[source_of(mutation)]), mutations))
+
+
+def of_changed_files(mutations, count):
+    """The rules whose talk changed, then those whose source did. Without any, the first rule proves the method."""
+    changed = {ROOT / file for file in changed_files()}
+    touched = [mutation for mutation in mutations if changed & {talk_of(mutation), source_of(mutation)}]
+    return sorted(touched, key=lambda mutation: talk_of(mutation) not in changed)[:count] or mutations[:1]
 
 
 def main():
     parser = argparse.ArgumentParser(description=__doc__.split("\n")[0])
     parser.add_argument("--build", type=Path, default=ROOT / "build" / "release")
-    parser.add_argument("--check", action="store_true", help="only that each line stands in the engine")
-    parser.add_argument("--some", type=int, help="only so many of them, others with each commit")
-    parser.add_argument("words", nargs="*", metavar="WORD")
+    parser.add_argument("--check", action="store_true", help="only check that each rule's line and talk exist")
+    parser.add_argument("--changed", type=int, metavar="N", help="check all, and try at most N whose file or talk changed")
+    parser.add_argument("words", nargs="*", metavar="WORD", help="only the rules or talks that contain it")
     options = parser.parse_args()
     chosen = [m for m in read_mutations()
               if not options.words or any(w in m["rule"] or w in m["talk"] for w in options.words)]
-    if options.some and options.some < len(chosen):
-        step = -(-len(chosen) // options.some)
-        chosen = chosen[number_of_commit() % step::step]
-    with tempfile.TemporaryDirectory() as folder, concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
-        def judge(mutation):
-            if options.check:
-                return "" if mutated(mutation) else f"its line does not stand exactly once in {mutation['in']}"
-            return run(mutation, options.build.resolve(), folder)
-        failed = 0
-        for mutation, problem in zip(chosen, pool.map(judge, chosen)):
-            if problem:
-                failed += 1
-                print(f"FAIL tests/talks/mutations.txt:{mutation['number']}: {mutation['rule']}: {problem}")
-    print(f"{len(chosen) - failed} passed, {failed} failed")
+    faults = {mutation["number"]: fault_of_text(mutation) for mutation in chosen}
+    if not options.check:
+        tried = [mutation for mutation in chosen if not faults[mutation["number"]]]
+        if options.changed:
+            tried = of_changed_files(tried, options.changed)
+        faults.update(zip((mutation["number"] for mutation in tried), faults_of_runs(tried, options.build.resolve())))
+        print(f"{len(tried)} of {len(chosen)} rules were switched off")
+    failed = [mutation for mutation in chosen if faults[mutation["number"]]]
+    for mutation in failed:
+        print(f"FAIL tests/talks/mutations.txt:{mutation['number']}: {mutation['rule']}: {faults[mutation['number']]}")
+    print(f"{len(chosen) - len(failed)} passed, {len(failed)} failed")
     return 1 if failed or not chosen else 0
 
 

@@ -1,96 +1,76 @@
 #!/usr/bin/env python3
-"""clang-tidy on the C++ files that changed: since origin/main and in the working tree.
+"""Runs clang-tidy on the C++ files that changed, and ends with "N passed, N failed[, N skipped]".
 
-    tests/tidy/changed.py [--all] [FILE…]      exit 0: nothing to say; 1: something to do
-
-Where there is no such base (CI has a bare clone of one commit) the files of the last commit are taken,
-and where there is not even that it says so and passes. Bounded: some files, a time for all.
+A changed header is checked through the source file of the same name. Every changed file that is not checked is named.
 """
-
 import argparse
 import concurrent.futures
 import json
+import os
 import pathlib
 import subprocess
 import sys
-import time
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent.parent
-DATABASE = ROOT / "build" / "dev"  # the release has no command for each file
-FILES_MAX = 12
-SECONDS_MAX = 180
-JOBS = 2
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
 
+from runner.changes import changed_files  # noqa: E402 (the path comes first)
+from runner.counting import Tally  # noqa: E402
+from runner.process import ROOT  # noqa: E402
 
-def git(*arguments):
-    """The lines that git prints; nothing when it fails (no such base, no repository)."""
-    run = subprocess.run(["git", "-c", "safe.directory=*", *arguments], cwd=ROOT,
-                         capture_output=True, text=True, check=False)
-    return run.stdout.splitlines() if run.returncode == 0 else []
+DATABASE = ROOT / "build" / "dev"  # the release preset has commands only for batches
+SECONDS_MAX = 900  # for one file
 
 
-def changed_files():
-    """(files, what they are changed against)."""
-    working = git("diff", "--name-only", "HEAD") + git("ls-files", "--others", "--exclude-standard")
-    base = git("merge-base", "HEAD", "origin/main")
-    head = git("rev-parse", "HEAD")
-    if base and base != head:
-        return git("diff", "--name-only", base[0], "HEAD") + working, "origin/main"
-    if working:
-        return working, "the last commit"
-    # Of a shallow clone's only commit git shows every file: too many, and bounded below.
-    return git("show", "--name-only", "--format=", "HEAD"), "the commit before"
+def compiled_files() -> set[str]:
+    subprocess.run(["cmake", "--preset", "dev"], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
+    paths = {pathlib.Path(entry["file"]) for entry in json.loads((DATABASE / "compile_commands.json").read_text())}
+    return {path.relative_to(ROOT).as_posix() for path in paths
+            if path.is_relative_to(ROOT) and not path.is_relative_to(ROOT / "build")}
 
 
-def check(file, deadline):
-    """What clang-tidy says of one file; None when it is content."""
-    patience = deadline - time.monotonic()
-    if patience <= 0:
-        return None
+def findings(file: str) -> str:
+    """Empty if clang-tidy has nothing to say."""
     try:
-        run = subprocess.run(["clang-tidy-14", "--quiet", "-p", DATABASE, file], cwd=ROOT,
-                             capture_output=True, text=True, check=False, timeout=patience)
+        done = subprocess.run(["clang-tidy", "--quiet", "--extra-arg=-Wno-error", "-p", DATABASE, file], cwd=ROOT,
+                              capture_output=True, text=True, check=False, timeout=SECONDS_MAX)
     except subprocess.TimeoutExpired:
-        print(f"clang-tidy: {file}: no answer in the time there is, left out", flush=True)
-        return None
-    return None if run.returncode == 0 else run.stdout + run.stderr
+        return f"{file}: clang-tidy did not finish within {SECONDS_MAX} s"
+    if done.returncode == 0:
+        return ""
+    return f"{done.stdout}{done.stderr}".strip().replace(f"{ROOT}/", "") or f"{file}: clang-tidy exited with {done.returncode}"
 
 
-def main():
+def source_of(file: str) -> str:
+    return str(pathlib.PurePath(file).with_suffix(".cpp"))
+
+
+def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__.splitlines()[0])
-    parser.add_argument("--all", action="store_true", help="the whole tree, however long it takes")
+    parser.add_argument("--all", action="store_true", help="the whole tree, which takes hours")
+    parser.add_argument("--at-most", type=int, metavar="N", help="skip all but N files; those of the programs come first")
+    parser.add_argument("--jobs", type=int, default=os.cpu_count(), help="files at a time")
     parser.add_argument("file", nargs="*", help="only these")
     options = parser.parse_args()
-    commands = DATABASE / "compile_commands.json"
-    subprocess.run(["cmake", "--preset", "dev"], cwd=ROOT, stdout=subprocess.DEVNULL, check=True)
-    known = {pathlib.Path(entry["file"]) for entry in json.loads(commands.read_text())}
-    known = {path.relative_to(ROOT).as_posix() for path in known
-             if path.is_relative_to(ROOT) and not path.is_relative_to(ROOT / "build")}
+    wanted = [file for file in options.file or changed_files() if file.endswith((".h", ".cpp")) and (ROOT / file).exists()]
+    if wrong := sorted(set(options.file) - set(wanted)):
+        parser.error(f"{wrong[0]} is no C++ file; give its path from the top of the repository")
+    compiled = compiled_files() if wanted or options.all else set()
     if options.all:
-        files, against = sorted(known), "nothing: the whole tree"
-    elif options.file:
-        files, against = options.file, "nothing: as named"
-    else:
-        files, against = changed_files()
-    files = sorted({file for file in files if file in known})
-    if not files:
-        print(f"clang-tidy: no C++ source changed against {against}")
-        return 0
-    limited = not options.all and len(files) > FILES_MAX
-    if limited:
-        print(f"clang-tidy: {len(files)} files changed; looking at {FILES_MAX} (--all: at all)")
-        # Evenly through the list, so that no folder is always the one left out.
-        files = files[::-(-len(files) // -FILES_MAX) or 1][:FILES_MAX]
-    deadline = time.monotonic() + (3600 if options.all else SECONDS_MAX)
-    print(f"clang-tidy: {len(files)} files changed against {against}", flush=True)
-    findings = 0
-    with concurrent.futures.ThreadPoolExecutor(JOBS) as pool:
-        for text in pool.map(lambda file: check(file, deadline), files):
+        wanted = list(compiled)
+    files = sorted({source_of(file) for file in wanted} & compiled)[:options.at_most]
+    skipped = sorted(file for file in wanted if source_of(file) not in files)
+    tally = Tally(skipped=len(skipped))
+    with concurrent.futures.ThreadPoolExecutor(options.jobs) as pool:
+        for file, text in zip(files, pool.map(findings, files)):
             if text:
-                findings += 1
-                print(text.strip().replace(f"{ROOT}/", ""), flush=True)
-    print(f"clang-tidy: {findings} of {len(files)} files to mend")
-    return 1 if findings else 0
+                tally.failed += 1
+                print(f"{text}\nfailed: clang-tidy on {file}", flush=True)
+            else:
+                tally.passed += 1
+    if skipped:
+        print(f"skipped: clang-tidy did not check {' '.join(skipped)} (./dev tidy --all does)")
+    print(tally.text())
+    return 1 if tally.failed else 0
 
 
 if __name__ == "__main__":

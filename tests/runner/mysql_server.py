@@ -4,14 +4,18 @@ import os
 import pathlib
 import shutil
 import subprocess
+import threading
 
-ROOT = pathlib.Path(__file__).resolve().parent.parent
+from runner.process import ROOT
+
 VERSION = "8.4"
-INSTALL_SECONDS_MAX = 300
+INSTALL_SECONDS_MAX = 600
+
+_installing = threading.Lock()
 
 
 def folder() -> pathlib.Path:
-    """Where it is, or is to be: LEASEHOLD_MYSQL; else for root a folder that the user mysql can read too."""
+    """The folder that LEASEHOLD_MYSQL names, or a default. That of root must be readable by the user mysql."""
     given = os.environ.get("LEASEHOLD_MYSQL")
     if given:
         return pathlib.Path(given)
@@ -20,7 +24,12 @@ def folder() -> pathlib.Path:
 
 
 def install() -> str:
-    """Installs it if it is missing. Returns why it cannot; nothing: it is there."""
+    """Installs MySQL if it is missing. Returns why that is impossible, or an empty string."""
+    with _installing:
+        return _install()
+
+
+def _install() -> str:
     place = folder()
     if (place / "bin" / "mysqld").exists():
         return ""

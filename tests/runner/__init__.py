@@ -1,0 +1,1 @@
+"""The parts of `./dev test`: running a program, counting its cases, the suites, and their schedule."""

@@ -1,0 +1,101 @@
+#!/usr/bin/env python3
+"""Tests of `./dev` and its runner: a run that should fail does, and its last lines say why."""
+import contextlib
+import io
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+import unittest
+from unittest import mock
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent))
+
+from runner import suites  # noqa: E402 (the path comes first)
+from runner.counting import Tally, by_exit_code, by_last_line  # noqa: E402
+from runner.process import ROOT  # noqa: E402
+from runner.schedule import Schedule  # noqa: E402
+
+
+def counted(script: str, seconds_max: float = 120) -> Tally:
+    return by_last_line("runner-test-sample", ["sh", "-c", script], seconds_max)
+
+
+class Counting(unittest.TestCase):
+    def test_a_program_that_counts_nothing_has_failed(self) -> None:
+        self.assertEqual(counted("true").text(), "0 passed, 1 failed")
+
+    def test_a_crash_after_the_last_line_is_a_failure(self) -> None:
+        tally = counted("echo 3 passed, 0 failed; kill -KILL $$")
+        self.assertEqual((tally.text(), tally.notes), ("3 passed, 1 failed", ["failed: runner-test-sample died of signal 9"]))
+
+    def test_a_program_that_takes_too_long_fails_even_if_it_then_ends_well(self) -> None:
+        tally = counted("trap 'echo 1 passed, 0 failed; exit 0' TERM; sleep 600 & wait", 0.2)
+        self.assertEqual(tally.failed, 1)
+        self.assertIn("was stopped after 0.2 s", tally.notes[0])
+
+    def test_a_second_try_is_kept_for_the_last_lines(self) -> None:
+        tally = counted("echo passed only at its second try: a.b; echo 2 passed, 0 failed")
+        self.assertEqual((tally.text(), tally.notes), ("2 passed, 0 failed", ["passed only at its second try: a.b"]))
+
+    def test_a_program_that_must_fail_may_not_pass(self) -> None:
+        self.assertEqual(by_exit_code("runner-test-sample", ["true"], 120, expected=1).failed, 1)
+
+    def test_processor_time_includes_children(self) -> None:
+        burn = f"{sys.executable} -c 'import time\nwhile time.process_time() < 0.2: pass'; true"
+        self.assertGreaterEqual(counted(burn).processor_seconds, 0.19)
+
+
+class Choosing(unittest.TestCase):
+    def test_names_belong_to_the_suite_before_them(self) -> None:
+        chosen = suites.parse_words(["unit", "server", "Responder*", "talks"])
+        self.assertEqual(chosen, {"unit": ("server", "Responder*"), "talks": ()})
+
+    def test_a_folder_needs_only_its_own_program(self) -> None:
+        self.assertEqual(suites.unit(suites.Choice(("server", "Responder*"))).targets, ["server_tests"])
+
+    def test_a_misspelt_name_is_refused(self) -> None:
+        self.assertRaises(suites.UsageError, suites.parse_words, ["units"])
+        self.assertRaises(suites.UsageError, suites.unit, suites.Choice(("sever",)))
+        self.assertRaises(suites.UsageError, suites.talks, suites.Choice(("no such talk",)))
+
+    def test_a_suite_in_which_no_case_ran_has_failed(self) -> None:
+        with contextlib.redirect_stdout(io.StringIO()):
+            total = Schedule({"unit": suites.Plan([], {"nothing": Tally})}, quick=False).run()
+        self.assertEqual(total.notes, ["failed: unit has no case of that name"])
+
+    def test_without_docker_compose_is_skipped_unless_it_is_required(self) -> None:
+        with mock.patch.dict(os.environ, PATH=""):
+            optional, required = (suites.compose(suites.Choice(required=must)).jobs["compose"]() for must in (False, True))
+        self.assertEqual((optional.text(), required.text()), ("0 passed, 0 failed, 1 skipped", "0 passed, 1 failed"))
+        self.assertIn("apt-get install docker.io", optional.notes[0])
+
+
+class WithoutApt(unittest.TestCase):
+    def setup_with(self, *tools: str, flags: str = "") -> subprocess.CompletedProcess[str]:
+        """Runs `./dev setup` on a system that has only these tools, and those of any Unix."""
+        with tempfile.TemporaryDirectory() as folder:
+            for tool in ("bash", "dirname", "readlink", "sort", "c++", "pkg-config", *tools):
+                os.symlink(str(shutil.which(tool)), f"{folder}/{tool}")
+            return subprocess.run([ROOT / "dev", "setup"], env={"PATH": folder, "CXXFLAGS": flags}, capture_output=True,
+                                  text=True, check=False)
+
+    def test_it_goes_on_if_the_libraries_are_there(self) -> None:
+        done = self.setup_with("cmake", "ninja")
+        self.assertEqual(done.returncode, 0, done.stderr)
+
+    def test_it_names_what_is_missing(self) -> None:
+        done = self.setup_with("cmake", flags="-nostdinc")
+        self.assertEqual(done.returncode, 1)
+        self.assertIn("ninja (Debian's package: ninja-build)", done.stderr)
+        self.assertIn("<pqxx/pqxx> (Debian's package: libpqxx-dev)", done.stderr)
+        self.assertNotIn("cmake", done.stderr)
+
+
+if __name__ == "__main__":
+    result = unittest.main(exit=False).result
+    failed = len(result.failures) + len(result.errors)
+    print(f"{result.testsRun - failed} passed, {failed} failed")
+    sys.exit(1 if failed else 0)
