@@ -3,18 +3,18 @@
 # Plain Dockerfile syntax: the classic builder and BuildKit both build it. A mirror or proxy for apt comes
 # in by Docker's own build arguments (--build-arg http_proxy=…), never by this file.
 
-FROM debian:bookworm-slim AS build
+# Debian 12 or 13: --build-arg BASE=debian:trixie-slim
+ARG BASE=debian:bookworm-slim
+
+FROM $BASE AS build
 WORKDIR /src
 # The packages first: they change seldom, and their layer is then not made again.
 COPY dev ./
 RUN ./dev programs --setup
 COPY . .
-RUN ./dev programs
-# What the programs link to, as names of Debian's packages: nobody keeps a second list of them by hand.
-RUN ldd build/bin/leasehold build/bin/leasehold-admin | awk '$2 == "=>" { print $1 }' | sort -u \
- | while read -r library; do dpkg-query --search "*/$library"; done | cut -d: -f1 | sort -u >runtime-packages
+RUN ./dev programs && ./dev runtime-packages >runtime-packages
 
-FROM debian:bookworm-slim
+FROM $BASE
 COPY --from=build /src/runtime-packages /tmp/
 RUN apt-get update -q \
  && DEBIAN_FRONTEND=noninteractive xargs -a /tmp/runtime-packages \

@@ -1,5 +1,6 @@
 # For the demo profile: Debian's DHCP relay and a DHCP client, which know nothing of Leasehold.
-FROM debian:bookworm-slim
+ARG BASE=debian:bookworm-slim
+FROM $BASE
 # No service starts while packages are set up.
 RUN printf '#!/bin/sh\nexit 101\n' >/usr/sbin/policy-rc.d && chmod 755 /usr/sbin/policy-rc.d \
  && apt-get update -q \

@@ -5,7 +5,7 @@ import time
 from lab import until
 from lab.cases import case
 from lab.claims import expect
-from lab.compose import Composition, address_of
+from lab.compose import Composition
 from lab.process import run
 
 THREE = ("--scale", "frontend=3")
@@ -16,10 +16,10 @@ GIVEN = re.compile(r"^client: (bound|renew) ([\d.]+)/24 from server ([\d.]+) for
 GIVEN6 = re.compile(r"^client6: (?:BOUND6|RENEW6|REBIND6) (\S+) for \d+ s$", re.MULTILINE)
 
 
-def given(composition, count=1, seconds=45):
+def given(composition, count=1, seconds=120):
     """The client's newest lease, as soon as it was told `count` times: (word, address, server, lifetime)."""
     return until(lambda: GIVEN.findall(composition.said("client"))[count - 1:], seconds,
-                 f"the client to be given a lease {count} times")[-1]
+                 f"the client to be given a lease {count} times", pause=1)[-1]
 
 
 def times_given(composition):
@@ -47,6 +47,17 @@ def ended_well(composition, killed):
     for container in composition.containers("frontend"):
         code, wanted = container["State"]["ExitCode"], 137 if container["Id"] == killed else 0
         expect(code == wanted, f"{container['Name']} ended with {code}, not {wanted}")
+
+
+def compiles_and_serves(release):
+    with Composition(compiled_on=release) as composition:
+        composition.up("--build", seconds=3000)
+        system = composition.inside("frontend", "cat", "/etc/os-release")
+        expect(f"VERSION_CODENAME={release}" in system, f"the image is not of {release}: {system}")
+        has_only_the_rights_it_needs(composition)
+        _, address, _, _ = given(composition)
+        expire(composition, address)
+        print(f"the client has {address}")
 
 
 @case(seconds=1200, suite="compose")
@@ -87,13 +98,23 @@ def test_the_client_keeps_its_address_when_the_container_that_answered_is_killed
 def test_a_router_in_a_network_of_ipv6_keeps_its_address_and_its_prefix():
     with Composition("docker/compose-ipv6.yml") as composition:
         composition.up("--build", *THREE, seconds=900)
-        leases = until(lambda: len(found := set(GIVEN6.findall(composition.said("client6")))) == 2 and found, 60,
-                       "the router to be given an address and a prefix")
+        leases = until(lambda: len(found := set(GIVEN6.findall(composition.said("client6")))) == 2 and found, 120,
+                       "the router to be given an address and a prefix", pause=1)
         print(f"client6 has {' and '.join(sorted(leases))}")
         run("docker", "kill", next(one["Id"] for one in composition.containers("frontend")
                                    if "DHCP6_PD_LEASE_ALLOC" in run("docker", "logs", one["Id"])))
         told = len(GIVEN6.findall(composition.said("client6")))
-        renewed = until(lambda: GIVEN6.findall(composition.said("client6"))[told + 1:], 45, "the router to renew")
+        renewed = until(lambda: GIVEN6.findall(composition.said("client6"))[told + 1:], 120, "the router to renew", pause=1)
         expect(set(renewed) <= leases, f"the router had {leases}, now it has {renewed}")
         rows = composition.query("SELECT count(*) FROM leasehold.lease6 WHERE state = 0 AND expire > now()")
         expect(rows == "2", f"lease6 has {rows} leases")
+
+
+@case(seconds=3600, suite="image")
+def test_the_image_is_compiled_from_source_on_debian_12():
+    compiles_and_serves("bookworm")
+
+
+@case(seconds=3600, suite="image")
+def test_the_image_is_compiled_from_source_on_debian_13():
+    compiles_and_serves("trixie")

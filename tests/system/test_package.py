@@ -3,7 +3,6 @@ import glob
 import json
 import os
 import re
-import time
 
 from lab import Lab, until
 from lab.bare_machine import BareMachine
@@ -77,12 +76,18 @@ def ends_when_it_stands_still(systemd):
                             "printf '[Service]\nWatchdogSec=6\n' > /run/systemd/system/leasehold.service.d/test.conf")
     systemd.run("systemctl", "daemon-reload")
     systemd.run("systemctl", "restart", SERVICE)
-    time.sleep(8)  # while it works nothing happens
+
+    def last_sign_of_life():
+        return int(systemd.run("systemctl", "show", "--value", "--property=WatchdogTimestampMonotonic", SERVICE)) / 1e6
+
+    # While the frontend works, its signs of life go on for longer than the watchdog waits.
+    first = last_sign_of_life()
+    until(lambda: last_sign_of_life() > first + 6, 60, "the frontend to keep the watchdog quiet", pause=1)
     before = main_process(systemd)
     expect(systemd.run("systemctl", "show", "--value", "--property=NRestarts", SERVICE).strip() == "0", "restarted")
     systemd.run("systemctl", "kill", "--signal=STOP", SERVICE)
-    until(lambda: main_process(systemd) not in ("0", before), 40, "systemd to restart a frontend that stands still")
-    until(lambda: systemd.run("systemctl", "is-active", SERVICE, check=False).strip() == "active", 20, "its start")
+    until(lambda: main_process(systemd) not in ("0", before), 90, "systemd to restart a frontend that stands still", pause=1)
+    until(lambda: systemd.run("systemctl", "is-active", SERVICE, check=False).strip() == "active", 60, "its start", pause=1)
 
 
 @case("sqlite", seconds=600, suite="package")
@@ -164,6 +169,7 @@ def test_it_is_installed_edited_started_upgraded_removed_and_purged(database):
 @case(suite="package")
 def test_it_is_built_with_the_packages_that_dev_installs():
     with open(f"{ROOT}/dev", encoding="utf-8") as dev, open(f"{ROOT}/debian/control", encoding="utf-8") as control:
-        wanted = re.search(r"^PROGRAM_PACKAGES=\((.*?)^\)", dev.read(), re.MULTILINE | re.DOTALL).group(1).split()
+        table = re.search(r"PROGRAM_PACKAGES=\((.*?)^\)", dev.read(), re.MULTILINE | re.DOTALL).group(1)
+        wanted = re.findall(r"\[(\S+)\]=", table)
         named = re.findall(r"^ ([\w.+-]+),?$", control.read().partition("\n\n")[0], re.MULTILINE)
     expect(sorted([*wanted, "help2man"]) == sorted(named), f"./dev: {sorted(wanted)}, debian/control: {sorted(named)}")

@@ -1,4 +1,4 @@
-"""A bare Debian 12 without a compiler, as a folder (debootstrap), into which packages are installed and whose
+"""A bare Debian of this machine's release, as a folder without a compiler. Packages are installed into it, and their
 services run as systemd would start them."""
 import configparser
 import contextlib
@@ -7,6 +7,7 @@ import shlex
 import shutil
 import time
 
+from lab.debian import bare_root
 from lab.process import run
 
 MOUNTS = ("proc", "sys", "dev")
@@ -47,10 +48,10 @@ class Booted:
         return run("nsenter", f"--target={self.init()[0]}", "--all", "--", *CLEAN, *argv, **keywords)
 
     def is_up(self):
-        for _ in range(60):
+        for _ in range(240):
             if not self.process.alive:
                 return False
-            if self.init() and "running" in self.run("systemctl", "is-system-running", "--wait", check=False):
+            if self.init() and "running" in self.run("systemctl", "is-system-running", "--wait", seconds=120, check=False):
                 return True
             time.sleep(0.5)
         return False
@@ -65,13 +66,9 @@ class BareMachine:
         self.folder = os.path.abspath(folder)
 
     def __enter__(self):
-        run("debootstrap", "--variant=minbase", "bookworm", self.folder, seconds=300)
-        # This machine knows how to reach its archive: sources, proxy, certificates.
-        shutil.copytree("/etc/apt", f"{self.folder}/etc/apt", dirs_exist_ok=True, symlinks=True)
-        shutil.copy("/etc/resolv.conf", f"{self.folder}/etc/resolv.conf")
+        run("cp", "--archive", bare_root(), self.folder, seconds=300)
         for mount in MOUNTS:
             run("mount", "--bind", f"/{mount}", f"{self.folder}/{mount}")
-        self.run("apt-get", "update", "--quiet=2", seconds=120)
         return self
 
     def __exit__(self, *_):
@@ -99,7 +96,7 @@ class BareMachine:
 
     def apt(self, *words):
         """apt-get, which says no to every question."""
-        return self.run("apt-get", "--yes", "--no-install-recommends", *words, seconds=300)
+        return self.run("apt-get", "--yes", "--no-install-recommends", *words, seconds=600)
 
     def read(self, path):
         with open(self.folder + path, encoding="utf-8") as file:

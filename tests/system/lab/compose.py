@@ -8,36 +8,11 @@ import subprocess
 import sys
 import tempfile
 
+from lab import images
 from lab.process import LabError, run, until
 from lab.programs import ROOT
 
-# Makes an engine and images available where there are none: on a machine without a registry.
-PREPARE = os.environ.get("LEASEHOLD_DOCKER_UP", os.path.join(os.path.dirname(ROOT), "shared/tools/docker-up.sh"))
-PUBLIC_IMAGES = ["debian:bookworm-slim", "postgres:17"]
 PROJECT = "leasehold-test"
-
-
-def engine_answers():
-    return bool(shutil.which("docker")) and subprocess.run(["docker", "info"], capture_output=True,
-                                                           check=False).returncode == 0
-
-
-def prepare_engine():
-    """A Docker engine with Compose that has the public images or can pull them; what was started for that,
-    to be stopped at the end, or None."""
-    answered = engine_answers()
-    if os.access(PREPARE, os.X_OK):
-        run(PREPARE, *PUBLIC_IMAGES, seconds=300)
-    if not engine_answers():
-        raise LabError("No Docker engine answers `docker info`, and this test needs one: start it, or install "
-                       f"docker.io and docker-compose. (There is no {PREPARE} to do that either.)")
-    return None if answered else stop_engine
-
-
-def stop_engine():
-    with open("/run/docker.pid", encoding="ascii") as number:
-        os.kill(int(number.read()), signal.SIGTERM)
-    until(lambda: not os.path.exists("/run/docker.pid"), 20, "the Docker engine to end")
 
 
 def compose_command():
@@ -51,19 +26,22 @@ def compose_command():
 class Composition:
     """Use as `with Composition() as composition:`. Its containers, networks and volumes are removed at the
     end, whatever way the block ends; images stay, as a cache. One at a time on a machine: the clients'
-    network in docker-compose.yml has a fixed address. `files`: what is read besides docker-compose.yml."""
-    def __init__(self, *files):
-        self.files = [word for file in ("docker-compose.yml", *files) for word in ("-f", file)]
+    network in docker-compose.yml has a fixed address. `files` are read besides docker-compose.yml.
+
+    The image holds the programs of this build, unless `compiled_on` names the release of Debian on which the
+    Dockerfile is to compile them."""
+    def __init__(self, *files, compiled_on=""):
+        self.files, self.compiled_on = ["docker-compose.yml", *files], compiled_on
 
     def __enter__(self):
         signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
-        self.lock = open(os.path.join(tempfile.gettempdir(), f"{PROJECT}.lock"), "w", encoding="ascii")
+        self.lock = open(f"/tmp/{PROJECT}.lock", "w", encoding="ascii")
         fcntl.flock(self.lock, fcntl.LOCK_EX)
-        self.stop_engine = None
+        self.folder = tempfile.mkdtemp(prefix=f"{PROJECT}.")
         try:
-            self.stop_engine = prepare_engine()
-            self.command = [*compose_command(), *self.files, "-p", PROJECT, "--profile", "demo"]
-            self.down()  # what a run left that was killed
+            files = [word for file in (*self.files, self.write_overrides()) for word in ("-f", file)]
+            self.command = [*compose_command(), *files, "-p", PROJECT, "--profile", "demo"]
+            self.down()  # in case an earlier run was killed
         except BaseException:
             self.__exit__(*sys.exc_info())
             raise
@@ -76,15 +54,28 @@ class Composition:
                     print(self.compose("ps", check=False), self.compose("logs", "--no-color", "--tail=40", check=False),
                           sep="\n", file=sys.stderr)
                 self.down()
-            if self.stop_engine:
-                self.stop_engine()
         finally:
+            shutil.rmtree(self.folder)
             self.lock.close()
 
-    def compose(self, *words, seconds=60, check=True):
+    def write_overrides(self):
+        """A further Compose file, which names the images of this test."""
+        arguments = {"args": {"BASE": images.debian(self.compiled_on)}}
+        ours = {"context": ROOT if self.compiled_on else images.context_of_this_build(self.folder), **arguments}
+        demo = {"context": os.path.join(ROOT, "docker", "demo"), **arguments}
+        demos = ["relay", "client", *(["client6"] if len(self.files) > 1 else [])]
+        services = {"db": {"image": images.postgres()},
+                    **{name: {"image": PROJECT, "build": ours} for name in ("db-init", "frontend")},
+                    **{name: {"image": f"{PROJECT}-demo", "build": demo} for name in demos}}
+        path = os.path.join(self.folder, "overrides.yml")
+        with open(path, "w", encoding="utf-8") as file:
+            json.dump({"services": services}, file)
+        return path
+
+    def compose(self, *words, seconds=180, check=True):
         return run(*self.command, *words, seconds=seconds, check=check, cwd=ROOT)
 
-    def up(self, *words, seconds=60):
+    def up(self, *words, seconds=300):
         self.compose("up", "-d", *words, seconds=seconds)
 
     def down(self):
@@ -97,13 +88,13 @@ class Composition:
         ids = run("docker", "ps", "--all", "--quiet", *filters).split()
         return json.loads(run("docker", "inspect", *ids)) if ids else []
 
-    def healthy(self, service, count, seconds=30):
+    def healthy(self, service, count, seconds=120):
         """Waits until so many containers of the service are healthy, and returns them by their address."""
         def ask():
             well = [one for one in self.containers(service) if one["State"].get("Health", {}).get("Status") == "healthy"]
             return well if len(well) == count else None
 
-        return {address_of(one): one for one in until(ask, seconds, f"{count} healthy containers of {service}")}
+        return {address_of(one): one for one in until(ask, seconds, f"{count} healthy containers of {service}", pause=1)}
 
     def said(self, service):
         """Everything that the service's only container wrote."""

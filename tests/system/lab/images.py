@@ -1,0 +1,62 @@
+"""The Docker images that the tests of docker-compose.yml start from. Where no registry can be reached, Debian's
+packages stand in for the public images. All images stay on the machine, as a cache."""
+import os
+import shutil
+import subprocess
+
+from lab.debian import bare_root, this_release
+from lab.process import run
+from lab.programs import BIN, ROOT
+
+POSTGRES = "postgres:17"  # as in docker-compose.yml
+STAND_IN = "leasehold-test-{}"
+
+
+def _docker(*words: str) -> bool:
+    try:
+        return subprocess.run(["docker", *words], capture_output=True, timeout=300, check=False).returncode == 0
+    except subprocess.TimeoutExpired:
+        return False
+
+
+def _choose(public: str, stand_in: str) -> str:
+    """The first that is on this machine, or the public one if it can be pulled; empty if neither."""
+    for image in (public, stand_in):
+        if _docker("image", "inspect", image):
+            return image
+    return public if _docker("pull", public) else ""
+
+
+def debian(release: str = "") -> str:
+    """Without a release, that of this machine, whose libraries the programs of this build need."""
+    release = release or this_release()
+    stand_in = STAND_IN.format(release)
+    if found := _choose(f"debian:{release}-slim", stand_in):
+        return found
+    run("bash", "-o", "pipefail", "-c", 'tar -C "$1" -c . | docker import - "$2"', "-", bare_root(release), stand_in, seconds=600)
+    return stand_in
+
+
+def postgres() -> str:
+    stand_in = STAND_IN.format("postgres")
+    if _choose(POSTGRES, stand_in) == POSTGRES:
+        return POSTGRES
+    run("docker", "build", "--build-arg", f"BASE={debian()}", "--tag", stand_in,
+        os.path.join(ROOT, "tests", "debian", "postgres-image"), seconds=900)
+    return stand_in
+
+
+def context_of_this_build(folder: str) -> str:
+    """Makes a build context in which the Dockerfile's last stage takes the programs of build/bin, instead of those
+    that its first stage would compile again."""
+    context = os.path.join(folder, "context")
+    os.makedirs(os.path.join(context, "build", "bin"))
+    for program in ("leasehold", "leasehold-admin", "kea-dhcp4", "kea-dhcp6"):
+        shutil.copy2(os.path.join(BIN, program), os.path.join(context, "build", "bin"), follow_symlinks=False)
+    with open(os.path.join(context, "runtime-packages"), "w", encoding="utf-8") as file:
+        file.write(run(os.path.join(ROOT, "dev"), "runtime-packages", seconds=120))
+    with open(os.path.join(ROOT, "Dockerfile"), encoding="utf-8") as file:
+        last_stage = file.read().rpartition("\nFROM ")[2]
+    with open(os.path.join(context, "Dockerfile"), "w", encoding="utf-8") as file:
+        file.write(f"ARG BASE\nFROM scratch AS build\nCOPY . /src\n\nFROM {last_stage}")
+    return context
