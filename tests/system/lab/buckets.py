@@ -1,4 +1,5 @@
 """Whose client is whose: the hash of RFC 3074 §6, with the table that the frontends have."""
+import functools
 import os
 import re
 
@@ -23,7 +24,12 @@ MIXING = mixing_table()
 
 def bucket_of(message):
     """By the client identifier, else by the hardware address (RFC 3074 §5)."""
-    identifier = bytes.fromhex(message.client_id) or bytes.fromhex(message.hwaddr.replace(":", ""))
+    return hash_of(message.client_id or message.hwaddr)
+
+
+@functools.cache
+def hash_of(hexadecimal):
+    identifier = bytes.fromhex(hexadecimal.replace(":", ""))
     hashed = len(identifier)
     for octet in reversed(identifier):
         hashed = MIXING[hashed ^ octet]

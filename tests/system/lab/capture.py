@@ -2,22 +2,30 @@
 import os
 import re
 import signal
+import time
 
 from lab import dhcp, dhcp6, gossip
+from lab.frames import send_frames
 from lab.pcap import Reader
-from lab.process import LabError, until
+from lab.process import PATIENCE, LabError, until
+
+# The header of a frame that only captures hear: from and to hardware addresses that nobody has, with the EtherType
+# that IEEE 802 reserves for experiments.
+MARKER_TYPE = "0x88b5"
+MARKER = bytes.fromhex("02eeeeeeee01 02eeeeeeee02" + MARKER_TYPE[2:])
 
 
 class Capture:
     """Every datagram of some UDP ports that passes one interface, from the moment the constructor
     returns."""
     def __init__(self, namespace, device, name, ports):
+        self.namespace, self.device = namespace, device
         self.file = os.path.join(namespace.directory, f"{namespace.name}.{name}.pcap")
         # Immediate mode keeps room for -s bytes per packet, whatever its size: a small -s loses none.
         # -Z root: tcpdump would otherwise become a user who may not write to the run directory.
         self.process = namespace.start(f"tcpdump-{name}", [
             "tcpdump", "-i", device, "-n", "-U", "--immediate-mode", "-s", "2000", "-B", "65536", "-Z", "root", "-w",
-            self.file, " or ".join(f"udp port {port}" for port in ports)
+            self.file, " or ".join([*(f"udp port {port}" for port in ports), f"ether proto {MARKER_TYPE}"])
         ])
         self.process.wait_for("listening on")
         self.reader, self.datagrams_read = Reader(self.file), []
@@ -27,16 +35,24 @@ class Capture:
         self.datagrams_read += self.reader.read()
         return self.datagrams_read
 
-    def stop(self):
-        """Ends the capture; LabError when the kernel lost packets, since then the file proves nothing."""
-        sizes = []
+    def catch_up(self):
+        """Waits until tcpdump has written everything that has passed, by sending a marker after it."""
+        if not self.process.alive:
+            return
+        marker, start = MARKER + os.urandom(46), os.path.getsize(self.file)
+        send_frames(self.namespace, self.device, [marker])
 
         def written():
-            # What the kernel still holds for tcpdump is lost when it ends: first let it catch up.
-            sizes.append(os.path.getsize(self.file))
-            return len(sizes) > 5 and len(set(sizes[-5:])) == 1
+            with open(self.file, "rb") as file:
+                file.seek(start)
+                return marker in file.read()
 
-        until(written, 20, f"{self.file} to grow no more")
+        until(written, PATIENCE, f"tcpdump to catch up in {self.file}")
+
+    def stop(self):
+        """Ends the capture; LabError when the kernel lost packets, since then the file proves nothing."""
+        time.sleep(0.1)  # gives an answer that must not come a chance to show
+        self.catch_up()
         self.process.stop(signal.SIGINT)
         lost = re.search(r"(\d+) packets? dropped by kernel", self.process.output())
         if not lost or lost.group(1) != "0":
@@ -64,7 +80,7 @@ class DhcpCapture(Capture):
             if (not types or one.type in types) and hwaddr in (None, one.hwaddr)
         ]
 
-    def wait_for(self, wanted, what, seconds=10):
+    def wait_for(self, wanted, what, seconds=PATIENCE):
         """The first message for which `wanted` is true, now or within `seconds`."""
         return until(lambda: next(filter(wanted, self.messages()), None), seconds, f"{what} in {self.file}")
 

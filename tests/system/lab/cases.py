@@ -6,8 +6,8 @@ import inspect
 import os
 
 
-def case(*databases, seconds=60, suite="system", soak=()):
-    """Marks a test: it runs once for each database named, or once without one, and may take `seconds`.
+def case(*databases, seconds=300, suite="system", soak=()):
+    """Marks a test: it runs once for each database named, or once without one, and counts as hanging after `seconds`.
     `soak` names further databases, on which only `./dev soak` repeats the test."""
     def mark(function):
         function.suites = {database: suite for database in databases or (None,)} | dict.fromkeys(soak, "soak")

@@ -4,7 +4,7 @@ import collections
 import time
 
 from lab.dhcp import CLIENT_ID
-from lab.process import LabError
+from lab.process import PATIENCE, PAUSE_MAX, LabError
 
 DEFAULT = 0  # the state of a lease in use; others are declined, expired, released
 
@@ -23,17 +23,18 @@ def fails(claim, *arguments):
     raise LabError(f"{claim.__name__} found nothing wrong with {arguments}")
 
 
-def settled(claim, seconds=3):
-    """Makes a claim until it holds, for a capture and a table are not read at the same moment, and
-    tcpdump may write later than a client acts. Raises what stood against it when time is up."""
-    deadline = time.monotonic() + seconds
+def settled(claim, seconds=PATIENCE):
+    """Repeats a claim until it holds, because a capture and a table are not read at the same moment, and tcpdump may
+    write later than a client acts. Raises the claim's last error when time is up."""
+    deadline, pause = time.monotonic() + seconds, 0.05
     while True:
         try:
             return claim()
         except LabError:
             if time.monotonic() > deadline:
                 raise
-            time.sleep(0.05)
+            time.sleep(pause)
+            pause = min(2 * pause, PAUSE_MAX)
 
 
 def acks(messages):
@@ -82,6 +83,12 @@ def exactly_what_was_acked(messages, leases):
            f"{len(unheard)} leases are in the database and no client heard of them: {unheard[:5]}")
 
 
+def stop_when_table_agrees(capture, database):
+    """Ends a capture once exactly_what_was_acked() holds. Until then an ACK may be between its commit and the wire."""
+    settled(lambda: exactly_what_was_acked(capture.messages(), database.leases()))
+    capture.stop()
+
+
 def every_row_lasts_as_long_as_was_heard(messages, leases):
     """No client counts on its address for longer than its row says. RFC 2131 §4.4.1: it counts from when it
     sent the REQUEST; the row is written, by the database's clock, after that. Later ACKs for the same client
@@ -113,7 +120,7 @@ def row_is_what_was_heard(lease, ack, request):
     told = (ack.yiaddr, ack.hwaddr, ack.lifetime, request.options.get(CLIENT_ID, b"").hex())
     row = (lease.address, lease.hwaddr, lease.valid_lifetime, lease.client_id)
     expect(row == told, f"the row says {row}, the client was told {told}")
-    # The row is written before the ACK leaves; SQLite's view shows whole seconds.
+    # The row is written between the REQUEST and the ACK; SQLite's view shows whole seconds.
     left = lease.expire - ack.time
-    expect(-2 < left - ack.lifetime < 1,
+    expect(min(request.time - ack.time, 0) - 2 < left - ack.lifetime < 1,
            f"{lease.address} expires {left:.1f} s after the ACK, the client was told {ack.lifetime}")

@@ -3,7 +3,7 @@ from typing import Any
 
 from lab.capture import Dhcp6Capture
 from lab.claims import expect
-from lab.process import until
+from lab.process import PATIENCE, until
 
 SUCCESS, NOT_ON_LINK = 0, 4
 
@@ -24,7 +24,7 @@ def extended(capture: Dhcp6Capture, client: Any, asked_by: str, leases: set[str]
         expect(now <= leases, f"{client.name} had {leases} and was given {now}")
         return now == leases
 
-    until(all_of_them, 30, f"{client.name} ({client.program}) to extend its leases by {asked_by}")
+    until(all_of_them, PATIENCE, f"{client.name} ({client.program}) to extend its leases by {asked_by}")
 
 
 def confirmed(capture: Dhcp6Capture, client: Any, since: float, status: int = SUCCESS) -> None:
@@ -34,4 +34,4 @@ def confirmed(capture: Dhcp6Capture, client: Any, since: float, status: int = SU
         asked = {one.transaction for one in heard if one.type == "CONFIRM"}
         return any(one.type == "REPLY" and one.transaction in asked and one.status == status for one in heard)
 
-    until(answered, 30, f"{client.name} ({client.program}) to hear {status} to its CONFIRM")
+    until(answered, PATIENCE, f"{client.name} ({client.program}) to hear {status} to its CONFIRM")

@@ -71,7 +71,7 @@ def apply6(event):
         return True
     address = ("dev", event["interface"], f"{event['address']}/128")
     ip("-6", "address", "replace", *address)
-    deadline = time.monotonic() + 5
+    deadline = time.monotonic() + 30
     while time.monotonic() < deadline:
         shown = subprocess.run(["ip", "-6", "address", "show", "tentative", *address[:2], "to", address[2]],
                                stdout=subprocess.PIPE, text=True, check=False).stdout

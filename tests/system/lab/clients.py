@@ -3,9 +3,8 @@ import contextlib
 import json
 import os
 import signal
-import sys
 
-from lab.process import LabError, until
+from lab.process import PATIENCE, PYTHON, LabError, until
 
 EVENT_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "client_event.py")
 
@@ -24,7 +23,7 @@ class Client:
         # dhclient and dhcpcd clear the environment of their script, hence a file that names everything.
         with open(self.script, "w", encoding="utf-8") as script:
             script.write(
-                f'#!/bin/sh\nexec {sys.executable} {EVENT_SCRIPT} {self.file} {self.program} "$@"\n')
+                f'#!/bin/sh\nexec {" ".join(PYTHON)} {EVENT_SCRIPT} {self.file} {self.program} "$@"\n')
         os.chmod(self.script, 0o755)
 
     def start(self):
@@ -48,7 +47,7 @@ class Client:
             events = [json.loads(line) for line in lines if line.endswith("\n")]
         return [event for event in events if kind in (None, event["event"])]
 
-    def wait_for(self, kind, seconds=15, after=0):
+    def wait_for(self, kind, seconds=PATIENCE, after=0):
         """The first event of this kind after the first `after` events of this kind."""
         def seen():
             found = self.events(kind)[after:]
@@ -100,7 +99,7 @@ class Dhclient(Client):
         configuration = os.path.join(directory, f"{name}.dhclient.conf")
         with open(configuration, "w", encoding="utf-8") as file:
             # Without initial-interval 1 dhclient waits up to 10 s before its second try.
-            file.write("timeout 15;\ninitial-interval 1;\nbackoff-cutoff 2;\nretry 2;\n"
+            file.write(f"timeout {PATIENCE};\ninitial-interval 1;\nbackoff-cutoff 2;\nretry 2;\n"
                        "request subnet-mask, routers, domain-name-servers;\n")
         return [
             "dhclient", "-4", *flags, "-sf", self.script, "-cf", configuration, "-lf",
@@ -118,13 +117,13 @@ class Dhclient(Client):
         """Gives the lease back and ends: a second dhclient reads the first one's leases and ends it."""
         # dhclient runs its script first and writes its leases then.
         address = self.wait_for("bound")["address"]
-        until(lambda: self.remembers(address), 5, f"{self.name} to remember {address}")
+        until(lambda: self.remembers(address), PATIENCE, f"{self.name} to remember {address}")
         releasing = self.namespace.start("dhclient-release", self.base_command("-r", "-d"))
         try:
-            releasing.wait(10)
+            releasing.wait()
         finally:
             releasing.clean_up()
-        self.process.wait(20)
+        self.process.wait()
 
 
 class Dhcpcd(Client):
@@ -139,7 +138,7 @@ class Dhcpcd(Client):
         # An empty configuration: the machine's own must not change what the lab sees. dhcpcd configures the
         # interface itself too; the script then finds it done.
         return [
-            "dhcpcd", "-4", "-B", *self.probing, "--noipv4ll", "-f", "/dev/null", "-c", self.script, "-t", "15",
+            "dhcpcd", "-4", "-B", *self.probing, "--noipv4ll", "-f", "/dev/null", "-c", self.script, "-t", PATIENCE,
             "-o", "routers", "-o", "domain_name_servers", "-o", "subnet_mask", *self.flags, self.device
         ]
 
@@ -147,7 +146,7 @@ class Dhcpcd(Client):
         # dhcpcd forgets a signal now and then that comes while it renews.
         with contextlib.suppress(LabError):
             self.process.send(signal.SIGALRM)
-            self.process.wait(8)
+            self.process.wait(seconds=8)
         self.process.stop(signal.SIGALRM)
 
     def clean_up(self):

@@ -7,7 +7,8 @@ import shutil
 import signal
 import sqlite3
 
-from lab.process import LabError, run, runs, until
+from lab.prepared import make_or_copy
+from lab.process import PATIENCE, LabError, run, runs, until
 from lab.programs import LEASEHOLD_ADMIN
 
 
@@ -48,7 +49,7 @@ class Sqlite:
 
     def rows(self, statement):
         """The answer to a query, as text."""
-        connection = sqlite3.connect(f"file:{self.file}?mode=ro", uri=True, timeout=10)
+        connection = sqlite3.connect(f"file:{self.file}?mode=ro", uri=True, timeout=PATIENCE)
         try:
             return [["" if value is None else str(value) for value in row]
                     for row in connection.execute(statement)]
@@ -92,15 +93,18 @@ class Postgres:
         os.mkdir(self.directory, 0o700)
         shutil.chown(self.directory, "postgres", "postgres")
         os.chmod(self.directory, 0o755)
-        run("setpriv", "--reuid", "postgres", "--regid", "postgres", "--clear-groups",
-            f"{self.binaries}/initdb", "--auth=trust", "--no-sync", "--no-locale", "--encoding=UTF8", "-D",
-            self.data, seconds=60, cwd=self.directory)
+        make_or_copy("postgres", self.data, lambda: self.as_postgres(
+            "initdb", "--auth=trust", "--no-sync", "--no-locale", "--encoding=UTF8", "-D", self.data))
         with open(os.path.join(self.data, "postgresql.conf"), "a", encoding="utf-8") as file:
             file.write(
                 f"listen_addresses = '{self.address}'\nunix_socket_directories = '{self.directory}'\n")
         with open(os.path.join(self.data, "pg_hba.conf"), "a", encoding="utf-8") as file:
             for network in client_networks:
                 file.write(f"host all all {network} scram-sha-256\n")
+
+    def as_postgres(self, program, *argv):
+        return run("setpriv", "--reuid", "postgres", "--regid", "postgres", "--clear-groups",
+                   f"{self.binaries}/{program}", *argv, cwd=self.directory)
 
     def create(self, name, user, password):
         """A database with Leasehold's schema, made as the manual says; the one that is read from
@@ -114,18 +118,21 @@ class Postgres:
     def start(self):
         self.process = self.host.start(
             "postgres", [f"{self.binaries}/postgres", "-D", self.data], user="postgres", death_signal="INT")
-        until(self.ready, 20, "PostgreSQL to accept connections")
+        until(self.ready, PATIENCE, "PostgreSQL to accept connections")
         return self
 
     def ready(self):
         if not self.process.alive:
             raise LabError(f"PostgreSQL ended: {self.process.output()[-2000:]}")
-        return "accepting" in run(f"{self.binaries}/pg_isready", "-h", self.directory, "-U", "postgres",
-                                  "-t", "2", check=False)
+        # As pg_ctl finds out, without starting a program. After a crash the file is still the old server's.
+        with contextlib.suppress(FileNotFoundError), open(f"{self.data}/postmaster.pid", encoding="utf-8") as file:
+            lines = [line.strip() for line in file]
+            return lines[:1] == [str(self.process.pid)] and lines[7:8] == ["ready"]
+        return False
 
     def stop(self):
         """A fast shutdown: sessions are cut off, what was committed stays."""
-        self.process.stop(signal.SIGINT, seconds=20)
+        self.process.stop(signal.SIGINT)
 
     def freeze(self):
         """Stops every process of the server where it stands: connections stay, answers do not come."""
@@ -165,8 +172,8 @@ class Postgres:
         self.process.send(signal.SIGSTOP)  # it makes no more of them
         pids = self.pids()
         self.send_to_all(signal.SIGKILL)
-        self.process.wait(5)
-        until(lambda: not any(map(runs, pids)), 10, "PostgreSQL to be gone")
+        self.process.wait()
+        until(lambda: not any(map(runs, pids)), PATIENCE, "PostgreSQL to be gone")
 
     def configuration(self):
         return {
@@ -178,6 +185,11 @@ class Postgres:
         return run(f"{self.binaries}/psql", "-X", "-q", "-A", "-t", "-F", "\t", "-v", "ON_ERROR_STOP=1",
                    "-h", self.directory, "-U", "postgres", "-d", database or self.name, "-c", statement,
                    **keywords)
+
+    def start_sql(self, *statements):
+        """Starts a session that runs these statements beside the test, and returns its Process."""
+        return self.host.start("psql", [f"{self.binaries}/psql", "-X", "-h", self.directory, "-U", "postgres", "-d", self.name,
+                                        *(f"--command={statement}" for statement in statements)])
 
     def describe(self):
         return f"PostgreSQL on {self.address}, database {self.name}, schema by leasehold-admin db-init"
@@ -198,4 +210,4 @@ class Postgres:
         if self.process:
             if self.process.alive:
                 self.thaw()
-            self.process.clean_up(signal.SIGINT)
+            self.process.clean_up(signal.SIGQUIT)  # no checkpoint: its data goes with the run's directory

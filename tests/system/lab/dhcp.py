@@ -4,7 +4,8 @@
            sname(64) file(128) 0x63825363 *( code length value ) 255
 """
 import dataclasses
-import ipaddress
+import functools
+import socket
 import struct
 
 TYPES = {
@@ -34,11 +35,11 @@ class Message:
     hwaddr: str
     options: dict
 
-    @property
+    @functools.cached_property
     def type(self):
         return TYPES.get(self.options.get(TYPE, b"\0")[0], "BOOTP")
 
-    @property
+    @functools.cached_property
     def server_id(self):
         return self.address(SERVER_ID)
 
@@ -60,7 +61,7 @@ class Message:
 
     def addresses(self, code):
         value = self.options.get(code, b"")
-        return [str(ipaddress.IPv4Address(value[at:at + 4])) for at in range(0, len(value) - 3, 4)]
+        return [socket.inet_ntoa(value[at:at + 4]) for at in range(0, len(value) - 3, 4)]
 
     def number(self, code):
         return int.from_bytes(self.options[code], "big") if code in self.options else None
@@ -100,7 +101,7 @@ def message(datagram):
     if len(bootp) < 240 or bootp[236:240] != MAGIC_COOKIE or ports.isdisjoint({67, 68}):
         return None
     xid, secs, flags = struct.unpack_from("!IHH", bootp, 4)
-    address = [str(ipaddress.IPv4Address(bootp[at:at + 4])) for at in (12, 16, 24)]
+    address = [socket.inet_ntoa(bootp[at:at + 4]) for at in (12, 16, 24)]
     return Message(datagram.time, datagram.source_mac, datagram.destination_mac, datagram.checksums_right,
                    datagram.source, datagram.source_port, datagram.destination, datagram.destination_port,
                    xid, secs, flags, *address, bootp[28:28 + min(bootp[2], 16)].hex(":"), options(bootp[240:]))

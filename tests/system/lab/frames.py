@@ -2,10 +2,10 @@
 import ipaddress
 import os
 import struct
-import sys
 
 from lab.dhcp import MAGIC_COOKIE
 from lab.pcap import checksum
+from lab.process import PYTHON
 
 SEND_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "send_frames.py")
 EVERY_STATION = b"\xff" * 6
@@ -51,4 +51,4 @@ def send_frames(host, device, frames):
     file = os.path.join(host.directory, f"{host.name}.frames")
     with open(file, "w", encoding="ascii") as lines:
         lines.writelines(one.hex() + "\n" for one in frames)
-    host.run(sys.executable, SEND_SCRIPT, device, file)
+    host.run(*PYTHON, SEND_SCRIPT, device, file)

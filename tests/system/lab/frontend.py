@@ -5,7 +5,7 @@ import os
 import re
 import signal
 
-from lab.process import LabError
+from lab.process import PATIENCE, LabError, until
 from lab.programs import LEASEHOLD
 
 SERVING = "DHCP[46]_STARTED"
@@ -61,22 +61,31 @@ class Frontend:
             raise LabError(f"{self.name} runs already")
         return self.launch().serves()
 
-    def serves(self, seconds=10):
+    def serves(self, seconds=PATIENCE):
         """Waits until the program says that it serves."""
         self.process.wait_for(SERVING, seconds)
         return self
 
-    def knows(self, *others, seconds=10):
+    def knows(self, *others, seconds=PATIENCE):
         """Waits until the program says of each of them that it is there and serves."""
         for other in others:
             name = re.escape(f'"{other.name}"')
             self.process.wait_for(rf"LEASEHOLD_CLUSTER_(JOINED {name} .* and serves$|SERVES {name})", seconds)
         return self
 
+    def has_read(self, port):
+        """Waits until no datagram is queued on the program's UDP sockets of this port."""
+        def empty():
+            with open(f"/proc/{self.process.pid}/net/udp", encoding="ascii") as table:
+                sockets = [line.split() for line in table]
+            return all(one[4].endswith(":00000000") for one in sockets if one[1].endswith(f":{port:04X}"))
+
+        until(empty, PATIENCE, f"{self.name} to read what came to port {port}")
+
     def kill(self):
         self.process.kill()
 
-    def stop(self, seconds=5):
+    def stop(self, seconds=PATIENCE):
         """SIGTERM; the exit code."""
         return self.process.stop(signal.SIGTERM, seconds)
 

@@ -2,8 +2,9 @@
 import os
 import re
 
+from lab.database import lease
 from lab.mariadb import SERVER, MariaDb
-from lab.process import LabError, run, until
+from lab.process import PATIENCE, LabError, run, until
 
 PROVIDER = "/usr/lib/galera/libgalera_smm.so"
 USER = ("leasehold", "leasehold", "a secret of this run")
@@ -46,6 +47,10 @@ class Node(MariaDb):
     def ready(self):
         return super().ready() and self.synced()
 
+    def leases(self):
+        """Including what other nodes have committed and this one has not applied yet."""
+        return [lease(row) for row in self.rows(f"SET wsrep_sync_wait = 1; {self.QUERY}")]
+
     def synced(self):
         return self.status("wsrep_local_state_comment") == "Synced"
 
@@ -53,9 +58,9 @@ class Node(MariaDb):
         """After a crash: where the node stood is read from its tables, as galera_recovery does."""
         said = run("setpriv", "--reuid", "mysql", "--regid", "mysql", "--clear-groups", SERVER, "--no-defaults",
                    f"--datadir={self.data}", f"--socket={self.socket}", f"--pid-file={self.directory}/pid",
-                   *self.options(), "--wsrep-recover", seconds=60)
+                   *self.options(), "--wsrep-recover")
         position = re.findall("Recovered position: *([-0-9a-f]+:[0-9]+)", said)[-1]
-        return self.start(f"--wsrep-start-position={position}", seconds=90)
+        return self.start(f"--wsrep-start-position={position}", seconds=2 * PATIENCE)
 
 
 class Galera:
@@ -79,7 +84,7 @@ class Galera:
         for node in others:
             node.launch()
         for node in others:
-            until(node.ready, 60, f"{node.host.name} to be synced")
+            until(node.ready, 2 * PATIENCE, f"{node.host.name} to be synced")
         self.is_whole()
         return self
 
@@ -89,7 +94,7 @@ class Galera:
     def up(self):
         return self.running()[0]
 
-    def is_whole(self, seconds=30):
+    def is_whole(self, seconds=PATIENCE):
         """Waits until every node that runs knows of all that run."""
         size = str(len(self.running()))
         for node in self.running():

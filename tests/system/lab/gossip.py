@@ -100,7 +100,6 @@ class Cursor:
             raise LabError(f"no gossip: an update of state {state}: {self.octets.hex()}")
         return Update(self.name("a member"), STATES[state], serving, incarnation, self.endpoint("an endpoint"))
 
-
     def report(self):
         """What a member says of itself; nothing but what the grammar has."""
         length, start = self.number(1, "a report's length"), self.at

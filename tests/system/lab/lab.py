@@ -34,6 +34,8 @@ from lab.relay import Relay
 
 SERVER_NETWORK = ipaddress.ip_network("198.51.100.0/24")
 DNS = ["198.51.100.53", "198.51.100.54"]
+# A `cluster` section for cases in which nobody may be suspected: a busy machine can delay a probe by a second.
+SLOW_TO_SUSPECT = {"heartbeat-delay": 5000, "max-response-delay": 15000}
 
 
 class Lab:
@@ -99,20 +101,19 @@ class Lab:
         self.router = self.own(Namespace("router", self.directory))
         self.relay_host = self.own(Namespace("relay", self.directory))
         for host, number in ((self.router, 1), (self.relay_host, 2)):
-            self.client_link.plug_in(host, "clients0")
-            self.server_link.plug_in(host, "servers0")
-            host.address("clients0", f"{self.client_network[number]}/{self.client_network.prefixlen}")
-            host.address("servers0", f"{SERVER_NETWORK[number]}/{SERVER_NETWORK.prefixlen}")
+            self.plug_in_client(host, "clients0", self.client_network[number])
+            self.server_link.plug_in(host, "servers0", address=f"{SERVER_NETWORK[number]}/{SERVER_NETWORK.prefixlen}")
         self.router.setting("ipv4/ip_forward", 1)
+
+    def plug_in_client(self, host, device, address, routes=()):
+        self.client_link.plug_in(host, device, address=f"{address}/{self.client_network.prefixlen}", routes=routes)
 
     def host(self, name, number):
         """A host on the server link that reaches clients by the router, and the relay's address by
         the relay."""
         host = self.own(Namespace(name, self.directory))
-        self.server_link.plug_in(host, "eth0")
-        host.address("eth0", f"{SERVER_NETWORK[number]}/{SERVER_NETWORK.prefixlen}")
-        host.route("default", str(SERVER_NETWORK[1]))
-        host.route(f"{self.relay_address}/32", str(SERVER_NETWORK[2]))
+        self.server_link.plug_in(host, "eth0", address=f"{SERVER_NETWORK[number]}/{SERVER_NETWORK.prefixlen}",
+                                 routes=[("default", SERVER_NETWORK[1]), (f"{self.relay_address}/32", SERVER_NETWORK[2])])
         return host
 
     def configuration(self):
@@ -129,8 +130,7 @@ class Lab:
         host, addresses = self.host(f"frontend{number}", 10 + number), [str(SERVER_NETWORK[10 + number])]
         if self.direct:
             addresses.append(str(self.client_network[-2 - number]))
-            self.client_link.plug_in(host, "clients0")
-            host.address("clients0", f"{addresses[1]}/{self.client_network.prefixlen}")
+            self.plug_in_client(host, "clients0", addresses[1])
         self.frontends.append(self.own(Frontend(host, addresses, settings or self.configuration())))
         return self.frontends[-1]
 
@@ -164,8 +164,7 @@ class Lab:
     def squatter(self, address, name="squatter"):
         """A host on the client link that uses an address nobody gave it."""
         host = self.own(Namespace(name, self.directory))
-        self.client_link.plug_in(host, "eth0")
-        host.address("eth0", f"{address}/{self.client_network.prefixlen}")
+        self.plug_in_client(host, "eth0", address)
         return host
 
     def capture(self, link=None):
@@ -180,18 +179,20 @@ class Lab:
         """A further host on the client link that plays a relay of its own; (host, address)."""
         self.loads += 1
         host = self.own(Namespace(f"load{self.loads}", self.directory))
-        self.client_link.plug_in(host, "eth0")
         address = self.client_network[2 + self.loads]
-        host.address("eth0", f"{address}/{self.client_network.prefixlen}")
-        host.route("default", self.router_address)
+        self.plug_in_client(host, "eth0", address, routes=[("default", self.router_address)])
         return host, str(address)
 
-    def perfdhcp(self, frontend=None, **settings):
+    def perfdhcp(self, frontend=None, *, rate, **settings):
         """perfdhcp, started, playing a relay towards one frontend, or towards the lab's relay, which
         passes everything on to all of its frontends."""
         host, address = self.load_host()
         server = frontend.address if frontend else self.relay_address
-        return self.own(Perfdhcp(host, server, address, series=self.loads, **settings))
+        load = self.own(Perfdhcp(host, server, address, rate=rate, series=self.loads, **settings))
+        if rate <= 500:
+            # Between packets perfdhcp sleeps a microsecond at a time, which takes a quarter of a core.
+            load.process.lengthen_sleeps(0.005)
+        return load
 
     def sender(self):
         """A host that sends packets made by hand, as a relay would."""

@@ -9,7 +9,7 @@ from lab.capture import Dhcp6Capture
 from lab.clients import Client, Dhcpcd
 from lab.lab import Lab
 from lab.network import Link, Namespace
-from lab.process import LabError, until
+from lab.process import PATIENCE, LabError, until
 
 CLIENTS, SERVERS, BETWEEN_RELAYS = "2001:db8:1::", "2001:db8:5::", "2001:db8:2::"
 DNS6 = "2001:db8:5::53"
@@ -18,10 +18,8 @@ DNS6 = "2001:db8:5::53"
 def give_ipv6(host, device, address=None, checked=False):
     """Lets the host have IPv6. `checked`: its addresses can be used after a second or two, as everywhere
     (RFC 4862 §5.4)."""
-    for name in ("all", device):
-        host.setting(f"ipv6/conf/{name}/accept_dad", 1 if checked else 0)
-    for name in ("all", device):
-        host.setting(f"ipv6/conf/{name}/disable_ipv6", 0)
+    host.settings({f"ipv6/conf/{name}/{setting}": value
+                   for setting, value in (("accept_dad", int(checked)), ("disable_ipv6", 0)) for name in ("all", device)})
     if address:
         host.address(device, f"{address}/64")
 
@@ -48,7 +46,7 @@ class Client6(Client):
     def kill(self):
         """The power fails: the address is not used any more, and files stay."""
         self.namespace.power_off()
-        self.process.wait(5)
+        self.process.wait()
         self.namespace.run("ip", "-6", "address", "flush", "dev", self.device, "scope", "global")
 
     def addresses6(self):
@@ -57,7 +55,7 @@ class Client6(Client):
         return [one["local"] for link in json.loads(told or "[]") for one in link.get("addr_info", [])
                 if "local" in one and not one.get("dadfailed")]
 
-    def got(self, kind="bound", seconds=20, after=0):
+    def got(self, kind="bound", seconds=PATIENCE, after=0):
         """(address, prefix), as the client was told in the first events of this kind after so many."""
         def both():
             events = self.events(kind)[after:]
@@ -81,10 +79,10 @@ class Dhclient6(Client6):
         """As Dhclient.release()."""
         releasing = self.namespace.start("dhclient-release", self.base_command(*self.wanted, "-d", "-r"))
         try:
-            releasing.wait(30)
+            releasing.wait()
         finally:
             releasing.clean_up()
-        self.process.wait(20)
+        self.process.wait()
 
     def base_command(self, *flags):
         path = os.path.join(self.namespace.directory, self.name)
@@ -113,7 +111,7 @@ class Dhcpcd6(Client6, Dhcpcd):
         for machines in ("/var/lib/dhcpcd", "/run/dhcpcd"):
             own = path + machines.replace("/", ".")
             script.append(f"mkdir -p {own} {machines}; mount --bind {own} {machines}")
-        script.append(f"exec dhcpcd -6 -B -f {path} -c {self.script} -t 20 {self.device}")
+        script.append(f"exec dhcpcd -6 -B -f {path} -c {self.script} -t {PATIENCE} {self.device}")
         return ["unshare", "--mount", "--propagation", "private", "sh", "-c", "; ".join(script)]
 
 

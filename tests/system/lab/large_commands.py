@@ -13,7 +13,7 @@ PIECE = b" " * 65536
 def main(address: str, port: str, count: str) -> None:
     open_ones = []
     for _ in range(int(count)):
-        one = socket.create_connection((address, int(port)), timeout=5)
+        one = socket.create_connection((address, int(port)), timeout=30)
         one.sendall(b"POST / HTTP/1.1\r\nContent-Length: %d\r\n\r\n" % SIZE)
         open_ones.append(one)
     for one in open_ones:
@@ -22,7 +22,7 @@ def main(address: str, port: str, count: str) -> None:
                 one.sendall(PIECE)
     refused = len(select.select(open_ones, [], [], 0)[0])
     print(f"refused: {refused} of {count}", flush=True)
-    time.sleep(30)
+    time.sleep(120)
 
 
 main(*sys.argv[1:])

@@ -5,7 +5,8 @@ import shutil
 import signal
 
 from lab.database import lease
-from lab.process import LabError, run, until
+from lab.prepared import make_or_copy
+from lab.process import PATIENCE, LabError, run, until
 from lab.programs import LEASEHOLD_ADMIN
 
 SERVER = "/usr/sbin/mariadbd"
@@ -33,17 +34,18 @@ class MariaDb:
         self.initialise()
 
     def initialise(self):
+        make_or_copy("mariadb", self.data, self.install)
+
+    def install(self):
         run("setpriv", "--reuid", "mysql", "--regid", "mysql", "--clear-groups", "mariadb-install-db",
             "--no-defaults", f"--datadir={self.data}", f"--tmpdir={self.directory}",
-            "--auth-root-authentication-method=normal", "--skip-test-db", seconds=60, cwd=self.directory)
+            "--auth-root-authentication-method=normal", "--skip-test-db", cwd=self.directory)
 
     def create(self, name, user, password):
         """A database with Leasehold's schema, made as the manual says; the one that is read from
         here on."""
         self.name, self.user, self.password = name, user, password
-        self.sql(f"CREATE DATABASE {name}", database="")
-        self.sql(f"CREATE USER {user} IDENTIFIED BY '{password}'", database="")
-        self.sql(f"GRANT ALL ON {name}.* TO {user}", database="")
+        self.client(f"CREATE DATABASE {name}; CREATE USER {user} IDENTIFIED BY '{password}'; GRANT ALL ON {name}.* TO {user}")
         run(LEASEHOLD_ADMIN, "db-init", "mysql", "-u", user, "-p", password, "-h", self.socket, "-n", name)
         return self
 
@@ -63,7 +65,7 @@ class MariaDb:
         ], user="mysql")
         return self
 
-    def start(self, *options, seconds=30):
+    def start(self, *options, seconds=PATIENCE):
         self.launch(*options)
         until(self.ready, seconds, f"{self.host.name} to answer")
         return self
@@ -71,11 +73,11 @@ class MariaDb:
     def ready(self):
         if not self.process.alive:
             raise LabError(f"MariaDB ended: {self.process.output()[-2000:]}")
-        return self.client("SELECT 'it answers'", check=False).strip() == "it answers"
+        return os.path.exists(self.socket) and self.client("SELECT 'it answers'", check=False).strip() == "it answers"
 
     def stop(self):
         """A clean shutdown: sessions are cut off, what was committed stays."""
-        self.process.stop(signal.SIGTERM, seconds=20)
+        self.process.stop(signal.SIGTERM)
 
     def crash(self):
         """kill -9, without a word to the disk."""

@@ -2,31 +2,24 @@
 so two runs never meet, nothing stays in /run/netns, and no mount is needed (a chroot cannot make
 one)."""
 import contextlib
-import glob
 import json
 import os
 import signal
 
-from lab.process import LabError, Process, run, until
+from lab.process import Process, run
+
+HOLD = "echo 1 > /proc/sys/net/ipv6/conf/all/disable_ipv6; ip link set lo up && echo ready && exec sleep infinity"
 
 
 class Namespace:
     """A host of its own. `run` and `start` execute programs inside it."""
     def __init__(self, name, directory):
         self.name, self.directory = name, directory
-        own = os.readlink("/proc/self/ns/net")
-        self.holder = Process(name, ["unshare", "--net", "--", "sleep", "infinity"],
-                              os.path.join(directory, f"{name}.namespace.log"))
+        log = os.path.join(directory, f"{name}.namespace.log")
+        self.holder = Process(f"the network namespace of {name}", ["unshare", "--net", "--", "sh", "-c", HOLD], log)
         self.path = f"/proc/{self.holder.pid}/ns/net"
-
-        def unshared():
-            if not self.holder.alive:
-                raise LabError(f"no network namespace for {name}: {self.holder.output().strip()}")
-            return os.readlink(self.path) != own
-
-        until(unshared, 5, f"the network namespace of {name}")
-        self.run("ip", "link", "set", "lo", "up")
-        self.setting("ipv6/conf/all/disable_ipv6", 1)
+        self.holder.wait_for("^ready$")
+        os.truncate(log, self.holder.log_start)  # a failed case shows every log that is not empty
 
     def run(self, *argv, **keywords):
         return run("nsenter", f"--net={self.path}", "--", *argv, **keywords)
@@ -35,9 +28,16 @@ class Namespace:
         name = f"{self.name}.{program}"
         return Process(name, argv, os.path.join(self.directory, f"{name}.log"), namespace=self, **keywords)
 
+    def ip(self, *commands):
+        """Runs several commands of `ip` in one process."""
+        self.run("ip", "-batch", "-", input="".join(f"{command}\n" for command in commands))
+
     def setting(self, name, value):
+        self.settings({name: value})
+
+    def settings(self, values):
         # /proc/sys/net shows the namespace of whoever opens it. A container may have mounted it read-only.
-        self.run("sh", "-c", f"echo {value} > /proc/sys/net/{name} || true")
+        self.run("sh", "-c", "; ".join(f"echo {value} > /proc/sys/net/{name} || true" for name, value in values.items()))
 
     def address(self, device, address):
         self.run("ip", "address", "add", address, "dev", device)
@@ -51,15 +51,14 @@ class Namespace:
     def power_off(self):
         """Ends all that runs inside (a client's helpers, too), which nobody else can have put there. The host stays."""
         inside = os.readlink(self.path) if self.holder.alive else None
-        for path in glob.glob("/proc/[0-9]*/ns/net"):
+        for pid in map(int, filter(str.isdigit, os.listdir("/proc"))):
             with contextlib.suppress(OSError):
-                pid = int(path.split("/")[2])
-                if os.readlink(path) == inside and pid != self.holder.pid:
+                if os.readlink(f"/proc/{pid}/ns/net") == inside and pid != self.holder.pid:
                     os.kill(pid, signal.SIGKILL)
 
     def clean_up(self):
         self.power_off()
-        self.holder.clean_up()
+        self.holder.kill()
 
 
 class Link:
@@ -67,20 +66,18 @@ class Link:
     "bridge" sees every frame that passes, since the capture makes the bridge promiscuous."""
     def __init__(self, name, directory):
         self.namespace = Namespace(name, directory)
-        self.namespace.run("ip", "link", "add", "bridge", "type", "bridge", "forward_delay", "0",
-                           "mcast_snooping", "0")
-        # A wire looks into no packet: where the kernel filters bridges it drops what is malformed.
+        self.namespace.ip("link add bridge up type bridge forward_delay 0 mcast_snooping 0")
+        # A kernel that filters bridges drops malformed packets, which a real wire would carry.
         self.namespace.setting("bridge/bridge-nf-call-iptables", 0)
-        self.namespace.run("ip", "link", "set", "bridge", "up")
 
-    def plug_in(self, host, device, hwaddr=None):
-        """Gives `host` the interface `device` on this link, with the hardware address given or one
-        of its own."""
-        address = ["address", hwaddr] if hwaddr else []
-        self.namespace.run("ip", "link", "add", "name", host.name, "type", "veth", "peer", "name", device, *address,
-                           "netns", host.holder.pid)
-        self.namespace.run("ip", "link", "set", "dev", host.name, "master", "bridge", "up")
-        host.run("ip", "link", "set", device, "up")
+    def plug_in(self, host, device, hwaddr=None, address=None, routes=()):
+        """Gives `host` the interface `device` on this link. `hwaddr` is random by default, `address` includes its
+        prefix length, and `routes` are pairs of a destination and a gateway."""
+        peer = f"name {device} address {hwaddr}" if hwaddr else f"name {device}"
+        self.namespace.ip(f"link add name {host.name} type veth peer {peer} netns {host.holder.pid}",
+                          f"link set dev {host.name} master bridge up")
+        host.ip(f"link set dev {device} up", *([f"address add {address} dev {device}"] if address else []),
+                *(f"route add {to} via {via}" for to, via in routes))
 
     def clean_up(self):
         self.namespace.clean_up()

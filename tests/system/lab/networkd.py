@@ -69,4 +69,4 @@ class Networkd(Client):
 
     def release(self):
         """Gives the lease back and ends."""
-        self.process.stop(signal.SIGTERM, 10)
+        self.process.stop(signal.SIGTERM)

@@ -2,9 +2,9 @@
 import ipaddress
 import os
 import struct
-import sys
 
 from lab.dhcp import MAGIC_COOKIE, REQUESTED, SERVER_ID, TYPE
+from lab.process import PATIENCE, PYTHON, until
 
 HOSTNAME = 12
 SEND_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "send_packets.py")
@@ -22,7 +22,7 @@ class Sender:
         file = os.path.join(self.host.directory, f"{self.host.name}.packets")
         with open(file, "w", encoding="ascii") as lines:
             lines.writelines(datagram.hex() + "\n" for datagram in datagrams)
-        self.host.run(sys.executable, SEND_SCRIPT, self.address, self.port, destination, port, file)
+        self.host.run(*PYTHON, SEND_SCRIPT, self.address, self.port, destination, port, file)
 
 
 def packed(address):
@@ -56,3 +56,17 @@ def renewal(number, address):
 
 def hwaddr_of(number):
     return (bytes([2, 255, 0, 0]) + struct.pack("!H", number)).hex(":")
+
+
+def lease_new_clients(sender, frontend, capture, numbers):
+    """Each of these clients takes the address that it is offered, however long the answers take. `capture` is on the
+    client link. Returns {address: hardware address}."""
+    def answers(kind):
+        heard = {one.hwaddr: one for one in capture.messages(kind)}
+        return all(hwaddr_of(number) in heard for number in numbers) and [heard[hwaddr_of(number)] for number in numbers]
+
+    sender.send(frontend.address, [discover(number, sender.address) for number in numbers])
+    offers = until(lambda: answers("OFFER"), PATIENCE, f"{len(numbers)} OFFERs")
+    sender.send(frontend.address, [request(number, sender.address, offer.yiaddr, offer.server_id)
+                                   for number, offer in zip(numbers, offers)])
+    return {ack.yiaddr: ack.hwaddr for ack in until(lambda: answers("ACK"), PATIENCE, f"{len(numbers)} ACKs")}

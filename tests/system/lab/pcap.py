@@ -5,6 +5,7 @@
 """
 import dataclasses
 import ipaddress
+import socket
 import struct
 
 HEADER, RECORD = 24, 16
@@ -26,11 +27,13 @@ class Datagram:
 
 def checksum(data):
     """RFC 1071; 0 over bytes that hold their own checksum."""
-    words = struct.unpack(f"!{(len(data) + 1) // 2}H", data + b"\0" * (len(data) % 2))
-    total = sum(words)
-    while total > 0xffff:
-        total = (total >> 16) + (total & 0xffff)
-    return total ^ 0xffff
+    # A sum of 16-bit words with end-around carry is the remainder by 0xffff, except that only zeros add up to 0.
+    number = int.from_bytes(data + b"\0" * (len(data) % 2), "big")
+    return (number and (number % 0xffff or 0xffff)) ^ 0xffff
+
+
+def address_text(octets):
+    return socket.inet_ntoa(octets) if len(octets) == 4 else str(ipaddress.IPv6Address(octets))
 
 
 def datagram(time, frame):
@@ -48,8 +51,8 @@ def datagram(time, frame):
     pseudo = source + destination + struct.pack("!HH", 17, length)
     # What this machine's own UDP sockets send passes a veth with a checksum that nobody filled in.
     right = checksum(header) == 0 and checksum(pseudo + frame[udp:udp + length]) == 0
-    return Datagram(time, frame[6:12].hex(":"), frame[0:6].hex(":"), right, str(ipaddress.ip_address(source)), source_port,
-                    str(ipaddress.ip_address(destination)), destination_port, frame[udp + 8:udp + length])
+    return Datagram(time, frame[6:12].hex(":"), frame[0:6].hex(":"), right, address_text(source), source_port,
+                    address_text(destination), destination_port, frame[udp + 8:udp + length])
 
 
 class Reader:

@@ -1,10 +1,9 @@
 """A PostgreSQL primary and its synchronous standby: two servers in two hosts, by streaming replication."""
 import os
 import shutil
-import signal
 
 from lab.database import Postgres
-from lab.process import LabError, run, until
+from lab.process import PATIENCE, LabError, until
 
 NAME = "standby"
 REPLICATOR = "replicator"
@@ -17,7 +16,7 @@ class Standby(Postgres):
         super().__init__(host, address, client_networks)
         primary.sql(f"ALTER SYSTEM SET synchronous_standby_names = '{NAME}'")
         primary.sql("SELECT pg_reload_conf()")
-        until(lambda: self.is_synchronous(), 20, "the standby to be synchronous")
+        until(lambda: self.is_synchronous(), PATIENCE, "the standby to be synchronous")
 
     def initialise(self, client_networks):
         """A copy of the primary, as it runs."""
@@ -45,13 +44,9 @@ class Standby(Postgres):
 
     def promote(self):
         """Makes it the primary, and returns when it is."""
-        self.as_postgres("pg_ctl", "promote", "-D", self.data, "-t", "30")
+        self.as_postgres("pg_ctl", "promote", "-D", self.data, "-t", PATIENCE)
         if self.sql("SELECT pg_is_in_recovery()").strip() != "f":
             raise LabError("the standby is still one after its promotion")
-
-    def as_postgres(self, program, *argv):
-        return run("setpriv", "--reuid", "postgres", "--regid", "postgres", "--clear-groups",
-                   f"{self.binaries}/{program}", *argv, seconds=60, cwd=self.directory)
 
 
 def hosts(*servers):

@@ -1,35 +1,55 @@
 """Processes that end with the run: started by us, waited for with a bound, stopped by their own pid."""
+import contextlib
 import os
 import re
 import signal
 import subprocess
+import sys
 import time
+
+# Seconds after which a wait gives up. It only keeps a broken case from hanging, so it is far longer than a busy machine
+# needs. A test that limits a time measures it, and compares it with a limit below this one.
+PATIENCE = 60
+PAUSE_MAX = 0.5
+# Runs a script that needs only the standard library, and starts in a fraction of the usual time.
+PYTHON = (sys.executable, "-I", "-S")
 
 
 class LabError(Exception):
     """Something in the lab did not happen: what was expected, and what was seen instead."""
 
 
-def until(happened, seconds, what, pause=0.02):
-    """Polls `happened` until it returns something true, and returns that; LabError(what) after
-    `seconds`. `pause`: between two polls, longer where they start programs."""
-    deadline = time.monotonic() + seconds
+def until(happened, seconds, what, pause=0.01):
+    """Polls `happened` until it returns something true, and returns that; LabError(what) after `seconds`.
+    Pauses last at least `pause`. To save processor time, they grow with the wait and with the cost of a poll."""
+    start = time.monotonic()
     while True:
+        asked = time.monotonic()
         seen = happened()
         if seen:
             return seen
-        if time.monotonic() > deadline:
+        if asked > start + seconds:
             raise LabError(f"waited {seconds:g} s for {what}")
-        time.sleep(pause)
+        now = time.monotonic()
+        time.sleep(max(pause, min(PAUSE_MAX, max((now - start) / 20, 5 * (now - asked)))))
 
 
-def run(*argv, seconds=30, check=True, **keywords):
+def run(*argv, seconds=PATIENCE, check=True, **keywords):
     """Runs a short command to its end and returns its output; LabError with that output when it fails."""
     done = subprocess.run([str(word) for word in argv], stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
                           text=True, errors="replace", timeout=seconds, check=False, **keywords)
     if check and done.returncode != 0:
         raise LabError(f"{' '.join(map(str, argv))}: exit {done.returncode}: {done.stdout.strip()}")
     return done.stdout
+
+
+def text_of(path):
+    """What the file holds; nothing if there is none."""
+    try:
+        with open(path, encoding="utf-8") as text:
+            return text.read()
+    except FileNotFoundError:
+        return ""
 
 
 def runs(pid):
@@ -70,7 +90,7 @@ class Process:
             text.seek(self.log_start)
             return text.read().decode("utf-8", "replace")
 
-    def wait_for(self, pattern, seconds=10):
+    def wait_for(self, pattern, seconds=PATIENCE):
         """Waits until the log holds the regular expression; LabError when the program ends before."""
         def seen():
             match = re.search(pattern, self.output(), re.MULTILINE)
@@ -82,11 +102,16 @@ class Process:
 
         return until(seen, seconds, f"{self.name} to say {pattern!r}")
 
+    def lengthen_sleeps(self, seconds):
+        """Lets the kernel wake the program so much later than it asks for. Packets still wake it at once."""
+        with contextlib.suppress(OSError), open(f"/proc/{self.pid}/timerslack_ns", "w", encoding="ascii") as slack:
+            slack.write(str(int(seconds * 1e9)))
+
     def send(self, number):
         if self.alive:
             os.kill(self.pid, number)
 
-    def wait(self, seconds):
+    def wait(self, seconds=PATIENCE):
         """The exit code; negative for a signal. LabError when it does not end in time."""
         try:
             return self.popen.wait(seconds)
@@ -96,9 +121,9 @@ class Process:
     def kill(self):
         """kill -9, as a power failure would."""
         self.send(signal.SIGKILL)
-        self.wait(5)
+        self.wait()
 
-    def stop(self, number=signal.SIGTERM, seconds=5):
+    def stop(self, number=signal.SIGTERM, seconds=PATIENCE):
         """Asks the program to end and returns its exit code; insists with kill -9 when it does not."""
         self.send(number)
         try:
@@ -110,6 +135,6 @@ class Process:
     def clean_up(self, number=signal.SIGTERM):
         """For the end of the run: ends the program one way or the other and never complains."""
         try:
-            self.stop(number)
+            self.stop(number, seconds=5)
         except LabError:
             pass

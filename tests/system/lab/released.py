@@ -97,6 +97,9 @@ def save(database: "Database", folder: pathlib.Path, kind: str) -> None:
 def restore(database: "Database", folder: pathlib.Path, kind: str) -> dict[str, Table]:
     """Puts a database that was saved in place of the lab's; returns what its views said then."""
     unpacked = pathlib.Path(database.file if isinstance(database, Sqlite) else f"{database.directory}/saved.sql")
+    if isinstance(database, Sqlite):
+        for ending in ("-wal", "-shm"):
+            pathlib.Path(database.file + ending).unlink(missing_ok=True)
     with gzip.open(folder / f"{kind}.gz") as packed, open(unpacked, "wb") as file:
         shutil.copyfileobj(packed, file)
     if isinstance(database, Postgres):

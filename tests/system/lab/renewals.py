@@ -4,7 +4,7 @@ import ipaddress
 from lab.claims import expect
 from lab.dhcp import CLIENT_ID, TYPE
 from lab.packets import bootrequest
-from lab.process import until
+from lab.process import PATIENCE, until
 
 
 def renew(lab, frontend, rows, capture):
@@ -25,7 +25,7 @@ def renew(lab, frontend, rows, capture):
                  if one.type in ("ACK", "NAK") and one.hwaddr in asked}
         return heard if len(heard) == len(asked) else None
 
-    heard = until(all_answered, 20, f"{len(asked)} renewals to be answered")
+    heard = until(all_answered, PATIENCE, f"{len(asked)} renewals to be answered")
     wrong = [f"{asked[hwaddr]}: {one}" for hwaddr, one in heard.items()
              if one.type != "ACK" or one.yiaddr != asked[hwaddr]]
     expect(not wrong, f"{len(wrong)} of {len(asked)} clients do not keep their address: {wrong[:3]}")

@@ -30,7 +30,7 @@ class Quiet6(Client6):
 
     def release(self) -> None:
         """Ends, after it has given its leases back, if it ever does that."""
-        self.process.stop(signal.SIGTERM, 10)
+        self.process.stop(signal.SIGTERM)
 
 
 class WideDhcp6c(Quiet6):

@@ -3,7 +3,7 @@ import time
 
 from lab.claims import acks, expect
 from lab.dhcp import DNS, ROUTER
-from lab.process import LabError, until
+from lab.process import PATIENCE, LabError, until
 
 EVERYBODY = "255.255.255.255"
 # An event is told when this much time has passed: another capture may still write an earlier one.
@@ -31,12 +31,15 @@ class Story:
 
     def answerer(self, answer):
         """The frontend that sent what a client heard: on the server link, before the relay had it."""
-        def found():
-            sent = [one for one in self.lab.server_capture.messages(answer.type, hwaddr=answer.hwaddr)
-                    if one.xid == answer.xid and abs(one.time - answer.time) < 0.5]
-            return sent and self.frontend_at(sent[0].source)
+        def sent():
+            return [one for one in self.lab.server_capture.messages(answer.type, hwaddr=answer.hwaddr)
+                    if one.xid == answer.xid and one.time <= answer.time]
 
-        return until(found, 3, f"the sender of {answer}")
+        # An older answer with the same xid counts only if no newer one is still to be written.
+        if not any(answer.time - one.time < 0.5 for one in sent()):
+            self.lab.server_capture.catch_up()
+        expect(sent(), f"no frontend sent {answer}")
+        return self.frontend_at(sent()[-1].source)
 
     def sentence(self, client, message):
         """What one packet of a client means, or None for one that says nothing new."""
@@ -72,7 +75,7 @@ class Story:
             return [(self.first(heard, "Join", newcomer, other), self.first(heard, "State", other, newcomer))
                     for other in others]
 
-        until(lambda: any(all(pair) for pair in met()), 3, f"{newcomer.name} to be told by another frontend who is there")
+        until(lambda: any(all(pair) for pair in met()), PATIENCE, f"{newcomer.name} to be told by another frontend who is there")
         start = min(pair[0].time for pair in met() if pair[0])
         for join, state in met():
             for message, words in ((join, "who is there?"), (state, "")):
@@ -94,7 +97,7 @@ class Story:
             heard = self.messages(client.hwaddr)
             return acks(heard) and heard[:heard.index(acks(heard)[0]) + 1]
 
-        heard = until(bound, 3, f"the ACK for {client.name} in the capture")
+        heard = until(bound, PATIENCE, f"the ACK for {client.name} in the capture")
         for message in heard:
             words = self.sentence(client, message)
             if not words:
@@ -108,12 +111,15 @@ class Story:
     def tell_relaying(self, message, start):
         """To whom the relay passed a broadcast: to every frontend, or the demo has nothing to show."""
         def copies():
-            return [one for one in self.lab.server_capture.messages(message.type, hwaddr=message.hwaddr)
-                    if one.giaddr != "0.0.0.0" and one.xid == message.xid and 0 <= one.time - message.time < 0.5]
+            first = {}
+            for one in self.lab.server_capture.messages(message.type, hwaddr=message.hwaddr):
+                if one.giaddr != "0.0.0.0" and one.xid == message.xid and one.time >= message.time:
+                    first.setdefault(one.destination, one)
+            return list(first.values())
 
         wanted = [frontend.address for frontend in self.lab.frontends]
         try:
-            until(lambda: sorted({one.destination for one in copies()}) == wanted, 1, "the relay")
+            until(lambda: sorted({one.destination for one in copies()}) == wanted, PATIENCE, "the relay")
         except LabError:
             expect(False, f"the relay passed {message} to {[one.destination for one in copies()]} only")
         print(f"   {1000 * (copies()[-1].time - start):8.1f} ms            the relay {copies()[0].giaddr} passes it on to "

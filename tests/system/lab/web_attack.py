@@ -46,7 +46,7 @@ def main(port: str, url: str) -> None:
     threading.Thread(target=server.serve_forever, daemon=True).start()
     print(subprocess.run(["chromium-headless-shell", "--no-sandbox", "--disable-gpu", "--virtual-time-budget=5000",
                           "--dump-dom", f"http://127.0.0.1:{port}/"],
-                         stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, check=True, timeout=40).stdout)
+                         stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, text=True, check=True, timeout=110).stdout)
 
 
 main(*sys.argv[1:])
