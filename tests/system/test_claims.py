@@ -7,7 +7,8 @@ from lab.claims import every_ack_has_its_row, every_row_lasts_as_long_as_was_hea
 from lab.claims import no_address_twice, row_is_what_was_heard
 from lab.database import Lease
 from lab.dhcp import LIFETIME, SERVER_ID, TYPE, Message
-from lab.service import first_said, longest_gap, longest_wait, one_answer_each, says_nothing_of_leases
+from lab.service import acks_asked_since, first_said, longest_gap, longest_wait, one_answer_each, says_nothing_of_leases
+from lab.service import start_of_calm
 from test_readers import KEY, datagram, update
 
 NOW = 1_800_000_000.0
@@ -121,6 +122,18 @@ def test_the_longest_gap_is_where_more_than_one_in_twenty_is_not_answered():
     # A third of all clients is not answered between the 2nd and the 5th second, and one more at the 7th.
     third = longest_gap(load(lambda number: not (200 <= number < 500 and number % 3 == 0) and number != 700))
     expect((third.seconds, third.start, third.unanswered) == (3, NOW + 2, 101), f"{third}")
+    # A second in which nobody asked, because the machine stalled, neither counts nor ends the gap.
+    stalled = longest_gap([one for one in load(lambda number: not 200 <= number < 500) if not 3 <= one.time - NOW < 4])
+    expect((stalled.seconds, stalled.start) == (2, NOW + 2), f"{stalled}")
+    flickers = load(lambda number: number not in (50, 200, 500))
+    expect(start_of_calm(flickers, 200) == NOW + 2.01 and start_of_calm(flickers, 300) is None, "no calm, or a wrong one")
+
+
+@case()
+def test_an_ack_that_was_on_its_way_is_told_from_one_that_was_asked_for_later():
+    late, later = answers("ACK", 3, "a"), answers("ACK", 3, "b")
+    found = acks_asked_since([asks("REQUEST", 0, "a"), asks("REQUEST", 2, "b"), late, later], NOW + 1)
+    expect(found == [later], f"{found}")
 
 
 @case()

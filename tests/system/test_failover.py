@@ -1,76 +1,62 @@
 """Frontends come and go under load: who waits, and for how long."""
 import time
 
-from lab import Lab, until
+from lab import PATIENCE, Lab, until
 from lab.cases import case
-from lab.claims import acks, expect, nothing_lost
-from lab.service import PIECE, first_said, longest_gap
+from lab.claims import expect
+from lab.lab import SLOW_TO_SUSPECT
+from lab.service import first_said
+from lab.trial import WIDE, Trial
 
-# A network with room for every client that perfdhcp can play (RFC 2544).
-WIDE = {"clients": "198.18.0.0/16", "pool_size": 20000}
 # From a death to the last client that nobody answered: a period (1 s) until it is probed, another one
 # until it is suspected, and one for chance.
 GAP_GOAL = 3.0
+# What a busy machine may make of that.
+GAP_MAX = 10.0
 # RFC 2131 §4.1: a client waits 4 s, give or take one, before it asks again.
 RETRANSMISSION = 3.0
 
 
-def sources(capture):
-    return {ack.source for ack in acks(capture.messages())}
-
-
-@case("postgres", "mariadb")
+@case("postgres", soak=("mariadb",))
 def test_the_others_serve_on_when_one_of_three_is_killed_under_load_and_it_rejoins(database):
     with Lab(database, **WIDE) as lab:
-        lab.start_frontends(3)
-        lab.start_relay()
-        capture, gossip = lab.capture(), lab.gossip_capture()
-        doomed = lab.frontends[0]
-        load = lab.perfdhcp(rate=400, clients=5600)
-        until(lambda: len(acks(capture.messages())) >= 800, 20, "800 ACKs")
-        doomed.kill()
+        doomed, *_ = lab.start_frontends(3)
+        gossip, trial = lab.gossip_capture(), Trial(lab)
+        trial.heard_from_all()
         killed = time.time()
-        until(lambda: [one for one in gossip.messages() if "Dead" in one.of(doomed.name)], 20,
+        doomed.kill()
+        gap = trial.gap(killed)
+        expect(gap.seconds <= GAP_MAX, f"a gap in service of {gap.seconds:.1f} s; the limit is {GAP_MAX:g} s")
+        until(lambda: [one for one in gossip.messages() if "Dead" in one.of(doomed.name)], PATIENCE,
               f"{doomed.name} to be called dead")
         doomed.start()
         back = time.time()
-        until(lambda: [ack for ack in acks(capture.messages()) if ack.source == doomed.address and ack.time > back], 10,
-              f"an ACK by {doomed.name} after it came back")
-        load.wait(40)
-        capture.stop()
+        again = trial.recovers(back, by=doomed)
+        second_gap = trial.gap(back)
+        expect(second_gap.seconds <= RETRANSMISSION, f"a gap when it came back: {second_gap}")
+        trial.finish()
         gossip.stop()
-        messages, gap = capture.messages(), longest_gap(capture.messages())
-        heard = nothing_lost(messages, lab.database.leases())
         suspected = first_said(gossip.messages(), doomed.name, "Suspect", killed)
         dead = first_said(gossip.messages(), doomed.name, "Dead", killed)
-        again = min(ack.time for ack in acks(messages) if ack.source == doomed.address and ack.time > back)
-        print(f"{heard} leases heard of, each in the database; the longest gap in service {gap.seconds:.2f} s "
-              f"(goal {GAP_GOAL:.0f} s), {gap.unanswered} messages without an answer\n"
-              f"called suspect {suspected.time - killed:.2f} s after the kill, dead after {dead.time - killed:.2f} s; "
-              f"answered again {again - back:.2f} s after it served again")
-        expect(gap.seconds <= 10 * GAP_GOAL, f"{gap}")
-        after = [one for one in messages if one.time > back + 2 * PIECE]
-        expect(longest_gap(after).seconds <= RETRANSMISSION, f"a gap when it came back: {longest_gap(after)}")
+        print(f"the longest gap in service {gap.seconds:.2f} s (goal {GAP_GOAL:.0f} s); called suspect "
+              f"{suspected.time - killed:.2f} s after the kill, dead after {dead.time - killed:.2f} s; "
+              f"answered again {again:.2f} s after it served again")
 
 
 @case("postgres")
 def test_nobody_waits_when_one_of_three_ends_by_sigterm_under_load(database):
     with Lab(database, **WIDE) as lab:
-        lab.start_frontends(3)
-        lab.start_relay()
-        capture = lab.capture()
-        load = lab.perfdhcp(rate=400, clients=2400)
-        until(lambda: len(acks(capture.messages())) >= 600, 20, "600 ACKs")
-        expect(len(sources(capture)) == 3, f"answered by {sources(capture)} only")
+        # If it left without a word, the others would need longer than RETRANSMISSION to notice.
+        leaving, *_ = lab.start_frontends(3, cluster=SLOW_TO_SUSPECT)
+        trial = Trial(lab)
+        trial.heard_from_all()
         asked = time.time()
-        expect(lab.frontends[0].stop(5) == 0, "did not end well")
+        expect(leaving.stop() == 0, "did not end well")
         ended = time.time()
-        load.wait(30)
-        capture.stop()
-        messages, gap = capture.messages(), longest_gap(capture.messages())
-        heard = nothing_lost(messages, lab.database.leases())
-        late = [ack for ack in acks(messages) if ack.source == lab.frontends[0].address and ack.time > ended]
-        print(f"ended {ended - asked:.2f} s after SIGTERM; {heard} leases heard of, each in the database; "
-              f"the longest gap in service {gap.seconds:.2f} s, {gap.unanswered} messages without an answer")
+        gap = trial.gap(asked)
+        lab.frontends.remove(leaving)
+        trial.finish()
+        print(f"ended {ended - asked:.2f} s after SIGTERM; the longest gap in service {gap.seconds:.2f} s")
+        late = [ack for ack in trial.acks(ended + 1) if ack.source == leaving.address]
         expect(not late, f"answered after its end: {late[:1]}")
         expect(gap.seconds <= RETRANSMISSION, f"{gap}")

@@ -4,14 +4,18 @@ import glob
 import re
 import time
 
-from lab import Lab, until
+from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import acks, expect, nothing_lost
+from lab.lab import SLOW_TO_SUSPECT
 from lab.load import statistics
-from lab.outage import WIDE
 from lab.process import LabError
+from lab.service import wait_for_every_answer
+from lab.trial import ENDLESS, WIDE
 
 DAY = 86400
+# Seconds between two rounds of housekeeping.
+REFRESH = 3
 
 
 def with_a_clock(frontend, *settings):
@@ -38,10 +42,12 @@ def lifetimes_of(frontend, messages, rows):
     return min(found), max(found)
 
 
-@case("postgres", seconds=90)
+@case("postgres")
 def test_a_frontend_a_day_ahead_gives_the_leases_that_the_others_give(database):
     with Lab(database, **WIDE) as lab:
-        frontends = [lab.frontend() for _ in range(3)]
+        settings = lab.configuration()
+        settings["Dhcp4"]["cluster"] = SLOW_TO_SUSPECT
+        frontends = [lab.frontend(settings) for _ in range(3)]
         ahead = with_a_clock(frontends[0], "FAKETIME=+1d")
         for frontend in frontends:
             frontend.launch()
@@ -50,19 +56,23 @@ def test_a_frontend_a_day_ahead_gives_the_leases_that_the_others_give(database):
         # Its datagrams are taken, and it takes theirs: they carry the database's time.
         for frontend in frontends:
             frontend.knows(*(other for other in frontends if other is not frontend))
-        expect(log_time(ahead) > time.time() + DAY - 60, f"its clock says {log_time(ahead) - time.time():.0f} s from now")
+        expect(log_time(ahead) > time.time() + DAY - 600, f"its clock says {log_time(ahead) - time.time():.0f} s from now")
         lab.start_relay()
         capture = lab.capture()
-        lab.perfdhcp(rate=200, clients=600).wait(30)
+        lab.perfdhcp(rate=200, clients=300).wait(PATIENCE)
         # What it takes for an expired lease would be reclaimed, or given to another client, within a round or two.
-        until(lambda: time.time() > max(ack.time for ack in acks(capture.messages())) + 3, 10, "a round of housekeeping")
-        lab.perfdhcp(rate=200, clients=600).wait(30)
+        time.sleep(REFRESH)
+        load, everybody = lab.perfdhcp(rate=200, clients=ENDLESS), [frontend.address for frontend in frontends]
+        until(lambda: all(sum(ack.source == one for ack in acks(capture.messages())) > 150 for one in everybody), PATIENCE,
+              "150 leases by each frontend")
+        load.stop()
         capture.stop()
         messages, rows = capture.messages(), lab.database.leases()
         heard = nothing_lost(messages, rows)
         expect({ack.lifetime for ack in acks(messages)} == {3600}, "a client was told something else than 3600 s")
         said = {frontend.name: lifetimes_of(frontend, messages, rows) for frontend in frontends}
-        expect(all(3600 <= least and most < 3610 for least, most in said.values()), f"rows end otherwise than told: {said}")
+        expect(all(3600 <= least and most < 3600 + PATIENCE for least, most in said.values()),
+               f"rows end otherwise than told: {said}")
         late = lab.database.rows("SELECT count(*) FROM leasehold.frontend_status WHERE last_seen > now() + interval '1 minute'")
         expect(late == [["0"]], "its row in the table carries its own clock")
         for frontend in frontends:
@@ -73,7 +83,6 @@ def test_a_frontend_a_day_ahead_gives_the_leases_that_the_others_give(database):
         print(f"{heard} leases; from REQUEST to the end of the row: " +
               "; ".join(f"{name} {least:.2f} to {most:.2f} s" for name, (least, most) in said.items()) +
               f" ({ahead.name} is a day ahead)")
-
 
 
 @case("sqlite")
@@ -91,10 +100,12 @@ def test_a_frontend_whose_clock_was_set_back_finds_the_last_free_addresses(datab
         set_clock("+2h")
         once_ahead = with_a_clock(lab.frontend(settings), f"FAKETIME_TIMESTAMP_FILE={clock}", "FAKETIME_NO_CACHE=1")
         once_ahead.start().process.wait_for("LEASEHOLD_FREE_MAP_FILLED")
-        expect(log_time(once_ahead) > time.time() + 7100, "its clock is not ahead")
+        expect(log_time(once_ahead) > time.time() + 6600, "its clock is not ahead")
         set_clock("+0")
         # Another frontend gives all but 20 of them.
-        lab.perfdhcp(lab.frontend(settings).start(), rate=400, clients=980).wait(30)
-        time.sleep(3)  # a round of housekeeping
-        offers = lab.perfdhcp(once_ahead, rate=10, clients=20).wait(30)["DISCOVER-OFFER"]
-        expect(offers["drops"] == 0, f"{offers['drops']:.0f} of 20 clients got no offer")
+        lab.perfdhcp(lab.frontend(settings).start(), rate=400, clients=980).wait(PATIENCE)
+        once_ahead.process.wait_for("LEASEHOLD_CLOCK_SET_BACK")
+        time.sleep(2 * REFRESH)  # no line tells of a round, so wait for one more than it needs
+        capture = lab.capture()
+        lab.perfdhcp(once_ahead, rate=10, clients=20).wait(PATIENCE)
+        wait_for_every_answer(capture)

@@ -2,17 +2,13 @@
 import os
 import time
 
-from lab.claims import acks, expect, nothing_lost
+from lab.claims import nothing_lost
 from lab.lab import Lab
-from lab.process import until
+from lab.trial import WIDE, Trial
 
-# A network with room for every client that perfdhcp can play (RFC 2544).
-WIDE = {"clients": "198.18.0.0/16", "pool_size": 60000}
-# ACKs that are seen before a kill, and after the restart before the next one.
-SEEN = 600
-RATE = 600
-# Clients go on asking for as long as the slowest server takes to recover.
-SECONDS = 90
+# ACKs that are seen before each kill, and after each restart.
+SEEN = 300
+RATE = 300
 
 
 def kills_wanted():
@@ -26,29 +22,18 @@ def killed_under_load(database, kills, change=None):
     After each every ACK stands in the database, with at least that expiry, and the same frontends
     serve on. Returns what was seen."""
     with Lab(database, **WIDE) as lab:
-        frontends = lab.start_frontends(2)
-        lab.start_relay()
-        capture = lab.capture()
-        seconds = []
+        lab.start_frontends(2)
+        trial, seconds = Trial(lab, RATE), []
         for _ in range(kills):
-            before = len(acks(capture.messages()))
-            load = lab.perfdhcp(rate=RATE, clients=RATE * SECONDS)
-            until(lambda: len(acks(capture.messages())) >= before + SEEN, 20, f"{SEEN} ACKs")
+            trial.heard(SEEN, time.time())
             if change:
                 change(lab.database)
-                until(lambda: len(acks(capture.messages())) >= before + 3 * SEEN, 20, f"{2 * SEEN} more ACKs")
+                trial.heard(SEEN, time.time())
             lab.database.crash()
             lab.database.start()
             up = time.time()
-            first = until(lambda: next((ack for ack in acks(capture.messages()) if ack.time > up), None), 20,
-                          "an ACK after the restart")
-            seconds.append(first.time - up)
-            until(lambda: len([ack for ack in acks(capture.messages()) if ack.time > up]) >= SEEN, 30,
-                  f"{SEEN} ACKs after the restart")
-            load.stop()
-            nothing_lost(capture.messages(), lab.database.leases())
-        capture.stop()
-        heard = nothing_lost(capture.messages(), lab.database.leases())
-        expect(all(frontend.process.alive for frontend in frontends), "a frontend ended")
-        return (f"killed {kills} times; {heard} leases heard of, each in the database with its expiry; served again "
-                f"{', '.join(f'{one:.1f}' for one in seconds)} s after the server was there again")
+            seconds.append(trial.recovers(up))
+            trial.heard(SEEN, up)
+            nothing_lost(trial.messages(), lab.database.leases())
+        trial.finish()
+        return f"killed {kills} times; served again {', '.join(f'{one:.1f}' for one in seconds)} s after the server was back"

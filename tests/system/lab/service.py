@@ -2,8 +2,9 @@
 gossip said when."""
 import collections
 import dataclasses
+import math
 
-from lab.claims import expect
+from lab.claims import acks, expect, settled
 from lab.dhcp import Message
 from lab.gossip import authentic
 
@@ -72,26 +73,54 @@ class Gap:
     unanswered: int
 
 
-def longest_gap(messages):
-    """For clients that never ask twice (perfdhcp): the longest stretch of pieces of a quarter of a
-    second in each of which more than one message in twenty was never answered."""
-    exchange = lambda one, ask: (one.hwaddr, one.xid, ask)
-    answered = {exchange(one, ASKS_FOR[one.type]) for one in messages if one.type in ASKS_FOR}
+def questions(messages):
+    """(message, whether it was answered) of each DISCOVER and REQUEST, for clients that never ask twice (perfdhcp)."""
+    answered = {(one.hwaddr, one.xid, ASKS_FOR[one.type]) for one in messages if one.type in ASKS_FOR}
+    return [(one, (one.hwaddr, one.xid, one.type) in answered) for one in messages if one.type in ANSWERS]
+
+
+def longest_gap(messages, before=math.inf):
+    """The longest run of quarter seconds in each of which more than one question in twenty was never answered.
+    A busy machine does not make it longer: late answers count as answers, and quarters without a question are skipped."""
     pieces = collections.defaultdict(list)
-    for one in messages:
-        if one.type in ANSWERS:
-            pieces[int(one.time / PIECE)].append(exchange(one, one.type) in answered)
+    for one, answered in questions(messages):
+        if one.time <= before:
+            pieces[int(one.time / PIECE)].append(answered)
     expect(pieces, "nobody asked anything")
-    longest = start = count = 0
-    for piece in range(min(pieces), max(pieces) + 2):
-        asked = pieces.get(piece, [])
-        if asked and asked.count(False) > UNANSWERED_MAX * len(asked):
-            count += 1
-            if count > longest:
-                longest, start = count, piece - count + 1
-        else:
-            count = 0
-    return Gap(start * PIECE, longest * PIECE, sum(asked.count(False) for asked in pieces.values()))
+    longest, run = [], []
+    for piece, asked in sorted(pieces.items()):
+        run = [*run, piece] if asked.count(False) > UNANSWERED_MAX * len(asked) else []
+        longest = max(longest, run, key=len)
+    return Gap(min(longest, default=0) * PIECE, len(longest) * PIECE, sum(asked.count(False) for asked in pieces.values()))
+
+
+def start_of_calm(messages, count):
+    """The time of the first of `count` questions in a row that were all answered, or None."""
+    run = []
+    for one, answered in questions(messages):
+        if not answered:
+            run.clear()
+            continue
+        run.append(one.time)
+        if len(run) == count:
+            return run[0]
+    return None
+
+
+def wait_for_every_answer(capture):
+    """After a load has ended. Unlike perfdhcp's count of drops, this accepts answers that take more than a second."""
+    def claim():
+        unanswered = longest_gap(capture.messages()).unanswered
+        expect(not unanswered, f"{unanswered} messages were not answered")
+
+    capture.catch_up()
+    settled(claim)
+
+
+def acks_asked_since(messages, since):
+    """The ACKs to REQUESTs that were sent after `since`. Other ACKs may have been on their way by then."""
+    asked = {(one.hwaddr, one.xid) for one in messages if one.type == "REQUEST" and one.time > since}
+    return [ack for ack in acks(messages) if (ack.hwaddr, ack.xid) in asked]
 
 
 def first_said(gossip, name, state, since=0):

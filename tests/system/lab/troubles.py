@@ -42,7 +42,7 @@ class SmallDisk:
         with open(self.ballast, "wb", buffering=0) as file:
             try:
                 while True:
-                    file.write(bytes(4096))
+                    file.write(bytes(1 << 20))
             except OSError:
                 pass
 
