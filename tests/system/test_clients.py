@@ -1,6 +1,6 @@
 """The four clients that networks have: each acquires, renews, rebinds, releases and declines, on the link of a
 frontend and behind dhcrelay, and configures what it was told."""
-from lab import DNS, Lab, until
+from lab import DNS, PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import acks, exactly_what_was_acked, expect, in_use
 from lab.dhcp import DNS as DNS_OPTION
@@ -21,24 +21,24 @@ def default_route(client):
 
 def has_configured(lab, capture, client):
     """The client has what its ACK said: address, router, name servers. Returns the address."""
-    told = client.wait_for("bound", 20)
+    told = client.wait_for("bound")
     ack = capture.wait_for(lambda one: one.type == "ACK" and one.hwaddr == client.hwaddr, f"an ACK for {client.name}")
     expect(lab.in_pool(ack.yiaddr) and told["address"] == ack.yiaddr,
            f"{client.name} took {told['address']}, the ACK said {ack.yiaddr}")
-    until(lambda: client.configured_addresses() == [ack.yiaddr], 5, f"{client.name} to have {ack.yiaddr} alone")
-    until(lambda: default_route(client) == lab.router_address, 5, f"{client.name} to have a route")
+    until(lambda: client.configured_addresses() == [ack.yiaddr], PATIENCE, f"{client.name} to have {ack.yiaddr} alone")
+    until(lambda: default_route(client) == lab.router_address, PATIENCE, f"{client.name} to have a route")
     expect(ack.addresses(ROUTER) == told["routers"] == [lab.router_address], f"{client.name}: routers: {told}")
     expect(ack.addresses(DNS_OPTION) == told["dns"] == DNS, f"{client.name}: name servers: {told}")
     return ack.yiaddr
 
 
-def extended(capture, client, how, wanted, after=0.0, seconds=20):
+def extended(capture, client, how, wanted, after=0.0):
     """The client's next REQUEST of its own address for which `wanted` holds, and that it was answered."""
     def asks(one):
         return (one.type == "REQUEST" and one.hwaddr == client.hwaddr and one.ciaddr != "0.0.0.0"
                 and one.time > after and wanted(one))
 
-    request = capture.wait_for(asks, f"{client.name} to {how}", seconds)
+    request = capture.wait_for(asks, f"{client.name} to {how}")
     ack = capture.wait_for(lambda one: one.type == "ACK" and one.hwaddr == client.hwaddr and one.xid == request.xid
                            and one.time >= request.time, f"an ACK for {client.name}, which {how}s")
     expect(ack.yiaddr == request.ciaddr, f"{client.name} asked for {request.ciaddr} and got {ack.yiaddr}")
@@ -99,7 +99,7 @@ def live(lab):
         client.release()
         address = addresses[client]
         capture.wait_for(lambda one: one.type == "RELEASE" and one.ciaddr == address, f"a RELEASE of {address}")
-        until(lambda: address not in [lease.address for lease in in_use(lab.database.leases())], 5,
+        until(lambda: address not in [lease.address for lease in in_use(lab.database.leases())], PATIENCE,
               f"{address} to be free in the database")
         print(f"{client.program} released")
     capture.stop()
@@ -141,7 +141,7 @@ def declines(database, direct):
         for client in clients:
             client.start()
         for client in clients:
-            taken[client] = client.wait_for("bound", 20)["address"]
+            taken[client] = client.wait_for("bound")["address"]
         for client in clients:
             client.kill()
             lab.squatter(taken[client], f"squat-{client.name}")
@@ -151,14 +151,14 @@ def declines(database, direct):
         for client in clients:
             address = taken[client]
             capture.wait_for(lambda one: one.type == "DECLINE" and address in (one.requested, one.ciaddr),
-                             f"a DECLINE of {address}", 20)
-            until(lambda: {lease.address: lease.state for lease in lab.database.leases()}[address] == DECLINED, 5,
+                             f"a DECLINE of {address}")
+            until(lambda: {lease.address: lease.state for lease in lab.database.leases()}[address] == DECLINED, PATIENCE,
                   f"{address} to be declined in the database")
             print(f"{client.program} declined {address}")
         for client in clients:
             address = taken[client]
             other = capture.wait_for(lambda one: one in acks([one]) and one.hwaddr == client.hwaddr
-                                     and one.yiaddr != address, f"another address for {client.name}", 30)
-            until(lambda: other.yiaddr in client.configured_addresses(), 20, f"{client.name} to have {other.yiaddr}")
+                                     and one.yiaddr != address, f"another address for {client.name}")
+            until(lambda: other.yiaddr in client.configured_addresses(), PATIENCE, f"{client.name} to have {other.yiaddr}")
             expect(other.yiaddr not in taken.values(), f"{client.name} was given {other.yiaddr}, which is taken")
         capture.stop()

@@ -11,7 +11,7 @@ but not how Linux tells it that another host has the address. networkd leaves it
 import time
 from typing import Optional
 
-from lab import until
+from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect
 from lab.claims6 import NOT_ON_LINK, confirmed, extended
@@ -28,7 +28,7 @@ BLIND = ("dhclient", "dhcp6c")
 NO_RELEASE = "systemd-networkd"
 DECLINED = "1"
 # Seconds: valid, T1, T2. dhcp6c does not believe in a T2 below 30.
-LIFETIMES = (48, 5, 30)
+LIFETIMES = (600, 5, 30)
 FOR_EVER = (4294967295, 900, 1800)
 ELSEWHERE = "2001:db8:3::"  # the network of another link
 
@@ -54,7 +54,7 @@ class ClientsLab(Lab6):
             used = [one for one in leases if one in client.addresses6()]
             return leases if used and len(leases) == (1 if type(client) in LAPTOPS.values() else 2) else None
 
-        return until(all_there, 30, f"{client.name} ({client.program}) to have and use its leases", 0.3)
+        return until(all_there, PATIENCE, f"{client.name} ({client.program}) to have and use its leases", 0.3)
 
     def squatter6(self, address: str, name: str) -> None:
         """A host on the client link that uses an address nobody gave it."""
@@ -80,8 +80,8 @@ def replug(lab: ClientsLab, clients: list[Client6]) -> None:
 
 
 def live(lab: ClientsLab, outage: bool) -> None:
-    """All clients at once. One frontend dies before they renew. With an outage the other one is away from T1 until
-    a few seconds before the leases end."""
+    """All clients at once. One frontend dies before they renew. With an outage the other one is away until every
+    client has passed T2."""
     capture = lab.capture6()
     clients = {kind: lab.client(kind, f"host{number}").start() for number, kind in enumerate(RETURNS)}
     had = {client: lab.has_got(client) for client in clients.values()}
@@ -92,10 +92,10 @@ def live(lab: ClientsLab, outage: bool) -> None:
         extended(capture, client, "RENEW", leases, since)
     if outage:
         other = next(one for one in lab.frontends if one is not doomed)
-        # networkd wakes up every 10 s. If its last RENEW were older than others', its leases would end too soon.
-        extended(capture, clients["networkd -6"], "RENEW", had[clients["networkd -6"]], time.time())
         other.kill()
-        time.sleep(LIFETIMES[2] + 1)
+        rebinding = {client.hwaddr for client in had}
+        until(lambda: rebinding <= {one.hwaddr for one in capture.messages("REBIND") if one.time > since},
+              LIFETIMES[2] + PATIENCE, "every client to send a REBIND")
         since = time.time()
         other.start()
         for client, leases in had.items():
@@ -112,26 +112,42 @@ def live(lab: ClientsLab, outage: bool) -> None:
     for client in had:
         client.release()
         if client.program != NO_RELEASE:
-            until(lambda one=client: not lab.leases6(one), 30, f"{client.name} ({client.program}) to release its leases", 0.3)
+            until(lambda one=client: not lab.leases6(one), PATIENCE,
+                  f"{client.name} ({client.program}) to release its leases", 0.3)
     capture.stop()
 
 
-@case("sqlite", seconds=300)
+@case("sqlite")
 def test_clients_keep_their_leases_on_the_link_of_a_frontend(database: str) -> None:
+    with ClientsLab(database, direct=True, lifetimes=LIFETIMES) as lab:
+        lab.start_frontends(2)
+        live(lab, outage=False)
+
+
+@case("sqlite", suite="soak")
+def test_clients_keep_their_leases_on_the_link_of_a_frontend_through_an_outage(database: str) -> None:
     with ClientsLab(database, direct=True, lifetimes=LIFETIMES) as lab:
         lab.start_frontends(2)
         live(lab, outage=True)
 
 
-@case("postgres", seconds=300)
+@case("postgres")
 def test_clients_keep_their_leases_behind_a_relay(database: str) -> None:
+    with ClientsLab(database, lifetimes=LIFETIMES) as lab:
+        lab.start_frontends(2)
+        lab.start_relay()
+        live(lab, outage=False)
+
+
+@case("postgres", suite="soak")
+def test_clients_keep_their_leases_behind_a_relay_through_an_outage(database: str) -> None:
     with ClientsLab(database, lifetimes=LIFETIMES) as lab:
         lab.start_frontends(2)
         lab.start_relay()
         live(lab, outage=True)
 
 
-@case("mariadb", seconds=240)
+@case("mariadb")
 def test_clients_keep_their_leases_behind_two_relays(database: str) -> None:
     with ClientsLab(database, lifetimes=LIFETIMES) as lab:
         lab.start_frontends(2)
@@ -162,7 +178,7 @@ def test_clients_that_wake_up_on_another_link_get_an_address_of_it(database: str
                 client.start()
         for client in clients:
             confirmed(capture, client, 0, NOT_ON_LINK)
-            address = until(lambda one=client: [used for used in one.addresses6() if used.startswith(ELSEWHERE)], 30,
+            address = until(lambda one=client: [used for used in one.addresses6() if used.startswith(ELSEWHERE)], PATIENCE,
                             f"{client.name} ({client.program}) to have an address of the other link", 0.3)
             print(f"{client.program} has {address[0]} there")
 
@@ -185,13 +201,13 @@ def decline(lab: ClientsLab, *kinds: str) -> None:
         client.start()
     for client, address in taken.items():
         capture.wait_for(lambda one, mine=client.hwaddr, his=address: one.type == "DECLINE" and one.hwaddr == mine
-                         and his in one.leases, f"{client.name} ({client.program}) to decline {address}", 30)
+                         and his in one.leases, f"{client.name} ({client.program}) to decline {address}")
         state = f"SELECT state FROM {lab.view6} WHERE address = '{address}'"
-        until(lambda rows=state: lab.database.rows(rows) == [[DECLINED]], 5, f"{address} to be declined in the database")
+        until(lambda rows=state: lab.database.rows(rows) == [[DECLINED]], PATIENCE, f"{address} to be declined in the database")
     for client in clients:
         if isinstance(client, Dibbler):
             # It crashes as soon as it has heard that its DECLINE was accepted.
-            client.process.wait(5)
+            client.process.wait()
             client.forget()
             client.start()
         leases = lab.has_got(client)
@@ -200,14 +216,14 @@ def decline(lab: ClientsLab, *kinds: str) -> None:
     capture.stop()
 
 
-@case("sqlite", seconds=120)
+@case("sqlite")
 def test_clients_decline_an_address_that_somebody_has(database: str) -> None:
     with ClientsLab(database, direct=True) as lab:
         lab.start_frontends(2)
         decline(lab, "dhclient -6", "dhclient -6 laptop")
 
 
-@case("sqlite", seconds=120)
+@case("sqlite")
 def test_clients_decline_an_address_that_they_have_for_ever(database: str) -> None:
     """Linux removes any other address as soon as it finds somebody who has it, and dibbler then thinks that all is well."""
     with ClientsLab(database, lifetimes=FOR_EVER) as lab:

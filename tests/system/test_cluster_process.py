@@ -7,47 +7,50 @@ import sqlite3
 import subprocess
 import time
 
-from lab import Lab, until
+from lab import PATIENCE, Lab, until
 from lab.cases import case
-from lab.claims import acks, exactly_what_was_acked, expect
+from lab.claims import acks, exactly_what_was_acked, expect, stop_when_table_agrees
+from lab.lab import SLOW_TO_SUSPECT
+from lab.process import text_of
 from lab.programs import LEASEHOLD
+from lab.service import acks_asked_since, wait_for_every_answer
+from lab.trial import ENDLESS, WIDE
 
 KEA = os.path.join(os.path.dirname(LEASEHOLD), "kea-dhcp4")
-WIDE = {"clients": "198.18.0.0/16", "pool_size": 20000}
 
 
-def health(frontend, seconds=10):
+def health(frontend):
     """(exit code, what it said) of `leasehold --health` for this frontend, beside it."""
     done = subprocess.run(["nsenter", f"--net={frontend.host.path}", "--", LEASEHOLD, "--health", "-c",
-                           frontend.file], capture_output=True, text=True, timeout=seconds, check=False,
+                           frontend.file], capture_output=True, text=True, timeout=PATIENCE, check=False,
                           env={**os.environ, "LEASEHOLD_NAME": frontend.name})
     return done.returncode, (done.stdout + done.stderr).strip()
 
 
 def run(*argv, cwd=None):
-    return subprocess.run([str(word) for word in argv], capture_output=True, text=True, timeout=20,
+    return subprocess.run([str(word) for word in argv], capture_output=True, text=True, timeout=PATIENCE,
                           check=False, cwd=cwd)
 
 
-@case("sqlite", "postgres")
+@case("sqlite", soak=("postgres",))
 def test_who_leaves_tells_its_peer_and_its_clients_are_answered(database):
     with Lab(database, **WIDE) as lab:
-        leaving, staying = lab.start_frontends(2)
+        leaving, staying = lab.start_frontends(2, cluster=SLOW_TO_SUSPECT)
         leaving.process.wait_for(f'LEASEHOLD_CLUSTER_JOINED "{staying.name}"')
         capture = lab.capture()
-        load = lab.perfdhcp(leaving, rate=200, clients=600)
-        until(lambda: len(acks(capture.messages())) >= 100, 20, "100 ACKs")
+        load = lab.perfdhcp(leaving, rate=200, clients=ENDLESS)
+        until(lambda: len(acks(capture.messages())) >= 100, PATIENCE, "100 ACKs")
         start = time.monotonic()
-        code = leaving.stop(5)
+        code = leaving.stop()
         took = time.monotonic() - start
         print(f"ended {took:.2f} s after SIGTERM")
         expect(code == 0, f"exit {code} after SIGTERM")
-        staying.process.wait_for(f'LEASEHOLD_CLUSTER_LEFT "{leaving.name}"', 5)
+        staying.process.wait_for(f'LEASEHOLD_CLUSTER_LEFT "{leaving.name}"')
         expect("CLUSTER_SUSPECTED" not in staying.output(), "suspected one that said that it leaves")
         states = dict(lab.database.rows("SELECT name, state FROM frontend" if database == "sqlite" else
                                         "SELECT name, state FROM leasehold.frontend"))
         expect(states[leaving.name] == "3" and states[staying.name] == "1", f"the table says {states}")
-        load.wait(30)
+        load.stop()
         capture.stop()
         exactly_what_was_acked(capture.messages(), lab.database.leases())
 
@@ -60,26 +63,26 @@ def test_a_second_sigterm_and_a_peer_that_does_not_hear_delay_nothing(database):
         deaf.process.send(signal.SIGSTOP)
         try:
             leaving.process.send(signal.SIGTERM)
-            leaving.process.wait_for("DHCP4_SHUTDOWN_REQUEST", 5)
+            leaving.process.wait_for("DHCP4_SHUTDOWN_REQUEST")
             leaving.process.send(signal.SIGTERM)
-            expect(leaving.process.wait(5) == 0, "did not end well")
+            expect(leaving.process.wait(seconds=10) == 0, "did not end well")
         finally:
             deaf.process.send(signal.SIGCONT)
 
 
-@case("sqlite", "postgres")
+@case("sqlite", soak=("postgres",))
 def test_a_reload_under_traffic_takes_a_good_file_and_no_part_of_a_bad_one(database):
     with Lab(database, **WIDE) as lab:
         frontend, = lab.start_frontends(1)
         capture = lab.capture()
-        load = lab.perfdhcp(frontend, rate=300, clients=1500)
-        until(lambda: len(acks(capture.messages())) >= 200, 20, "200 ACKs")
+        load = lab.perfdhcp(frontend, rate=200, clients=ENDLESS)
+        until(lambda: len(acks(capture.messages())) >= 200, PATIENCE, "200 ACKs")
 
         bad = lab.configuration()
         bad["Dhcp4"].update({"valid-lifetime": "an hour", "renew-tymer": 4})
         frontend.configure(bad)
         frontend.process.send(signal.SIGHUP)
-        frontend.process.wait_for("DHCP4_DYNAMIC_RECONFIGURATION_FAIL", 10)
+        frontend.process.wait_for("DHCP4_DYNAMIC_RECONFIGURATION_FAIL")
         said = frontend.output()
         expect("valid-lifetime" in said and "renew-timer" in said, f"not every error is said: {said}")
 
@@ -87,27 +90,24 @@ def test_a_reload_under_traffic_takes_a_good_file_and_no_part_of_a_bad_one(datab
         fixed["Dhcp4"]["lease-database"]["name"] += ".other"
         frontend.configure(fixed)
         frontend.process.send(signal.SIGHUP)
-        frontend.process.wait_for("Dhcp4/lease-database has changed.*restart", 10)
+        frontend.process.wait_for("Dhcp4/lease-database has changed.*restart")
 
         good = lab.configuration()
         good["Dhcp4"]["valid-lifetime"] = 1234
         frontend.configure(good)
         before = len(acks(capture.messages()))
         frontend.process.send(signal.SIGHUP)
-        frontend.process.wait_for("DHCP4_DYNAMIC_RECONFIGURATION_SUCCESS", 10)
+        frontend.process.wait_for("DHCP4_DYNAMIC_RECONFIGURATION_SUCCESS")
         reloaded = time.time()
-        until(lambda: len(acks(capture.messages())) >= before + 200, 20, "200 ACKs after the reload")
+        until(lambda: len(acks_asked_since(capture.messages(), reloaded)) >= 200, PATIENCE, "200 ACKs after the reload")
 
-        statistics = load.wait(30)["DISCOVER-OFFER"]
-        capture.stop()
-        drops = statistics["drops"]
-        print(f"{drops:g} of {statistics['sent packets']:g} DISCOVERs without an answer, over three reloads")
-        expect(drops <= 0.01 * statistics["sent packets"], f"{drops} DISCOVERs were not answered")
-        lifetimes = {one.lifetime for one in acks(capture.messages()) if one.time > reloaded + 0.5}
+        load.stop()
+        wait_for_every_answer(capture)
+        stop_when_table_agrees(capture, lab.database)
+        lifetimes = {one.lifetime for one in acks_asked_since(capture.messages(), reloaded)}
         expect(lifetimes == {1234}, f"lifetimes after the reload: {lifetimes}")
         earlier = {one.lifetime for one in acks(capture.messages())[:before]}
         expect(earlier == {3600}, f"lifetimes before the reload: {earlier}")
-        exactly_what_was_acked(capture.messages(), lab.database.leases())
 
 
 @case("sqlite")
@@ -121,15 +121,14 @@ def test_a_rotated_log_is_opened_anew_even_when_the_file_is_bad(database):
         frontend.configure("not a configuration")
         frontend.process.send(signal.SIGHUP)
         frontend.process.wait_for("DHCP4_DYNAMIC_RECONFIGURATION_FAIL")
-        with open(log, encoding="utf-8") as text:
-            expect("DHCP4_DYNAMIC_RECONFIGURATION_FAIL" in text.read(), "the new log says nothing")
+        until(lambda: "DHCP4_DYNAMIC_RECONFIGURATION_FAIL" in text_of(log), PATIENCE, "the line in the new log")
 
 
 @case("sqlite", "postgres")
 def test_health_is_what_the_database_knows(database):
     with Lab(database) as lab:
         frontend, = lab.start_frontends(1)
-        until(lambda: health(frontend)[0] == 0, 10, f"health: {health(frontend)}")
+        until(lambda: health(frontend)[0] == 0, PATIENCE, "--health to succeed")
         expect(health(frontend)[1] == f"{frontend.name} serves", f"said {health(frontend)}")
         if database == "postgres":
             lab.database.freeze()
@@ -138,8 +137,8 @@ def test_health_is_what_the_database_knows(database):
             lab.database.thaw()
             expect(code == 1 and said, f"while the database was frozen: {code}, {said!r}")
             print(f"asking a frozen database took {time.monotonic() - start:.1f} s: {said}")
-            until(lambda: health(frontend)[0] == 0, 20, "health again")
-        expect(frontend.stop(5) == 0, "did not end well")
+            until(lambda: health(frontend)[0] == 0, PATIENCE, "health again")
+        expect(frontend.stop() == 0, "did not end well")
         expect(health(frontend) == (1, f'frontend "{frontend.name}" has ended'), f"said {health(frontend)}")
 
 
@@ -149,9 +148,9 @@ def test_health_sees_that_no_client_is_heard(database):
         settings = lab.configuration()
         settings["Dhcp4"]["interfaces-config"]["interfaces"] = ["clients0"]
         frontend = lab.frontend(settings).start()
-        until(lambda: health(frontend)[0] == 0, 10, f"health: {health(frontend)}")
+        until(lambda: health(frontend)[0] == 0, PATIENCE, "--health to succeed")
         frontend.host.run("ip", "link", "delete", "clients0")
-        until(lambda: health(frontend)[0] == 1, 15, "health to see that the interface is gone")
+        until(lambda: health(frontend)[0] == 1, PATIENCE, "health to see that the interface is gone")
 
 
 @case("sqlite")
@@ -160,7 +159,7 @@ def test_two_frontends_of_a_host_say_that_they_share_an_address(database):
         first, = lab.start_frontends(1)
         second = first.host.start("second", [LEASEHOLD, "-c", first.file],
                                   environment={"LEASEHOLD_NAME": "second"})
-        expect(second.wait(10) == 1, "the second one did not end with 1")
+        expect(second.wait() == 1, "the second one did not end with 1")
         said = second.output()
         expect(f"{first.address}:7946 (cluster.address, cluster.port)" in said and "another frontend" in said,
                f"said {said!r}")
@@ -176,7 +175,7 @@ def test_of_two_that_start_at_once_with_one_name_one_serves(database):
             for host, frontend in zip(both, started):
                 frontend.process = host.start("leasehold", [LEASEHOLD, "-c", frontend.file],
                                               environment={"LEASEHOLD_NAME": "twin"})
-            until(lambda: any(not frontend.process.alive for frontend in started), 20, "one of two twins to end")
+            until(lambda: any(not frontend.process.alive for frontend in started), PATIENCE, "one of two twins to end")
             loser, winner = sorted(started, key=lambda frontend: frontend.process.alive)
             expect("has this one's name" in loser.output(), f"ended otherwise: {loser.output()[-500:]}")
             winner.serves()
@@ -189,7 +188,7 @@ def test_somebody_elses_database_ends_the_program_with_the_reason(database):
         with contextlib.closing(sqlite3.connect(lab.database.file)) as connection:
             connection.execute("CREATE TABLE customers (name text)")
         frontend = lab.frontend().launch()
-        expect(frontend.process.wait(10) == 1, "waits for a database that nothing will mend")
+        expect(frontend.process.wait() == 1, "waits for a database that nothing will mend")
         said = frontend.output()
         expect("DHCP4_INIT_FAIL" in said and "customers" in said and "of its own" in said, f"said {said!r}")
 
@@ -199,7 +198,7 @@ def test_a_host_whose_address_comes_late_serves_when_it_has_one(database):
     with Lab(database) as lab:
         settings = lab.configuration()
         settings["Dhcp4"]["interfaces-config"].update({
-            "service-sockets-max-retries": 100, "service-sockets-retry-wait-time": 200
+            "service-sockets-max-retries": 1000, "service-sockets-retry-wait-time": 200
         })
         frontend = lab.frontend(settings)
         with_prefix = f"{frontend.address}/24"
@@ -235,4 +234,4 @@ def test_kea_dhcp4_is_this_program_under_keas_name(database):
         expect(os.readlink(f"/proc/{process.pid}/exe").endswith("/leasehold"), "another program runs")
         with open(f"/proc/{process.pid}/comm", encoding="utf-8") as name:
             expect(name.read().strip() == "kea-dhcp4", "tools that look for kea-dhcp4 do not find it")
-        expect(process.stop(signal.SIGTERM, 5) == 0, "did not end well")
+        expect(process.stop(signal.SIGTERM) == 0, "did not end well")

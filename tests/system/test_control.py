@@ -2,12 +2,13 @@
 import os
 import signal
 
-from lab import Lab, until
+from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect
 from lab.control import ask, ask_unix, crowd, curl, large_commands
 from lab.packets import discover
 from lab.process import run
+from lab.service import wait_for_every_answer
 
 JSON = ("-H", "Content-Type: application/json")
 
@@ -67,7 +68,7 @@ def test_a_frontend_that_waits_for_its_database_answers_commands(database):
         path = unix_path(lab)
         lab.database.stop()
         frontend = lab.frontend(controlled(lab, {"socket-type": "unix", "socket-name": path})).launch()
-        until(lambda: os.path.exists(path), 10, "the control socket")
+        until(lambda: os.path.exists(path), PATIENCE, "the control socket")
         status = ask_unix(path, "status-get")["arguments"]
         expect(status["dhcp-state"]["disabled-by-db-connection"], f"{status}")
         expect("Leasehold" in ask_unix(path, "version-get")["arguments"]["extended"], "no version")
@@ -75,16 +76,16 @@ def test_a_frontend_that_waits_for_its_database_answers_commands(database):
         expect(reload["result"] == 1 and "waits for its database" in reload["text"], f"{reload}")
         expect(ask_unix(path, "dhcp-disable")["result"] == 0, "dhcp-disable is refused")
         lab.database.start()
-        frontend.serves(20)
+        frontend.serves()
         expect(ask_unix(path, "status-get")["arguments"]["dhcp-state"]["disabled-by-user"], "dhcp-disable is forgotten")
-        until(lambda: not ask_unix(path, "status-get")["arguments"]["dhcp-state"]["disabled-by-db-connection"], 10,
+        until(lambda: not ask_unix(path, "status-get")["arguments"]["dhcp-state"]["disabled-by-db-connection"], PATIENCE,
               "the database to be no reason any more")
         expect(frontend.stop() == 0, "did not end well")
         lab.database.freeze()
         frontend.launch()
-        until(lambda: os.path.exists(path), 10, "the control socket again")
+        until(lambda: os.path.exists(path), PATIENCE, "the control socket again")
         expect(ask_unix(path, "shutdown", arguments={"exit-value": 3})["result"] == 0, "shutdown is refused")
-        expect(frontend.process.wait(10) == 3, "did not end as the command said")
+        expect(frontend.process.wait() == 3, "did not end as the command said")
         expect(not os.path.exists(path), "left its socket behind")
         lab.database.thaw()
 
@@ -102,7 +103,7 @@ def test_a_frontend_that_is_disabled_leaves_its_clients_to_others(database):
         other.process.wait_for(f'DOES_NOT_SERVE "{paused.name}"')
         for frontend in lab.frontends:
             sender.send(frontend.address, [discover(number, sender.address) for number in range(1, 41)])
-        offers = until(lambda: len(found := capture.messages("OFFER")) >= 40 and found, 10, "40 OFFERs")
+        offers = until(lambda: len(found := capture.messages("OFFER")) >= 40 and found, PATIENCE, "40 OFFERs")
         expect({one.source for one in offers} == {other.address}, "the frontend that is disabled answers")
         state = ask_unix(path, "status-get")["arguments"]["dhcp-state"]
         expect(state["disabled-by-user"] and state["globally-disabled"], f"{state}")
@@ -115,7 +116,7 @@ def test_a_frontend_that_is_disabled_leaves_its_clients_to_others(database):
             sender.send(paused.address, [discover(number, sender.address) for number in range(41, 61)])
             return [one for one in capture.messages("OFFER") if one.source == paused.address]
 
-        until(answered_by_it, 10, "the frontend to answer again")
+        until(answered_by_it, PATIENCE, "the frontend to answer again")
 
 
 def certificates(lab, *names):
@@ -142,10 +143,10 @@ def test_commands_over_https_need_a_certificate_of_the_authority(database):
         own = ("--cert", place("operator.crt"), "--key", place("operator.key"))
         expect(ask(lab.router, url, "status-get", *trust, *own)["result"] == 0, "an operator is not answered")
         # A client resumes its TLS session when it connects again.
-        again = ("--fail", "--silent", "--max-time", 10, "-H", "Connection: close", "-d", '{"command": "version-get"}')
+        again = ("--fail", "--silent", "--max-time", PATIENCE, "-H", "Connection: close", "-d", '{"command": "version-get"}')
         said = lab.router.run("curl", *again, *trust, *own, url, url, url, check=False)
         expect(said.count('"result":0') == 3, f"three connections of one client: {said}")
-        stranger = lab.router.run("curl", "--silent", "--max-time", 10, *trust, "-d", "{}", url, check=False)
+        stranger = lab.router.run("curl", "--silent", "--max-time", PATIENCE, *trust, "-d", "{}", url, check=False)
         expect("result" not in stranger, f"somebody without a certificate is answered: {stranger}")
 
 
@@ -172,7 +173,7 @@ def test_commands_that_never_end_take_little_memory(database):
         url = f"http://{frontend.address}:8000/"
         peak = lambda: int(run("awk", "/VmHWM/ {print $2}", f"/proc/{frontend.process.pid}/status")) // 1024
         before, large = peak(), large_commands(lab.router, frontend.address, 8000, 60)
-        large.wait_for("refused: .*", 20)
+        large.wait_for("refused: .*")
         expect(ask(lab.router, url, "status-get")["result"] == 0, "a small command is not answered")
         print(f"peak of memory: {before} MB, then {peak()} MB; {large.output().strip()}")
         expect(peak() - before < 100, f"60 commands that never end took {peak() - before} MB")
@@ -194,7 +195,7 @@ def test_a_reload_without_descriptors_is_an_error(database):
             before = reloads()
             limit(numbers[-1] + 1 + more)
             frontend.process.send(signal.SIGHUP)
-            until(lambda: reloads() > before or not frontend.process.alive, 10, "the end of the reload")
+            until(lambda: reloads() > before or not frontend.process.alive, PATIENCE, "the end of the reload")
             expect(frontend.process.alive, f"ended with {frontend.process.popen.returncode}, {more} descriptors left")
             if "DHCP4_DYNAMIC_RECONFIGURATION_SUCCESS" in frontend.output():
                 break
@@ -215,13 +216,13 @@ def test_a_reload_by_command_opens_and_closes_sockets(database):
                                       http(8001)))
         told = ask_unix(path, "config-reload")
         expect(told["result"] == 0 and told["text"] == "Configuration successful.", f"{told}")
-        until(lambda: not os.path.exists(path), 5, "the unix socket to go")
+        until(lambda: not os.path.exists(path), PATIENCE, "the unix socket to go")
         expect(curl(lab.router, f"{url}:8000/", "-d", "{}") == ({"result": 401, "text": "Unauthorized"}, 401),
                "anybody is let in")
         expect(ask(lab.router, f"{url}:8000/", "status-get", "-u", "me:1234")["result"] == 0, "nobody is let in")
         # A port that somebody else has: nothing changes, and the answer says why.
         holder = frontend.host.start("holder", ["socat", "TCP-LISTEN:8002,fork", "/dev/null"])
-        until(lambda: ":8002" in frontend.host.run("ss", "-tln"), 5, "a program at port 8002")
+        until(lambda: ":8002" in frontend.host.run("ss", "-tln"), PATIENCE, "a program at port 8002")
         frontend.configure(controlled(lab, http(8002)))
         refused = ask(lab.router, f"{url}:8001/", "config-reload")
         expect(refused["result"] == 1 and "port 8002 is in use" in refused["text"], f"{refused}")
@@ -229,7 +230,7 @@ def test_a_reload_by_command_opens_and_closes_sockets(database):
         holder.clean_up()
         told = ask(lab.router, f"{url}:8001/", "shutdown", arguments={"exit-value": 3})
         expect(told == {"result": 0, "text": "Shutting down."}, f"{told}")
-        expect(frontend.process.wait(10) == 3, "another exit code than was asked for")
+        expect(frontend.process.wait() == 3, "another exit code than was asked for")
 
 
 @case("sqlite")
@@ -237,18 +238,14 @@ def test_a_crowd_at_the_control_socket_costs_no_client_its_lease(database):
     with Lab(database) as lab:
         path = unix_path(lab)
         frontend = lab.frontend(controlled(lab, http(8000), {"socket-type": "unix", "socket-name": path})).start()
-        rowdies = crowd(lab.router, frontend.address, 8000, 6)
-        load = lab.perfdhcp(frontend, rate=10, clients=40)
-        answered = 0
-        while rowdies.alive:
+        capture, rowdies = lab.capture(), crowd(lab.router, frontend.address, 8000)
+        load = lab.perfdhcp(frontend, rate=20, clients=40)
+        for _ in range(10):
             expect(ask_unix(path, "status-get")["result"] == 0, "the unix socket does not answer")
             expect(ask(frontend.host, "http://127.0.0.1:8000/", "status-get")["result"] == 0, "HTTP does not answer")
-            answered += 2
-        counted = load.wait(20)
-        print(f"{rowdies.output().strip()}; {answered} commands answered meanwhile; {counted['REQUEST-ACK']}")
-        expect(answered >= 4, f"only {answered} commands were answered")
-        for exchange, numbers in counted.items():
-            expect(numbers["drops"] == 0, f"{exchange}: {numbers}")
+        load.wait(PATIENCE)
+        wait_for_every_answer(capture)
+        expect(rowdies.alive, f"the crowd left early: {rowdies.output()}")
 
 
 @case()
@@ -256,7 +253,7 @@ def test_a_port_in_use_ends_the_start_with_its_number():
     with Lab("sqlite") as lab:
         frontend = lab.frontend(controlled(lab, http(8000)))
         frontend.host.start("holder", ["socat", "TCP-LISTEN:8000,fork", "/dev/null"])
-        until(lambda: ":8000" in frontend.host.run("ss", "-tln"), 5, "a program at port 8000")
+        until(lambda: ":8000" in frontend.host.run("ss", "-tln"), PATIENCE, "a program at port 8000")
         frontend.launch()
-        expect(frontend.process.wait(10) == 1, "it starts")
+        expect(frontend.process.wait() == 1, "it starts")
         expect("port 8000 is in use" in frontend.output(), frontend.output())

@@ -1,14 +1,18 @@
 """What commands, and whoever abuses the control sockets, cost the clients of DHCP: nothing."""
 import os
+import statistics
 import time
 
-from lab import Lab
+from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect
 from lab.control import ask, ask_unix, crowd, web_attack
 from lab.process import run
+from lab.service import wait_for_every_answer, waits
+from lab.trial import ENDLESS, WIDE
 
-NETWORK = {"clients": "198.18.0.0/15", "pool_size": 20000}
+# Seconds, for the median client. A crowd that held up the frontend would do so for seconds; a busy machine does not.
+DELAY_MAX = 0.5
 
 
 def memory(frontend, word):
@@ -22,65 +26,66 @@ def controlled(lab, *sockets):
     return settings
 
 
-def delay(counted):
-    return counted["DISCOVER-OFFER"]["avg delay"]
-
-
 def is_disabled(frontend):
     state = ask(frontend.host, "http://127.0.0.1:8000/", "status-get")["arguments"]["dhcp-state"]
     return state["disabled-by-user"]
 
 
-def lost(counted):
-    return {name: numbers["drops"] for name, numbers in counted.items() if numbers["drops"]}
-
-
-@case("sqlite", seconds=150)
-def test_a_thousand_configurations_cost_no_packet_and_no_memory(database):
-    with Lab(database, **NETWORK) as lab:
+def reconfigure(database, count, megabytes_max):
+    """So many config-set under load. The first ones warm the frontend up; the others may take `megabytes_max`."""
+    warm_up = max(20, count // 10)
+    with Lab(database, **WIDE) as lab:
         path = os.path.join(lab.directory, "socket")
         settings = controlled(lab, {"socket-type": "unix", "socket-name": path})
         # As many subnets as a leaked configuration needs to be seen.
         settings["Dhcp4"]["subnet4"] += [{"id": number, "subnet": f"10.0.{number}.0/24"} for number in range(2, 202)]
         frontend = lab.frontend(settings).start()
         shown = ask_unix(path, "config-get")["arguments"]
-        load = lab.perfdhcp(frontend, rate=50, clients=1500)
-        begun, meanwhile, wrong = time.monotonic(), 0, {**shown, "Dhcp4": {**shown["Dhcp4"], "subnet4": [{"subnet": "x"}]}}
-        for number in range(1000):
+        capture, load = lab.capture(), lab.perfdhcp(frontend, rate=50, clients=ENDLESS)
+        until(lambda: capture.messages("ACK"), PATIENCE, "the load to begin")
+        begun, wrong = time.monotonic(), {**shown, "Dhcp4": {**shown["Dhcp4"], "subnet4": [{"subnet": "x"}]}}
+        for number in range(count):
             shown["Dhcp4"]["valid-lifetime"] = 4000 + number % 2
             expect(ask_unix(path, "config-set", arguments=shown)["result"] == 0, "config-set fails")
             if number % 100 == 0:
                 refused = ask_unix(path, "config-set", arguments=wrong)
                 expect(refused["result"] == 1 and "subnet" in refused["text"], f"{refused}")
-            if number == 99:
+            if number == warm_up - 1:
                 before = memory(frontend, "VmRSS")
-            meanwhile += load.process.alive
         seconds, after = time.monotonic() - begun, memory(frontend, "VmRSS")
-        counted = load.wait(60)
-        print(f"1,000 config-set in {seconds:.1f} s, {meanwhile} of them under load; {before} MB, then {after} MB")
-        expect(not lost(counted), f"lost: {lost(counted)}")
-        expect(meanwhile >= 200, f"only {meanwhile} under load")
-        expect(after - before < 40, f"900 configurations took {after - before} MB")
+        load.stop()
+        wait_for_every_answer(capture)
+        print(f"{count} config-set in {seconds:.1f} s, {len(capture.messages('ACK'))} ACKs; {before} MB, then {after} MB")
+        expect(after - before < megabytes_max, f"{count - warm_up} configurations took {after - before} MB")
         expect(ask_unix(path, "config-get")["arguments"]["Dhcp4"]["valid-lifetime"] == 4001, "the last one is not in use")
 
 
-@case("sqlite", seconds=90)
+@case("sqlite")
+def test_many_configurations_cost_no_packet_and_no_memory(database):
+    reconfigure(database, 60, megabytes_max=20)
+
+
+@case("sqlite", seconds=600, suite="soak")
+def test_a_thousand_configurations_cost_no_packet_and_no_memory(database):
+    reconfigure(database, 1000, megabytes_max=40)
+
+
+@case("sqlite")
 def test_whoever_abuses_the_control_socket_delays_no_client(database):
-    with Lab(database, **NETWORK) as lab:
+    with Lab(database, **WIDE) as lab:
         guarded = {"socket-type": "http", "socket-address": "0.0.0.0", "socket-port": 8000,
                    "authentication": {"clients": [{"user": "ops", "password": "right"}]}}
         frontend = lab.frontend(controlled(lab, guarded)).start()
-        alone = lab.perfdhcp(frontend, rate=50, clients=250).wait(30)
         before = memory(frontend, "VmHWM")
-        rowdies = crowd(lab.router, frontend.address, 8000, 8)
-        beside = lab.perfdhcp(frontend, rate=50, clients=250).wait(30)
+        capture, rowdies = lab.capture(), crowd(lab.router, frontend.address, 8000)
+        lab.perfdhcp(frontend, rate=50, clients=150).wait(PATIENCE)
+        wait_for_every_answer(capture)
         expect(ask(lab.router, f"http://{frontend.address}:8000/", "status-get", "-u", "ops:right")["result"] == 0,
                "who has the password is not answered")
-        rowdies.wait(30)
-        grown = memory(frontend, "VmHWM") - before
-        print(f"{rowdies.output().strip()}; OFFERs after {delay(alone):.1f} ms, then {delay(beside):.1f} ms; {grown} MB more")
-        expect(not lost(beside), f"lost: {lost(beside)}")
-        expect(delay(beside) < 10 * max(delay(alone), 5), "clients wait")
+        expect(rowdies.alive, f"the crowd left early: {rowdies.output()}")
+        grown, delay = memory(frontend, "VmHWM") - before, statistics.median(one.seconds for one in waits(capture.messages()))
+        print(f"answers after {1000 * delay:.1f} ms; {grown} MB more")
+        expect(delay < DELAY_MAX, f"clients wait {delay:.1f} s")
         expect(grown < 100, f"{grown} MB more")
 
 

@@ -14,9 +14,9 @@ from lab.programs import ROOT
 DEMO = os.path.join(os.path.dirname(os.path.abspath(__file__)), "demo.py")
 
 
-@case("sqlite", "postgres", "mariadb", seconds=180)
+@case("sqlite", soak=("postgres", "mariadb"))
 def test_the_demo_tells_a_true_story(database):
-    done = subprocess.run([sys.executable, DEMO, "--db", database], capture_output=True, text=True, timeout=170,
+    done = subprocess.run([sys.executable, DEMO, "--db", database], capture_output=True, text=True, timeout=280,
                           check=False)
     expect(done.returncode == 0, f"exit {done.returncode}:\n{done.stdout}\n{done.stderr}")
     for told in ("alice kept", "carol has", "dave kept", "was called dead", "the longest that a client waited",
@@ -47,7 +47,7 @@ def test_a_newcomers_demo_compiles_the_programs_alone():
                 stub.write(f"#!/bin/sh\n{script}\n")
             os.chmod(stub.name, 0o755)
         environment = {**os.environ, "NINJA": shutil.which("ninja"), "PATH": f"{clone}/stubs:{os.environ['PATH']}"}
-        done = subprocess.run([os.path.join(clone, "dev"), "demo"], capture_output=True, text=True, timeout=50,
+        done = subprocess.run([os.path.join(clone, "dev"), "demo"], capture_output=True, text=True, timeout=280,
                               check=False, env=environment)
         expect(done.returncode == 0, f"exit {done.returncode}: {done.stdout}{done.stderr}")
         said = ""

@@ -1,7 +1,7 @@
 """Clients on the link of a frontend, without a relay: what stands on the wire (RFC 2131 §4.1)."""
 import re
 
-from lab import Lab, until
+from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import acks, answers, exactly_what_was_acked, expect
 from lab.frames import (DISCOVER, INFORM, REQUEST, datagram, frame, header, message, packed, send_frames,
@@ -32,13 +32,15 @@ def get_leases(lab, clients, addressed):
         told = client.wait_for("bound")
         expect(lab.in_pool(told["address"]), f"{name} got {told['address']}, which is not in the pool")
         expect(told["server"] == frontend.client_address, f"{name} was answered by {told['server']}")
-        until(lambda: told["address"] in client.configured_addresses(), 3, f"{name} to have {told['address']}")
+        until(lambda: told["address"] in client.configured_addresses(), PATIENCE, f"{name} to have {told['address']}")
         capture.wait_for(lambda one: one.type == "ACK" and one.hwaddr == client.hwaddr, f"the ACK of {name}")
     capture.stop()
     for answer in answers(capture.messages()):
         expect(answer.source == frontend.client_address, f"sent from elsewhere: {answer}")
         addressed(answer)
-    expect(len(answers(capture.messages())) == 2 * len(clients), "more or fewer answers than an OFFER and an ACK each")
+    # A client that gets no answer within a second asks again.
+    asked, answered = len(capture.messages("DISCOVER", "REQUEST")), len(answers(capture.messages()))
+    expect(2 * len(clients) <= answered <= asked, f"{answered} answers to {asked} questions of {len(clients)} clients")
     exactly_what_was_acked(capture.messages(), lab.database.leases())
     expect(unreachables_sent(frontend.host) == 0, "the frontend's kernel sent ICMP unreachables")
 
@@ -59,7 +61,7 @@ def test_clients_that_ask_for_broadcasts_get_them(database):
 
 @case("sqlite")
 def test_a_renewal_is_answered_by_unicast_to_the_address(database):
-    with Lab(database, direct=True, lifetimes=(60, 3, 40)) as lab:
+    with Lab(database, direct=True, lifetimes=(600, 3, 400)) as lab:
         frontend, = lab.start_frontends(1)
         capture = lab.capture()
         client = lab.client("dhclient", "bob").start()
@@ -134,10 +136,9 @@ def test_a_broadcast_in_a_frame_to_one_frontend_is_answered_by_that_one(database
         capture, host = lab.capture(), lab.squatter("192.0.2.77")
         for frontend in frontends:
             station = bytes.fromhex(frontend.host.hwaddr("clients0").replace(":", ""))
-            for number in range(4):
-                hwaddr = f"02:ff:00:00:00:0{number}"
-                send_frames(host, "eth0", [frame(hwaddr, datagram(message(DISCOVER, hwaddr)), station)])
-        until(lambda: len(answers(capture.messages())) >= 8, 5, "both to answer all")
+            clients = [f"02:ff:00:00:00:0{number}" for number in range(4)]
+            send_frames(host, "eth0", [frame(hwaddr, datagram(message(DISCOVER, hwaddr)), station) for hwaddr in clients])
+        until(lambda: len(answers(capture.messages())) >= 8, PATIENCE, "both to answer all")
         capture.stop()
         for frontend in frontends:
             own = [one for one in answers(capture.messages()) if one.source == frontend.client_address]

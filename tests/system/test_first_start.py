@@ -7,13 +7,13 @@ import re
 import signal
 import subprocess
 
-from lab import Lab
+from lab import PATIENCE, Lab
 from lab.cases import case
 from lab.claims import expect
 from lab.control import ask_unix
 from lab.kea import KeaDatabase
 from lab.pairs import in_relationships, pair
-from lab.process import run, until
+from lab.process import run, text_of, until
 from lab.programs import BIN, LEASEHOLD, LEASEHOLD_ADMIN
 
 KEA_LEASES = ("address,hwaddr,client_id,valid_lifetime,expire,subnet_id,fqdn_fwd,fqdn_rev,hostname,state,user_context\n"
@@ -43,7 +43,7 @@ def on_a_bare_machine(lab, settings):
 def check(file, option="-t"):
     """The exit code and what the program says of a file."""
     done = subprocess.run([LEASEHOLD, option, file], stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
-                          timeout=20, check=False)
+                          timeout=PATIENCE, check=False)
     return done.returncode, done.stdout
 
 
@@ -68,8 +68,7 @@ def test_the_folders_of_a_kea_package_are_made(database):
         on_a_bare_machine(lab, settings).start()
         made = f"{lab.directory}/bare"
         expect(ask_unix(f"{made}/run/kea/kea4-ctrl-socket", "status-get")["result"] == 0, "no control socket")
-        with open(f"{made}/log/kea/kea-dhcp4.log", encoding="utf-8") as log:
-            expect("DHCP4_STARTED" in log.read(), "no log file")
+        until(lambda: "DHCP4_STARTED" in text_of(f"{made}/log/kea/kea-dhcp4.log"), PATIENCE, "the line in the log file")
         for folder in ("log/kea", "run/kea"):
             expect(not os.stat(f"{made}/{folder}").st_mode & 0o007, f"everybody may look into {folder}")
 
@@ -117,7 +116,7 @@ def test_a_folder_that_cannot_be_made_ends_the_start_and_is_named(database):
         with open(f"{lab.directory}/fresh", "w", encoding="ascii") as file:
             file.write("no folder")
         frontend = fresh(lab, name=f"{lab.directory}/fresh/leases.sqlite").launch()
-        until(lambda: not frontend.process.alive, 5, "the start to fail")
+        until(lambda: not frontend.process.alive, PATIENCE, "the start to fail")
         expect(frontend.process.popen.returncode == 1, f"exit {frontend.process.popen.returncode}")
         expect(f"the folder {lab.directory}/fresh" in frontend.output(), f"does not name it: {frontend.output()}")
         code, said = check(frontend.file)
@@ -131,7 +130,7 @@ def test_keas_lease_file_stays_and_the_command_that_is_named_brings_its_leases(d
         with open(file, "w", encoding="ascii") as leases:
             leases.write(KEA_LEASES)
         frontend = fresh(lab, name=file).launch()
-        until(lambda: not frontend.process.alive, 5, "the start to fail")
+        until(lambda: not frontend.process.alive, PATIENCE, "the start to fail")
         command = re.search(r"leasehold-admin db-init.*", frontend.output())
         expect(command, f"names no command: {frontend.output()}")
         run("sh", "-c", command.group(), env={**os.environ, "PATH": f"{BIN}:{os.environ['PATH']}"})
@@ -141,7 +140,7 @@ def test_keas_lease_file_stays_and_the_command_that_is_named_brings_its_leases(d
         expect([lease.address for lease in lab.database.leases()] == ["192.0.2.77"], "the lease is not here")
 
 
-@case("postgres", "mariadb", seconds=150)
+@case("postgres", "mariadb")
 def test_a_database_of_kea_is_refused_with_the_command_that_brings_its_leases(database):
     with Lab(database) as lab:
         kea = KeaDatabase(lab.database).configuration()
@@ -149,7 +148,7 @@ def test_a_database_of_kea_is_refused_with_the_command_that_brings_its_leases(da
             settings = lab.configuration()
             settings["Dhcp4"][keyword] = value
             frontend = lab.frontend(settings).launch()
-            until(lambda frontend=frontend: not frontend.process.alive, 15, f"the start with Kea's {keyword} to fail")
+            until(lambda frontend=frontend: not frontend.process.alive, PATIENCE, f"the start with Kea's {keyword} to fail")
             for words in ('the database "kea" is Kea\'s own', "leasehold-admin import kea-db"):
                 expect(words in frontend.output(), f"{keyword}: does not say {words}: {frontend.output()}")
 

@@ -1,20 +1,29 @@
 """What frontends say to each other, on the wire: nothing of leases, not much, and only among themselves."""
 import random
 import re
+import signal
 import time
 
-from lab import Lab, until
+from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import acks, exactly_what_was_acked, expect
-from lab.gossip import HEADERS
+from lab.gossip import HEADERS, PORT
+from lab.lab import SLOW_TO_SUSPECT
 from lab.load import statistics
 from lab.service import says_nothing_of_leases
 
 BYTES_GOAL = 2048
+# Lines that are no sign of forged gossip being believed. Configurations differ while two frontends reload.
+HARMLESS = "WRONG_KEY|CONFIG_DIFFERS"
 HOST_NAMES = ("host-of-alice", "host-of-bob")
+# The two steps of docs/database.md.
+ADD_KEY = ("INSERT INTO leasehold.gossip_key (key_id, secret, created_at) SELECT max(key_id) + 1, "
+           "uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid()), 0 FROM leasehold.gossip_key")
+DELETE_OLD_KEYS = ("DELETE FROM leasehold.gossip_key WHERE key_id < (SELECT newest FROM "
+                   "(SELECT max(key_id) AS newest FROM leasehold.gossip_key) AS found)")
 
 
-@case("sqlite", "postgres")
+@case("sqlite", soak=("postgres",))
 def test_gossip_says_nothing_of_leases_and_little_at_all_among_ten(database):
     with Lab(database) as lab:
         gossip, capture = lab.gossip_capture(), lab.capture()
@@ -28,7 +37,7 @@ def test_gossip_says_nothing_of_leases_and_little_at_all_among_ten(database):
             client.wait_for("bound")
         clients[0].renew()
         clients[0].wait_for("renewed")
-        until(lambda: time.time() > settled + 6, 10, "six periods to pass")
+        time.sleep(max(settled + 6 - time.time(), 0))  # six periods of gossip
         gossip.stop()
         capture.stop()
         leases, messages = lab.database.leases(), gossip.messages()
@@ -68,25 +77,34 @@ def test_forged_and_replayed_gossip_changes_nothing_but_counters(database):
         target, other, dead = lab.start_frontends(3)
         addresses = [frontend.address for frontend in lab.frontends]
         dead.kill()
-        until(lambda: [one for one in gossip.messages(of=addresses) if "Dead" in one.of(dead.name)], 20,
+        until(lambda: [one for one in gossip.messages(of=addresses) if "Dead" in one.of(dead.name)], PATIENCE,
               f"{dead.name} to be called dead")
         # What the dead one said of itself, and what the other one says, octet by octet.
-        recorded = [one.wire for one in gossip.messages(of=addresses) if one.destination == target.address]
-        expect(len(recorded) >= 10, f"only {len(recorded)} datagrams were sent to {target.name}")
-        stranger, said = lab.stranger(), len(cluster_lines(target))
+        recorded = until(lambda: len(found := sent_to(target, gossip, addresses)) >= 10 and found, PATIENCE,
+                         f"ten datagrams to {target.name}")
+        # From here on, only forged gossip could make anybody a suspect.
+        settings = lab.configuration()
+        settings["Dhcp4"]["cluster"] = SLOW_TO_SUSPECT
+        for frontend in (target, other):
+            frontend.process.wait_for(f'LEASEHOLD_CLUSTER_DIED "{dead.name}"')
+            frontend.configure(settings)
+            frontend.process.send(signal.SIGHUP)
+            frontend.process.wait_for("DHCP4_DYNAMIC_RECONFIGURATION_SUCCESS")
+        stranger, said = lab.stranger(), {one: len(cluster_lines(one)) for one in (target, other)}
         kinds = dict(forged(recorded))
         for datagrams in kinds.values():
-            # In pieces that the socket's buffer has room for.
-            for start in range(0, len(datagrams), 200):
-                stranger.send(target.address, datagrams[start:start + 200], port=7946)
+            # None may be lost, so each piece fits into the socket's buffer, and is read before the next one.
+            for start in range(0, len(datagrams), 100):
+                stranger.send(target.address, datagrams[start:start + 100], port=PORT)
+                target.has_read(PORT)
         lab.start_relay()
         capture = lab.capture()
         lab.client("udhcpc", "alice").start().wait_for("bound")
         capture.stop()
         exactly_what_was_acked(capture.messages(), lab.database.leases())
-        news = [line for line in cluster_lines(target)[said:] if "WRONG_KEY" not in line]
+        news = [line for line in cluster_lines(target)[said[target]:] if not re.search(HARMLESS, line)]
         expect(not news, f"{target.name} believed something: {news}")
-        lost = [line for line in cluster_lines(other)
+        lost = [line for line in cluster_lines(other)[said[other]:]
                 if re.search(rf'_(SUSPECTED|DIED|LEFT|DOES_NOT_SERVE) "{target.name}"', line)]
         expect(not lost, f"{other.name} lost {target.name}: {lost}")
         gossip.stop()
@@ -101,27 +119,47 @@ def test_forged_and_replayed_gossip_changes_nothing_but_counters(database):
                count["replayed"] == len(kinds["replayed"]), f"counted are {count}")
 
 
+def sent_to(frontend, gossip, senders):
+    return [one.wire for one in gossip.messages(of=senders) if one.destination == frontend.address]
+
+
 def cluster_lines(frontend):
     return [line for line in frontend.output().splitlines() if "LEASEHOLD_CLUSTER_" in line]
 
 
-@case("postgres", seconds=150)
-def test_the_key_is_changed_while_frontends_run(database):
-    """As docs/database.md says, and nobody loses sight of anybody."""
+def change_keys(lab, statement):
+    """Runs the statement, and waits until every frontend has read the keys again, which it does every 30 s."""
+    said = {one: one.output().count("LEASEHOLD_CLUSTER_KEYS") for one in lab.frontends}
+    lab.database.sql(statement)
+    until(lambda: all(one.output().count("LEASEHOLD_CLUSTER_KEYS") > before for one, before in said.items()), 30 + PATIENCE,
+          "all frontends to read the keys")
+
+
+def nobody_lost_sight_of_anybody(lab):
+    gossip, names = lab.gossip_capture(), {one.name for one in lab.frontends}
+    until(lambda: {one.sender for one in gossip.messages("Ping")} == names and len(gossip.messages("Ack")) >= len(names),
+          PATIENCE, "a probe by each frontend to be answered")
+    for one in lab.frontends:
+        expect("SUSPECTED" not in one.output() and "DIED" not in one.output(), f"{one.name} has lost sight of others")
+    for one in lab.frontends:
+        expect(one.stop() == 0, "did not end well")
+        expect(counted(one, "gossip-wrong-key") == 0, f"{one.name} could not read what others said")
+
+
+@case("postgres")
+def test_a_key_is_added_while_frontends_run(database):
     with Lab(database) as lab:
-        frontends = lab.start_frontends(3)
+        lab.start_frontends(3, cluster=SLOW_TO_SUSPECT)
+        change_keys(lab, ADD_KEY)
+        nobody_lost_sight_of_anybody(lab)
+
+
+@case("postgres", suite="soak")
+def test_the_key_is_changed_while_frontends_run(database):
+    with Lab(database) as lab:
+        lab.start_frontends(3, cluster=SLOW_TO_SUSPECT)
         old = lab.database.gossip_key()
-        lab.database.sql("INSERT INTO leasehold.gossip_key (key_id, secret, created_at) SELECT max(key_id) + 1, "
-                         "uuid_send(gen_random_uuid()) || uuid_send(gen_random_uuid()), 0 FROM leasehold.gossip_key")
-        until(lambda: all("LEASEHOLD_CLUSTER_KEYS" in one.output() for one in frontends), 60, "all to read the new key")
-        said = [one.output().count("LEASEHOLD_CLUSTER_KEYS") for one in frontends]
-        lab.database.sql("DELETE FROM leasehold.gossip_key WHERE key_id < (SELECT newest FROM "
-                         "(SELECT max(key_id) AS newest FROM leasehold.gossip_key) AS found)")
-        until(lambda: all(one.output().count("LEASEHOLD_CLUSTER_KEYS") > before for one, before in zip(frontends, said)),
-              60, "all to forget the old key")
+        change_keys(lab, ADD_KEY)
+        change_keys(lab, DELETE_OLD_KEYS)
         expect(lab.database.gossip_key() != old, "the key is the old one")
-        time.sleep(3)
-        for one in frontends:
-            expect("SUSPECTED" not in one.output() and "DIED" not in one.output(), f"{one.name} has lost sight of others")
-            expect(one.stop() == 0, "did not end well")
-            expect(counted(one, "gossip-wrong-key") == 0, f"{one.name} could not read what others said")
+        nobody_lost_sight_of_anybody(lab)

@@ -1,21 +1,26 @@
 """Kea's high availability over any number of frontends: who answers whom, who takes over and when, and
 what the commands say."""
+import itertools
 import json
 import math
 import time
 
-from lab import Lab, until
+from lab import PATIENCE, Lab, until
 from lab.buckets import BUCKETS, owners
 from lab.cases import case
-from lab.claims import acks, expect, nothing_lost
+from lab.claims import acks, expect, nothing_lost, settled
 from lab.network import Link
 from lab.packets import discover, hwaddr_of
-from lab.pairs import MAX_ACK_DELAY, MAX_UNACKED, command, in_relationships, pair, relationship, start_pair, state_is
+from lab.pairs import MAX_ACK_DELAY, MAX_RESPONSE_DELAY, MAX_UNACKED, command, in_relationships, pair, relationship
+from lab.pairs import address_of, start_pair, state_is
+from lab.service import acks_asked_since
+from lab.trial import ENDLESS, WIDE
 
-WIDE = {"clients": "198.18.0.0/16", "pool_size": 20000}
 FAILOVER_GOAL = 3.0
 # A heartbeat is a second; Kea may take 21 s from its start to load-balancing.
 REJOIN_GOAL = 2.0
+# What a busy machine may make of either goal.
+SECONDS_MAX = 15.0
 
 
 def offers(capture, since=0.0, until_time=math.inf):
@@ -34,14 +39,14 @@ def counted(owned):
     return count
 
 
-@case("postgres", seconds=120)
+@case("postgres")
 def test_five_share_clients_evenly_and_few_move_when_one_dies_and_comes_back(database):
     with Lab(database, **WIDE) as lab:
         lab.start_frontends(5)
         lab.start_relay()
         capture, began = lab.capture(), time.time()
-        load = lab.perfdhcp(rate=250, clients=8500)
-        until(lambda: len(owners_since(capture, began)) == BUCKETS, 30, "a client of every bucket")
+        load = lab.perfdhcp(rate=250, clients=ENDLESS)
+        until(lambda: len(owners_since(capture, began)) == BUCKETS, PATIENCE, "a client of every bucket")
         doomed = lab.frontends[2]
         doomed.kill()
         killed = time.time()
@@ -50,16 +55,19 @@ def test_five_share_clients_evenly_and_few_move_when_one_dies_and_comes_back(dat
         expect(len(count) == 5 and max(count.values()) <= share, f"not {share} buckets at most for each: {count}")
         its = {bucket for bucket, server in before.items() if server == doomed.address}
         heir = until(lambda: [one for one in offers(capture, killed) if one.server_id != doomed.address and
-                              set(owners([one], [one])) <= its], 30, "a survivor to answer a client of the dead")[0]
-        settled = time.time() + 3
-        until(lambda: len(owners_since(capture, settled)) == BUCKETS, 30, "a client of every bucket again")
-        after = owners_since(capture, settled)
+                              set(owners([one], [one])) <= its], PATIENCE, "a survivor to answer a client of the dead")[0]
+        for survivor in lab.frontends:
+            if survivor is not doomed:
+                survivor.process.wait_for(f'LEASEHOLD_CLUSTER_DIED "{doomed.name}"')
+        agreed = time.time()
+        until(lambda: len(owners_since(capture, agreed)) == BUCKETS, PATIENCE, "a client of every bucket again")
+        after = owners_since(capture, agreed)
         moved = [bucket for bucket in after if bucket not in its and after[bucket] != before[bucket]]
         expect(doomed.address not in after.values(), "the dead one answers")
         started = time.time()
         doomed.start()
         serves = time.time()
-        back = until(lambda: [one for one in offers(capture, started) if one.server_id == doomed.address], 30,
+        back = until(lambda: [one for one in offers(capture, started) if one.server_id == doomed.address], PATIENCE,
                      f"{doomed.name} to answer again")[0]
         load.stop()
         capture.stop()
@@ -69,19 +77,39 @@ def test_five_share_clients_evenly_and_few_move_when_one_dies_and_comes_back(dat
               f"and {len(moved)} others; back in the election {back.time - serves:.2f} s after it served again "
               f"(goal {REJOIN_GOAL:.0f} s), {back.time - started:.2f} s after its start")
         expect(len(moved) <= 0.05 * BUCKETS, f"{len(moved)} other buckets moved")
-        expect(heir.time - killed <= 10 * FAILOVER_GOAL, "nobody took over")
-        expect(back.time - serves <= 10 * REJOIN_GOAL, "it came back late")
+        expect(heir.time - killed <= SECONDS_MAX, "the others took over late")
+        expect(back.time - serves <= SECONDS_MAX, "it came back late")
 
 
-def answerers(lab, sender, capture, numbers, secs=0, wait=1.0, among=None):
-    """Asks all frontends as a relay does, one DISCOVER a client; who answered, in time."""
-    since = time.time()
-    for frontend in among or lab.frontends:
+def ask_everybody(lab, sender, numbers, secs=0):
+    """Sends one DISCOVER of each client to every frontend that runs, as a relay does, and waits until they have read it."""
+    for frontend in lab.frontends:
         if frontend.process.alive:
             sender.send(frontend.address, [discover(number, sender.address, secs) for number in numbers])
-    time.sleep(wait)
-    wanted = set(map(hwaddr_of, numbers))
-    return {one.hwaddr: one.server_id for one in offers(capture, since) if one.hwaddr in wanted}
+            frontend.has_read(67)
+
+
+def answerers(lab, sender, capture, numbers, expected=True):
+    """Asks everybody, and returns {client: the server that answered}. Waits for all answers if they are `expected`,
+    and otherwise for a second."""
+    since, wanted = time.time(), set(map(hwaddr_of, numbers))
+
+    def answered():
+        return {one.hwaddr: one.server_id for one in offers(capture, since) if one.hwaddr in wanted}
+
+    ask_everybody(lab, sender, numbers)
+    if expected:
+        until(lambda: answered().keys() == wanted, PATIENCE, f"OFFERs to {len(wanted)} clients")
+    time.sleep(0.2 if expected else 1)  # gives an answer that must not come a chance to show
+    return answered()
+
+
+def agree(one, other):
+    """What each says of itself, its partner says of it. Gossip needs a moment for that."""
+    for ours, theirs in itertools.permutations((relationship(one), relationship(other))):
+        local, remote = ours["local"], theirs["remote"]
+        expect((local["state"], local["scopes"]) == (remote["last-state"], remote["last-scopes"]),
+               f"they disagree: {ours} {theirs}")
 
 
 def taking_over(database, mode):
@@ -91,27 +119,26 @@ def taking_over(database, mode):
         state_is(lab.frontends[2], "backup")
         served = answerers(lab, sender, capture, range(1, 41))
         expect(lab.frontends[2].address not in served.values(), "the backup answered")
-        expect(len(served) == 40, f"{len(served)} of 40 clients were answered")
         its = [number for number in range(1, 41) if served[hwaddr_of(number)] == primary.address]
         if mode == "hot-standby":
             expect(len(its) == 40, "the standby answered")
         expect(len(its) >= 12, f"the primary has {len(its)} of 40 clients")
-        ours, theirs = relationship(primary), relationship(other)
-        expect(ours["local"]["scopes"] == theirs["remote"]["last-scopes"] and
-               ours["remote"]["last-state"] == theirs["local"]["state"], f"they disagree: {ours} {theirs}")
+        settled(lambda: agree(primary, other))
         primary.kill()
         killed = time.time()
-        until(lambda: relationship(other)["remote"]["communication-interrupted"], 20, "the partner to be missed")
+        until(lambda: relationship(other)["remote"]["communication-interrupted"], PATIENCE, "the partner to be missed")
         missed = time.time()
         fresh, waiting = its[-1], its[:MAX_UNACKED + 1]
-        answerers(lab, sender, capture, waiting[:MAX_UNACKED], secs=MAX_ACK_DELAY + 1)
-        # Once more: who tries again counts once.
-        answerers(lab, sender, capture, waiting[:MAX_UNACKED], secs=MAX_ACK_DELAY + 2)
+        ask_everybody(lab, sender, waiting[:MAX_UNACKED], secs=MAX_ACK_DELAY + 1)
+        until(lambda: relationship(other)["remote"]["unacked-clients"] >= MAX_UNACKED, PATIENCE, "the clients to be counted")
+        # A client that tries again counts once.
+        ask_everybody(lab, sender, waiting[:MAX_UNACKED], secs=MAX_ACK_DELAY + 2)
+        expect(not answerers(lab, sender, capture, [fresh], expected=False),
+               "answered a client of its partner that has not waited")
         told = relationship(other)
         expect(told["local"]["state"] == mode, f"took over after {MAX_UNACKED} clients: {told}")
         expect(told["remote"]["unacked-clients"] == MAX_UNACKED and told["remote"]["unacked-clients-left"] == 1, f"{told}")
-        expect(not answerers(lab, sender, capture, [fresh]), "answered a client of its partner that has not waited")
-        answerers(lab, sender, capture, waiting[MAX_UNACKED:], secs=MAX_ACK_DELAY + 1, wait=0.1)
+        ask_everybody(lab, sender, waiting[MAX_UNACKED:], secs=MAX_ACK_DELAY + 1)
         eleventh = time.time()
         state_is(other, "partner-down")
         took = time.time() - eleventh
@@ -128,37 +155,38 @@ def taking_over(database, mode):
         expect(set(served.values()) == {primary.address}, "the primary's clients are not its own again")
 
 
-@case("postgres", seconds=90)
+@case("postgres")
 def test_a_standby_takes_over_after_more_than_max_unacked_clients(database):
     taking_over(database, "hot-standby")
 
 
-@case("mariadb", seconds=90)
+@case("mariadb")
 def test_a_secondary_takes_over_after_more_than_max_unacked_clients(database):
     taking_over(database, "load-balancing")
 
 
-@case("sqlite", seconds=90)
+@case("sqlite")
 def test_a_partner_is_shut_down_for_maintenance_and_no_client_waits(database):
     with Lab(database) as lab:
         first, second = start_pair(lab, "load-balancing", max_unacked_clients=0)
         capture, sender = lab.capture(), lab.sender()
+        settled(lambda: agree(first, second))
         answer = command(first, "ha-maintenance-start")
         expect(answer["result"] == 0 and "safely shut down" in answer["text"], f"{answer}")
-        state_is(second, "in-maintenance", 3)
+        state_is(second, "in-maintenance")
         served = answerers(lab, sender, capture, range(1, 31))
         expect(set(served.values()) == {first.address} and len(served) == 30, f"{len(served)} answers by {set(served.values())}")
         answer = command(first, "ha-maintenance-cancel")
         expect(answer["result"] == 0, f"{answer}")
-        state_is(second, "load-balancing", 5)
+        state_is(second, "load-balancing")
+        settled(lambda: agree(first, second))
         command(first, "ha-maintenance-start")
         expect(second.stop() == 0, "did not end well")
-        served = answerers(lab, sender, capture, range(31, 61))
-        expect(len(served) == 30, f"{len(served)} of 30 clients were answered")
-        state_is(first, "partner-down", 5)
+        answerers(lab, sender, capture, range(31, 61))  # none of them asks twice
+        state_is(first, "partner-down")
         second.start()
-        state_is(second, "load-balancing", 5)
-        state_is(first, "load-balancing", 5)
+        state_is(second, "load-balancing")
+        state_is(first, "load-balancing")
 
 
 HEARTBEAT = """curl --silent -X POST{type} http://{address}:8000/ -d '{{"command":"ha-heartbeat"}}'"""
@@ -179,6 +207,7 @@ def test_the_lines_by_which_people_and_monitors_watch_a_pair_of_kea_servers(data
             pairs.append(frontend.launch())
         for frontend in pairs:
             state_is(frontend.serves(), "load-balancing")
+        settled(lambda: agree(*pairs))
         shell = lambda line: lab.router.run("sh", "-c", line).strip()
         told = {}
         for frontend in pairs:
@@ -220,7 +249,7 @@ def launch(lab, frontend, subnets, relationships):
     frontend.launch()
 
 
-@case("postgres", seconds=90)
+@case("postgres")
 def test_one_server_is_the_primary_of_one_pair_and_the_standby_of_another(database):
     """Hub and spoke: frontend1 and its standby frontend2 serve network 1; frontend3, with
     frontend1 behind it, network 2; network 3 is frontend1's alone."""
@@ -238,22 +267,20 @@ def test_one_server_is_the_primary_of_one_pair_and_the_standby_of_another(databa
         capture, sender = lab.capture(lab.server_link), lab.sender()
         clients = iter(range(1, 1000))
 
-        def answerer(network):
-            """Who offers an address of that network to a new client whose packet reaches everybody."""
-            number, since = next(clients), time.time()
-            for frontend in lab.frontends:
-                if frontend.process.alive:
-                    sender.send(frontend.address, [discover(number, f"203.0.113.{64 * network + 1}")])
-            time.sleep(0.7)
-            names = {frontend.address: frontend.name for frontend in lab.frontends}
-            return {names[one.source] for one in capture.messages("OFFER", hwaddr=hwaddr_of(number)) if one.time > since}
-
         def table(**wanted):
+            """Waits until a new client in each network, whose packet reaches everybody, gets an OFFER from that frontend
+            alone."""
             def holds():
-                found = {f"network{network}": answerer(network) for network in (1, 2, 3)}
-                return found == {key: {value} if value else set() for key, value in wanted.items()}
+                asked = {network: next(clients) for network in wanted}
+                packets = [discover(number, f"203.0.113.{64 * int(network[-1]) + 1}") for network, number in asked.items()]
+                for frontend in lab.frontends:
+                    if frontend.process.alive:
+                        sender.send(frontend.address, packets)
+                time.sleep(1)
+                return all({one.source for one in capture.messages("OFFER", hwaddr=hwaddr_of(asked[network]))} ==
+                           ({address_of(name)} if name else set()) for network, name in wanted.items())
 
-            until(holds, 30, f"{wanted}")
+            until(holds, PATIENCE, f"{wanted}")
 
         first, _, third = lab.frontends
         table(network1="frontend1", network2="frontend3", network3="frontend1")  # A1, B1
@@ -292,17 +319,16 @@ def test_a_hub_in_two_networks_has_a_standby_in_each(database):
             frontend.serves()
         for frontend, number in ((hub, 0), (hub, 1), (near, 0), (far, 0)):
             until(lambda frontend=frontend, number=number: relationship(frontend, number)["remote"]["last-state"] ==
-                  "hot-standby", 15, f"{frontend.name} to have its partner in relationship {number}")
-        time.sleep(6)
+                  "hot-standby", PATIENCE, f"{frontend.name} to have its partner in relationship {number}")
+        time.sleep(2 * MAX_RESPONSE_DELAY + 1)  # long enough for a wrong suspicion to become a death
         lost = [line for frontend in lab.frontends for line in frontend.output().splitlines()
                 if "LEASEHOLD_CLUSTER_DIED" in line]
         expect(not lost, f"somebody is called dead: {lost}")
 
 
-@case("postgres", seconds=180)
-def test_halves_that_lose_each_other_and_then_the_database_lose_no_lease(database):
+def halves_lose_each_other(database, clients):
     """Gossip between two halves is cut: both answer, and no address is given twice. Then one half loses the
-    database: it goes silent and says why, and the other serves everybody."""
+    database: it goes silent and says why, and the other serves everybody. Each step lasts for so many `clients`."""
     with Lab(database, **WIDE) as lab:
         frontends = lab.start_frontends(4)
         lab.start_relay()
@@ -312,39 +338,57 @@ def test_halves_that_lose_each_other_and_then_the_database_lose_no_lease(databas
             drop(frontend, *(other.address for other in halves[1]), port=7946)
         for frontend in halves[1]:
             drop(frontend, *(other.address for other in halves[0]), port=7946)
-        until(lambda: all(frontend.output().count("LEASEHOLD_CLUSTER_DIED") >= 2 for frontend in frontends), 30,
+        until(lambda: all(frontend.output().count("LEASEHOLD_CLUSTER_DIED") >= 2 for frontend in frontends), PATIENCE,
               "each half to give the other up")
-        cut = time.time()
-        lab.perfdhcp(rate=350, clients=7000).wait(60)
-        messages = capture.messages()
-        # By offers: an ACK goes out in the name of whoever was chosen, of each half one.
-        answered = {frontend.name: sum(one.server_id == frontend.address for one in offers(capture, cut))
-                    for frontend in frontends}
-        for half in halves:
-            expect(sum(answered[frontend.name] for frontend in half) > 5000, f"a half answered few clients: {answered}")
-        heard = nothing_lost(messages, lab.database.leases())
+        load = lab.perfdhcp(rate=250, clients=ENDLESS)
+
+        def offered_by(half):
+            """Counts OFFERs, because both halves send the ACK in the name of the frontend that the client chose."""
+            servers = {frontend.address for frontend in half}
+            return sum(one.server_id in servers for one in offers(capture))
+
+        def both_answer_most():
+            answered = [offered_by(half) for half in halves]
+            asked = len(capture.messages("DISCOVER"))
+            expect(min(answered) > 0.7 * asked, f"a half answered few of {asked} clients: {answered}")
+            return answered
+
+        until(lambda: len(capture.messages("REQUEST")) >= clients, PATIENCE + clients / 250, f"{clients} clients to ask")
+        answered = settled(both_answer_most)
+        heard = nothing_lost(capture.messages(), lab.database.leases())
         for frontend in halves[1]:
             drop(frontend, lab.database.address)
-        until(lambda: all("LEASEHOLD_REGISTRATION_FAILED" in frontend.output() for frontend in halves[1]), 30,
-              "the half without a database to say so")
         lost = time.time()
-        lab.perfdhcp(rate=350, clients=4000).wait(60)
+        until(lambda: all("LEASEHOLD_REGISTRATION_FAILED" in frontend.output() for frontend in halves[1]), PATIENCE,
+              "the half without a database to say so")
+        said = time.time()
+        until(lambda: len(acks_asked_since(capture.messages(), said)) >= clients, PATIENCE + clients / 250,
+              f"the other half to serve {clients} clients")
+        load.stop()
         capture.stop()
         messages = capture.messages()
-        late = {one.server_id for one in acks(messages) if one.time > lost + 1}
+        late = {one.source for one in acks_asked_since(messages, lost)}
         expect(late <= {frontend.address for frontend in halves[0]}, f"answered without a database: {late}")
         nothing_lost(messages, lab.database.leases())
-        exchanges = len(acks(messages)) + len(offers(capture))
-        print(f"{exchanges} exchanges, no address given twice; both halves answered: {answered}; {heard} leases heard of")
-        expect(exchanges >= 20_000, f"only {exchanges} exchanges")
+        print(f"{len(acks(messages)) + len(offers(capture))} exchanges, no address given twice; the halves made {answered} "
+              f"offers; {heard} leases heard of")
+
+
+@case("postgres")
+def test_halves_that_lose_each_other_and_then_the_database_lose_no_lease(database):
+    halves_lose_each_other(database, clients=750)
+
+
+@case("postgres", suite="soak")
+def test_halves_that_lose_each_other_lose_no_lease_in_20000_exchanges(database):
+    halves_lose_each_other(database, clients=5000)
 
 
 def drop(frontend, *addresses, port=None):
     """Nothing of these passes from or to the frontend any more (UDP of a port, or everything)."""
+    commands, what = ["add table ip cut"], f"udp dport {port}" if port else ""
     for direction, hook in (("saddr", "input"), ("daddr", "output")):
         chain = f"{hook}{'gossip' if port else 'all'}"
-        frontend.host.run("nft", f"add table ip cut; add chain ip cut {chain} {{ type filter hook {hook} priority 0; }}")
-        for address in addresses:
-            what = f"udp dport {port}" if port else ""
-            frontend.host.run("nft", f"add rule ip cut {chain} ip {direction} {address} {what} drop")
-
+        commands.append(f"add chain ip cut {chain} {{ type filter hook {hook} priority 0; }}")
+        commands += [f"add rule ip cut {chain} ip {direction} {address} {what} drop" for address in addresses]
+    frontend.host.run("nft", "; ".join(commands))

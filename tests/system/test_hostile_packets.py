@@ -1,7 +1,7 @@
 """What no client sends must neither stop a frontend nor cost another client its lease."""
 import random
 
-from lab import Lab, until
+from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import acks, every_ack_has_its_row, expect, no_address_twice
 from lab.packets import hwaddr_of, request
@@ -16,7 +16,7 @@ def garbage(good):
         yield good[:at] + bytes([good[at] ^ dice.randrange(1, 256)]) + good[at + 1:]
 
 
-@case("sqlite", "postgres")
+@case("sqlite", soak=("postgres",))
 def test_garbage_stops_no_frontend(database):
     with Lab(database) as lab:
         frontend, = lab.start_frontends(1)
@@ -29,7 +29,7 @@ def test_garbage_stops_no_frontend(database):
         expect(frontend.stop() == 0, "the frontend did not end well")
 
 
-@case("sqlite", "postgres")
+@case("postgres", soak=("sqlite",))
 def test_a_hostname_that_is_no_text_costs_no_neighbour_its_lease(database):
     with Lab(database) as lab:
         frontend, = lab.start_frontends(1)
@@ -39,7 +39,7 @@ def test_a_hostname_that_is_no_text_costs_no_neighbour_its_lease(database):
         neighbours = {hwaddr_of(number) for number in clients if number not in names}
         sender.send(frontend.address, [request(number, sender.address, lab.pool[0] + number, frontend.address,
                                                names.get(number, b"host")) for number in clients])
-        until(lambda: neighbours <= {ack.hwaddr for ack in acks(capture.messages())}, 10,
+        until(lambda: neighbours <= {ack.hwaddr for ack in acks(capture.messages())}, PATIENCE,
               f"ACKs for the {len(neighbours)} neighbours")
         capture.stop()
         leases = lab.database.leases()

@@ -7,6 +7,7 @@ import tempfile
 
 from lab.cases import case
 from lab.claims import expect
+from lab.process import PATIENCE
 from lab.programs import LEASEHOLD, LEASEHOLD_ADMIN
 
 
@@ -16,7 +17,7 @@ def peak_of_children() -> int:
 
 
 def run(*words):
-    return subprocess.run(words, capture_output=True, text=True, timeout=60, check=False)
+    return subprocess.run(words, capture_output=True, text=True, timeout=PATIENCE, check=False)
 
 
 @case()

@@ -50,7 +50,7 @@ def link_local(host, device):
     return next(one["local"] for one in shown[0]["addr_info"] if "local" in one)
 
 
-@case("postgres", seconds=120)
+@case("postgres")
 def test_a_relay_restores_the_routes_of_delegated_prefixes(database):
     with Lab6(database) as lab:
         frontends = lab.start_frontends(2, store_extended_info=True, hooks_libraries=[
@@ -99,12 +99,13 @@ def test_strangers_crowds_and_silent_requesters_are_sent_away(database):
     with Lab6(database) as lab:
         frontend, = lab.start_frontends(1, hooks_libraries=[
             library(RELAY, bulk_query_enabled=True, lease_query_ip="::", max_requester_connections=2,
-                    max_requester_idle_time=2)])
+                    max_requester_idle_time=4)])
         server = f"{SERVERS}11"
         kept = [float(one) for one in ask(lab.relay_host, "hold", f"{RELAY},0", server, "3")]
-        expect(kept[0] < 1 and min(kept[1:]) >= 1.9, f"connections were kept for {kept} s")
+        # One is sent away before its idle time is over, and the two others after it.
+        expect(kept[0] < 3.9 <= min(kept[1:]), f"connections were kept for {kept} s")
         stranger, query = lab.host("stranger", 66), query6(BY_LINK, link=CLIENTS)
-        for how in ("udp", "tcp"):
+        for how in ("udp-silent", "tcp"):
             answers = ask(stranger, how, f"{SERVERS}66,0", server, query)
             expect(not answers, f"a stranger was told {answers} by {how}")
         for line in ("DHCP6_LEASE_QUERY_PROCESS_FAILED", "BULK_LEASE_QUERY_REJECTED_CONNECTION"):

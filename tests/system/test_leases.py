@@ -1,5 +1,7 @@
 """The life of a lease, with real clients behind a relay and two frontends over one database."""
-from lab import DNS, Lab, until
+import time
+
+from lab import DNS, PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import acks, exactly_what_was_acked, expect, in_use, no_address_twice
 from lab.claims import row_is_what_was_heard, settled
@@ -30,11 +32,18 @@ def last_ack(capture, client):
 def row_as_heard(lab, capture, client):
     """The row of this client, which says what its last ACK said."""
     def claim():
-        row, request = row_of(lab, client), capture.messages("REQUEST", hwaddr=client.hwaddr)[-1]
-        row_is_what_was_heard(row, last_ack(capture, client), request)
+        row, ack = row_of(lab, client), last_ack(capture, client)
+        request = next(one for one in capture.messages("REQUEST", hwaddr=client.hwaddr) if one.xid == ack.xid)
+        row_is_what_was_heard(row, ack, request)
         return row
 
     return settled(claim)
+
+
+def extended_row(lab, capture, client, row):
+    """The same, once the row expires later than `row`."""
+    until(lambda: row_of(lab, client).expire > row.expire, PATIENCE, f"{row} to be extended")
+    return row_as_heard(lab, capture, client)
 
 
 @case("sqlite", "postgres", "mariadb")
@@ -52,7 +61,7 @@ def test_udhcpc_dhclient_and_dhcpcd_get_leases_through_the_relay(database):
                    f"{client.name} got {told['address']}, which is not in the pool")
             expect(told["address"] == ack.yiaddr,
                    f"{client.name} took {told['address']}, the ACK said {ack.yiaddr}")
-            until(lambda: told["address"] in client.configured_addresses(), 3,
+            until(lambda: told["address"] in client.configured_addresses(), PATIENCE,
                   f"{client.name} to have {told['address']}")
             expect(
                 ack.addresses(ROUTER) == told["routers"] == [lab.router_address],
@@ -65,21 +74,21 @@ def test_udhcpc_dhclient_and_dhcpcd_get_leases_through_the_relay(database):
         exactly_what_was_acked(capture.messages(), lab.database.leases())
 
 
-@case("sqlite", "postgres")
+@case("sqlite", soak=("postgres",))
 def test_a_renewal_extends_the_lease(database):
-    with Lab(database, lifetimes=(60, 3, 40)) as lab:
+    with Lab(database, lifetimes=(600, 3, 400)) as lab:
         capture = serve(lab)
         udhcpc, dhclient = lab.client("udhcpc", "alice").start(), lab.client("dhclient", "bob").start()
         first = {client: (client.wait_for("bound"), row_of(lab, client)) for client in (udhcpc, dhclient)}
-        # dhclient renews by itself at T1, udhcpc then by order: SQLite's view shows whole seconds.
-        dhclient.wait_for("renewed")
+        # dhclient renews by itself at T1, and udhcpc when it is told to.
+        time.sleep(1)  # SQLite's view shows whole seconds
         udhcpc.renew()
         for client, (told, row) in first.items():
             again = client.wait_for("renewed")
             expect(again["address"] == told["address"],
                    f"{client.name} had {told['address']}, now {again['address']}")
-            later = row_as_heard(lab, capture, client)
-            expect(later.address == row.address and later.expire > row.expire, f"{row} became {later}")
+            later = extended_row(lab, capture, client, row)
+            expect(later.address == row.address, f"{row} became {later}")
         # udhcpc may miss the answer to its unicast (it opens its socket after it sent) and
         # then broadcasts; dhclient does not.
         request = capture.messages("REQUEST", hwaddr=dhclient.hwaddr)[-1]
@@ -90,7 +99,7 @@ def test_a_renewal_extends_the_lease(database):
         exactly_what_was_acked(capture.messages(), lab.database.leases())
 
 
-@case("sqlite", "postgres")
+@case("sqlite", soak=("postgres",))
 def test_a_release_frees_the_lease(database):
     with Lab(database) as lab:
         capture = serve(lab)
@@ -101,23 +110,23 @@ def test_a_release_frees_the_lease(database):
             client.release()
             capture.wait_for(lambda one: one.type == "RELEASE" and one.ciaddr == address,
                              f"a RELEASE of {address}")
-            until(lambda: row_of(lab, client) is None, 5, f"{address} to be free in the database")
+            until(lambda: row_of(lab, client) is None, PATIENCE, f"{address} to be free in the database")
         capture.stop()
 
 
-@case("sqlite", "postgres")
+@case("sqlite", soak=("postgres",))
 def test_the_survivor_extends_the_lease_when_a_frontend_was_killed(database):
-    with Lab(database, lifetimes=(60, 3, 6)) as lab:
+    with Lab(database, lifetimes=(600, 3, 6)) as lab:
         capture = serve(lab)
         client = lab.client("dhclient", "bob").start()
         told, row = client.wait_for("bound"), row_of(lab, client)
         dead = next(one for one in lab.frontends if one.address == told["server"])
         survivor = next(one for one in lab.frontends if one is not dead)
         dead.kill()
-        again = client.wait_for("renewed", 20)
+        again = until(lambda: [one for one in client.events("renewed") if one["server"] == survivor.address], PATIENCE,
+                      "the survivor to extend bob's lease")[0]
         expect(again["address"] == told["address"], f"bob had {told['address']}, now {again['address']}")
-        expect(again["server"] == survivor.address, f"not by the survivor: {again}")
-        expect(row_as_heard(lab, capture, client).expire > row.expire, "the row was not extended")
+        extended_row(lab, capture, client, row)
         no_address_twice(capture.messages(), lab.database.leases())
         # A new client is served too, though the relay still asks the dead one.
         newcomer = lab.client("udhcpc", "alice").start().wait_for("bound")
@@ -127,7 +136,7 @@ def test_the_survivor_extends_the_lease_when_a_frontend_was_killed(database):
         exactly_what_was_acked(capture.messages(), lab.database.leases())
 
 
-@case("sqlite", "postgres")
+@case("sqlite", soak=("postgres",))
 def test_a_restarted_frontend_gives_the_same_client_the_same_address(database):
     with Lab(database) as lab:
         frontend, = lab.start_frontends(1)

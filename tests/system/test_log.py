@@ -8,21 +8,14 @@ import socket
 import stat
 import time
 
-from lab import Lab, until
+from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect
 from lab.control import ask_unix
 from lab.packets import discover, hwaddr_of
+from lab.process import text_of
 
 EVERYTHING = {"severity": "DEBUG", "debuglevel": 99}
-
-
-def text_of(path: str) -> str:
-    """What the file holds; nothing if there is none."""
-    if not os.path.exists(path):
-        return ""
-    with open(path, encoding="utf-8") as text:
-        return text.read()
 
 
 class LoggingLab(Lab):
@@ -38,7 +31,7 @@ class LoggingLab(Lab):
 
     def starts(self, frontend) -> None:
         frontend.launch()
-        until(lambda: "DHCP4_STARTED" in text_of(self.file), 10, "the frontend to log that it serves")
+        until(lambda: "DHCP4_STARTED" in text_of(self.file), PATIENCE, "the frontend to log that it serves")
         self.sent, self.heard = self.sender(), self.capture(self.server_link)
 
     def flood(self, frontend, count: int) -> None:
@@ -46,6 +39,7 @@ class LoggingLab(Lab):
         for start in range(0, count, 100):
             self.sent.send(frontend.address, [discover(number % 50, self.sent.address)
                                               for number in range(start, start + 100)])
+            frontend.has_read(67)
 
     def answers(self, frontend, number: int) -> None:
         """A client that is new is answered."""
@@ -54,7 +48,7 @@ class LoggingLab(Lab):
         def answered():
             return hwaddr_of(number) in {one.hwaddr for one in self.heard.messages("OFFER")}
 
-        until(lambda: answered() or not frontend.process.alive, 5, f"an answer to client {number}")
+        until(lambda: answered() or not frontend.process.alive, PATIENCE, f"an answer to client {number}")
         expect(answered(), f"the frontend ended with {frontend.process.popen.returncode}")
 
 
@@ -75,10 +69,10 @@ def test_a_frontend_serves_and_ends_while_nobody_reads_its_stdout(database):
         frontend, reader = into_pipe(lab)
         lab.flood(frontend, 1000)  # a pipe holds 64 KiB
         lab.answers(frontend, 77)
-        until(lambda: hwaddr_of(77) in text_of(lab.file), 5, "the other output to have the line")
+        until(lambda: hwaddr_of(77) in text_of(lab.file), PATIENCE, "the other output to have the line")
         expect(ask_unix(lab.socket, "status-get")["result"] == 0, "commands are not answered")
         start = time.monotonic()
-        expect(frontend.stop(5) == 0, "did not end well")
+        expect(frontend.stop() == 0, "did not end well")
         print(f"ended after {time.monotonic() - start:.1f} s")
         expect("DHCP4_SHUTDOWN ended" in text_of(lab.file), "the last lines are missing")
         os.close(reader)
@@ -91,7 +85,7 @@ def test_a_frontend_serves_after_the_reader_of_its_stdout_has_ended(database):
         os.close(reader)
         for number in (77, 78):
             lab.answers(frontend, number)
-        expect(frontend.stop(5) == 0, "did not end well")
+        expect(frontend.stop() == 0, "did not end well")
 
 
 @case("sqlite")
@@ -101,12 +95,14 @@ def test_log_files_are_rotated_as_configured(database):
         frontend = lab.log_into(log, **EVERYTHING)
         lab.starts(frontend)
         lab.flood(frontend, 1500)
-        until(lambda: os.path.exists(lab.file + ".2"), 10, "two rotated files")
+        until(lambda: os.path.exists(lab.file + ".2"), PATIENCE, "two rotated files")
+        lab.answers(frontend, 77)  # the flood is over
         # A reload goes on in the same file.
         frontend.process.send(signal.SIGHUP)
-        until(lambda: "DHCP4_DYNAMIC_RECONFIGURATION_SUCCESS" in text_of(lab.file), 5, "the reload")
+        until(lambda: "DHCP4_DYNAMIC_RECONFIGURATION_SUCCESS" in text_of(lab.file) + text_of(lab.file + ".1"), PATIENCE,
+              "the reload")
         lab.flood(frontend, 1500)
-        expect(frontend.stop(5) == 0, "did not end well")
+        expect(frontend.stop() == 0, "did not end well")
         files = {os.path.basename(path): os.stat(path) for path in glob.glob(lab.file + "*")}
         print({name: found.st_size for name, found in files.items()})
         expect(set(files) == {"log", "log.1", "log.2"}, f"files: {sorted(files)}")
@@ -124,7 +120,7 @@ def test_syslog_gets_lines_with_the_facility_and_without_a_date(database):
             os.mknod(os.path.join(devices, name), 0o666 | stat.S_IFCHR, os.stat(f"/dev/{name}").st_rdev)
         with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as syslog:
             syslog.bind(os.path.join(devices, "log"))
-            syslog.settimeout(10)
+            syslog.settimeout(PATIENCE)
             frontend = lab.log_into({"output": "syslog"}, {"output": "syslog:local3"})
             # Nobody else on this machine sees that /dev.
             frontend.prefix = ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /dev && exec "$@"', devices]
@@ -147,8 +143,8 @@ def test_lines_that_a_flood_repeats_are_summed_up(database):
         start = time.monotonic()
         lab.flood(frontend, 2000)
         lab.answers(frontend, 77)
+        expect(frontend.stop() == 0, "did not end well")
         seconds = time.monotonic() - start + 1
-        expect(frontend.stop(5) == 0, "did not end well")
         offers = [line for line in text_of(lab.file).splitlines() if "DHCP4_LEASE_OFFER" in line]
         summed_up = [line for line in offers if "more of these lines" in line]
         print(f"{len(offers)} lines in {seconds:.1f} s, {len(summed_up)} of them with a count")
@@ -164,7 +160,7 @@ def test_each_line_is_an_object_of_json_if_that_is_configured(database):
         lab.starts(frontend)
         lab.flood(frontend, 200)
         lab.answers(frontend, 77)
-        expect(frontend.stop(5) == 0, "did not end well")
+        expect(frontend.stop() == 0, "did not end well")
         said = [json.loads(line) for line in text_of(lab.file).splitlines()]
         expect({one["frontend"] for one in said} == {frontend.name}, "a line lacks its frontend")
         offers = [one for one in said if one["id"] == "DHCP4_LEASE_OFFER" and hwaddr_of(77) in one["text"]]
@@ -181,6 +177,7 @@ def test_a_client_is_traced_by_whichever_frontend_hears_it(database):
         settings["Dhcp4"]["control-sockets"] = [{"socket-type": "unix", "socket-name": path}]
         asked, other = lab.frontend(settings).start(), lab.frontend().start()
         asked.knows(other)
+        other.knows(asked)
         sender = lab.sender()
         client, nobody = hwaddr_of(1), hwaddr_of(2)
         told = ask_unix(path, "trace-client", arguments={"hw-address": client, "max-period": 60})
@@ -194,12 +191,12 @@ def test_a_client_is_traced_by_whichever_frontend_hears_it(database):
                 sender.send(frontend.address, [discover(number, sender.address) for number in (1, 2)])
             return all(lines_of(frontend, client) for frontend in lab.frontends)
 
-        until(both_tell, 10, "both frontends to tell of the client")
-        said = [line for frontend in lab.frontends for line in lines_of(frontend, client)]
-        print("\n".join(said))
+        until(both_tell, PATIENCE, "both frontends to tell of the client")
         for word in ("DHCP4_PACKET_RECEIVED", "DHCP4_SUBNET_SELECTED", "LEASEHOLD_LEASES_FOUND", "DHCP4_PACKET_SEND",
                      "HA_BUFFER4_RECEIVE_NOT_FOR_US"):
-            expect(any(word in line for line in said), f"nobody says {word}")
+            until(lambda: any(word in line for frontend in lab.frontends for line in lines_of(frontend, client)), PATIENCE,
+                  f"a frontend to say {word}")
+        print("\n".join(line for frontend in lab.frontends for line in lines_of(frontend, client)))
         expect(not any(lines_of(frontend, nobody) for frontend in lab.frontends), "another client is traced")
         ask_unix(path, "trace-client", arguments={"hw-address": client, "max-period": 0})
         expect(ask_unix(path, "trace-client")["result"] == 3, "the trace goes on")

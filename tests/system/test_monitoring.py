@@ -3,7 +3,7 @@ import json
 import os
 import re
 
-from lab import Lab, until
+from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect
 from lab.control import ask
@@ -30,7 +30,7 @@ def monitored(lab):
 
 def get(host, frontend, path, *arguments):
     """(what the page says, HTTP status)"""
-    said = host.run("curl", "--silent", "--max-time", 10, "-w", "\n%{http_code}", *arguments,
+    said = host.run("curl", "--silent", "--max-time", PATIENCE, "-w", "\n%{http_code}", *arguments,
                     f"http://{frontend.address}:8000{path}")
     text, _, status = said.rpartition("\n")
     return text, int(status)
@@ -77,7 +77,7 @@ def test_prometheus_finds_every_metric_that_the_documentation_names(database):
         frontend, sender = monitored(lab), lab.sender()
         sender.send(frontend.address, [discover(number, sender.address) for number in range(1, 11)])
         answered = 'leasehold_answer_duration_seconds_count{family="ipv4",type="offer"} 10'
-        until(lambda: answered in get(lab.router, frontend, "/metrics", *USER)[0], 10, "ten answers to be counted")
+        until(lambda: answered in get(lab.router, frontend, "/metrics", *USER)[0], PATIENCE, "ten answers to be counted")
         texts = {}
         for path in ("/metrics", "/metrics/kea-exporter"):
             texts[path], status = get(lab.router, frontend, path, *USER)
@@ -148,7 +148,7 @@ def test_a_cluster_that_does_not_serve_is_noticed_beside_one_that_does():
 def test_a_load_balancer_hears_whether_a_frontend_serves(database):
     with Lab(database) as lab:
         frontend = monitored(lab)
-        until(lambda: get(lab.router, frontend, "/readyz") == ("ok\n", 200), 10, "the frontend to be ready")
+        until(lambda: get(lab.router, frontend, "/readyz") == ("ok\n", 200), PATIENCE, "the frontend to be ready")
         url = f"http://{frontend.address}:8000/"
         expect(ask(lab.router, url, "dhcp-disable", "-u", "ops:secret")["result"] == 0, "dhcp-disable fails")
         expect(get(lab.router, frontend, "/readyz") == ("DHCP is disabled (dhcp-disable)\n", 503), "it is ready")

@@ -1,8 +1,9 @@
 """No client waits because of a frontend that is mute, or because somebody else asks for every address."""
-from lab import Lab, until
+from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect
 from lab.frames import DISCOVER, datagram, frame, message, send_frames
+from lab.lab import SLOW_TO_SUSPECT
 
 
 class Crowd:
@@ -10,10 +11,10 @@ class Crowd:
     def __init__(self, lab):
         self.lab, self.host, self.capture, self.asked = lab, lab.squatter("192.0.2.77"), lab.capture(), 0
 
-    def answered_by(self, seconds):
+    def answered_by(self):
         """The frontends that answer 24 clients, each of which asks again until it hears an offer."""
         first, self.asked = self.asked, self.asked + 24
-        clients = {f"02:fe:00:00:00:{number:02x}" for number in range(first, self.asked)}
+        clients = {f"02:fe:00:00:{number >> 8:02x}:{number & 255:02x}" for number in range(first, self.asked)}
 
         def offers():
             return [one for one in self.capture.messages("OFFER") if one.hwaddr in clients]
@@ -23,37 +24,37 @@ class Crowd:
             send_frames(self.host, "eth0", [frame(one, datagram(message(DISCOVER, one))) for one in silent])
             return not silent
 
-        until(all_have_one, seconds, f"offers to clients {first} to {self.asked}")
+        until(all_have_one, PATIENCE, f"offers to clients {first} to {self.asked}")
         return {one.source for one in offers()}
 
 
-@case("sqlite", "postgres")
+@case("sqlite", soak=("postgres",))
 def test_others_answer_for_a_frontend_whose_interface_is_gone_until_it_is_back(database):
     with Lab(database, direct=True) as lab:
-        deaf, well = lab.start_frontends(2)
+        deaf, well = lab.start_frontends(2, cluster=SLOW_TO_SUSPECT)
         crowd = Crowd(lab)
-        expect(crowd.answered_by(5) == {deaf.client_address, well.client_address}, "one of two answers everybody")
+        expect(crowd.answered_by() == {deaf.client_address, well.client_address}, "one of two answers everybody")
         deaf.host.run("ip", "link", "delete", "clients0")
-        expect(crowd.answered_by(10) == {well.client_address}, "somebody else answers")
+        expect(crowd.answered_by() == {well.client_address}, "somebody else answers")
         deaf.process.wait_for("LEASEHOLD_MUTE clients are not heard on clients0")
         lab.client_link.plug_in(deaf.host, "clients0")
         deaf.host.address("clients0", f"{deaf.client_address}/24")
         deaf.process.wait_for("LEASEHOLD_ANSWERS_AGAIN")
-        until(lambda: deaf.client_address in crowd.answered_by(5), 10, "the interface to be served again")
+        until(lambda: deaf.client_address in crowd.answered_by(), PATIENCE, "the interface to be served again")
         expect(deaf.stop() == 0, "did not end well")
         since = deaf.output().rpartition("LEASEHOLD_ANSWERS_AGAIN")[2]
         expect("LEASEHOLD_MUTE" not in since, "its end counts as a fault")
 
 
-@case("sqlite", "postgres")
+@case("postgres", soak=("sqlite",))
 def test_a_flood_of_invented_clients_leaves_every_address_to_real_ones(database):
     """Each of them is offered an address and takes none; there are far fewer addresses than that."""
     with Lab(database, pool_size=16) as lab:
         lab.start_frontends(2)
         lab.start_relay()
         flood = lab.perfdhcp(rate=500, clients=1_000_000, only_discovers=True)
-        until(lambda: lab.database.leases(), 10, "the flood to be offered addresses")
+        until(lambda: lab.database.leases(), PATIENCE, "the flood to be offered addresses")
         clients = [lab.client("udhcpc", f"client{number}").start() for number in range(12)]
-        addresses = {client.wait_for("bound", 15)["address"] for client in clients}
+        addresses = {client.wait_for("bound")["address"] for client in clients}
         expect(len(addresses) == len(clients), f"{len(addresses)} addresses")
         flood.stop()

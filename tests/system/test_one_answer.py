@@ -1,11 +1,12 @@
 """However many frontends there are, in the calm one of them answers: counted on the wire, for real
 clients that get a lease, renew, rebind and reboot, behind a relay and directly on the link."""
-import contextlib
+import signal
 import time
 
-from lab import Lab, until
+from lab import PATIENCE, Lab, until
 from lab.cases import case
-from lab.claims import answers, exactly_what_was_acked, expect
+from lab.claims import answers, exactly_what_was_acked, expect, settled
+from lab.lab import SLOW_TO_SUSPECT
 from lab.service import one_answer_each
 
 EVERYBODY = "255.255.255.255"
@@ -19,41 +20,39 @@ def renew(clients):
             client.renew()
     for client in clients:
         if client.program != "dhcpcd":
-            client.wait_for("renewed", 10)
+            client.wait_for("renewed")
 
 
 def rebind(lab, capture, clients):
     """Unicasts are lost on their way, and clients then ask everybody. Returns what was lost."""
-    since = time.time()
-    with unicasts_lost(lab, clients):
-        renewed = {client: len(client.events("renewed")) for client in clients}
-        clients[0].renew()
-        for client in clients[:2]:
-            client.wait_for("renewed", 20, after=renewed[client])
-    asked = [one for one in capture.messages("REQUEST") if one.time > since]
-    to_everybody = {one.hwaddr for one in asked if one.destination == EVERYBODY}
-    expect({client.hwaddr for client in clients[:2]} <= to_everybody, f"only {to_everybody} asked everybody")
-    return [one for one in asked if one.destination != EVERYBODY]
+    since = lose_unicasts(lab, clients, True)
+    clients[0].renew()
+    for client in clients[:2]:
+        request = capture.wait_for(lambda one: one.type == "REQUEST" and one.hwaddr == client.hwaddr and one.time > since
+                                   and one.destination == EVERYBODY, f"{client.name} to ask everybody")
+        until(lambda: any(event["time"] > request.time for event in client.events("renewed")), PATIENCE,
+              f"{client.name} to be answered")
+    end = lose_unicasts(lab, clients, False)
+    capture.catch_up()
+    return [one for one in capture.messages("REQUEST") if since < one.time < end and one.destination != EVERYBODY]
 
 
-@contextlib.contextmanager
-def unicasts_lost(lab, clients):
-    """What clients send to a frontend alone reaches nobody."""
+def lose_unicasts(lab, clients, lost):
+    """Sets whether what clients send to a single frontend is lost, and returns the time of the change. The clients
+    are stopped meanwhile, so that each of their packets is clearly before or after it."""
+    for client in clients:
+        client.process.send(signal.SIGSTOP)
     if lab.direct:
-        # A hardware address that nobody has: the bridge shows such a frame to everybody.
+        # To a hardware address that nobody has, so the bridge still shows the frame to the capture.
+        change = "replace lladdr 02:dd:dd:dd:dd:dd nud permanent" if lost else "delete"
         for client in clients:
-            for frontend in lab.frontends:
-                client.namespace.run("ip", "neighbour", "replace", frontend.client_address, "lladdr",
-                                     "02:dd:dd:dd:dd:dd", "dev", client.device, "nud", "permanent")
-        yield
-        for client in clients:
-            client.namespace.run("ip", "neighbour", "flush", "nud", "permanent", "dev", client.device)
+            client.namespace.ip(*(f"neighbour {change} to {one.client_address} dev {client.device}" for one in lab.frontends))
     else:
-        for frontend in lab.frontends:
-            lab.router.run("ip", "route", "add", "blackhole", f"{frontend.address}/32")
-        yield
-        for frontend in lab.frontends:
-            lab.router.run("ip", "route", "delete", "blackhole", f"{frontend.address}/32")
+        lab.router.ip(*(f"route {'add' if lost else 'delete'} blackhole {one.address}/32" for one in lab.frontends))
+    changed = time.time()
+    for client in clients:
+        client.process.send(signal.SIGCONT)
+    return changed
 
 
 def reboot(capture, clients):
@@ -61,20 +60,21 @@ def reboot(capture, clients):
     for client in clients[1:]:
         address = client.events("bound")[-1]["address"]
         if client.program == "dhclient":
-            until(lambda: client.remembers(address), 5, f"{client.name} to remember {address}")
+            until(lambda: client.remembers(address), PATIENCE, f"{client.name} to remember {address}")
         discovers = len(capture.messages("DISCOVER", hwaddr=client.hwaddr))
         bound = len(client.events("bound"))
         client.kill()
         again = client.start().wait_for("bound", after=bound)
         expect(again["address"] == address, f"{client.name} had {address}, now {again['address']}")
+        capture.catch_up()
         expect(len(capture.messages("DISCOVER", hwaddr=client.hwaddr)) == discovers,
                f"{client.name} needed a DISCOVER")
 
 
 def one_answer(database, frontends, direct):
     # dhclient renews between 3 and 4 s and rebinds at 5 s.
-    with Lab(database, lifetimes=(60, 4, 5), direct=direct) as lab:
-        lab.start_frontends(frontends)
+    with Lab(database, lifetimes=(600, 4, 5), direct=direct) as lab:
+        lab.start_frontends(frontends, cluster=SLOW_TO_SUSPECT)
         if not direct:
             lab.start_relay()
         capture = lab.capture()
@@ -82,17 +82,19 @@ def one_answer(database, frontends, direct):
         clients = [lab.client(kind, name).start() for kind, name in CLIENTS]
         for client in clients:
             told = client.wait_for("bound")
-            until(lambda: told["address"] in client.configured_addresses(), 3,
+            until(lambda: told["address"] in client.configured_addresses(), PATIENCE,
                   f"{client.name} to have {told['address']}")
         renew(clients)
         lost = rebind(lab, capture, clients)
         reboot(capture, clients)
         for client in clients:
             client.process.kill()
+        capture.catch_up()
+        asked = [one for one in capture.messages() if one not in lost]
+        settled(lambda: one_answer_each(asked, capture.messages()))  # the last answers may be on their way
         capture.stop()
         if servers is not capture:
             servers.stop()
-        asked = [one for one in capture.messages() if one not in lost]
         count = one_answer_each(asked, capture.messages())
         one_answer_each(asked, servers.messages())
         exactly_what_was_acked(capture.messages(), lab.database.leases())
@@ -100,7 +102,7 @@ def one_answer(database, frontends, direct):
         print(f"{count} questions, one answer each, by {len(sources)} of {frontends} frontends")
 
 
-@case("sqlite", "postgres")
+@case("sqlite", soak=("postgres",))
 def test_two_frontends_give_one_answer_to_clients_behind_a_relay(database):
     one_answer(database, 2, direct=False)
 
@@ -115,6 +117,6 @@ def test_five_frontends_give_one_answer_to_clients_behind_a_relay(database):
     one_answer(database, 5, direct=False)
 
 
-@case("sqlite", "postgres")
+@case("sqlite", soak=("postgres",))
 def test_five_frontends_give_one_answer_to_clients_on_their_link(database):
     one_answer(database, 5, direct=True)

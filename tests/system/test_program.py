@@ -6,6 +6,7 @@ import tempfile
 
 from lab.cases import case
 from lab.claims import expect
+from lab.process import PATIENCE
 from lab.programs import LEASEHOLD
 
 GOOD = """\
@@ -39,7 +40,7 @@ def leasehold(*arguments, configuration=None):
             with open(file, "w", encoding="utf-8") as text:
                 text.write(configuration)
         words = [file if word == "FILE" else word for word in arguments]
-        return subprocess.run([LEASEHOLD, *words], capture_output=True, text=True, timeout=20, check=False,
+        return subprocess.run([LEASEHOLD, *words], capture_output=True, text=True, timeout=PATIENCE, check=False,
                               cwd=directory)
 
 

@@ -14,12 +14,7 @@ def settings(lab, **keywords):
     return made
 
 
-def ends(frontend, seconds=20):
-    """Waits for its end; the exit code."""
-    return frontend.process.wait(seconds)
-
-
-@case("postgres", seconds=90)
+@case("postgres")
 def test_reconnecting_ends_as_the_configuration_says(database):
     with Lab(database) as lab:
         limited = lab.frontend(settings(lab, max_reconnect_tries=3, reconnect_wait_time=200))
@@ -34,20 +29,20 @@ def test_reconnecting_ends_as_the_configuration_says(database):
         down = time.time()
         for frontend, said in ((disabled, "DHCP4_FATAL_DB_RECONNECT_DISABLED"),
                                (limited, "DHCP4_FATAL_DB_RECONNECT_FAILED")):
-            code = ends(frontend)
+            code = frontend.process.wait()
             print(f"{said}: ended {time.time() - down:.1f} s after the database was stopped, nobody asking")
             expect(code == 1 and said in frontend.output(), f"exit {code}: {frontend.output()[-2000:]}")
         goes_on.process.wait_for("DHCP4_DB_RECONNECT_FAILED")
         # At start, without a database.
         once = lab.frontend(settings(lab, retry_on_startup=False)).launch()
-        code = ends(once)
+        code = once.process.wait()
         expect(code == 1 and "DHCP4_INIT_FAIL" in once.output(), f"exit {code}: {once.output()[-2000:]}")
         lab.database.start()
-        goes_on.process.wait_for("DHCP4_DB_RECONNECT_SUCCEEDED", 30)
+        goes_on.process.wait_for("DHCP4_DB_RECONNECT_SUCCEEDED")
         # And a schema that has become too new while it ran.
         lab.database.sql("UPDATE leasehold.schema_version SET oldest_compatible = 99")
         changed = time.time()
-        code = ends(goes_on)
+        code = goes_on.process.wait()
         print(f"LEASEHOLD_SCHEMA_TOO_NEW: ended {time.time() - changed:.1f} s after the upgrade")
         expect(code == 1 and "LEASEHOLD_SCHEMA_TOO_NEW" in goes_on.output(),
                f"exit {code}: {goes_on.output()[-2000:]}")

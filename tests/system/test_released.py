@@ -31,10 +31,8 @@ def unchanged(database, said, but=()):
         expect(not lost, f"{len(lost)} of {len(kept)} rows of {view} are missing or changed: {lost[:2]}, now {now[:9]}")
 
 
-def renew(lab, leases):
+def renew(conversation, leases):
     """Each client asks the frontend of this release to extend the lease that it holds."""
-    frontend = lab.frontend(configuration(lab)).start()
-    conversation = lab.own(Conversation4(*lab.load_host(), frontend.address, []))
     for address, hwaddr, client_id in leases:
         identifier = f"cid={client_id.replace(':', '')}" if client_id else ""
         conversation.say(f"REQUEST client={int(hwaddr[-2:], 16)} ciaddr={address} {identifier}")
@@ -52,10 +50,12 @@ def test_what_releases_stored_is_never_edited():
         expect(found == listed, f"{folder.name} is not as its file checksums says: {found}")
 
 
-@case("sqlite", "postgres", "mariadb", seconds=120)
+@case("sqlite", "postgres", "mariadb")
 def test_what_each_release_stored_opens_unchanged_and_its_clients_renew(database):
-    for folder in folders():
-        with Lab(database, lifetimes=LIFETIMES) as lab:
+    with Lab(database, lifetimes=LIFETIMES) as lab:
+        frontend = lab.frontend(configuration(lab))
+        conversation = lab.own(Conversation4(*lab.load_host(), frontend.address, []))
+        for folder in folders():
             said = restore(lab.database, folder, database)
             admin(lab.database, "db-upgrade")
             unchanged(lab.database, said)
@@ -63,7 +63,9 @@ def test_what_each_release_stored_opens_unchanged_and_its_clients_renew(database
             leases = [[row[columns.index(name)] for name in ("address", "hwaddr", "client_id")]
                       for row in said["lease4"]["rows"] if row[columns.index("state")] == "0"]
             expect(len(leases) > 4, f"{folder.name} has only {len(leases)} leases in use")
-            renew(lab, leases)
+            frontend.start()
+            renew(conversation, leases)
+            expect(frontend.stop() == 0, "did not end well")
             unchanged(lab.database, said, but=[address for address, *_ in leases])
             print(f"{folder.name}: {sum(len(table['rows']) for table in said.values())} rows, {len(leases)} renewals")
 

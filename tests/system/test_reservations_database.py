@@ -41,9 +41,9 @@ def test_udhcpc_gets_what_was_reserved_by_sql(database):
         reserve(lab, alice, lab.pool[0] + 5, "printer")
         reserve(lab, bob, lab.pool[1] + 3, "camera")
         for client, address in ((alice, lab.pool[0] + 5), (bob, lab.pool[1] + 3)):
-            told = client.start().wait_for("bound", 20)
+            told = client.start().wait_for("bound")
             expect(told["address"] == str(address), f"{client.name} got {told['address']}, {address} is reserved")
-        told = carol.start().wait_for("bound", 20)
+        told = carol.start().wait_for("bound")
         expect(lab.in_pool(told["address"]) and told["address"] != str(lab.pool[0] + 5),
                f"carol got {told['address']}")
 
@@ -79,5 +79,5 @@ def test_udhcpc_gets_what_was_reserved_by_command(database):
             said = ask(lab.router, f"http://{frontend.address}:8000/", "reservation-add", service=["dhcp4"],
                        arguments={"reservation": reservation})
             expect(said == {"result": 0, "text": "Host added."}, f"reservation-add: {said}")
-            told = client.start().wait_for("bound", 20)
+            told = client.start().wait_for("bound")
             expect(told["address"] == wanted, f"{name} got {told['address']}, {wanted} is reserved")

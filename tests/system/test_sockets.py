@@ -7,7 +7,6 @@ from lab.claims import expect
 from lab.frames import DISCOVER, datagram, frame, message, send_frames
 
 
-
 def capabilities(*names):
     """Runs a program as nobody, with these capabilities only, as a container does."""
     granted = ",".join(["-all", *(f"+{name}" for name in names)])
@@ -37,7 +36,7 @@ def gives_it_back(frontend):
 
 def ends_with(frontend, *words):
     frontend.launch()
-    expect(frontend.process.wait(10) == 1, "the frontend ended well")
+    expect(frontend.process.wait() == 1, "the frontend ended well")
     expect(all(word in frontend.output() for word in words), f"does not say {words}: {frontend.output()}")
 
 
@@ -45,7 +44,7 @@ def ends_with(frontend, *words):
 def test_an_interface_that_cannot_be_opened_is_tried_again_while_others_are_served():
     with Lab("sqlite", direct=True) as lab:
         frontend = lab.frontend(configuration(lab, "eth0", "clients0", **{
-            "service-sockets-max-retries": 100, "service-sockets-retry-wait-time": 100
+            "service-sockets-max-retries": 2000, "service-sockets-retry-wait-time": 100
         }))
         takes_its_address_away(frontend)
         frontend.start()

@@ -2,10 +2,12 @@
 import os
 
 from lab.control import ask_unix
-from lab.process import LabError, until
+from lab.process import PATIENCE, LabError, until
 
 # max-ack-delay in seconds, and max-unacked-clients.
 MAX_ACK_DELAY, MAX_UNACKED = 5, 10
+# Seconds; longer than a busy machine keeps a frontend waiting.
+MAX_RESPONSE_DELAY = 4
 ROLES = {"load-balancing": ("primary", "secondary"), "hot-standby": ("primary", "standby")}
 HOOKS = "/usr/lib/kea/hooks/libdhcp_"
 
@@ -35,8 +37,8 @@ def address_of(name):
 
 def pair(mode, first, second, name, **keywords):
     """One entry of `high-availability`, as samples for Kea have them; `name` is this server's."""
-    delays = {"heartbeat-delay": 500, "max-response-delay": 2000, "max-ack-delay": 1000 * MAX_ACK_DELAY,
-              "max-unacked-clients": MAX_UNACKED}
+    delays = {"heartbeat-delay": 500, "max-response-delay": 1000 * MAX_RESPONSE_DELAY,
+              "max-ack-delay": 1000 * MAX_ACK_DELAY, "max-unacked-clients": MAX_UNACKED}
     delays.update({key.replace("_", "-"): value for key, value in keywords.items()})
     return {"this-server-name": name, "mode": mode, **delays,
             "peers": [{"name": server, "url": f"http://{address_of(server)}:8000/", "role": role, "auto-failover": True}
@@ -74,5 +76,5 @@ def start_pair(lab, mode, backup=None, **keywords):
     return lab.frontends[:2]
 
 
-def state_is(frontend, state, seconds=15):
+def state_is(frontend, state, seconds=PATIENCE):
     until(lambda: relationship(frontend)["local"]["state"] == state, seconds, f"{frontend.name} to be in the state {state}")

@@ -1,6 +1,7 @@
 """Run inside a namespace: asks for leases, as a relay does that has restarted.
 
     query_leases.py udp|tcp SOURCE,PORT SERVER,PORT QUERY    prints each answer, as the query in hexadecimal
+    query_leases.py udp-silent SOURCE,PORT SERVER,PORT QUERY the same where no answer is expected: waits only briefly
     query_leases.py hold SOURCE,PORT SERVER,PORT COUNT       opens so many connections, says nothing, and prints how many
                                                              seconds the server kept each of them
 Port 0 of the source is any."""
@@ -15,7 +16,7 @@ from typing import Any, Iterator
 from exchange import endpoint
 
 # Longer than any answer of a lab takes, and than the server may keep a silent connection here.
-PATIENCE = 10
+PATIENCE = 50
 # After an answer: no other one comes.
 SILENCE = 1
 
@@ -44,11 +45,12 @@ def ask_by_tcp(source: str, server: str, query: bytes) -> None:
             print(answer.hex())
 
 
-def ask_by_udp(source: str, server: str, query: bytes) -> None:
+def ask_by_udp(source: str, server: str, query: bytes, patience: float = PATIENCE) -> None:
     with connected(socket.SOCK_DGRAM, source, server) as one:
         one.send(query)
-        while select.select([one], [], [], SILENCE)[0]:
+        while select.select([one], [], [], patience)[0]:
             print(one.recv(65536).hex())
+            patience = SILENCE
 
 
 def hold(source: str, server: str, count: int) -> None:
@@ -64,6 +66,8 @@ def main() -> None:
     how, source, server, what = sys.argv[1:]
     if how == "hold":
         hold(source, server, int(what))
+    elif how == "udp-silent":
+        ask_by_udp(source, server, bytes.fromhex(what), SILENCE)
     else:
         {"udp": ask_by_udp, "tcp": ask_by_tcp}[how](source, server, bytes.fromhex(what))
 
