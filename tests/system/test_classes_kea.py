@@ -1,10 +1,10 @@
-"""Client classes against Debian's Kea: one configuration, one message, the same classes."""
-from lab import Lab
+"""Client classes against Kea: one configuration, one message, the same classes."""
+from lab import Lab, kea_install
 from lab.cases import case
 from lab.claims import expect
 from lab.dhcp import SERVER_ID
 from lab.frames import DISCOVER, message
-from lab.kea import Kea
+from lab.kea import IN_MEMORY, Kea
 
 # Codes that neither server knows: each class sends an option of its own.
 CODES = [*range(164, 175), *range(178, 208), *range(214, 220), *range(224, 255)]
@@ -92,7 +92,7 @@ member('VENDOR_CLASS_docsis3.0')
 """.strip().splitlines()
 
 
-# Kea 2.2 computes every operand, and one that fails spoils the whole. Since Kea 3 these stop early.
+# Kea 2 computes every operand, so one that fails makes these false. Kea 3 stops early, as we do.
 STOP_EARLY = {"'a' == 'a' or addrtotext(0x01) == ''", "ifelse('a' == 'a', 'x', addrtotext(0x01)) == 'x'"}
 
 HOST_NAME = 12
@@ -160,9 +160,9 @@ def scopes(lab):
 
 def offers(lab, settings):
     """The options that Kea offers, and those that we do, to one client with one configuration."""
-    settings["Dhcp4"]["lease-database"] = {"type": "memfile", "persist": False}
+    settings["Dhcp4"]["lease-database"] = IN_MEMORY
     frontend = lab.frontend(settings).start()
-    kea = lab.own(Kea(lab.host("kea", 30), "198.51.100.30", settings, settings["Dhcp4"]["lease-database"])).start()
+    kea = lab.own(Kea(lab.host("kea", 30), "198.51.100.30", settings, IN_MEMORY)).start()
     capture, sender = lab.capture(), lab.sender()
     for server in (kea, frontend):
         sender.send(server.address, [message(DISCOVER, "02:00:00:00:00:01", giaddr=sender.address,
@@ -177,8 +177,9 @@ def test_a_client_is_in_the_same_classes_as_at_kea():
     with Lab("sqlite") as lab:
         tests = dict(zip(CODES, TESTS))
         theirs, ours = ({tests[code] for code in offer if code in tests} for offer in offers(lab, own_options(lab)))
-        expect(theirs | STOP_EARLY == ours, f"Kea and Leasehold differ in {sorted(theirs ^ ours)}")
-        print(f"{len(TESTS)} tests, {len(theirs)} of them true at Kea and here")
+        only_ours = STOP_EARLY if kea_install.series() < (3, 0) else set()
+        expect(ours - theirs == only_ours and theirs <= ours, f"true only at Kea: {theirs - ours}; only here: {ours - theirs}")
+        print(f"{len(TESTS)} tests, {len(theirs)} of them true at Kea {kea_install.version()} and here")
         expect(40 < len(theirs) < len(TESTS) - 10, f"too few of either: {len(theirs)}")
 
 
@@ -187,4 +188,4 @@ def test_classes_and_other_scopes_yield_the_same_options_as_at_kea():
     with Lab("sqlite") as lab:
         theirs, ours = offers(lab, scopes(lab))
         expect(theirs == ours, f"Kea: {theirs}\nLeasehold: {ours}")
-        print(f"{len(theirs)} options the same")
+        print(f"{len(theirs)} options the same as at Kea {kea_install.version()}")

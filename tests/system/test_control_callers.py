@@ -4,12 +4,12 @@ import os
 import re
 import sys
 
-from lab import Lab
+from lab import Lab, kea_install
 from lab.cases import case
 from lab.claims import expect
 from lab.control import ask, ask_unix
 
-# What kea-shell sends each command with, if it needs something: it reads the inside of a map.
+# The arguments of commands that need some. kea-shell reads them as a JSON object without its braces.
 ARGUMENTS = {
     "config-write": '"filename": "written.json"',
     "lease4-add": '"ip-address": "192.0.2.90", "hw-address": "02:00:00:00:00:90"',
@@ -32,7 +32,7 @@ def controlled(lab):
     return settings
 
 
-@case("sqlite", seconds=120)
+@case("sqlite")
 def test_kea_shell_sends_every_command(database):
     with Lab(database) as lab:
         frontend = lab.frontend(controlled(lab)).start()
@@ -42,7 +42,7 @@ def test_kea_shell_sends_every_command(database):
         path = os.path.join(lab.directory, "commands")
         with open(path, "w", encoding="utf-8") as file:
             file.write(listed + "\n")
-        said = lab.router.run(sys.executable, SHELL, frontend.address, path)
+        said = lab.router.run(sys.executable, SHELL, kea_install.program("kea-shell"), frontend.address, path)
         answers = dict(zip(names, (json.loads(line)[0] for line in said.splitlines()), strict=True))
         for name, answer in answers.items():
             # Without what they need many commands say so.

@@ -3,27 +3,27 @@ both run: their next message is a renewal, and they keep what they have."""
 import csv
 import json
 import os
+import signal
 import time
 from typing import Any, Callable
 
-from lab import until
+from lab import PATIENCE, kea_install, until
 from lab.capture import DhcpCapture
 from lab.cases import case
 from lab.claims import answers, expect
 from lab.claims6 import extended, given
 from lab.control import ask_unix
-from lab.kea import Kea, KeaDatabase, admin
+from lab.kea import IN_A_FILE, Kea, KeaDatabase, admin
 from lab.lab import Lab
 from lab.lab6 import Lab6, give_ipv6
 from lab.network import Namespace
 from lab.pairs import pair
 from lab.routers6 import WideDhcp6c
 
-HOOKS = "/usr/lib/x86_64-linux-gnu/kea/hooks/libdhcp_"
 NAMES = ("frontend1", "frontend2")
 THREADS = {"enable-multi-threading": True}
-# Seconds: valid, T1, T2. Who begins again, or waits for T2, is seen.
-LIFETIMES = (600, 10, 60)
+# Seconds: valid, T1, T2. No client reaches T2, however long the switch takes.
+LIFETIMES = (1200, 10, 600)
 VISITORS = 100
 
 
@@ -32,13 +32,13 @@ class PairLab(Lab6):
     CLIENTS = {**Lab6.CLIENTS, "dhcp6c": WideDhcp6c}
     keas: list[Kea]
 
-    def start_keas(self, mode: str, lease_database: Callable[[str], dict[str, Any]], **more: Any) -> None:
-        """`lease_database`: that of the server with this name. `more`: of their relationship."""
+    def start_keas(self, mode: str, lease_database: dict[str, Any], **more: Any) -> None:
+        """Starts a server for each family on each host. `more` are keywords of their relationship."""
         self.keas = []
         for name in NAMES:
             host = self.frontend().host
             # Kea gives up on addresses that are still being checked.
-            until(lambda one=host: not one.run("ip", "-6", "address", "show", "tentative").strip(), 10,
+            until(lambda one=host: not one.run("ip", "-6", "address", "show", "tentative").strip(), PATIENCE,
                   "the addresses to be checked")
             for port, whole in ((8000, Lab.configuration(self)), (8001, self.configuration())):
                 section, = whole
@@ -46,11 +46,12 @@ class PairLab(Lab6):
                 for peer in partners["peers"]:
                     peer["url"] = peer["url"].replace("8000", str(port))
                 whole[section].update({"multi-threading": THREADS, "hooks-libraries": [
-                    {"library": f"{HOOKS}lease_cmds.so"},
-                    {"library": f"{HOOKS}ha.so", "parameters": {"high-availability": [partners]}}]})
-                self.keas.append(self.own(Kea(host, "", whole, lease_database(f"{name}.{section}"))).start())
+                    {"library": kea_install.hook("lease_cmds")},
+                    {"library": kea_install.hook("ha"), "parameters": {"high-availability": [partners]}}]})
+                self.keas.append(self.own(Kea(host, "", whole, lease_database)).start())
         for kea in self.keas:
-            until(lambda one=kea: state_of(one) == mode, 30, f"{kea.name} of {kea.host.name} to be in the state {mode}")
+            until(lambda one=kea: state_of(one) == mode, PATIENCE,
+                  f"{kea.name} of {kea.host.name} to be in the state {mode}")
 
     def take_over_configurations(self) -> None:
         """Puts Kea's two files of each host into one, with Leasehold's database."""
@@ -60,18 +61,20 @@ class PairLab(Lab6):
                 if kea.host is frontend.host:
                     settings.update(configuration_of(kea))
             settings["Dhcp4"]["lease-database"] = self.database.configuration()
-            # The last one is the lab's own.
+            # Only the lab sets data-directory, and only for Kea 2.2.
             for word in ("lease-database", "control-socket", "data-directory"):
-                del settings["Dhcp6"][word]
+                settings["Dhcp6"].pop(word, None)
             frontend.configure(settings)
 
-    def visitors(self) -> None:
-        """Clients that get an address and a prefix each, and go."""
+    def visitors(self, theirs: Callable[[], set[str]]) -> None:
+        """Clients that get an address and a prefix each, and go. New ones come until Kea has enough leases."""
         host = self.own(Namespace("visitors", self.directory))
         self.client_link.plug_in(host, "eth0")
         give_ipv6(host, "eth0")
-        self.own(host.start("perfdhcp", ["perfdhcp", "-6", "-e", "address-and-prefix", "-r", 100, "-R", VISITORS, "-n", VISITORS,
-                                         "-W", 1000000, "-l", "eth0", "all"])).wait(20)
+        load = self.own(host.start("perfdhcp", [kea_install.program("perfdhcp"), "-6", "-e", "address-and-prefix", "-r", 50,
+                                                "-R", 20 * VISITORS, "-d", PATIENCE, "-l", "eth0", "all"]))
+        until(lambda: len(theirs()) >= 2 * VISITORS, PATIENCE, f"{VISITORS} visitors to get leases", pause=0.5)
+        load.stop(signal.SIGINT)
 
     def leases(self) -> set[str]:
         """The addresses, and the prefixes with their lengths, that somebody has."""
@@ -103,10 +106,10 @@ def leases_in(file: str) -> set[str]:
 def renews_next(capture: DhcpCapture, client: Any, address: str, since: float) -> None:
     """The next message of this DHCPv4 client asks for its own address, and it gets that."""
     asked = capture.wait_for(lambda one: one.hwaddr == client.hwaddr and one.time > since and one not in answers([one]),
-                             f"{client.name} to ask", 30)
+                             f"{client.name} to ask", PATIENCE)
     expect(asked.type == "REQUEST" and asked.ciaddr == address, f"{client.name} had {address}, said {asked}")
     heard = capture.wait_for(lambda one: one in answers([one]) and one.xid == asked.xid and one.time > asked.time,
-                             f"an answer for {client.name}", 30)
+                             f"an answer for {client.name}", PATIENCE)
     expect(heard.type == "ACK" and heard.yiaddr == address, f"{client.name} had {address}, heard {heard}")
 
 
@@ -116,10 +119,10 @@ def moves(lab: PairLab, bring: Callable[[], str], theirs: Callable[[], set[str]]
     clients4 = [lab.client("dhclient", "alice").start(), lab.client("dhcpcd", "bob").start()]
     clients6 = [lab.client(kind, name).start() for kind, name in (
         ("dhclient -6", "carol"), ("dhcpcd -6", "dave"), ("dhcp6c", "eve"))]
-    had4 = {client: client.wait_for("bound", 40)["address"] for client in clients4}
-    had6 = {client: until(lambda one=client: len(told := given(capture6, one, "REQUEST")) == 2 and told, 30,
+    had4 = {client: client.wait_for("bound")["address"] for client in clients4}
+    had6 = {client: until(lambda one=client: len(told := given(capture6, one, "REQUEST")) == 2 and told, PATIENCE,
                           f"{client.name} to get an address and a prefix") for client in clients6}
-    lab.visitors()
+    lab.visitors(theirs)
     # While Kea serves.
     lab.take_over_configurations()
     bring()
@@ -138,7 +141,7 @@ def moves(lab: PairLab, bring: Callable[[], str], theirs: Callable[[], set[str]]
     since = time.time()
     there = theirs()
     differ = there ^ lab.leases()
-    expect(len(there) > VISITORS // 2 and not differ, f"{len(there)} leases of Kea's; only there or only here: {differ}\n{said}")
+    expect(len(there) >= 2 * VISITORS and not differ, f"{len(there)} leases of Kea's; only there or only here: {differ}\n{said}")
     for client, address in had4.items():
         renews_next(capture4, client, address, since)
     for client, leases in had6.items():
@@ -149,31 +152,28 @@ def moves(lab: PairLab, bring: Callable[[], str], theirs: Callable[[], set[str]]
     print(f"{len(there)} leases of Kea's are here; {since - stopped:.1f} s without a server; all clients renewed what they had")
 
 
-@case("postgres", seconds=240)
+@case("postgres", seconds=400)
 def test_a_pair_with_a_database_moves_with_both_families(database: str) -> None:
     with PairLab(database, direct=True, lifetimes=LIFETIMES) as lab:
         kea_database = KeaDatabase(lab.database)
-        lab.start_keas("load-balancing", lambda _: kea_database.configuration(), send_lease_updates=False, sync_leases=False)
+        lab.start_keas("load-balancing", kea_database.configuration(), send_lease_updates=False, sync_leases=False)
 
         def bring() -> str:
             return str(admin(lab, "import", "kea-db", *kea_database.import_arguments(), "--config", lab.frontends[0].file))
 
         def theirs() -> set[str]:
             statement = ("SELECT host('0.0.0.0'::inet + address) || '/32' FROM lease4 WHERE state = 0 "
-                         "UNION SELECT address || '/' || prefix_len FROM lease6 WHERE state = 0")
+                         "UNION SELECT host(address::inet) || '/' || prefix_len FROM lease6 WHERE state = 0")
             return set(lab.database.sql(statement, database="kea").split())
 
         moves(lab, bring, theirs)
 
 
-@case("postgres", seconds=240)
+@case("postgres", seconds=400)
 def test_a_pair_with_lease_files_moves_with_both_families(database: str) -> None:
     with PairLab(database, direct=True, lifetimes=LIFETIMES) as lab:
-        def file_of(server: str) -> str:
-            return os.path.join(lab.directory, f"{server}.csv")
-
-        lab.start_keas("hot-standby", lambda server: {"type": "memfile", "name": file_of(server), "lfc-interval": 0})
-        files = [file_of(f"{name}.{section}") for name in NAMES for section in ("Dhcp4", "Dhcp6")]
+        lab.start_keas("hot-standby", IN_A_FILE)
+        files = [kea.lease_file for kea in lab.keas]
 
         def bring() -> str:
             return "".join(admin(lab, "import", "kea-csv", "-i", file, "--config", lab.frontends[0].file) for file in files)

@@ -1,7 +1,7 @@
 """A plain kea-dhcp4.conf is served unchanged: only addresses and paths are filled in."""
 import os
 
-from lab import DNS, Lab, until
+from lab import DNS, PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import exactly_what_was_acked, expect
 from lab.dhcp import T1, T2
@@ -27,7 +27,7 @@ def served_unchanged(name, password, lifetime, t1, t2, subnet_id):
         lab.database.create("kea", "kea", password)
         frontend = lab.frontend(fill_in(name, lab)).launch()
         # The loggers of this file may send every line elsewhere: the socket says that it serves.
-        until(lambda: not frontend.process.alive or ":67 " in lab_sockets(frontend), 10,
+        until(lambda: not frontend.process.alive or ":67 " in lab_sockets(frontend), PATIENCE,
               f"{name} to be served")
         expect(frontend.process.alive, f"{name} is refused:\n{frontend.output()}")
         lab.start_relay()

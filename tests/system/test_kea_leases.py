@@ -1,17 +1,16 @@
-"""lease-dump and import kea-csv against Debian's Kea: it reads what we write, and we read what it writes."""
+"""lease-dump and import kea-csv against Kea: it reads what we write, and we read what it writes."""
 import contextlib
 import json
 import os
-import shutil
 import socket
 import tempfile
 
+from lab import kea_install
 from lab.cases import case
 from lab.claims import expect
-from lab.process import Process, run, until
+from lab.process import Process, run
 from lab.programs import LEASEHOLD_ADMIN
 
-HOOK = "libdhcp_lease_cmds.so"
 FAR = 4_000_000_000  # in 2096
 HEADER6 = ("address,duid,valid_lifetime,expire,subnet_id,pref_lifetime,lease_type,iaid,prefix_len,"
            "fqdn_fwd,fqdn_rev,hostname,hwaddr,state,user_context,hwtype,hwaddr_source\n")
@@ -19,18 +18,11 @@ HEADER = "address,hwaddr,client_id,valid_lifetime,expire,subnet_id,fqdn_fwd,fqdn
 
 
 def admin(*words):
-    return run(LEASEHOLD_ADMIN, *words, seconds=60)
-
-
-def hook():
-    """Where Debian keeps Kea's hooks depends on the processor."""
-    folders = [os.path.join("/usr/lib", name, "kea", "hooks") for name in os.listdir("/usr/lib")]
-    return next(os.path.join(folder, HOOK) for folder in folders
-                if os.path.exists(os.path.join(folder, HOOK)))
+    return run(LEASEHOLD_ADMIN, *words)
 
 
 class Kea:
-    """Debian's Kea on a lease file, with no interface: only its memory and its file count."""
+    """A Kea that serves no interface: the tests look only at its leases and its lease file."""
     SUBNETS = {
         4: {"id": 1, "subnet": "10.0.0.0/16", "pools": [{"pool": "10.0.0.0/16"}]},
         6: {"id": 1, "subnet": "2001:db8::/32", "pools": [{"pool": "2001:db8::/64"}],
@@ -41,21 +33,19 @@ class Kea:
         self.family, program = family, f"kea-dhcp{family}"
         self.control = os.path.join(folder, "control")
         file = os.path.join(folder, f"{program}.conf")
+        section = f"Dhcp{family}"
         with open(file, "w", encoding="utf-8") as text:
-            json.dump({f"Dhcp{family}": {
-                **({"data-directory": folder} if family == 6 else {}),  # where its DUID is
+            json.dump({section: kea_install.adapted(section, {
                 "interfaces-config": {"interfaces": []},
-                "control-socket": {"socket-type": "unix", "socket-name": self.control},
                 "lease-database": {"type": "memfile", "name": leases, "lfc-interval": 0},
-                "hooks-libraries": [{"library": hook()}],
+                "hooks-libraries": [{"library": kea_install.hook("lease_cmds")}],
                 "expired-leases-processing": {"reclaim-timer-wait-time": 0},
                 f"subnet{family}": [self.SUBNETS[family]],
                 "loggers": [{"name": program, "severity": "INFO", "output_options": [{"output": "stdout"}]}],
-            }}, text)
-        environment = {"KEA_PIDFILE_DIR": folder, "KEA_LOCKFILE_DIR": folder}
-        self.process = Process("kea", [shutil.which(program, path="/usr/sbin"), "-c", file],
-                               os.path.join(folder, "kea.log"), environment=environment)
-        self.process.wait_for(f"DHCP{family}_STARTED", 20)
+            }, folder)}, text)
+        self.process = Process("kea", [kea_install.program(program), "-c", file], os.path.join(folder, "kea.log"),
+                               environment=kea_install.environment(kea_install.make_directory(folder)))
+        self.process.wait_for(f"DHCP{family}_STARTED")
 
     def command(self, name, **arguments):
         with socket.socket(socket.AF_UNIX) as control:
@@ -71,8 +61,7 @@ class Kea:
         return {lease["ip-address"]: lease for lease in answer.get("arguments", {"leases": []})["leases"]}
 
     def stop(self):
-        self.process.send(15)
-        until(lambda: not self.process.alive, 10, "kea to end")
+        self.process.stop()
 
 
 @contextlib.contextmanager
@@ -140,14 +129,16 @@ def test_a_kea_with_a_memfile_reads_a_dump_of_ipv6():
 
 
 @case()
-def test_a_dump_warns_of_identifiers_that_kea_drops():
+def test_a_dump_warns_of_identifiers_that_kea_2_2_drops():
     octets = ":".join(["fe"] * 129)
     for family, lines in ((4, HEADER + line(1) + line(2, client=octets)),
                           (6, HEADER6 + f"2001:db8::1,00:01:02:03,3600,{FAR},1,1800,0,1,128,0,0,,,0,,,\n"
                            f"2001:db8::2,{octets},3600,{FAR},1,1800,0,1,128,0,0,,,0,,,\n")):
         with folder_with_database() as (folder, database):
             leases, kea_said, said = dump_to_kea(folder, database, family, lines)
-            expect(len(leases) == 1 and "ROW_ERROR" in kea_said, f"{leases}: {kea_said[-2000:]}")
+            # Later versions accept client identifiers of 255 octets, and DUIDs of 130.
+            drops = kea_install.series() < (2, 4)
+            expect(len(leases) == (1 if drops else 2) and ("ROW_ERROR" in kea_said) == drops, f"{leases}: {kea_said[-2000:]}")
             expect("WARNING" in said and "1 lease with a" in said and "more than 128 octets" in said, said)
 
 

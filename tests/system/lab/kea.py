@@ -1,15 +1,17 @@
-"""Debian's Kea, for what moves from it to Leasehold and back."""
-import copy
+"""Kea's servers and databases in a lab. kea_install.py chooses the version."""
 import json
 import os
 import shutil
-import signal
 
+from lab import kea_install
 from lab.mariadb import MariaDb
-from lab.process import LabError, run, until
+from lab.process import LabError
 from lab.programs import LEASEHOLD_ADMIN
 
 PASSWORD = "a secret of Kea"
+IN_MEMORY = {"type": "memfile", "persist": False}
+# The file is Kea.lease_file.
+IN_A_FILE = {"type": "memfile", "persist": True, "lfc-interval": 0}
 # Every column of lease4 that Kea 2.2 has and Leasehold keeps, as text: binary in hexadecimal, the end
 # in seconds since 1970.
 COLUMNS = {
@@ -39,17 +41,16 @@ class KeaDatabase:
         self.kind = "mariadb" if isinstance(server, MariaDb) else "postgres"
         mariadb = self.kind == "mariadb"
         word = "IDENTIFIED BY" if mariadb else "PASSWORD"
-    
         for statement in (f"CREATE USER kea {word} '{PASSWORD}'",
                           "CREATE DATABASE kea" if mariadb else "CREATE DATABASE kea OWNER kea",
                           "GRANT ALL ON kea.* TO kea" if mariadb else ""):
             if statement:
                 server.sql(statement, database="" if mariadb else "postgres")
-        # How durable Kea's own leases are is no matter here, and they come ten times as fast.
+        # Kea's leases need not be durable here, and it writes them ten times as fast.
         server.sql("SET GLOBAL innodb_flush_log_at_trx_commit = 0" if mariadb else
                    "ALTER ROLE kea SET synchronous_commit = off", database="" if mariadb else "postgres")
-        server.host.run("kea-admin", "db-init", self.backend, "-h", server.address, "-u", "kea", "-p", PASSWORD,
-                        "-n", "kea", seconds=120)
+        server.host.run(kea_install.program("kea-admin"), "db-init", self.backend, "-h", server.address, "-u", "kea",
+                        "-p", PASSWORD, "-n", "kea", seconds=240)
 
     def is_filled(self):
         """From here on the server is as durable as Leasehold wants it."""
@@ -92,7 +93,7 @@ def admin(lab, *arguments):
     command, rest = (arguments[:2], arguments[2:]) if arguments[0] == "import" else (arguments[:1], arguments[1:])
     process = lab.relay_host.start("admin", [LEASEHOLD_ADMIN, *command, *where, *rest], environment={
         "LEASEHOLD_DB_PASSWORD": database.get("password", ""), "LEASEHOLD_FROM_PASSWORD": PASSWORD})
-    ended = process.wait(60)
+    ended = process.wait()
     if ended != 0:
         raise LabError(f"leasehold-admin {' '.join(arguments)} ended with {ended}:\n{process.output()}")
     return process.output()
@@ -101,45 +102,31 @@ def admin(lab, *arguments):
 class Kea:
     """One kea-dhcp4 or kea-dhcp6, whichever the configuration is for, in a host of its own. May be started again."""
     def __init__(self, host, address, lab_configuration, lease_database):
-        settings = copy.deepcopy(lab_configuration)
-        self.section = next(iter(settings))  # Dhcp4 or Dhcp6
+        (self.section, settings), = lab_configuration.items()  # Dhcp4 or Dhcp6
         self.name = f"kea-{self.section.lower()}"
-        self.program = f"/usr/sbin/{self.name}"
-        if not os.path.exists(self.program):
-            raise LabError("Kea is not installed: run ./dev setup")
+        self.program = kea_install.program(self.name)
         self.host, self.address = host, address
-        self.directory = os.path.join(host.directory, f"{host.name}.{self.name}")
-        os.mkdir(self.directory)
-        served = settings[self.section]
-        served.pop("cache-threshold", None)  # Kea 2.2 takes no 0, and caches nothing by itself
-        served.update({
-            "lease-database": lease_database,
-            "control-socket": {"socket-type": "unix", "socket-name": f"{self.directory}/control"},
-            # That it serves is said at INFO; a line for each lease is too much.
-            "loggers": [{"name": name, "severity": severity, "output_options": [{"output": "stdout"}]}
-                        for name, severity in ((self.name, "WARN"), (f"{self.name}.{self.section.lower()}", "INFO"))],
-        })
-        if self.section == "Dhcp6":
-            served["data-directory"] = self.directory  # where its DUID is
+        self.directory = kea_install.make_directory(os.path.join(host.directory, f"{host.name}.{self.name}"))
+        self.lease_file = os.path.join(self.directory, "leases.csv")
+        if lease_database == IN_A_FILE:
+            lease_database = {**lease_database, "name": self.lease_file}
+        # Kea logs its start at INFO. A line for each lease would be too much.
+        loggers = [{"name": name, "severity": severity, "output_options": [{"output": "stdout"}]}
+                   for name, severity in ((self.name, "WARN"), (f"{self.name}.{self.section.lower()}", "INFO"))]
+        settings = {**settings, "lease-database": lease_database, "loggers": loggers}
         self.file = f"{self.directory}/{self.name}.conf"
         with open(self.file, "w", encoding="utf-8") as file:
-            json.dump(settings, file, indent=2)
+            json.dump({self.section: kea_install.adapted(self.section, settings, self.directory)}, file, indent=2)
         self.process = None
 
     def start(self):
-        """In its own folders, with none of the machine's."""
-        folders = {name: self.directory for name in ("KEA_PIDFILE_DIR", "KEA_LOCKFILE_DIR", "KEA_DHCP_DATA_DIR")}
-        self.process = self.host.start(self.name, [self.program, "-c", self.file], environment=folders)
-        until(lambda: self.serves(), 20, "Kea to serve")
+        self.process = self.host.start(self.name, [self.program, "-c", self.file],
+                                       environment=kea_install.environment(self.directory))
+        self.process.wait_for(f"{self.section.upper()}_STARTED")
         return self
 
-    def serves(self):
-        if not self.process.alive:
-            raise LabError(f"Kea ended: {self.process.output()[-2000:]}")
-        return f"{self.section.upper()}_STARTED" in self.process.output()
-
     def stop(self):
-        self.process.stop(signal.SIGTERM, seconds=10)
+        self.process.stop()
 
     def clean_up(self):
         if self.process:

@@ -3,20 +3,37 @@ giaddr set."""
 import re
 import signal
 
-from lab.process import LabError
+from lab import kea_install
+from lab.process import PATIENCE, LabError
+
+ROUNDS_MAX = 6
+
+
+def until_leased(lab, server, clients, rate, count):
+    """Plays new clients until `count()` says that the server has `clients` leases. perfdhcp never asks twice, and on
+    a busy machine some answers come too late for it, so further rounds make up for them."""
+    missing = clients
+    for _ in range(ROUNDS_MAX):
+        playing = missing + clients // 20  # a few more, so that a round need not be perfect
+        lab.perfdhcp(server, rate=rate, clients=playing, patient=True).wait(playing / rate + PATIENCE)
+        missing = clients - count()
+        if missing <= 0:
+            return
+    raise LabError(f"{missing} of {clients} leases are missing after {ROUNDS_MAX} rounds of perfdhcp")
 
 
 class Perfdhcp:
     """One run of `clients` new clients at `rate` a second, started by the constructor. Client
     hardware addresses are 02:<series>:00:… and up, so that two runs of different series never share
-    one. `only_discovers`: they take no offer."""
-    def __init__(self, host, server, local, rate, clients, series=1, late_ms=2000, only_discovers=False):
+    one. `only_discovers`: they take no offer. `patient`: they take an offer that is over a second late, too."""
+    def __init__(self, host, server, local, rate, clients, series=1, late_ms=2000, only_discovers=False, patient=False):
         self.process = host.start(f"perfdhcp{series}", [
-            "perfdhcp", "-4", *(["-i"] if only_discovers else []), "-r", rate, "-R", clients, "-n", clients,
-            "-W", late_ms * 1000, "-g", "single", "-b", f"mac=02:{series:02x}:00:00:00:00", "-l", local, server
+            kea_install.program("perfdhcp"), "-4", *(["-i"] if only_discovers else []), "-r", rate, "-R", clients,
+            "-n", clients, "-W", late_ms * 1000, *(["-d", PATIENCE] if patient else []), "-g", "single",
+            "-b", f"mac=02:{series:02x}:00:00:00:00", "-l", local, server
         ])
 
-    def wait(self, seconds):
+    def wait(self, seconds=PATIENCE):
         """Waits for the end and returns {"DISCOVER-OFFER": {...}, "REQUEST-ACK": {...}} with
         perfdhcp's own words as keys: "sent packets", "received packets", "drops", "min delay" (ms),
         …"""
@@ -28,7 +45,7 @@ class Perfdhcp:
 
     def stop(self):
         """Ends the load before its time; its clients ask no more."""
-        self.process.stop(signal.SIGINT, 10)
+        self.process.stop(signal.SIGINT)
 
     def statistics(self):
         found = {}
