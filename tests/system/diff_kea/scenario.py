@@ -1,4 +1,4 @@
-"""What Kea and Leasehold are both told: a configuration that Kea 2.2 takes, and exchanges with it."""
+"""What Kea and Leasehold are both told: a configuration that every Kea since 2.2 accepts, and exchanges with it."""
 import dataclasses
 from typing import Any
 

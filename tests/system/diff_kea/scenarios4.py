@@ -1,7 +1,6 @@
 """DHCPv4. The relay is 192.0.2.3, in subnet 1."""
-import glob
-
 from diff_kea.scenario import Scenario, data
+from lab.kea_install import hook
 
 POOLS = ("192.0.2.64/28", "192.0.2.128/28", "10.1.0.0/28", "10.2.0.0/28")
 
@@ -244,14 +243,12 @@ REQUEST client=5 requested=$own server=$server prl=3
 INFORM client=6 ciaddr=$host prl=3,15
 """)
 
-# Where Debian keeps Kea's hooks depends on the processor.
-FLEX_OPTION = (glob.glob("/usr/lib/*/kea/hooks/libdhcp_flex_option.so") or ["libdhcp_flex_option.so"])[0]
 FLEXIBLE = Scenario(
     "flexible options", {
         "client-classes": [{"name": "red", "test": "substring(option[60].hex,0,3) == 'red'"}],
         "option-data": [*data(domain_name="example.org", log_servers="192.0.2.7"),
                         {"name": "vendor-encapsulated-options", "csv-format": False, "data": "010161020162"}],
-        "hooks-libraries": [{"library": FLEX_OPTION, "parameters": {"options": [
+        "hooks-libraries": [{"library": hook("flex_option"), "parameters": {"options": [
             {"code": 67, "add": "ifelse(option[host-name].exists,concat(option[host-name].text,'.boot'),'')"},
             {"name": "domain-name", "add": "'added.example.org'"},
             {"name": "log-servers", "csv-format": True, "supersede": "option[66].text"},

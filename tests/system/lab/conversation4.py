@@ -24,15 +24,20 @@ class Conversation4(Conversation):
         super().__init__(host, [(own, 67), (own, 68), (self.host, 68)], server, pools)
 
     def datagram(self, line: str) -> str:
-        message = self.message(line)
-        return f"0 {self.server},67 {message[4:8].hex()} {message.hex()}"
+        return self.with_xid(line, 0x60000000 + self.count)
+
+    def probe(self, line: str, number: int) -> str:
+        return self.with_xid("INFORM client=255 ciaddr=$host", 0x60000000 + (number << 24) + self.count)
+
+    def with_xid(self, line: str, xid: int) -> str:
+        return f"0 {self.server},67 {xid:08x} {self.message(line, xid).hex()}"
 
     def address(self, text: str, client: str) -> bytes:
         known = {"$own": self.last.get(client, "0.0.0.0"), "$server": self.server, "$relay": self.own,
                  "$host": self.host}
         return ipaddress.IPv4Address(known.get(text, text)).packed
 
-    def message(self, line: str) -> bytes:
+    def message(self, line: str, xid: int) -> bytes:
         kind, keys = line.split()[0], keys_of(line)
         client = keys["client"]
 
@@ -54,7 +59,7 @@ class Conversation4(Conversation):
             if name.startswith("o."):
                 options += bytes([int(name[2:]), len(value) // 2]) + bytes.fromhex(value)
         hwaddr = bytes([2, 0, 0, 0, 0, int(client)])
-        return (bytes([1, 1, 6, int(keys.get("hops", 1))]) + (0x60000000 + self.count).to_bytes(4, "big") +
+        return (bytes([1, 1, 6, int(keys.get("hops", 1))]) + xid.to_bytes(4, "big") +
                 int(keys.get("secs", 0)).to_bytes(2, "big") + int(keys.get("flags", "0"), 16).to_bytes(2, "big") +
                 address("ciaddr") + bytes(8) + address("giaddr", "$relay") + hwaddr + bytes(10 + 64 + 128) +
                 MAGIC_COOKIE + options + b"\xff")

@@ -30,6 +30,7 @@ CLIENT_PORT, SERVER_PORT, OTHER_PORT = 546, 547, 10547
 # Both servers are told to have this DUID (RFC 9915 §11.3), as an enterprise makes it.
 SERVER_DUID = {"type": "EN", "enterprise-id": 32473, "identifier": "0a0b0c0d", "persist": False}
 SERVER_DUID_OCTETS = bytes.fromhex("000200007ed90a0b0c0d")
+PROBE_DUID = bytes.fromhex("000300010200000000ff")
 
 
 def option(code: int, data: bytes) -> bytes:
@@ -57,6 +58,19 @@ def leased(text: str, preferred: int, valid: int) -> bytes:
     return option(26, struct.pack("!IIB", preferred, valid, int(length)) + ipaddress.IPv6Address(address).packed)
 
 
+def routed(message: bytes, keys: dict[str, str]) -> str:
+    """A client's message as exchange.py takes it, wrapped by the relays that the keys name."""
+    transaction = message[1:4]
+    to, number = SERVER if keys.get("to") == "server" else f"{ALL_SERVERS}%eth0", 0
+    for relay, mark, peer in (("relay", "r.", CLIENT), ("relay2", "r2.", RELAY)):
+        if relay in keys:
+            fixed = bytes([RELAY_FORWARD, relay == "relay2"])
+            fixed += ipaddress.IPv6Address(keys[relay]).packed + ipaddress.IPv6Address(peer).packed
+            message = fixed + options_in(keys, mark) + option(RELAY_MESSAGE, message)
+            to, number = SERVER, 1 if "port" not in keys else 2
+    return f"{number} {to},{SERVER_PORT} {transaction.hex()} {message.hex()}"
+
+
 class Conversation6(Conversation):
     """`host` has the addresses CLIENT and RELAY at eth0, the server SERVER."""
 
@@ -66,21 +80,14 @@ class Conversation6(Conversation):
 
     def datagram(self, line: str) -> str:
         keys = keys_of(line)
-        transaction, later = (bytes([kind]) + self.count.to_bytes(2, "big") for kind in (0x5a, 0xa5))
-        message = self.message(line.split()[0], keys, transaction)
-        # The second message: whoever hears it answers.
-        second = bytes([TYPES["INFORMATION-REQUEST"]]) + later
-        to, number = f"{ALL_SERVERS}%eth0", 0
-        if keys.get("to") == "server":
-            to = SERVER
-        for relay, mark, peer in (("relay", "r.", CLIENT), ("relay2", "r2.", RELAY)):
-            if relay in keys:
-                fixed = bytes([RELAY_FORWARD, relay == "relay2"])
-                fixed += ipaddress.IPv6Address(keys[relay]).packed + ipaddress.IPv6Address(peer).packed
-                message = fixed + options_in(keys, mark) + option(RELAY_MESSAGE, message)
-                second = fixed + option(RELAY_MESSAGE, second)
-                to, number = SERVER, 1 if "port" not in keys else 2
-        return f"{number} {to},{SERVER_PORT} {transaction.hex()} {message.hex()} {later.hex()} {second.hex()}"
+        transaction = b"\x5a" + self.count.to_bytes(2, "big")
+        return routed(self.message(line.split()[0], keys, transaction), keys)
+
+    def probe(self, line: str, number: int) -> str:
+        message = bytes([TYPES["INFORMATION-REQUEST"], 0xa5 + number]) + self.count.to_bytes(2, "big")
+        message += option(CLIENT_ID, PROBE_DUID)
+        # At its own address a server answers only relays.
+        return routed(message, {"relay": RELAY} if keys_of(line).keys() & {"to", "relay"} else {})
 
     def message(self, kind: str, keys: dict[str, str], transaction: bytes) -> bytes:
         cid = keys.get("cid", bytes([0, 3, 0, 1, 2, 0, 0, 0, 0, int(keys["client"])]).hex())

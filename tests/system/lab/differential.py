@@ -9,7 +9,9 @@ from typing import Any, Sequence
 from lab.process import LabError
 
 SCRIPT = __file__.replace("differential.py", "exchange.py")
-SILENCE = 2.0
+# exchange.py proves silence with two probes, if the server has one thread.
+PROBES = (1, 2)
+ONE_THREAD = {"multi-threading": {"enable-multi-threading": False}}
 
 
 def keys_of(line: str) -> dict[str, str]:
@@ -29,7 +31,7 @@ class Conversation:
         self.last: dict[Any, str] = {}  # what a client was told last, by what its family knows it by
         self.count, self.line = 0, ""
         self.process = subprocess.Popen(
-            ["nsenter", f"--net={host.path}", "--", "setpriv", "--pdeathsig", "KILL", sys.executable, SCRIPT, str(SILENCE),
+            ["nsenter", f"--net={host.path}", "--", "setpriv", "--pdeathsig", "KILL", sys.executable, SCRIPT,
              *(f"{address},{port}" for address, port in sockets)],
             stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, bufsize=1)
         assert self.process.stdin and self.process.stdout
@@ -37,18 +39,19 @@ class Conversation:
 
     def clean_up(self) -> None:
         self.into.close()
-        self.process.wait(5)
+        self.process.kill()
+        self.process.wait()
 
     def say(self, line: str) -> None:
         self.count += 1
         self.line = line
-        self.into.write(self.datagram(line) + "\n")
+        self.into.write(";".join([self.datagram(line), *(self.probe(line, number) for number in PROBES)]) + "\n")
 
     def hear(self) -> dict[str, str]:
         """What was answered to what was said last, as fields with names; {} for silence."""
         said = self.out.readline().strip()
         if not said:
-            raise LabError(f"{self.server}: no reply and no silence to {self.line}")
+            raise LabError(f"{self.server}: stopped answering after {self.line}")
         if said == "-":
             return {}
         address, port, data = said.split()
@@ -58,6 +61,10 @@ class Conversation:
 
     def datagram(self, line: str) -> str:
         """What exchange.py is told to send."""
+        raise NotImplementedError
+
+    def probe(self, line: str, number: int) -> str:
+        """Like datagram(): a message to the same socket of the server, which it always answers and never stores."""
         raise NotImplementedError
 
     def read(self, data: bytes, client: str) -> dict[str, str]:

@@ -1,21 +1,27 @@
-"""Run inside a namespace: sends messages as a relay and as hosts beside it, and tells what they hear.
+"""Runs inside a namespace: sends messages as a relay and as hosts beside it, and reports the answers.
 
-    exchange.py SECONDS_OF_SILENCE ADDRESS,PORT…
+    exchange.py ADDRESS,PORT…
 
-It has a socket for each address. A line of its input is "SOCKET ADDRESS,PORT TOKEN MESSAGE": the socket that sends,
-counted from 0; to whom; what an answer must hold; the message, both in hexadecimal. It answers with "ADDRESS PORT
-REPLY", the socket that heard it and the reply in hexadecimal, or with "-" for silence.
+It has a socket for each address. A line of its input has messages, separated by ";", of the form "SOCKET ADDRESS,PORT
+TOKEN MESSAGE": the socket that sends, counted from 0; the destination; octets that the answer contains; the message.
+The last two are hexadecimal. For each line it prints "ADDRESS PORT REPLY", the socket that received the answer to the
+first message and that answer, or "-" for silence.
 
-"TOKEN MESSAGE" of a second message may follow, which the server answers in any case. Once it has, silence is soon
-sure."""
+The other messages are probes, which the server always answers. Each is sent when the one before it has been answered.
+A server with one thread has finished the first message when it answers the second probe, even if it took the first
+probe in the same batch. So silence does not depend on how fast the server is."""
 import select
 import socket
 import sys
 import time
 from typing import Any, Optional
 
-# How much later than the second message's the answer to the first may come.
-AFTER_THE_SECOND = 0.4
+# Seconds after which a server that answers no probe has hung.
+PATIENCE = 60
+# Seconds for an answer that has been sent, but waits for ARP or neighbour discovery.
+IN_FLIGHT = 0.1
+
+Answer = tuple[str, int, bytes]
 
 
 def endpoint(text: str) -> tuple[int, Any]:
@@ -33,32 +39,41 @@ def listen(text: str) -> socket.socket:
     return one
 
 
-def exchange(sockets: list[socket.socket], line: str, patience: float) -> Optional[tuple[str, int, str]]:
-    number, to, *messages = line.split()
-    tokens = [bytes.fromhex(token) for token in messages[::2]]
-    for message in messages[1::2]:
-        sockets[int(number)].sendto(bytes.fromhex(message), endpoint(to)[1])
-    return reply(sockets, tokens, time.monotonic() + patience)
+def send(sockets: list[socket.socket], message: str) -> bytes:
+    """Returns the token."""
+    number, to, token, data = message.split()
+    sockets[int(number)].sendto(bytes.fromhex(data), endpoint(to)[1])
+    return bytes.fromhex(token)
 
 
-def reply(sockets: list[socket.socket], tokens: list[bytes], until: float) -> Optional[tuple[str, int, str]]:
-    """The first one with the first token, with the address and port that it came to, or None."""
-    while (left := until - time.monotonic()) > 0:
-        for one in select.select(sockets, [], [], left)[0]:
-            data = one.recv(65536)
-            if tokens[0] in data:
-                address, port = one.getsockname()[:2]
-                return address, port, data.hex()
-            if any(token in data for token in tokens[1:]):
-                until = min(until, time.monotonic() + AFTER_THE_SECOND)
+def receive(sockets: list[socket.socket], tokens: list[bytes], seconds: float) -> Optional[Answer]:
+    """The next datagram that contains one of the tokens, after the address and port that it came to."""
+    deadline = time.monotonic() + seconds
+    while ready := select.select(sockets, [], [], max(deadline - time.monotonic(), 0))[0]:
+        data = ready[0].recv(65536)
+        if any(token in data for token in tokens):
+            address, port = ready[0].getsockname()[:2]
+            return address, port, data
     return None
 
 
+def exchange(sockets: list[socket.socket], line: str) -> Optional[Answer]:
+    message, *probes = line.split(";")
+    token = send(sockets, message)
+    for probe in probes:
+        answer = receive(sockets, [token, send(sockets, probe)], PATIENCE)
+        if not answer:
+            sys.exit(f"no answer to a probe within {PATIENCE} s")
+        if token in answer[2]:
+            return answer
+    return receive(sockets, [token], IN_FLIGHT)
+
+
 def main() -> None:
-    patience, *addresses = sys.argv[1:]
-    sockets = [listen(address) for address in addresses]
+    sockets = [listen(address) for address in sys.argv[1:]]
     for line in sys.stdin:
-        print(*(exchange(sockets, line, float(patience)) or "-"), flush=True)
+        answer = exchange(sockets, line)
+        print(f"{answer[0]} {answer[1]} {answer[2].hex()}" if answer else "-", flush=True)
 
 
 if __name__ == "__main__":
