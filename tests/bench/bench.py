@@ -3,7 +3,9 @@
 
 Everything is private and goes away at the end: network namespaces, databases in a temporary folder with
 the durability of their packages, servers, clients. Clients, server and database share this machine's
-processors. Ours and Kea run in turn; what is told is the middle of the runs."""
+processors. Ours and Kea run in turn; the result is the median of the runs.
+
+LEASEHOLD_KEA=FOLDER runs the Kea that tests/debian/install_kea.sh has put there, instead of the machine's."""
 import argparse
 import importlib
 import os
@@ -81,7 +83,8 @@ def main(arguments):
             result, said = module.run(chosen, bench)
             print(f"{said}\n{bench.ending()}", flush=True)
             if chosen.json:
-                table.write_json(chosen.json, {**result, "sessions": bench.settings, "broken": bench.violations})
+                table.write_json(chosen.json, {**result, "kea_version": bench.kea_version, "sessions": bench.settings,
+                                               "broken": bench.violations})
             bench.raise_if_unsafe()
     except (LabError, OSError, subprocess.SubprocessError) as error:
         say(f"FAILED: {error}")

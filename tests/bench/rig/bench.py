@@ -6,13 +6,14 @@ import sys
 import tempfile
 import time
 
+from lab import kea_install
 from lab.process import LabError
 from rig.databases import DATABASES
 from rig.families import FAMILIES
 from rig.load import Load, read_held
 from rig.meter import Meter
 from rig.promises import broken
-from rig.servers import SERVERS, Kea
+from rig.servers import SERVERS
 from rig.wire import Wire
 
 # What a commit that survives a power failure needs, of each dialect.
@@ -38,7 +39,9 @@ class Bench:
         self.databases, self.settings, self.violations = {}, {}, []
         self.held, self.checks = {}, 0  # series of clients: the leases that they hold
         self.reads_all = True  # False: the table is too large; of it, those series alone are looked at
-        self.has_kea = bool(Kea.program(self.family))
+        # A Kea that LEASEHOLD_KEA names must be there; the machine's may be missing.
+        self.has_kea = bool(kea_install.FOLDER) or kea_install.has(self.family.program)
+        self.kea_version = None  # until a Kea has run
 
     def __enter__(self):
         self.directory = tempfile.mkdtemp(prefix=f"leasehold-bench.{os.getpid()}.")
@@ -78,6 +81,7 @@ class Bench:
         """`count` servers of `who` on this database, in use. Ends with their counters in `.told`."""
         database = self.database(kind)
         if who == "kea":
+            self.kea_version = kea_install.version()
             database.make_kea()
         elif self.workers:
             more["multi_threading"] = {"enable-multi-threading": True, "thread-pool-size": self.workers}
@@ -128,8 +132,9 @@ class Bench:
 
     def ending(self):
         """What every bench tells at its end."""
-        lines = [f"sessions on {kind}: " + ", ".join(f"{name} = {value}" for name, value in said.items())
-                 for kind, said in self.settings.items()]
+        lines = [f"kea is Kea {self.kea_version}"] if self.kea_version else []
+        lines += [f"sessions on {kind}: " + ", ".join(f"{name} = {value}" for name, value in said.items())
+                  for kind, said in self.settings.items()]
         lines += [f"NOT DURABLE: {one}" for one in self.not_durable()]
         lines += [f"BROKEN: {one}" for one in self.violations]
         if not self.violations:

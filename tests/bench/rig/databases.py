@@ -6,6 +6,7 @@ import os
 import shutil
 import time
 
+from lab import kea_install
 from lab.database import Postgres, Sqlite
 from lab.mariadb import MariaDb
 from lab.process import run
@@ -41,8 +42,8 @@ class BenchPostgres(Postgres):
 
     def make_kea(self):
         if not self.kea_made:
-            run("kea-admin", "db-init", "pgsql", "-h", self.directory, "-u", "kea", "-p", KEA_PASSWORD, "-n", "kea",
-                seconds=120)
+            run(kea_install.program("kea-admin"), "db-init", "pgsql", "-h", self.directory, "-u", "kea", "-p", KEA_PASSWORD,
+                "-n", "kea", seconds=300)
         self.kea_made = True
 
     def admin(self):
@@ -87,7 +88,7 @@ class BenchPostgres(Postgres):
                                f"{and_of(series)}", seconds=600))
 
     def kea_used(self):
-        address = {4: "host('0.0.0.0'::inet + address)", 6: "address"}[self.family]
+        address = {4: "host('0.0.0.0'::inet + address)", 6: "host(address::inet)"}[self.family]
         text = self.sql(f"SELECT encode(hwaddr, 'hex'), {address} FROM lease{self.family} WHERE state = 0", database="kea")
         return pairs(line.split("\t") for line in text.splitlines())
 
@@ -123,8 +124,8 @@ class BenchMariaDb(MariaDb):
 
     def make_kea(self):
         if not self.kea_made:
-            run("kea-admin", "db-init", "mysql", "-h", "localhost", "-u", "kea", "-p", KEA_PASSWORD, "-n", "kea",
-                seconds=120, env={**os.environ, "HOME": self.directory, "MYSQL_UNIX_PORT": self.socket})
+            run(kea_install.program("kea-admin"), "db-init", "mysql", "-h", "localhost", "-u", "kea", "-p", KEA_PASSWORD,
+                "-n", "kea", seconds=300, env={**os.environ, "HOME": self.directory, "MYSQL_UNIX_PORT": self.socket})
         self.kea_made = True
 
     def empty(self):
@@ -147,7 +148,8 @@ class BenchMariaDb(MariaDb):
         return pairs(self.rows(f"SELECT hwaddr, address FROM lease{self.family} WHERE state = 0 {and_of(series)}"))
 
     def kea_used(self):
-        address = {4: "INET_NTOA(address)", 6: "address"}[self.family]
+        # Kea 2.4 changed the IPv6 address from text to 16 octets.
+        address = {4: "INET_NTOA(address)", 6: "address" if kea_install.series() < (2, 4) else "INET6_NTOA(address)"}[self.family]
         text = self.sql(f"SELECT lower(hex(hwaddr)), {address} FROM lease{self.family} WHERE state = 0", database="kea")
         return pairs(line.split("\t") for line in text.splitlines())
 
@@ -192,7 +194,13 @@ class KeaMemfile:
         pass
 
     def kea_prefill(self, file):
-        shutil.copy(file, self.file)
+        """Kea 2.4 added a column. Given a file without it, Kea would move the leases to a second file."""
+        if kea_install.series() < (2, 4):
+            shutil.copy(file, self.file)
+            return
+        with open(file, encoding="ascii") as lines, open(self.file, "w", encoding="ascii") as out:
+            out.write(f"{next(lines).rstrip()},pool_id\n")
+            out.writelines(f"{line.rstrip()},0\n" for line in lines)
 
     def settle(self):
         pass
@@ -201,7 +209,7 @@ class KeaMemfile:
         return {"type": "memfile", "persist": True, "name": self.file}
 
     def kea_environment(self):
-        return {}
+        return {"KEA_DHCP_DATA_DIR": self.directory}
 
     def empty(self):
         shutil.rmtree(self.directory)

@@ -1,12 +1,14 @@
 """The two servers, each in a host of its own with the same subnet and pool. Both answer a relay."""
+import contextlib
 import json
 import os
 import re
-import shutil
 import signal
 
+from lab import kea_install
+from lab.control import ask_unix
 from lab.frontend import Frontend
-from lab.process import LabError, until
+from lab.process import PATIENCE, LabError, until
 from lab.programs import BIN
 
 # Threads and queue that served Kea 2.2 best on two cores, of those tried.
@@ -21,7 +23,7 @@ class Ours:
         self.database, self.address = database, family.server_address(number)
         settings = family.configuration(database.configuration(), ["eth0"], pools or (family.pool,))
         for section in settings.values():
-            section["cache-threshold"] = 0.0  # as in Kea 2.2: each renewal is a write
+            section["cache-threshold"] = 0.0  # each renewal is a write, in Kea too
             section.update({name.replace("_", "-"): value for name, value in more.items()})
         self.frontend = Frontend(host, [self.address], settings)
 
@@ -30,12 +32,12 @@ class Ours:
         return self.frontend.process.pid
 
     def start(self):
-        self.frontend.launch().serves(30)
+        self.frontend.launch().serves(PATIENCE)
         return self
 
     def knows(self, servers):
         """Waits until it knows all the others of the cluster."""
-        self.frontend.knows(*(one.frontend for one in servers if one is not self), seconds=30)
+        self.frontend.knows(*(one.frontend for one in servers if one is not self), seconds=PATIENCE)
 
     def knows_its_pools(self):
         """Waits until it has read which addresses are taken."""
@@ -43,7 +45,7 @@ class Ours:
 
     def stop(self):
         """Returns the counters that it tells at its end."""
-        code = self.frontend.stop(30)
+        code = self.frontend.stop(PATIENCE)
         if code != 0:
             raise LabError(f"the frontend ended with {code}: {self.frontend.output()[-2000:]}")
         lines = [line for line in self.frontend.output().splitlines() if "LEASEHOLD_STATISTICS" in line]
@@ -61,24 +63,22 @@ class Ours:
 
 
 class Kea:
-    """Debian's kea-dhcp4 or kea-dhcp6."""
+    """kea-dhcp4 or kea-dhcp6, of the version that lab/kea_install.py chooses."""
     name = "kea"
-
-    @staticmethod
-    def program(family):
-        return shutil.which(family.program, path="/usr/sbin:/usr/bin")
 
     def __init__(self, host, family, number, database, pools=()):
         self.host, self.family, self.database, self.address = host, family, database, family.server_address(number)
         threads, queue = KEA_THREADS[database.kea_type]
-        self.directory = os.path.join(host.directory, f"{host.name}.kea")
-        os.makedirs(self.directory, exist_ok=True)
-        settings = family.configuration(database.kea_configuration(), [f"eth0/{self.address}"], pools or (family.pool,))
-        for section in settings.values():
-            section.update({
-                "multi-threading": {"enable-multi-threading": True, "thread-pool-size": threads, "packet-queue-size": queue},
-                "control-socket": {"socket-type": "unix", "socket-name": f"{self.directory}/control"},
-            })
+        self.directory = kea_install.make_directory(os.path.join(host.directory, f"{host.name}.kea"))
+        (name, section), = family.configuration(database.kea_configuration(), [f"eth0/{self.address}"],
+                                                pools or (family.pool,)).items()
+        section.update({
+            "multi-threading": {"enable-multi-threading": True, "thread-pool-size": threads, "packet-queue-size": queue},
+            "cache-threshold": 0.0,
+            # Since 2.6 the logger that announces the start also writes a line for each packet at INFO.
+            "loggers": [{"name": family.program, "severity": "WARN", "output_options": [{"output": "stdout"}]}],
+        })
+        settings = {name: kea_install.adapted(name, section, self.directory)}
         self.file = f"{self.directory}/{family.program}.conf"
         with open(self.file, "w", encoding="utf-8") as file:
             json.dump(settings, file, indent=2)
@@ -89,25 +89,28 @@ class Kea:
         return self.process.pid
 
     def start(self):
-        folders = {name: self.directory for name in ("KEA_PIDFILE_DIR", "KEA_LOCKFILE_DIR", "KEA_DHCP_DATA_DIR")}
-        self.process = self.host.start("kea", [self.program(self.family), "-c", self.file],
-                                       environment={**folders, **self.database.kea_environment()})
-        until(self.serves, 30, "Kea to serve")
+        environment = {**kea_install.environment(self.directory), **self.database.kea_environment()}
+        self.process = self.host.start("kea", [kea_install.program(self.family.program), "-c", self.file],
+                                       environment=environment)
+        until(self.serves, PATIENCE, "Kea to serve")
         return self
 
     def knows(self, _):
-        """Several of them share a database, and no word."""
+        """Several Keas share a database, but do not talk to each other."""
 
     def knows_its_pools(self):
         """It asks its database each time."""
 
     def serves(self):
+        """Kea answers commands only once it has started."""
         if not self.process.alive:
             raise LabError(f"Kea ended: {self.process.output()[-2000:]}")
-        return f"DHCP{self.family.number}_STARTED" in self.process.output()
+        with contextlib.suppress(FileNotFoundError, ConnectionError):
+            return ask_unix(os.path.join(self.directory, "control"), "status-get")["result"] == 0
+        return False
 
     def stop(self):
-        self.process.stop(signal.SIGTERM, 30)
+        self.process.stop(signal.SIGTERM, PATIENCE)
         return {}
 
     def used(self):
