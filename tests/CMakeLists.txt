@@ -24,6 +24,14 @@ function(leasehold_batches target)
     target_compile_options(${target} PRIVATE -Wno-shadow $<$<CXX_COMPILER_ID:GNU>:-Wshadow=local>)
 endfunction()
 
+# For code that mostly waits for the programs or their databases: compiling it takes longer than running it.
+function(leasehold_unoptimised target)
+    if(CMAKE_BUILD_TYPE STREQUAL Release)
+        # g++ spends a tenth of its time collecting garbage, unless it may keep a gigabyte.
+        target_compile_options(${target} PRIVATE -O0 -g0 -pipe $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1048576>)
+    endif()
+endfunction()
+
 function(leasehold_tests folder)
     file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/*.cpp)
     if(NOT sources)
@@ -33,10 +41,7 @@ function(leasehold_tests folder)
     target_link_libraries(${folder}_tests PRIVATE ${ARGN} GTest::gtest_main)
     target_include_directories(${folder}_tests PRIVATE ${CMAKE_SOURCE_DIR})
     leasehold_batches(${folder}_tests)
-    # A third of a clean build is optimising tests that wait for databases anyway.
-    if(CMAKE_BUILD_TYPE STREQUAL Release)
-        target_compile_options(${folder}_tests PRIVATE -O0)
-    endif()
+    leasehold_unoptimised(${folder}_tests)
     add_test(NAME ${folder} COMMAND ${folder}_tests WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 endfunction()
 
@@ -46,10 +51,12 @@ add_library(test_support STATIC ${support})
 target_link_libraries(test_support PUBLIC leasehold_store)
 target_include_directories(test_support PUBLIC ${CMAKE_SOURCE_DIR})
 leasehold_batches(test_support)
+leasehold_unoptimised(test_support)
 
 # A store of each kind to test on, for the programs beside store_tests.
 add_library(test_beds STATIC store/bed.cpp)
 target_link_libraries(test_beds PUBLIC leasehold_admin test_support GTest::gtest)
+leasehold_unoptimised(test_beds)
 
 leasehold_tests(base leasehold_base)
 leasehold_tests(codec leasehold_codec)

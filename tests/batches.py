@@ -12,19 +12,22 @@ import re
 import sys
 
 ROOT = pathlib.Path(__file__).resolve().parent.parent
-BATCH_SIZE_MAX = 12
+# An edit recompiles its whole batch, which at this size takes less than 20 s.
+BATCH_LINES_MAX = 1400
 INCLUDE = re.compile(r'^#include "(.+)"', re.MULTILINE)
 # clang-format indents everything but the declarations of a namespace.
 DECLARATION = re.compile(r"^(?!namespace |TEST|INSTANTIATE_)[a-zA-Z\[].*(?:(?<=,)\n +k[A-Z].*)*", re.MULTILINE)
-NAME = re.compile(r"(?:struct|class|enum) (?!class)(\w+)|(?<![\w:])(\w+)(?: ?=|[(\[{;])|^using .*::(\w+);")
+NAME = re.compile(r"(?:struct|class|enum) (?!class)(\w+)|(?<![\w:])(?!void\b)([a-zA-Z_]\w*)(?: ?=|[(\[{;])|^using .*::(\w+);")
+# In `constexpr Duration kShort = seconds(1), kLong = seconds(9);`, the names after the first.
+FURTHER_NAME = re.compile(r",\s+(k[A-Z]\w*)(?: =|[({])")
 
 
 def declared(text: str) -> set[str]:
     """The names that a file declares outside of classes and functions."""
     names = set()
     for line in DECLARATION.findall(text):
-        found = ["".join(groups) for groups in NAME.findall(line)]
-        names.update(found if line.startswith(("const", "using")) or " = " in line.split("(")[0] else found[:1])
+        names.update("".join(groups) for groups in NAME.findall(line)[:1])
+        names.update(FURTHER_NAME.findall(line))
     return names
 
 
@@ -34,6 +37,7 @@ class Source:
     usings: set[str]  # those of the names that a using-declaration brings, which may be repeated
     words: set[str]
     included: set[pathlib.Path]
+    lines: int
 
     @functools.cached_property
     def names_of_headers(self) -> set[str]:
@@ -49,14 +53,15 @@ def read(path: pathlib.Path) -> Source:
             if header.is_file():
                 included |= {header} | read(header).included
     usings = re.findall(r"^using [\w:]+::(\w+);", text, re.MULTILINE)
-    return Source(declared(text), set(usings), set(re.findall(r"\w+", text)), included)
+    return Source(declared(text), set(usings), set(re.findall(r"\w+", text)), included, text.count("\n"))
 
 
 def disturbs(one: Source, other: Source) -> bool:
     """Would a name of `one` clash with one of `other`, or hide one that `other` takes from a header?"""
     if (one.names & other.names) - (one.usings & other.usings):
         return True
-    hidden = (one.names - other.usings) & other.names_of_headers
+    # A name that its own headers declare is one that `one` defines for everybody.
+    hidden = (one.names - one.names_of_headers - other.usings) & other.names_of_headers
     return any(hidden & source.words for source in [other, *map(read, other.included - one.included)])
 
 
@@ -65,7 +70,8 @@ def batch_numbers(sources: list[Source]) -> list[int]:
     batches: list[list[Source]] = [[] for _ in sources]
     numbers = []
     for source in sources:
-        number = next(number for number, batch in enumerate(batches) if len(batch) < BATCH_SIZE_MAX
+        number = next(number for number, batch in enumerate(batches)
+                      if (not batch or sum(other.lines for other in batch) + source.lines <= BATCH_LINES_MAX)
                       and not any(disturbs(source, other) or disturbs(other, source) for other in batch))
         batches[number].append(source)
         numbers.append(number)
