@@ -82,7 +82,8 @@ def kea3(_: Options) -> Iterator[Step]:
     peer = {"LEASEHOLD_KEA": str(ROOT / "build" / "kea3")}
     yield Step("install Kea 3", ["tests/debian/install_kea.sh", "testing", peer["LEASEHOLD_KEA"]])
     yield Step("the same answers", [*SYSTEM, "diff_kea", "classes_kea"], environment=peer)
-    yield Step("a short bench", ["./dev", "bench", "leases", "--runs", "1", "--seconds", "2"], environment=peer)
+    yield Step("a short bench", ["./dev", "bench", "leases", "--runs", "1", "--seconds", "2", "--db", "postgresql,memfile"],
+               environment=peer)
 
 
 def debian13(_: Options) -> Iterator[Step]:

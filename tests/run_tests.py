@@ -6,7 +6,7 @@ Names after a suite choose some of its cases. Then only what they need is built,
     ./dev test unit server 'Responder*'     a folder of tests/, and patterns of GoogleTest
     ./dev test talks v6/renew               parts of the names of talks
     ./dev test system failover              parts of the names of cases (tests/system/run.py --list)
-    ./dev test simulator restart            scenarios
+    ./dev test simulator death              scenarios
 
 The whole output of each program is kept in build/test-logs.
 """

@@ -15,7 +15,7 @@ import time
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 sys.dont_write_bytecode = True
 
-from lab import DNS, Lab, LabError, until  # noqa: E402 (the path comes first)
+from lab import DNS, PATIENCE, Lab, LabError, until  # noqa: E402 (the path comes first)
 from lab.claims import acks, exactly_what_was_acked, expect, in_use, row_is_what_was_heard  # noqa: E402
 from lab.lab import SERVER_NETWORK  # noqa: E402
 from lab.lab6 import SERVERS as NETWORK6, Lab6, configuration6  # noqa: E402
@@ -83,7 +83,7 @@ def start_frontends(lab, story):
     print(f"Nobody told them of each other: they have one configuration, and one database, {lab.database.describe()}")
     # A newcomer's row says so when it registers again, every 3 s.
     until(lambda: all(row == ["serving"] for row in lab.database.rows(f"SELECT state_name FROM {lab.database.frontend_view}")),
-          10, "every row to say that its frontend serves")
+          PATIENCE, "every row to say that its frontend serves")
     print_rows(lab, ["name", "gossip_endpoint", "state_name"], lab.database.frontend_view, "name")
 
 
@@ -103,7 +103,7 @@ def start_clients(lab, story):
         messages = story.tell_arrival(client)
         ack = acks(messages)[0]
         expect(told["address"] == ack.yiaddr, f"{name} took {told['address']}, but the ACK said {ack.yiaddr}")
-        until(lambda: client.configured_addresses() == [ack.yiaddr], 3,
+        until(lambda: client.configured_addresses() == [ack.yiaddr], PATIENCE,
               f"{name} to have {ack.yiaddr} and no other on {client.device}")
         row = next((lease for lease in lab.database.leases() if lease.address == ack.yiaddr), None)
         expect(row is not None, f"{name} heard an ACK for {ack.yiaddr}, which is not in the database")
@@ -158,7 +158,7 @@ def kill_and_wait(lab, story, clients):
         gone = any("Dead" in one.of(dead.name) for one in lab.gossip_capture_.messages() if one.time > since)
         return gone and all(map(extended, clients))
 
-    story.tell_live(clients, dead, since, over, seconds=40)
+    story.tell_live(clients, dead, since, over, seconds=PATIENCE)
     for client in clients:
         before = [ack for ack in acks(story.messages(client.hwaddr)) if ack.time < since][-1]
         after = extended(client)[0]

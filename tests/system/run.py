@@ -21,7 +21,6 @@ import time
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, HERE)
-sys.dont_write_bytecode = True
 
 from lab.cases import find_cases  # noqa: E402 (the path comes first)
 from lab.process import LabError  # noqa: E402
