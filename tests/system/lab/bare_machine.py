@@ -66,7 +66,8 @@ class BareMachine:
         self.folder = os.path.abspath(folder)
 
     def __enter__(self):
-        run("cp", "--archive", bare_root(), self.folder, seconds=300)
+        with bare_root() as root:
+            run("cp", "--archive", root, self.folder, seconds=300)
         for mount in MOUNTS:
             run("mount", "--bind", f"/{mount}", f"{self.folder}/{mount}")
         return self

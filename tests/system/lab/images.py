@@ -33,7 +33,8 @@ def debian(release: str = "") -> str:
     stand_in = STAND_IN.format(release)
     if found := _choose(f"debian:{release}-slim", stand_in):
         return found
-    run("bash", "-o", "pipefail", "-c", 'tar -C "$1" -c . | docker import - "$2"', "-", bare_root(release), stand_in, seconds=600)
+    with bare_root(release) as root:
+        run("bash", "-o", "pipefail", "-c", 'tar -C "$1" -c . | docker import - "$2"', "-", root, stand_in, seconds=600)
     return stand_in
 
 
