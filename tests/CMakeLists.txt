@@ -72,7 +72,7 @@ endif()
 leasehold_tests(server leasehold_server test_beds)
 target_sources(server_tests PRIVATE store/registry_bed.cpp)
 
-foreach(folder talks sim bench)
+foreach(folder talks sim fuzz bench)
     if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
         add_subdirectory(${folder})
     endif()

@@ -1,24 +1,27 @@
-# Every fuzz_<name>.cpp is a libFuzzer target; `./dev fuzz` runs them (clang, asan, ubsan).
+# Every fuzz_NAME.cpp is a program. The preset `fuzz` links it with libFuzzer (clang, asan, ubsan) for `./dev fuzz`.
+# Other presets link it with replay_main.cpp, so that every build notices a target that no longer compiles or links.
+# Targets link whole floors; the linker takes what each one needs.
+if(CMAKE_BUILD_TYPE STREQUAL Release)
+    add_compile_options(-O0 -g0)
+endif()
+add_library(fuzzing INTERFACE)
+target_link_libraries(fuzzing INTERFACE leasehold_server leasehold_admin)
+if(LEASEHOLD_FUZZ)
+    target_link_options(fuzzing INTERFACE -fsanitize=fuzzer)
+else()
+    add_library(replay_main STATIC replay_main.cpp)
+    target_link_libraries(fuzzing INTERFACE replay_main)
+endif()
+
+add_custom_target(fuzz_targets ALL)
 file(GLOB targets CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/fuzz_*.cpp)
 foreach(source ${targets})
     get_filename_component(name ${source} NAME_WE)
     add_executable(${name} ${source})
-    target_link_libraries(${name} PRIVATE leasehold_cluster leasehold_config)
-    target_link_options(${name} PRIVATE -fsanitize=fuzzer)
+    target_link_libraries(${name} PRIVATE fuzzing)
+    add_dependencies(fuzz_targets ${name})
 endforeach()
-# One file or two of a floor, not the whole of it with its drivers.
-target_sources(fuzz_peek PRIVATE ${CMAKE_SOURCE_DIR}/frontend/server/packets/peek.cpp)
-foreach(file isc/isc_hosts isc/isc_leases isc/isc_tokens subnet_plan)
-    target_sources(fuzz_isc_leases PRIVATE ${CMAKE_SOURCE_DIR}/admin/import/${file}.cpp)
-endforeach()
-target_sources(fuzz_kea_csv PRIVATE ${CMAKE_SOURCE_DIR}/admin/import/kea/kea_csv.cpp
-               ${CMAKE_SOURCE_DIR}/admin/import/subnet_plan.cpp)
-target_link_libraries(fuzz_control PRIVATE leasehold_control)
-# What answers, over the store in memory, and the simulator's oracle.
-target_include_directories(fuzz_cluster4 PRIVATE ${CMAKE_SOURCE_DIR}/tests/sim)
-foreach(file frontend/server/packets/responder frontend/server/packets/responder_pools
-        frontend/server/database/pool_refresh
-        frontend/store/memory/memory_lease_store
-        frontend/store/screening tests/sim/oracle tests/sim/client tests/sim/timeline)
-    target_sources(fuzz_cluster4 PRIVATE ${CMAKE_SOURCE_DIR}/${file}.cpp)
-endforeach()
+
+# The simulator's oracle, without the rest of the simulator.
+target_sources(fuzz_cluster4 PRIVATE ../sim/oracle.cpp ../sim/client.cpp ../sim/timeline.cpp)
+target_include_directories(fuzz_cluster4 PRIVATE ../sim)
