@@ -1,4 +1,5 @@
-// talks: plays tests/talks/*.talk over every store, with one frontend and with three.
+// talks: plays tests/talks/*.talk over every store with three frontends, and in memory also with
+// one. With LEASEHOLD_SOAK, every store gets both.
 
 #include <algorithm>
 #include <cstdio>
@@ -9,6 +10,7 @@
 #include <CLI/CLI.hpp>
 
 #include "backends.h"
+#include "tests/support/soak.h"
 
 namespace leasehold::talks {
 namespace {
@@ -42,6 +44,7 @@ void play_file(const std::string& path, const std::vector<Backend>& backends, Sc
         for (const unsigned frontends : {1U, 3U}) {
             // A cluster has as many as it says.
             if (talk->cluster > 0 && frontends == 1) continue;
+            if (frontends == 1 && backend.name != "memory" && !test::is_soak()) continue;
             const std::string problem = play(*talk, backend, frontends);
             problem.empty() ? ++score.passed : ++score.failed;
             if (problem.empty()) continue;
