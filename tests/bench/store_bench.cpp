@@ -33,7 +33,7 @@ std::vector<Question> questions(unsigned first, unsigned count) {
 }
 
 void make_shared_bed(const benchmark::State& state) {
-    shared_bed = make_bed(BedKind(state.range(0)));
+    shared_bed = make_bench_bed(BedKind(state.range(0)));
 }
 
 void drop_shared_bed(const benchmark::State&) { shared_bed.reset(); }

@@ -3,11 +3,12 @@
 #include <gtest/gtest.h>
 
 #include <array>
-#include <chrono>
+#include <ctime>
 #include <iostream>
 #include <map>
 
 #include "base/random.h"
+#include "tests/support/soak.h"
 
 namespace leasehold {
 namespace {
@@ -231,16 +232,16 @@ TEST(GossipSeal, AMillionBadDatagramsChangeNothingAndCostMicroseconds) {
         bad.push_back(with(replayed, random.below(replayed.size()), 0x80));
     }
     std::map<std::string, std::size_t> fates;
-    const auto start = std::chrono::steady_clock::now();
-    for (int i = 0; i < 1'000'000; ++i) ++fates[fate(bob, bad[random.below(bad.size())])];
-    const std::chrono::duration<double, std::micro> spent =
-        std::chrono::steady_clock::now() - start;
-    std::cout << "one bad datagram: " << spent.count() / 1e6 << " us (";
+    const int sent = test::is_soak() ? 1'000'000 : 100'000;
+    const std::clock_t start = std::clock();  // processor time, which other programs do not add to
+    for (int i = 0; i < sent; ++i) ++fates[fate(bob, bad[random.below(bad.size())])];
+    const double each_us = 1e6 * static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC / sent;
+    std::cout << "one bad datagram: " << each_us << " us (";
     for (const auto& [name, count] : fates) std::cout << name << " " << count << " ";
     std::cout << ")\n";
     EXPECT_EQ(fates.size(), 3U);
     EXPECT_EQ(fates[""], 0U);
-    EXPECT_LT(spent.count() / 1e6, 100) << "microseconds; the goal is 10";
+    EXPECT_LT(each_us, 100) << "microseconds; the goal is 10";
     EXPECT_EQ(fate(bob, alice.seal(from("alice"), kNow)), "");
 }
 

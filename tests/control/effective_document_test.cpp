@@ -1,7 +1,7 @@
 // What config-get shows can be changed, tested and loaded again, as clients of Kea's API do.
 #include <gtest/gtest.h>
 
-#include <chrono>
+#include <ctime>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
@@ -122,16 +122,16 @@ TEST(EffectiveDocument, ShowsEachOfManySubnetsInLinearTime) {
     test::SmallFrontend frontend;
     frontend.file = Json{{"Dhcp4", {{"subnet4", subnets}}}}.dump();
     ASSERT_TRUE(frontend.reload());
-    const auto start = std::chrono::steady_clock::now();
+    const std::clock_t start = std::clock();  // processor time, which other programs do not add to
     for (std::uint32_t id = 1; id <= kSubnets; ++id) {
         const std::string total = "subnet[" + std::to_string(id) + "].total-addresses";
         EXPECT_TRUE(ask(frontend, "statistic-get", {{"name", total}})["arguments"].contains(total));
         EXPECT_EQ(ask(frontend, "subnet4-get", {{"id", id}})["result"], 0);
         EXPECT_EQ(ask(frontend, "reservation-get-all", {{"subnet-id", id}})["result"], 0);
     }
-    const std::chrono::duration<double> took = std::chrono::steady_clock::now() - start;
-    std::cout << kSubnets << " subnets in " << took.count() << " s\n";
-    EXPECT_LT(took.count(), 30);
+    const double took = static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC;
+    std::cout << kSubnets << " subnets in " << took << " s\n";
+    EXPECT_LT(took, 30);
 }
 
 constexpr const char* kShownByKea[] = {"allocator",

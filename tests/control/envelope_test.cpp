@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include <chrono>
+#include <ctime>
 #include <iostream>
 
 namespace leasehold {
@@ -11,13 +11,13 @@ namespace {
 
 TEST(Envelope, ReadsALongListOfMapsInLinearTime) {
     const Json list(200'000, Json::object());
-    const auto start = std::chrono::steady_clock::now();
+    const std::clock_t start = std::clock();  // processor time, which other programs do not add to
     const auto read = parse_json(list.dump());
-    const std::chrono::duration<double> took = std::chrono::steady_clock::now() - start;
-    std::cout << list.size() << " maps in " << took.count() << " s\n";
+    const double took = static_cast<double>(std::clock() - start) / CLOCKS_PER_SEC;
+    std::cout << list.size() << " maps in " << took << " s\n";
     ASSERT_TRUE(read) << read.error().message;
     EXPECT_EQ(read->size(), list.size());
-    EXPECT_LT(took.count(), 10);
+    EXPECT_LT(took, 10);
 }
 
 }  // namespace

@@ -18,21 +18,12 @@
 #include "tests/control/small_frontend.h"
 #include "tests/server/log_file.h"
 #include "tests/server/patience.h"
+#include "tests/support/private_process.h"
 #include "tests/support/scratch_folder.h"
 
 namespace leasehold {
 
-/// A port that nobody had a moment ago.
-inline std::uint16_t free_port() {
-    const Descriptor socket(::socket(AF_INET, SOCK_STREAM, 0));
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    socklen_t size = sizeof address;
-    (void)bind(socket.number(), reinterpret_cast<sockaddr*>(&address), size);
-    (void)getsockname(socket.number(), reinterpret_cast<sockaddr*>(&address), &size);
-    return ntohs(address.sin_port);
-}
+using test::free_port;
 
 /// One connection. What does not come within kPatience counts as never.
 class ControlCaller {
@@ -56,10 +47,10 @@ class ControlCaller {
         ::send(socket_.number(), text.data(), text.size(), MSG_NOSIGNAL);
         return *this;
     }
-    /// Something comes within a second.
-    bool hears_soon() {
+    /// Whether there is something to read now, or the server has closed.
+    bool has_news() {
         pollfd waiting{socket_.number(), POLLIN, 0};
-        return poll(&waiting, 1, 1000) == 1;
+        return poll(&waiting, 1, 0) == 1;
     }
     /// All until the server closes, or until `end` is there.
     std::string hear(std::string_view end = "") {

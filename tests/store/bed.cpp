@@ -1,11 +1,14 @@
 #include "tests/store/bed.h"
 
 #include <atomic>
+#include <filesystem>
 
 #include "admin/migrate/migrator.h"
+#include "base/check.h"
 #include "store/memory/memory_lease_store.h"
 #include "store/sql/session_factory.h"
 #include "store/sql/sql_lease_store.h"
+#include "tests/store/reused_schema.h"
 #include "tests/support/private_galera.h"
 #include "tests/support/private_mariadb.h"
 #include "tests/support/private_postgres.h"
@@ -36,10 +39,7 @@ class MemoryBed final : public Bed {
 
 class SqlBed : public Bed {
   public:
-    explicit SqlBed(DatabaseConfig config) : config_(std::move(config)) {
-        const auto made = initialise_schema(config_, [](const std::string&) {});
-        EXPECT_TRUE(made) << made.error().message;
-    }
+    explicit SqlBed(DatabaseConfig config) : config_(std::move(config)) {}
     std::unique_ptr<LeaseStore> store(StoreOptions options) override {
         return std::make_unique<SqlLeaseStore>(*make_session(config_), Random(++seed_), options);
     }
@@ -70,63 +70,34 @@ DatabaseConfig sqlite_file(const ScratchFolder& folder) {
     return config;
 }
 
+/// The migrations run once; each bed gets a copy of their result.
+DatabaseConfig initialised_sqlite_file(const ScratchFolder& folder) {
+    static const ScratchFolder kOriginal;
+    static const auto kMade = initialise_schema(sqlite_file(kOriginal), [](const std::string&) {});
+    check(kMade.has_value(), kMade ? "" : kMade.error().message);
+    std::filesystem::copy(kOriginal.path(), folder.path());
+    return sqlite_file(folder);
+}
+
 class SqliteBed final : public SqlBed {
   public:
     explicit SqliteBed(std::unique_ptr<ScratchFolder> folder = std::make_unique<ScratchFolder>())
-        : SqlBed(sqlite_file(*folder)), folder_(std::move(folder)) {}
+        : SqlBed(initialised_sqlite_file(*folder)), folder_(std::move(folder)) {}
 
   private:
     std::unique_ptr<ScratchFolder> folder_;
 };
 
-/// The server lives as long as the program; every bed starts with an empty schema.
-DatabaseConfig emptied(DatabaseConfig config) {
-    auto session = open_session(config);
-    EXPECT_TRUE(session) << session.error().message;
-    if (session) {
-        // A vacuum by the server itself may hold a table for a moment, longer than a worker waits.
-        for (const char* statement :
-             {"SET lock_timeout TO '30s'", "DROP SCHEMA IF EXISTS leasehold CASCADE"}) {
-            const auto done = (*session)->run_raw(statement);
-            EXPECT_TRUE(done) << done.error().message;
-        }
-    }
-    return config;
+DatabaseConfig postgres_database() { return PrivatePostgres::server().superuser("postgres"); }
+DatabaseConfig mariadb_database() { return PrivateMariaDb::server().superuser("bed"); }
+DatabaseConfig galera_database(std::size_t node) {
+    return PrivateGalera::cluster().superuser(node, "bed");
 }
 
-class PostgresBed final : public SqlBed {
-  public:
-    PostgresBed() : SqlBed(emptied(PrivatePostgres::server().superuser("postgres"))) {}
-};
-
-DatabaseConfig emptied_mariadb() {
-    const PrivateMariaDb& server = PrivateMariaDb::server();
-    server.run("", "DROP DATABASE IF EXISTS bed");
-    server.run("", "CREATE DATABASE bed");
-    return server.superuser("bed");
-}
-
-class MariaDbBed final : public SqlBed {
-  public:
-    MariaDbBed() : SqlBed(emptied_mariadb()) {}
-};
-
-DatabaseConfig emptied_galera() {
-    const PrivateGalera& cluster = PrivateGalera::cluster();
-    cluster.run(0, "", "DROP DATABASE IF EXISTS bed");
-    cluster.run(0, "", "CREATE DATABASE bed");
-    return cluster.superuser(0, "bed");
-}
-
-/// Stores and sessions are at each node in turn, the first of both at the first one.
+/// Stores are at each node in turn, starting with the first; so are sessions.
 class GaleraBed final : public SqlBed {
   public:
-    GaleraBed() : SqlBed(emptied_galera()) {
-        // A session is not connected to a database that its node has not heard of yet.
-        for (std::size_t i = 1; i < PrivateGalera::kNodes; ++i) {
-            PrivateGalera::cluster().run(i, "", "SELECT 1 FROM bed.lease");
-        }
-    }
+    GaleraBed() : SqlBed(galera_database(0)) {}
     std::unique_ptr<LeaseStore> store(StoreOptions options) override {
         return std::make_unique<SqlLeaseStore>(*make_session(next(stores_)),
                                                Random(1'000 + stores_), options);
@@ -139,12 +110,38 @@ class GaleraBed final : public SqlBed {
 
   private:
     static DatabaseConfig next(std::size_t& turn) {
-        return PrivateGalera::cluster().superuser(turn++ % PrivateGalera::kNodes, "bed");
+        return galera_database(turn++ % PrivateGalera::kNodes);
     }
 
     std::size_t stores_ = 0;
     std::size_t sessions_ = 0;
 };
+
+/// `prepare` is called for the schema on a server.
+std::unique_ptr<Bed> prepared_bed(BedKind kind, void (ReusedSchema::*prepare)()) {
+    switch (kind) {
+        case BedKind::Memory:
+            return std::make_unique<MemoryBed>();
+        case BedKind::Sqlite:
+            return std::make_unique<SqliteBed>();
+        case BedKind::Postgres: {
+            static ReusedSchema schema({postgres_database()});
+            (schema.*prepare)();
+            return std::make_unique<SqlBed>(postgres_database());
+        }
+        case BedKind::MariaDb: {
+            static ReusedSchema schema({mariadb_database()});
+            (schema.*prepare)();
+            return std::make_unique<SqlBed>(mariadb_database());
+        }
+        case BedKind::MariaDbGalera: {
+            static ReusedSchema schema({galera_database(0), galera_database(1)});
+            (schema.*prepare)();
+            return std::make_unique<GaleraBed>();
+        }
+    }
+    return nullptr;
+}
 
 }  // namespace
 
@@ -177,20 +174,10 @@ Answer Bed::sql(const std::string& statement) {
     return answer ? std::move(*answer) : Answer();
 }
 
-std::unique_ptr<Bed> make_bed(BedKind kind) {
-    switch (kind) {
-        case BedKind::Memory:
-            return std::make_unique<MemoryBed>();
-        case BedKind::Sqlite:
-            return std::make_unique<SqliteBed>();
-        case BedKind::Postgres:
-            return std::make_unique<PostgresBed>();
-        case BedKind::MariaDb:
-            return std::make_unique<MariaDbBed>();
-        case BedKind::MariaDbGalera:
-            return std::make_unique<GaleraBed>();
-    }
-    return nullptr;
+std::unique_ptr<Bed> make_bed(BedKind kind) { return prepared_bed(kind, &ReusedSchema::reset); }
+
+std::unique_ptr<Bed> make_bench_bed(BedKind kind) {
+    return prepared_bed(kind, &ReusedSchema::recreate);
 }
 
 }  // namespace leasehold::test

@@ -18,12 +18,15 @@ namespace leasehold::test {
 
 enum class BedKind : std::uint8_t { Memory, Sqlite, Postgres, MariaDb, MariaDbGalera };
 
+/// For calls that are expected to succeed: a busy machine may miss the usual deadline.
+inline StoreOptions patient_options() { return {.deadline = seconds(60)}; }
+
 class Bed {
   public:
     virtual ~Bed() = default;
 
     /// Another store over this database, for a thread of its own.
-    virtual std::unique_ptr<LeaseStore> store(StoreOptions options = {}) = 0;
+    virtual std::unique_ptr<LeaseStore> store(StoreOptions options = patient_options()) = 0;
     /// Every row becomes so much older.
     virtual void pass(Duration time) = 0;
     /// SQL databases only: a connected session. nullptr: there is no SQL here.
@@ -36,8 +39,10 @@ class Bed {
     Answer sql(const std::string& statement);
 };
 
-/// Records a test failure if the schema cannot be made; a server that does not start stops the
-/// program.
+/// Beds on a server share one database, so a new bed empties the previous one (reused_schema.h).
+/// Stops the program if the server does not start or the schema cannot be made.
 std::unique_ptr<Bed> make_bed(BedKind kind);
+/// For benches: the server's database comes straight from db-init, and PostgreSQL vacuums it.
+std::unique_ptr<Bed> make_bench_bed(BedKind kind);
 
 }  // namespace leasehold::test

@@ -5,15 +5,14 @@
 namespace leasehold {
 namespace {
 
-using std::chrono::milliseconds;
-using std::chrono::seconds;
+using std::chrono::minutes;
 using Clock = Session::Deadline::clock;
 
 /// Hosts that are tried, none of which answers but `good`.
 struct Hosts {
     std::string good = "nobody";
     std::vector<std::string> tried;
-    std::vector<milliseconds> patience;
+    std::vector<minutes> patience;  ///< rounded, so that the time a test takes does not show
 
     SessionResult<void> connect(const std::string& list, Session::Deadline deadline,
                                 std::uint32_t timeout_s = 5) {
@@ -24,7 +23,7 @@ struct Hosts {
             database, 5432, "localhost", deadline,
             [&](const ConnectTarget& target, Session::Deadline until) -> SessionResult<void> {
                 tried.push_back(target.text());
-                patience.push_back(std::chrono::round<milliseconds>(until - Clock::now()));
+                patience.push_back(std::chrono::round<minutes>(until - Clock::now()));
                 if (target.host.name == good) return {};
                 return tl::unexpected(SessionError{SessionError::Kind::Lost, target.text() + "?"});
             });
@@ -49,19 +48,15 @@ TEST(ConnectInOrder, TellsWhatEachOfThemSaid) {
 
 TEST(ConnectInOrder, LeavesTimeForEveryHost) {
     Hosts hosts;
-    EXPECT_FALSE(hosts.connect("192.0.2.1,192.0.2.2", Clock::now() + seconds(4)));
-    ASSERT_EQ(hosts.patience.size(), 2U);
-    EXPECT_NEAR(static_cast<double>(hosts.patience[0].count()), 2000, 500);
-    EXPECT_NEAR(static_cast<double>(hosts.patience[1].count()), 4000, 500) << "what is left";
+    EXPECT_FALSE(hosts.connect("192.0.2.1,192.0.2.2", Clock::now() + minutes(4), 3600));
+    EXPECT_EQ(hosts.patience, (std::vector{minutes(2), minutes(4)})) << "half, then what is left";
 }
 
 TEST(ConnectInOrder, GivesNoHostMoreThanTheConnectTimeout) {
     Hosts hosts;
-    EXPECT_FALSE(hosts.connect("192.0.2.1", Clock::now() + seconds(60), 3));
-    EXPECT_FALSE(hosts.connect("192.0.2.1", Session::Deadline::max(), 3));
-    for (const milliseconds one : hosts.patience) {
-        EXPECT_NEAR(static_cast<double>(one.count()), 3000, 500);
-    }
+    EXPECT_FALSE(hosts.connect("192.0.2.1", Clock::now() + minutes(60), 180));
+    EXPECT_FALSE(hosts.connect("192.0.2.1", Session::Deadline::max(), 180));
+    EXPECT_EQ(hosts.patience, (std::vector{minutes(3), minutes(3)}));
 }
 
 TEST(ConnectInOrder, NamesAHostThatHasNoAddress) {

@@ -19,6 +19,14 @@ void Contract::SetUp() {
     store_ = bed_->store();
 }
 
+void Contract::use_wide_margin() {
+    StoreOptions options = patient_options();
+    options.skew_margin = kWideMargin;
+    store_.reset();
+    bed_ = make_bed(GetParam());
+    store_ = bed_->store(options);
+}
+
 std::vector<Outcome> Contract::commit(const std::vector<Writes>& batch) {
     before_write();
     auto outcomes = store_->commit(batch);

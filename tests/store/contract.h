@@ -10,6 +10,9 @@ namespace leasehold::test {
 
 inline constexpr std::uint32_t kLifetime = 3600;
 inline constexpr std::uint32_t kSubnet = 1;
+/// The clock of a database runs on during a test. To stay within the skew margin on a busy machine,
+/// a test needs a wider one than the usual few seconds.
+inline constexpr Duration kWideMargin = seconds(600);
 
 /// Client number n, with a hardware address of its own.
 ClientId client(unsigned n);
@@ -36,6 +39,8 @@ std::string bed_name(const ::testing::TestParamInfo<BedKind>& kind);
 class Contract : public ::testing::TestWithParam<BedKind> {
   protected:
     void SetUp() override;
+    /// Starts again with an empty database, and a store whose skew margin is kWideMargin.
+    void use_wide_margin();
 
     /// The outcomes of one commit. An error is a failure of the test.
     std::vector<Outcome> commit(const std::vector<Writes>& batch);

@@ -54,10 +54,11 @@ TEST_P(Contract, ALiveLeaseOfAnotherIsNotTaken) {
 }
 
 TEST_P(Contract, AnExpiredLeaseOfAnotherIsTakenOnlyAfterTheSkewMargin) {
+    use_wide_margin();
     taken(1, kAddress);
-    bed_->pass(seconds(kLifetime) + kSkewMargin - seconds(2));
+    bed_->pass(seconds(kLifetime) + kWideMargin - seconds(60));
     EXPECT_EQ(kind_of(claim(2, kAddress)), kConflict);
-    bed_->pass(seconds(3));
+    bed_->pass(seconds(61));
     const Lease row = taken(2, kAddress);
     EXPECT_EQ(row.owner, wish(2, kAddress).owner);
     EXPECT_TRUE(facts(question(1)).mine.empty()) << "the former owner owns nothing now";
@@ -151,21 +152,23 @@ TEST_P(Contract, AnOfferTakesWhatIsFreeAndNoLeaseThatHasNotEnded) {
 }
 
 TEST_P(Contract, ALeaseReleasedForLaterIsAnothersAfterTheMargin) {
+    use_wide_margin();
     Change later = let_go(taken(1, kAddress));
     later.hold_seconds = 600;
     commit(change(later));
-    bed_->pass(seconds(600) + kSkewMargin - seconds(2));
+    bed_->pass(seconds(600) + kWideMargin - seconds(60));
     EXPECT_EQ(kind_of(claim(2, kAddress)), kConflict);
-    bed_->pass(seconds(3));
+    bed_->pass(seconds(61));
     EXPECT_EQ(kind_of(claim(2, kAddress)), kApplied);
 }
 
 TEST_P(Contract, ADeclinedAddressIsNobodysUntilItsQuarantineHasPassed) {
+    use_wide_margin();
     commit(change(decline(taken(1, kAddress), 600)));
     EXPECT_EQ(kind_of(claim(1, kAddress)), kConflict) << "not even its former owner's";
-    bed_->pass(seconds(600) + kSkewMargin - seconds(2));
+    bed_->pass(seconds(600) + kWideMargin - seconds(60));
     EXPECT_EQ(kind_of(claim(2, kAddress)), kConflict);
-    bed_->pass(seconds(3));
+    bed_->pass(seconds(61));
     EXPECT_EQ(kind_of(claim(2, kAddress)), kApplied);
 }
 

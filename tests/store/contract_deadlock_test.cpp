@@ -73,16 +73,15 @@ TEST_P(Deadlock, AndSerializationFailuresOfADatabaseThatWantsThemLoseNothing) {
     {
         std::vector<std::jthread> writers;
         for (unsigned writer = 0; writer < applied.size(); ++writer) {
-            writers.emplace_back(
-                [&, writer, store = std::shared_ptr(bed_->store({.deadline = seconds(20)}))] {
-                    for (unsigned round = 0; round < 25; ++round) {
-                        const auto outcomes =
-                            store->commit(std::vector{claim(1, address(1)), claim(2, address(2)),
-                                                      claim(10 + writer, address(10 + writer))});
-                        ASSERT_TRUE(outcomes) << outcomes.error().message;
-                        applied[writer] += (*outcomes)[2].kind == kApplied ? 1 : 0;
-                    }
-                });
+            writers.emplace_back([&, writer, store = std::shared_ptr(bed_->store())] {
+                for (unsigned round = 0; round < 25; ++round) {
+                    const auto outcomes =
+                        store->commit(std::vector{claim(1, address(1)), claim(2, address(2)),
+                                                  claim(10 + writer, address(10 + writer))});
+                    ASSERT_TRUE(outcomes) << outcomes.error().message;
+                    applied[writer] += (*outcomes)[2].kind == kApplied ? 1 : 0;
+                }
+            });
         }
     }
     if (GetParam() == BedKind::Postgres) {

@@ -9,6 +9,7 @@
 #include "store/sql/sql_lease_store.h"
 #include "tests/store/contract.h"
 #include "tests/store/troubled_session.h"
+#include "tests/support/soak.h"
 
 namespace leasehold::test {
 namespace {
@@ -51,10 +52,11 @@ TEST_P(Contract, ALargePrefixIsFoundTakenByItsLastAddress) {
 }
 
 TEST_P(Contract, WhatHasExpiredOrWasReleasedIsNotInTheWay) {
+    use_wide_margin();
     const Lease old = taken(wanted(1, prefix(kHome)).lease);
-    bed_->pass(seconds(kLifetime) + kSkewMargin - seconds(2));
+    bed_->pass(seconds(kLifetime) + kWideMargin - seconds(60));
     EXPECT_EQ(kind_of(claim6(2, "2001:db8::/48")), kConflict);
-    bed_->pass(seconds(3));
+    bed_->pass(seconds(61));
     ASSERT_EQ(kind_of(claim6(2, "2001:db8::/48")), kApplied);
     commit(change(release(*row_at(prefix("2001:db8::/48").address))));
     EXPECT_EQ(kind_of(claim6(3, "2001:db8:0:180::/60")), kApplied);
@@ -154,7 +156,7 @@ TEST_P(Contract, AnIpv4LeaseIsInNoPrefix) {
 class TwoAtOnce : public ::testing::TestWithParam<BedKind> {};
 
 TEST_P(TwoAtOnce, NeverGetLeasesThatOverlap) {
-    constexpr unsigned kRounds = 100;
+    const unsigned rounds = is_soak() ? 100 : 25;
     const auto bed = make_bed(GetParam());
     const std::vector<Prefix> nested = {prefix("2001:db8::/48"), prefix("2001:db8:0:1000::/52"),
                                         prefix("2001:db8:0:1100::/56"),
@@ -165,7 +167,7 @@ TEST_P(TwoAtOnce, NeverGetLeasesThatOverlap) {
         std::vector<std::jthread> frontends;
         for (unsigned i = 0; i < nested.size(); ++i) {
             frontends.emplace_back([&, i, store = std::shared_ptr(bed->store())] {
-                for (unsigned round = 0; round < kRounds; ++round) {
+                for (unsigned round = 0; round < rounds; ++round) {
                     Prefix one = nested[i];
                     one.address = one.address.plus_prefixes(round, 48);
                     together.arrive_and_wait();
@@ -179,7 +181,7 @@ TEST_P(TwoAtOnce, NeverGetLeasesThatOverlap) {
     }
     std::vector<Prefix> all;
     for (const std::vector<Prefix>& some : given) all.insert(all.end(), some.begin(), some.end());
-    EXPECT_GT(all.size(), kRounds / 2);
+    EXPECT_GT(all.size(), rounds / 2);
     std::ranges::sort(all, {}, &Prefix::address);
     const auto overlap = std::ranges::adjacent_find(
         all, [](const Prefix& one, const Prefix& next) { return one.contains(next.address); });

@@ -26,14 +26,18 @@ void expect_same(const std::set<Version>& reported, const std::set<Version>& log
     EXPECT_EQ(hidden.size(), 0U) << what << " that were done and not reported";
 }
 
+/// The writers got in each other's way, and expired leases changed hands.
+bool was_contested(const Race& race) {
+    return race.claims.size() > 50 && race.takeovers.size() > 10 && race.conflicts > 10;
+}
+
 TEST_P(EightWriters, TakeNoLeaseBeforeItExpiresAndHearTheTruth) {
-    const Race race = run_race(*bed_, GetParam(), RaceKind::Real);
+    const Race race = run_race(*bed_, GetParam(), RaceKind::Real, was_contested);
     EXPECT_TRUE(race.unexpired().empty()) << race.unexpired().size() << " takeovers";
     expect_same(race.claims, race.logged_claims, "claims");
     expect_same(race.changes, race.logged_changes, "changes");
-    EXPECT_GT(race.claims.size(), 50U);
-    EXPECT_GT(race.takeovers.size(), 10U) << "expired leases did change hands";
-    EXPECT_GT(race.conflicts, 10U);
+    EXPECT_TRUE(was_contested(race)) << race.claims.size() << " claims, " << race.takeovers.size()
+                                     << " takeovers, " << race.conflicts << " conflicts";
     RecordProperty("claims", static_cast<int>(race.claims.size()));
     RecordProperty("takeovers", static_cast<int>(race.takeovers.size()));
 
@@ -47,21 +51,24 @@ TEST_P(EightWriters, TakeNoLeaseBeforeItExpiresAndHearTheTruth) {
 
 /// An expected failure that stays: were this ever green, the race above would prove nothing.
 TEST_P(EightWriters, BreakThePromiseOnceTheClaimAsksNothing) {
-    const Race race = run_race(*bed_, GetParam(), RaceKind::Unsafe);
+    const Race race = run_race(*bed_, GetParam(), RaceKind::Unsafe,
+                               [](const Race& so_far) { return !so_far.unexpired().empty(); });
     EXPECT_GT(race.unexpired().size(), 0U);
 }
 
 class EightRecordedWriters : public EightWriters {};
 
 TEST_P(EightRecordedWriters, LeaveAHistoryOfExactlyWhatTheyWereTold) {
-    const Race race = run_race(*bed_, GetParam(), RaceKind::Recorded);
-    EXPECT_TRUE(race.unexpired().empty()) << race.unexpired().size() << " takeovers";
-    expect_same(race.claims, race.logged_claims, "claims");
-    expect_same(race.changes, race.logged_changes, "changes");
     const auto records = [&](const std::string& events) {
         return bed_->sql("SELECT write_id FROM lease_change WHERE event IN (" + events + ")")
             .rows.size();
     };
+    const Race race = run_race(*bed_, GetParam(), RaceKind::Recorded, [&](const Race& so_far) {
+        return was_contested(so_far) && records("2") > 0 && records("5") > 0;
+    });
+    EXPECT_TRUE(race.unexpired().empty()) << race.unexpired().size() << " takeovers";
+    expect_same(race.claims, race.logged_claims, "claims");
+    expect_same(race.changes, race.logged_changes, "changes");
     EXPECT_EQ(records("1, 2"), race.claims.size());
     EXPECT_EQ(records("3, 4, 5"), race.changes.size());
     EXPECT_GT(records("2"), 0U);

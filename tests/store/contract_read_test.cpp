@@ -165,8 +165,9 @@ TEST_P(Contract, ReclaimMarksWhatExpiredAndFreesWhatWasDeclined) {
 }
 
 TEST_P(Contract, ReclaimLeavesWhatExpiredWithinTheSkewMargin) {
+    use_wide_margin();
     taken(1, address(1));
-    bed_->pass(seconds(kLifetime) + kSkewMargin - seconds(2));
+    bed_->pass(seconds(kLifetime) + kWideMargin - seconds(60));
     EXPECT_EQ(reclaim(0), 0U);
 }
 

@@ -11,6 +11,7 @@
 #include "tests/store/contract.h"
 #include "tests/store/troubled_session.h"
 #include "tests/support/private_mariadb.h"
+#include "tests/support/waiting.h"
 
 namespace leasehold::test {
 namespace {
@@ -26,7 +27,7 @@ class Counted : public SqlContract {
     void SetUp() override {
         SqlContract::SetUp();
         store_ = std::make_unique<SqlLeaseStore>(
-            std::make_unique<TroubledSession>(bed_->session(), log_), Random(7));
+            std::make_unique<TroubledSession>(bed_->session(), log_), Random(7), patient_options());
     }
     SessionLog log_;
 };
@@ -157,23 +158,25 @@ TEST_P(Counted, AMissingTableIsAnErrorNotARefusal) {
 }
 
 TEST_P(Counted, AWriterThatIsHeldUpCostsConflictsAndNoMoreThanTheDeadline) {
+    const auto ends_in_time = [&](std::chrono::milliseconds deadline) {
+        bed_->sql("DELETE FROM lease");
+        taken(3, address(3));
+        const auto store = bed_->store({.deadline = milliseconds(deadline.count())});
+        const auto other = bed_->session();
+        EXPECT_TRUE(other->begin());
+        EXPECT_TRUE(other->run_raw("UPDATE lease SET hostname = 'locked'"));
+        const auto start = std::chrono::steady_clock::now();
+        const auto outcomes = store->commit(claims(5));
+        const auto took = std::chrono::steady_clock::now() - start;
+        other->rollback();
+        // Only the locked row is in the way, except in SQLite, which has one writer at a time.
+        return outcomes && (*outcomes)[3].kind == kConflict &&
+               took < deadline + std::chrono::seconds(1) &&
+               (GetParam() == BedKind::Sqlite || (*outcomes)[2].kind == kApplied);
+    };
     // InnoDB waits for a lock in whole seconds.
-    const Duration patience = GetParam() == BedKind::MariaDb ? seconds(3) : milliseconds(400);
-    store_ =
-        std::make_unique<SqlLeaseStore>(std::make_unique<TroubledSession>(bed_->session(), log_),
-                                        Random(7), StoreOptions{.deadline = patience});
-    taken(3, address(3));
-    const auto other = bed_->session();
-    ASSERT_TRUE(other->begin());
-    ASSERT_TRUE(other->run_raw("UPDATE lease SET hostname = 'locked'"));
-    const auto start = std::chrono::steady_clock::now();
-    const auto outcomes = commit(claims(5));
-    EXPECT_LT(std::chrono::steady_clock::now() - start, std::chrono::seconds(4));
-    other->rollback();
-    EXPECT_EQ(outcomes[3].kind, kConflict);
-    if (GetParam() != BedKind::Sqlite) {
-        EXPECT_EQ(outcomes[2].kind, kApplied) << "only the locked row is in the way";
-    }
+    const std::chrono::milliseconds shortest(GetParam() == BedKind::MariaDb ? 3000 : 400);
+    EXPECT_TRUE(with_growing_deadline(shortest, ends_in_time));
     EXPECT_EQ(commit(claims(5))[3].kind, kApplied);
 }
 
@@ -195,9 +198,6 @@ TEST_P(RowLocks, OneHeldRowCostsItsBatchTwoWaitsWhateverItsSize) {
 }
 
 TEST_P(RowLocks, ManyHeldRowsCostTheirBatchNoMoreThanOne) {
-    store_ =
-        std::make_unique<SqlLeaseStore>(std::make_unique<TroubledSession>(bed_->session(), log_),
-                                        Random(7), StoreOptions{.deadline = seconds(20)});
     std::vector<Writes> held;
     for (unsigned n = 0; n < kBatchMax; n += 16) held.push_back(claim(n, address(n)));
     commit(held);

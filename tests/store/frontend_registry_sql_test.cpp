@@ -13,6 +13,7 @@
 #include "tests/support/private_mariadb.h"
 #include "tests/support/private_postgres.h"
 #include "tests/support/scratch_folder.h"
+#include "tests/support/waiting.h"
 
 namespace leasehold::test {
 namespace {
@@ -277,10 +278,10 @@ TEST(RegistryOfAServer, TellsOfSettingsThatLoseCommitsInPostgres) {
         bed.sql().sql(statement);
         bed.sql().sql("SELECT pg_reload_conf()");
         // The server's processes take the new setting over at different times.
-        std::string told = registry->beat(frontend("a")).value().loses_commits;
-        for (int i = 0; i < 50000 && told != expected; ++i) {
-            told = registry->beat(frontend("a")).value().loses_commits;
-        }
+        std::string told;
+        eventually([&] {
+            return (told = registry->beat(frontend("a")).value().loses_commits) == expected;
+        });
         return told;
     };
     EXPECT_EQ(registry->beat(frontend("a")).value().loses_commits, "");
@@ -298,9 +299,9 @@ TEST(SqlRegistryWithoutADatabase, ATableHeldByOthersCostsNoMoreThanTheDeadline) 
     ASSERT_TRUE(other->run_raw("LOCK TABLE frontend"));
     const auto start = std::chrono::steady_clock::now();
     EXPECT_FALSE(registry.beat(frontend("a")));
-    EXPECT_LT(std::chrono::steady_clock::now() - start, std::chrono::seconds(5));
-    other->rollback();
-    EXPECT_TRUE(registry.beat(frontend("a")));
+    EXPECT_LT(std::chrono::steady_clock::now() - start, kHangLimit);
+    EXPECT_TRUE(other->commit()) << "the call ended while the lock was held";
+    EXPECT_TRUE(eventually([&] { return registry.beat(frontend("a")).has_value(); }));
 }
 
 TEST(MakeRegistry, OverAMissingFileFailsAndMakesNone) {

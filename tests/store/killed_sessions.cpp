@@ -1,5 +1,6 @@
 #include "tests/store/killed_sessions.h"
 
+#include <algorithm>
 #include <atomic>
 #include <thread>
 
@@ -10,12 +11,13 @@ namespace leasehold::test {
 void commits_while_sessions_are_killed(Bed& bed, unsigned each, unsigned kills_max,
                                        const std::function<unsigned(Session& killer)>& kill) {
     constexpr unsigned kThreads = 3;
-    std::atomic<unsigned> running = kThreads;
+    std::atomic<unsigned> running = kThreads, kills = 0;
     std::vector<std::vector<Lease>> applied(kThreads);
     std::vector<std::jthread> threads;
     const auto write = [&](unsigned thread, LeaseStore& store) {
-        for (unsigned i = 0; i < each; ++i) {
-            const unsigned n = thread * each + i;
+        // The killer must catch a statement in flight, so the writers go on until it has.
+        for (unsigned i = 0; i < each || (kills == 0 && i < 200 * each); ++i) {
+            const unsigned n = i * kThreads + thread;
             const auto outcome = store.commit(std::vector{claim(n, address(n))});
             ASSERT_TRUE(outcome) << outcome.error().message;
             ASSERT_EQ(outcome->front().kind, kApplied) << outcome->front().message;
@@ -29,12 +31,12 @@ void commits_while_sessions_are_killed(Bed& bed, unsigned each, unsigned kills_m
         });
     }
     const auto killer = bed.session();
-    unsigned kills = 0;
     while (running > 0 && kills < kills_max) kills += kill(*killer);
     threads.clear();  // joins
     EXPECT_GT(kills, 0U);
     std::vector<Lease> all;
     for (const auto& rows : applied) all.insert(all.end(), rows.begin(), rows.end());
+    std::ranges::sort(all, {}, &Lease::address);
     EXPECT_EQ(bed.rows(), all);
 }
 

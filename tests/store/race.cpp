@@ -1,30 +1,26 @@
 #include "tests/store/race.h"
 
 #include <algorithm>
+#include <barrier>
 #include <bit>
 #include <cstdlib>
 #include <map>
 #include <thread>
 
 #include "store/sql/lease_row.h"
+#include "tests/support/private_galera.h"
+#include "tests/support/soak.h"
 
 namespace leasehold::test {
 namespace {
 
-constexpr unsigned kWriters = 8, kRoundsMax = 400;
+constexpr unsigned kWriters = 8, kLegsMax = 50;
 
-/// How long a writer goes on.
-struct Length {
-    unsigned rounds;
-    std::chrono::steady_clock::time_point end;
-
-    static Length wanted(std::chrono::milliseconds time) {
-        const char* rounds = std::getenv("LEASEHOLD_RACE_ROUNDS");
-        if (rounds == nullptr) return {kRoundsMax, std::chrono::steady_clock::now() + time};
-        return {static_cast<unsigned>(std::stoul(rounds)),
-                std::chrono::steady_clock::time_point::max()};
-    }
-};
+unsigned rounds_of_a_leg() {
+    const char* rounds = std::getenv("LEASEHOLD_RACE_ROUNDS");
+    if (rounds != nullptr) return static_cast<unsigned>(std::stoul(rounds));
+    return is_soak() ? 400 : 40;
+}
 
 /// What a client does next: claim, renew, release, decline or move, by what it saw.
 Writes some_writes(const Facts& facts, unsigned owner, const Ip& at, const Habits& habits,
@@ -106,6 +102,15 @@ std::string logged(const std::string& row) {
     return text;
 }
 
+/// MariaDB parses the triggers whenever it opens another instance of a table. A race on Galera has
+/// failed there with a false syntax error, presumably because the other node aborted the statement
+/// meanwhile. So each node opens more instances than a race needs before it starts.
+void fill_table_caches(Bed& bed) {
+    std::string join = "SELECT 1 FROM lease";
+    for (unsigned i = 0; i < 4 * kWriters; ++i) join += ", lease l" + std::to_string(i);
+    for (std::size_t node = 0; node < PrivateGalera::kNodes; ++node) bed.sql(join + " LIMIT 0");
+}
+
 Lease logged_row(const Row& cells, std::size_t first) {
     Lease row;
     row.address = *Ip::from_bytes(bytes_of(cells[first]));
@@ -120,30 +125,24 @@ Lease logged_row(const Row& cells, std::size_t first) {
 
 }  // namespace
 
-void write_for_a_while(LeaseStore& store, Told& told, Random dice, const Habits& habits) {
-    const Length length = Length::wanted(habits.time);
-    for (unsigned round = 0; round < length.rounds; ++round) {
-        if (std::chrono::steady_clock::now() > length.end) return;
-        std::vector<Question> questions;
-        std::vector<unsigned> owners;
-        std::vector<Ip> wanted;
-        for (std::uint64_t i = 0; i <= dice.below(3); ++i) {
-            owners.push_back(static_cast<unsigned>(dice.below(kRacers)));
-            wanted.push_back(address(static_cast<std::uint32_t>(dice.below(kRaceAddresses))));
-            questions.push_back(question(owners.back(), {wanted.back()}));
-        }
-        const auto facts = store.look_up(questions);
-        ASSERT_TRUE(facts) << facts.error().message;
-        std::vector<Writes> batch;
-        for (std::size_t i = 0; i < questions.size(); ++i) {
-            batch.push_back(some_writes((*facts)[i], owners[i], wanted[i], habits, dice));
-        }
-        const auto outcomes = store.commit(batch);
-        ASSERT_TRUE(outcomes) << outcomes.error().message;
-        note(told, batch, *outcomes);
-        const auto pause_end = std::chrono::steady_clock::now() + habits.pause;
-        while (std::chrono::steady_clock::now() < pause_end) store.look_up(questions);
+void write_once(LeaseStore& store, Told& told, Random& dice, const Habits& habits) {
+    std::vector<Question> questions;
+    std::vector<unsigned> owners;
+    std::vector<Ip> wanted;
+    for (std::uint64_t i = 0; i <= dice.below(3); ++i) {
+        owners.push_back(static_cast<unsigned>(dice.below(kRacers)));
+        wanted.push_back(address(static_cast<std::uint32_t>(dice.below(kRaceAddresses))));
+        questions.push_back(question(owners.back(), {wanted.back()}));
     }
+    const auto facts = store.look_up(questions);
+    ASSERT_TRUE(facts) << facts.error().message;
+    std::vector<Writes> batch;
+    for (std::size_t i = 0; i < questions.size(); ++i) {
+        batch.push_back(some_writes((*facts)[i], owners[i], wanted[i], habits, dice));
+    }
+    const auto outcomes = store.commit(batch);
+    ASSERT_TRUE(outcomes) << outcomes.error().message;
+    note(told, batch, *outcomes);
 }
 
 std::vector<Entry> read_entries(Bed& bed) {
@@ -191,6 +190,7 @@ void start_log(Bed& bed, BedKind kind) {
             "CREATE TRIGGER race2 AFTER UPDATE ON lease FOR EACH ROW BEGIN "
             "IF NEW.write_id <> OLD.write_id THEN " +
             entry + "END IF; END");
+        if (kind == BedKind::MariaDbGalera) fill_table_caches(bed);
         return;
     }
     bed.sql("CREATE TRIGGER race1 AFTER INSERT ON lease BEGIN " + first + "END");
@@ -204,31 +204,41 @@ std::vector<Taken> Race::unexpired() const {
     return found;
 }
 
-Race run_race(Bed& bed, BedKind kind, RaceKind race_kind) {
-    StoreOptions options{.skew_margin = seconds(0),
-                         .unsafe_claim_for_tests = race_kind == RaceKind::Unsafe,
-                         .deadline = seconds(20)};
+Race run_race(Bed& bed, BedKind kind, RaceKind race_kind,
+              const std::function<bool(const Race&)>& enough) {
+    StoreOptions options = patient_options();
+    options.skew_margin = seconds(0);
+    options.unsafe_claim_for_tests = race_kind == RaceKind::Unsafe;
     if (race_kind == RaceKind::Recorded) options.recorded_as = "racer";
     if (kind != BedKind::Memory) start_log(bed, kind);
     Told told;
-    {
-        std::vector<std::jthread> writers;
-        for (unsigned i = 0; i < kWriters; ++i) {
-            writers.emplace_back([&told, i, store = std::shared_ptr(bed.store(options))] {
-                write_for_a_while(*store, told, Random(i), Habits());
-            });
+    std::barrier together(kWriters);
+    const auto write = [&, rounds = rounds_of_a_leg()](LeaseStore& store, Random dice) {
+        together.arrive_and_wait();
+        for (unsigned round = 0; round < rounds && !testing::Test::HasFailure(); ++round) {
+            write_once(store, told, dice, Habits());
         }
+    };
+    for (unsigned leg = 1;; ++leg) {
+        {
+            std::vector<std::jthread> writers;
+            for (unsigned i = 0; i < kWriters; ++i) {
+                writers.emplace_back([&, i, store = std::shared_ptr(bed.store(options))] {
+                    write(*store, Random(leg * kWriters + i));
+                });
+            }
+        }
+        Race race;
+        race.claims = told.claims;
+        race.changes = told.changes;
+        race.conflicts = told.conflicts;
+        if (kind == BedKind::Memory) {
+            rebuild_log(told, race);
+        } else {
+            read_log(bed, race);
+        }
+        if (enough(race) || leg == kLegsMax || testing::Test::HasFailure()) return race;
     }
-    Race race;
-    race.claims = told.claims;
-    race.changes = told.changes;
-    race.conflicts = told.conflicts;
-    if (kind == BedKind::Memory) {
-        rebuild_log(told, race);
-    } else {
-        read_log(bed, race);
-    }
-    return race;
 }
 
 }  // namespace leasehold::test

@@ -2,7 +2,7 @@
 // Eight writers fight for a few addresses and a few owners, each with a store of its own; then an
 // oracle compares what they were told with what the database logged.
 
-#include <chrono>
+#include <functional>
 #include <mutex>
 #include <optional>
 #include <set>
@@ -69,16 +69,16 @@ struct Told {
 inline constexpr unsigned kRacers = 16, kRaceAddresses = 12;
 
 struct Habits {
-    std::chrono::milliseconds time{1500};
-    std::uint32_t lifetime = kLifetime;  ///< of one lease of so many, in seconds; the others are 0
+    std::uint32_t lifetime = kLifetime;  ///< of one lease in `one_of`, in seconds; others get 0
     std::uint32_t one_of = 2;
-    std::chrono::milliseconds pause{0};  ///< between two writes, in which it only reads
 };
-void write_for_a_while(LeaseStore& store, Told& told, Random dice, const Habits& habits);
+/// One round of a writer: looks up one to three clients, and commits what they do next.
+void write_once(LeaseStore& store, Told& told, Random& dice, const Habits& habits);
 
-/// The skew margin is 0, so that expired leases change hands all the time. It takes a second or
-/// two; or, with LEASEHOLD_RACE_ROUNDS in the environment, so many rounds of each writer (./dev
-/// soak).
-Race run_race(Bed& bed, BedKind kind, RaceKind race_kind);
+/// The writers run in legs of a fixed number of rounds, until `enough` has happened, a test has
+/// failed, or very many legs are over. LEASEHOLD_RACE_ROUNDS sets the rounds of a leg. The skew
+/// margin is 0, so that expired leases change hands all the time.
+Race run_race(Bed& bed, BedKind kind, RaceKind race_kind,
+              const std::function<bool(const Race&)>& enough);
 
 }  // namespace leasehold::test

@@ -17,7 +17,7 @@ RegistryBed::RegistryBed(BedKind kind) : kind_(kind) {
 
 std::unique_ptr<FrontendRegistry> RegistryBed::registry() const {
     if (kind_ == BedKind::Memory) return std::make_unique<MemoryFrontendRegistry>(memory_);
-    return std::make_unique<SqlFrontendRegistry>(bed_->session());
+    return std::make_unique<SqlFrontendRegistry>(bed_->session(), patient_options().deadline);
 }
 
 void RegistryBed::pass(Duration time) {

@@ -1,17 +1,15 @@
 #include "tests/support/mariadb_install.h"
 
-#include <sys/wait.h>
-
 #include <cctype>
 #include <cstdlib>
-#include <filesystem>
 
-#include "base/check.h"
 #include "tests/support/private_process.h"
+#include "tests/support/scratch_folder.h"
 
 namespace leasehold::test {
 namespace {
 
+/// Temporary files go to `beside`, because a server that starts removes those in a shared folder.
 std::vector<std::string> install_command(const std::string& data, const std::string& beside) {
     if (is_mysql()) {
         return {mariadb_program(), "--no-defaults", "--initialize-insecure", "--datadir=" + data,
@@ -43,13 +41,16 @@ std::string mariadb_table(const std::string& name) {
     return "performance_schema." + lower;
 }
 
-void install_mariadb(const std::string& data, const std::string& log) {
-    const std::string beside = std::filesystem::path(data).parent_path();
-    const int install = start_as("mysql", install_command(data, beside), log);
-    int status = 0;
-    check(waitpid(install, &status, 0) == install && status == 0,
-          "the data folder of MariaDB cannot be made (" + std::to_string(status) +
-              "): " + text_of_file(log));
+void install_mariadb(const std::string& data) {
+    static const ScratchFolder kFolder;
+    const std::string log = kFolder.path() + "/log";
+    static const std::string kOriginal = [&] {
+        std::string original = kFolder.path() + "/data";
+        give_to("mysql", kFolder.path());
+        run_as("mysql", install_command(original, kFolder.path()), log);
+        return original;
+    }();
+    run_as("mysql", {"/usr/bin/cp", "--archive", "--sparse=always", kOriginal, data}, log);
 }
 
 }  // namespace leasehold::test

@@ -13,9 +13,8 @@ bool is_mysql();
 /// The tables of its status: "GLOBAL_STATUS", "SESSION_STATUS".
 std::string mariadb_table(const std::string& name);
 
-/// Makes it, as the user mysql; what is said about it goes to `log`. Its temporary files lie beside
-/// it: in a folder shared with others a server that starts removes them. Ends the program if it
-/// cannot be made.
-void install_mariadb(const std::string& data, const std::string& log);
+/// Makes a new data folder that belongs to the user mysql. The installer runs once in a program,
+/// and each folder is a copy of its result. Stops the program if it fails.
+void install_mariadb(const std::string& data);
 
 }  // namespace leasehold::test

@@ -1,7 +1,5 @@
 #include "tests/support/private_galera.h"
 
-#include <sys/wait.h>
-
 #include <chrono>
 #include <csignal>
 #include <filesystem>
@@ -10,6 +8,7 @@
 #include "store/sql/session_factory.h"
 #include "tests/support/mariadb_install.h"
 #include "tests/support/private_process.h"
+#include "tests/support/waiting.h"
 
 namespace leasehold::test {
 namespace {
@@ -41,14 +40,12 @@ PrivateGalera::PrivateGalera() {
         }
     }
     give_to("mysql", folder_.path());
-    install_mariadb(nodes_[0].data(), nodes_[0].log());
+    install_mariadb(nodes_[0].data());
     start(0, true);
     end_process(nodes_[0].process, SIGTERM);
     std::filesystem::remove(nodes_[0].data() + "/galera.cache");
-    const int copy = start_as(
-        "mysql", {"/usr/bin/cp", "--archive", nodes_[0].data(), nodes_[1].data()}, nodes_[1].log());
-    int status = 0;
-    check(waitpid(copy, &status, 0) == copy && status == 0, "cp failed");
+    run_as("mysql", {"/usr/bin/cp", "--archive", nodes_[0].data(), nodes_[1].data()},
+           nodes_[1].log());
     start(0, true);
     start(1, false);
     for (std::size_t i = 0; i < kNodes; ++i) wait_for(i, "wsrep_cluster_size", "2");
@@ -65,8 +62,9 @@ void PrivateGalera::start(std::size_t number, bool first) {
     const std::string options = "gmcast.listen_addr=tcp://" + local(node.group_port) +
                                 ";ist.recv_addr=" + local(node.transfer_port) +
                                 ";gcache.size=16M;pc.weight=" + (number == 0 ? "2" : "1") +
-                                ";evs.keepalive_period=PT0.3S;evs.suspect_timeout=PT1S"
-                                ";evs.inactive_timeout=PT2S;evs.join_retrans_period=PT0.2S";
+                                ";evs.keepalive_period=PT0.3S;evs.join_retrans_period=PT0.2S"
+                                ";evs.install_timeout=PT60S;gmcast.peer_timeout=PT60S;" +
+                                kLongTimeouts;
     std::vector<std::string> arguments = {kServer,
                                           "--no-defaults",
                                           "--datadir=" + node.data(),
@@ -94,7 +92,7 @@ void PrivateGalera::start(std::size_t number, bool first) {
 
 void PrivateGalera::wait_for(std::size_t node, const std::string& name,
                              const std::string& value) const {
-    const auto give_up = std::chrono::steady_clock::now() + std::chrono::seconds(120);
+    const auto give_up = std::chrono::steady_clock::now() + 2 * kHangLimit;
     while (status(node, name) != value) {
         check(
             !ends_soon(nodes_[node].process) && std::chrono::steady_clock::now() < give_up,
@@ -117,6 +115,7 @@ DatabaseConfig PrivateGalera::superuser(std::size_t node, const std::string& dat
     config.port = nodes_[node].port;
     config.user = "root";
     config.name = database;
+    config.connect_timeout_s = kHangLimit.count();
     return config;
 }
 

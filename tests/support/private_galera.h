@@ -14,6 +14,13 @@ namespace leasehold::test {
 class PrivateGalera {
   public:
     static constexpr std::size_t kNodes = 2;
+    /// The provider's options that the nodes start with. They wait minutes for a silent node,
+    /// because a busy machine may stall it.
+    static constexpr const char* kLongTimeouts =
+        "evs.inactive_timeout=PT180S;evs.suspect_timeout=PT120S";
+    /// For a test to set while it has cut a node off.
+    static constexpr const char* kShortTimeouts =
+        "evs.suspect_timeout=PT1S;evs.inactive_timeout=PT2S";
 
     /// The program's cluster. Stops the program, with a node's own words, if it does not start.
     static const PrivateGalera& cluster();

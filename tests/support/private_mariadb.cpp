@@ -9,6 +9,7 @@
 #include "tests/support/certificates.h"
 #include "tests/support/mariadb_install.h"
 #include "tests/support/private_process.h"
+#include "tests/support/waiting.h"
 
 namespace leasehold::test {
 namespace {
@@ -34,7 +35,7 @@ const PrivateMariaDb& PrivateMariaDb::careless() {
 PrivateMariaDb::PrivateMariaDb(Kind kind) {
     check(std::filesystem::exists(mariadb_program()), "MariaDB is not installed: run ./dev setup");
     give_to("mysql", folder_.path());
-    install_mariadb(data(), folder_.path() + "/log");
+    install_mariadb(data());
     more_arguments_ = arguments_of(kind);
     // Somebody else may take the free port first.
     for (int attempts = 3; !launch(); --attempts)
@@ -76,7 +77,7 @@ bool PrivateMariaDb::launch() {
 }
 
 bool PrivateMariaDb::becomes_ready() const {
-    const auto give_up = std::chrono::steady_clock::now() + std::chrono::seconds(30);
+    const auto give_up = std::chrono::steady_clock::now() + 2 * kHangLimit;
     do {
         if (open_session(superuser(""))) return true;
     } while (!ends_soon(process_) && std::chrono::steady_clock::now() < give_up);
@@ -92,6 +93,7 @@ DatabaseConfig PrivateMariaDb::superuser(const std::string& database) const {
     config.port = port_;
     config.user = "root";
     config.name = database;
+    config.connect_timeout_s = kHangLimit.count();
     return config;
 }
 

@@ -4,12 +4,14 @@
 
 #include <chrono>
 #include <csignal>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 
 #include "base/check.h"
 #include "store/sql/session_factory.h"
 #include "tests/support/private_process.h"
+#include "tests/support/waiting.h"
 
 namespace leasehold::test {
 namespace {
@@ -18,12 +20,17 @@ namespace fs = std::filesystem;
 
 /// Debian keeps the server's programs out of PATH; the newest version wins.
 std::string binaries() {
-    for (int version = 18; version >= 13; --version) {
-        std::string folder = "/usr/lib/postgresql/" + std::to_string(version) + "/bin/";
-        if (fs::exists(folder + "initdb")) return folder;
+    fs::path newest;
+    double newest_version = 0;
+    std::error_code no_folder;
+    for (const auto& entry : fs::directory_iterator("/usr/lib/postgresql", no_folder)) {
+        const double version = std::strtod(entry.path().filename().c_str(), nullptr);
+        if (version <= newest_version || !fs::exists(entry.path() / "bin/initdb")) continue;
+        newest = entry.path();
+        newest_version = version;
     }
-    check(false, "PostgreSQL is not installed: run ./dev setup");
-    return {};
+    check(!newest.empty(), "PostgreSQL is not installed: run ./dev setup");
+    return newest.string() + "/bin/";
 }
 
 }  // namespace
@@ -72,7 +79,7 @@ bool PrivatePostgres::launch() {
 }
 
 bool PrivatePostgres::becomes_ready() const {
-    const auto give_up = std::chrono::steady_clock::now() + std::chrono::seconds(30);
+    const auto give_up = std::chrono::steady_clock::now() + 2 * kHangLimit;
     do {
         const auto session = open_session(superuser("postgres"));
         if (session || session.error().message.find("read-only") != std::string::npos) return true;
@@ -89,6 +96,7 @@ DatabaseConfig PrivatePostgres::superuser(const std::string& database) const {
     config.port = port_;
     config.user = "postgres";
     config.name = database;
+    config.connect_timeout_s = kHangLimit.count();
     return config;
 }
 

@@ -12,6 +12,7 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <atomic>
 #include <csignal>
 #include <fstream>
 #include <iterator>
@@ -29,18 +30,31 @@ void become(const std::string& name) {
         _exit(126);
 }
 
-}  // namespace
-
-std::uint16_t free_port() {
+bool can_bind(std::uint16_t port) {
     const int descriptor = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     sockaddr_in address{};
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-    socklen_t length = sizeof address;
-    check(bind(descriptor, reinterpret_cast<sockaddr*>(&address), length) == 0, "no free port");
-    getsockname(descriptor, reinterpret_cast<sockaddr*>(&address), &length);
+    address.sin_port = htons(port);
+    const bool bound = bind(descriptor, reinterpret_cast<sockaddr*>(&address), sizeof address) == 0;
     close(descriptor);
-    return ntohs(address.sin_port);
+    return bound;
+}
+
+}  // namespace
+
+/// Counts through ports below those that Linux gives to outgoing connections and to bind(0), so
+/// that neither takes the port before its server does. Programs that share a network namespace
+/// start at different places.
+std::uint16_t free_port() {
+    constexpr unsigned kFirst = 10'000, kCount = 22'000, kApart = 211;
+    static std::atomic<unsigned> next = static_cast<unsigned>(getpid()) * kApart;
+    for (unsigned tries = 0; tries < kCount; ++tries) {
+        const auto port = static_cast<std::uint16_t>(kFirst + next++ % kCount);
+        if (can_bind(port)) return port;
+    }
+    check(false, "no free port");
+    return 0;
 }
 
 void give_to(const std::string& user, const std::string& folder) {
@@ -69,6 +83,15 @@ int start_as(const std::string& user, const std::vector<std::string>& arguments,
     argv.push_back(nullptr);
     execv(argv[0], argv.data());
     _exit(127);
+}
+
+void run_as(const std::string& user, const std::vector<std::string>& arguments,
+            const std::string& log) {
+    const int process = start_as(user, arguments, log);
+    int status = 0;
+    const bool succeeded = waitpid(process, &status, 0) == process && status == 0;
+    check(succeeded,
+          arguments[0] + " failed (" + std::to_string(status) + "): " + text_of_file(log));
 }
 
 bool ends_soon(int process) {

@@ -7,7 +7,7 @@
 
 namespace leasehold::test {
 
-/// A port of the loopback that nobody listens on now.
+/// A port of the loopback that nobody listens on now, and that this program has not had before.
 std::uint16_t free_port();
 
 /// Gives a folder to a user, if this program is root: database servers refuse to run as root.
@@ -17,6 +17,10 @@ void give_to(const std::string& user, const std::string& folder);
 /// writes to the log.
 int start_as(const std::string& user, const std::vector<std::string>& arguments,
              const std::string& log);
+
+/// The same, and waits for its end. Stops this program, with the log, if that one fails.
+void run_as(const std::string& user, const std::vector<std::string>& arguments,
+            const std::string& log);
 
 /// Waits for its end, but not for long.
 bool ends_soon(int process);

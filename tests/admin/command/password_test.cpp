@@ -25,7 +25,7 @@ Asked ask_and_type(const std::string& typed, const std::string& expected) {
     EXPECT_EQ(openpty(&terminal, &keyboard, nullptr, nullptr, nullptr), 0);
     const int process = fork();
     if (process == 0) {
-        alarm(10);
+        alarm(60);
         close(terminal);
         if (login_tty(keyboard) != 0) _exit(3);
         const auto password = ask_password("Password: ");

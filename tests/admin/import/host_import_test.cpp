@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <map>
 
 #include "admin/import/kea/kea_hosts.h"
 #include "admin/migrate/migrator.h"
@@ -19,16 +20,27 @@ namespace {
 
 using Rows = std::vector<std::vector<std::string>>;
 
+/// A database with Kea's schema. The tests share one of each type, because kea-admin is slow.
+const ScratchDatabase& database_of_kea(DatabaseType type) {
+    static std::map<DatabaseType, ScratchDatabase> databases;
+    const auto [entry, is_new] = databases.try_emplace(type, type);
+    if (!is_new) return entry->second;
+    const DatabaseConfig& kea = entry->second.config();
+    const ProgramResult made = run_program(
+        {"kea-admin", "db-init", type == DatabaseType::Postgres ? "pgsql" : "mysql", "-h", kea.host,
+         "-P", std::to_string(kea.port), "-u", kea.user, "-p", kea.password, "-n", kea.name},
+        // Kea 2.2 forgets the port where it runs its script.
+        {{"MYSQL_TCP_PORT", std::to_string(kea.port)}});
+    EXPECT_EQ(made.exit_code, 0) << made;
+    return entry->second;
+}
+
 class HostImport : public testing::TestWithParam<DatabaseType> {
   protected:
-    HostImport() : source_(GetParam()) {
-        const DatabaseConfig& kea = source_.config();
-        const ProgramResult made = run_program(
-            {"kea-admin", "db-init", is_postgres() ? "pgsql" : "mysql", "-h", kea.host, "-P",
-             std::to_string(kea.port), "-u", kea.user, "-p", kea.password, "-n", kea.name},
-            // Kea 2.2 forgets the port where it runs its script.
-            {{"MYSQL_TCP_PORT", std::to_string(kea.port)}});
-        EXPECT_EQ(made.exit_code, 0) << made;
+    HostImport() : source_(database_of_kea(GetParam())) {
+        for (const std::string table :
+             {"dhcp4_options", "dhcp6_options", "ipv6_reservations", "hosts"})
+            in_kea("DELETE FROM " + table);
         const auto schema = initialise_schema(target_.config(), [](const std::string&) {});
         EXPECT_TRUE(schema) << schema.error().message;
     }
@@ -67,7 +79,7 @@ class HostImport : public testing::TestWithParam<DatabaseType> {
         return report.value_or(HostReport{});
     }
 
-    ScratchDatabase source_;
+    const ScratchDatabase& source_;
     ScratchDatabase target_{DatabaseType::Sqlite};
 };
 

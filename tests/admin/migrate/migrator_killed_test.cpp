@@ -12,6 +12,7 @@
 #include "admin/migrate/step.h"
 #include "tests/admin/dying_session.h"
 #include "tests/admin/scratch_database.h"
+#include "tests/support/soak.h"
 
 namespace leasehold {
 
@@ -20,10 +21,11 @@ namespace {
 const Progress kQuiet = [](const std::string&) {};
 constexpr SchemaVersion kNewest = {kSchemaVersion, kSchemaSteps.back().oldest_compatible};
 
-/// Every so many moments of a run: all of them in ./dev soak.
+/// The upgrade is killed at every n-th moment, and each kill costs a whole migration. The soak sets
+/// LEASEHOLD_KILL_STRIDE to try them all.
 int stride() {
-    const char* wanted = std::getenv("LEASEHOLD_KILL_STRIDE");
-    return wanted == nullptr ? 7 : std::atoi(wanted);
+    if (const char* wanted = std::getenv("LEASEHOLD_KILL_STRIDE")) return std::atoi(wanted);
+    return test::is_soak() ? 7 : 37;
 }
 
 class KilledUpgrade : public testing::TestWithParam<DatabaseType> {

@@ -13,6 +13,7 @@
 #include "admin/migrate/step.h"
 #include "tests/admin/scratch_database.h"
 #include "tests/support/private_postgres.h"
+#include "tests/support/soak.h"
 
 namespace leasehold {
 
@@ -73,7 +74,7 @@ TEST_P(MigratorTest, InitialisesOnceAndReadsTheVersion) {
 }
 
 TEST_P(MigratorTest, InitialisesOnceWhenManyTryAtOnce) {
-    for (int round = 0; round < 5; ++round) {
+    for (int round = 0; round < (test::is_soak() ? 5 : 2); ++round) {
         EXPECT_EQ(succeeded_of(
                       4, [&] { return initialise_schema(database_.config(), kQuiet).has_value(); }),
                   1);
@@ -85,7 +86,7 @@ TEST_P(MigratorTest, InitialisesOnceWhenManyTryAtOnce) {
 }
 
 TEST_P(MigratorTest, MakesOneKeyWhenManyTryAtOnce) {
-    for (int round = 0; round < 3; ++round) {
+    for (int round = 0; round < (test::is_soak() ? 3 : 1); ++round) {
         initialise_first_release(database_);
         EXPECT_EQ(
             succeeded_of(4, [&] { return is_newest(upgrade_schema(database_.config(), kQuiet)); }),

@@ -156,7 +156,7 @@ class Calls {
 
 class Rows {
   public:
-    Rows(BedKind kind, unsigned rows) : kind_(kind), rows_(rows), bed_(make_bed(kind)) {}
+    Rows(BedKind kind, unsigned rows) : kind_(kind), rows_(rows), bed_(make_bench_bed(kind)) {}
 
     bool run() {
         say("\n== " + std::string(kind_ == BedKind::Postgres ? "PostgreSQL" : "MariaDB") +

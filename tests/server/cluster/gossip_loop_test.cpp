@@ -32,8 +32,9 @@ struct Node {
     std::unique_ptr<GossipLoop> loop = open();
     std::string name;
 
+    /// By default `dead_after` is so long that a node which a busy machine stalls stays a member.
     explicit Node(std::string its_name, Bytes key = kKey,
-                  std::vector<Family> families = {Family::V4})
+                  std::vector<Family> families = {Family::V4}, Duration dead_after = seconds(60))
         : name(std::move(its_name)) {
         GossipStart start;
         start.config.relationships.clear();
@@ -44,7 +45,7 @@ struct Node {
         start.self.incarnation = static_cast<std::uint64_t>(kDatabase.us);
         start.config.timing.period = milliseconds(60);
         start.config.timing.probe_timeout = milliseconds(20);
-        start.config.timing.max_response_delay = milliseconds(180);
+        start.config.timing.max_response_delay = dead_after;
         start.clock.learn(kDatabase, monotonic_now(), monotonic_now());
         start.keys = {std::move(key)};
         start.identifiers = {{Ip::v4(0xc0000201)}};
@@ -87,8 +88,9 @@ TEST(GossipLoop, FindsAnotherAndShares) {
     b.loop->meet({a.loop->endpoint()});
     EXPECT_TRUE(b.loop->wait_joined(kPatience));
     EXPECT_TRUE(comes_true([&] { return a.size() == 2 && b.size() == 2; }));
-    EXPECT_EQ(a.joined, 1);
-    EXPECT_TRUE(a.said("LEASEHOLD_CLUSTER_JOINED \"b\" at " + b.loop->endpoint().text()));
+    EXPECT_TRUE(comes_true([&] { return a.joined == 1; }));
+    EXPECT_TRUE(comes_true(
+        [&] { return a.said("LEASEHOLD_CLUSTER_JOINED \"b\" at " + b.loop->endpoint().text()); }));
     // One of the two answers each client, and both agree which.
     const auto left = a.view.current(), right = b.view.current();
     for (unsigned bucket = 0; bucket < kBuckets; ++bucket) {
@@ -109,7 +111,7 @@ TEST(GossipLoop, DividesTheClientsOfAFamilyAmongThoseThatServeIt) {
 }
 
 TEST(GossipLoop, DoesWithoutOneThatIsGone) {
-    Node a("a");
+    Node a("a", kKey, {Family::V4}, milliseconds(180));
     {
         Node b("b");
         a.loop->meet({b.loop->endpoint()});
@@ -151,7 +153,10 @@ TEST(GossipLoop, SaysThatItLeavesAndIsHeard) {
     EXPECT_TRUE(comes_true([&] { return b.loop->leave_heard(); }));
     EXPECT_TRUE(comes_true([&] { return a.size() == 1; }));
     EXPECT_TRUE(comes_true([&] { return a.said("LEASEHOLD_CLUSTER_LEFT \"b\""); }));
-    EXPECT_FALSE(a.said("SUSPECTED"));
+    // Before it left, a late answer to a probe may have made it a suspect.
+    const std::string log = a.file.text();
+    EXPECT_EQ(log.find("SUSPECTED", log.find("LEASEHOLD_CLUSTER_LEFT")), std::string::npos) << log;
+    EXPECT_FALSE(a.said("DIED"));
     // It goes on answering its share: who has not heard yet sends it clients.
     EXPECT_EQ(b.size(), 2U);
 }
@@ -181,10 +186,12 @@ TEST(GossipLoop, CountsAnotherClustersKeyAndSaysItOnce) {
     Node a("a"), other("b", Bytes(32, 0x11));
     other.loop->meet({a.loop->endpoint()});
     EXPECT_TRUE(comes_true([&] { return a.counters.value(Counter::GossipWrongKey) >= 1; }));
-    EXPECT_TRUE(
-        a.said("LEASEHOLD_CLUSTER_WRONG_KEY 1 datagram not sealed with this cluster's "
-               "key, the last from " +
-               other.loop->endpoint().text()));
+    EXPECT_TRUE(comes_true([&] {
+        return a.said(
+            "LEASEHOLD_CLUSTER_WRONG_KEY 1 datagram not sealed with this cluster's "
+            "key, the last from " +
+            other.loop->endpoint().text());
+    }));
     EXPECT_EQ(a.size(), 1U);
     // A key that is rotated opens what the old one sealed, and the other way round.
     a.loop->replace_keys({kKey, Bytes(32, 0x11)});

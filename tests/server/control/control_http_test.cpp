@@ -1,4 +1,6 @@
 // Commands over HTTP.
+#include <algorithm>
+
 #include "tests/server/control_lab.h"
 
 namespace leasehold {
@@ -210,10 +212,12 @@ TEST(ControlHttp, HasRoomForSmallCommandsWhileLargeOnesWait) {
     const HttpLab lab;
     std::vector<ControlCaller> callers;
     for (int i = 0; i < 8; ++i) begin_large_command(callers.emplace_back(lab.port));
+    // Those that are let in hear nothing before their time is up.
+    EXPECT_TRUE(
+        comes_true([&] { return std::ranges::count_if(callers, &ControlCaller::has_news) >= 4; }));
     std::size_t refused = 0;
     for (ControlCaller& caller : callers) {
-        // Those that are let in hear nothing before their time is up.
-        if (!caller.hears_soon()) continue;
+        if (!caller.has_news()) continue;
         const std::string heard = caller.hear("}");
         EXPECT_TRUE(heard.starts_with("HTTP/1.1 503 Service Unavailable\r\n")) << heard;
         EXPECT_NE(heard.find("try again in a few seconds"), std::string::npos) << heard;
@@ -223,9 +227,12 @@ TEST(ControlHttp, HasRoomForSmallCommandsWhileLargeOnesWait) {
     EXPECT_TRUE(lab.call().say(post(kAsk)).hear("]").ends_with("[" + kTold + "]"));
     // They give back what they had.
     callers.clear();
-    ControlCaller late = lab.call();
-    begin_large_command(late);
-    EXPECT_TRUE(late.say(" ").hear("}").starts_with("HTTP/1.1 400")) << "a blank is no command";
+    const auto is_let_in = [&] {
+        ControlCaller late = lab.call();
+        begin_large_command(late);
+        return late.say(" ").hear("}").starts_with("HTTP/1.1 400");  // a blank is no command
+    };
+    EXPECT_TRUE(comes_true(is_let_in));
 }
 
 }  // namespace

@@ -88,11 +88,12 @@ TEST(ControlServer, SaysSoWhereNoDescriptorIsLeft) {
         }
         std::string error = "not tried";
         for (rlim_t more = 0; more < 20 && !error.empty(); ++more) {
+            const std::uint16_t port = free_port();
             // The first numbers that are free.
             const Descriptor free(dup(0));
             const rlimit few{static_cast<rlim_t>(free.number()) + more, before.rlim_max};
             ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &few), 0);
-            error = lab.listen({unix_socket(lab.path("socket")), http_socket(free_port())});
+            error = lab.listen({unix_socket(lab.path("socket")), http_socket(port)});
             ASSERT_EQ(setrlimit(RLIMIT_NOFILE, &before), 0);
             if (error.empty()) continue;
             ++refused;

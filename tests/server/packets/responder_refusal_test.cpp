@@ -6,6 +6,7 @@
 #include "tests/server/lab.h"
 #include "tests/server/log_file.h"
 #include "tests/store/bed.h"
+#include "tests/support/soak.h"
 
 namespace leasehold {
 namespace {
@@ -52,9 +53,10 @@ TEST_P(ResponderOverStore, OneBadHostnameAmongSixtyFourCostsOneCountedDrop) {
     EXPECT_EQ(bed->rows().size(), kBatchMax - 1);
 }
 
-INSTANTIATE_TEST_SUITE_P(Every, ResponderOverStore,
-                         testing::Values(test::BedKind::Memory, test::BedKind::Sqlite,
-                                         test::BedKind::Postgres, test::BedKind::MariaDb));
+INSTANTIATE_TEST_SUITE_P(
+    Every, ResponderOverStore,
+    testing::ValuesIn(test::always_and_in_soak({test::BedKind::Memory, test::BedKind::Sqlite},
+                                               {test::BedKind::Postgres, test::BedKind::MariaDb})));
 
 }  // namespace
 }  // namespace leasehold

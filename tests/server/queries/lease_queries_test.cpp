@@ -167,7 +167,7 @@ TEST(LeaseQueries, ReadsNoFurtherThanTheRequesterDoes) {
     ASSERT_EQ(desk.serve("127.0.0.1/32", /*idle_s=*/1, /*connections=*/1), "");
     ControlCaller lazy(desk.port);
     lazy.say(kBulk);
-    EXPECT_TRUE(lazy.hears_soon());
+    EXPECT_TRUE(comes_true([&] { return lazy.has_news(); }));
     // The place is free again: it had taken nothing for a second.
     const std::string address = to_string(ip("192.0.2.10").bytes());
     EXPECT_TRUE(

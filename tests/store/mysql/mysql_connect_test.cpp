@@ -68,12 +68,8 @@ TEST(MariaDbHosts, MayCallReadOnlyByAWord) {
 
 TEST(MariaDbHosts, OneThatSwallowsPacketsLeavesTimeForTheNext) {
     const BlackHole hole;
-    const DatabaseConfig database =
-        with_hosts(on_loopback(hole.port()) + "," + on_loopback(first_port()));
-    std::string error;
-    const auto took = time_to_connect(database, milliseconds(4000), &error);
-    EXPECT_EQ(error, "");
-    EXPECT_GE(took, milliseconds(1900)) << "half of it was the first one's";
+    expect_time_left_for_second_host(
+        with_hosts(on_loopback(hole.port()) + "," + on_loopback(first_port())));
 }
 
 /// Servers refuse a host that hung up too often before the handshake (max_connect_errors).
@@ -91,6 +87,8 @@ TEST(MariaDbHosts, AreNotHungUpOn) {
     const auto before = aborted();
     constexpr int kTries = 3;
     for (int i = 0; i < kTries; ++i) EXPECT_FALSE(open_session(stranger));
+    // The server counts a failure after it has told the client.
+    EXPECT_TRUE(eventually([&] { return aborted() - before >= kTries; }));
     EXPECT_EQ(aborted() - before, kTries) << "one for each wrong password";
 }
 
@@ -122,21 +120,25 @@ TEST(MariaDbDeadline, HoldsWhileConnecting) {
     const BlackHole hole;
     const SilentPort silent;
     for (const std::uint16_t port : {hole.port(), silent.port()}) {
-        std::string error;
-        const auto took = time_to_connect(with_hosts(on_loopback(port)), milliseconds(300), &error);
-        EXPECT_LT(took, milliseconds(3000));
-        EXPECT_TRUE(has(error, on_loopback(port) + ": timeout expired")) << error;
+        expect_deadline_ends_connecting(with_hosts(on_loopback(port)));
     }
+}
+
+/// The timeouts also hold while a session is set up, and a busy machine may miss them.
+Result<std::unique_ptr<Session>> open_in_spite_of_short_timeouts(const DatabaseConfig& database) {
+    Result<std::unique_ptr<Session>> session;
+    eventually([&] { return (session = open_session(database)).has_value(); });
+    return session;
 }
 
 TEST(MariaDbTimeouts, ReadTimeoutEndsAWait) {
     DatabaseConfig database = with_hosts(on_loopback(first_port()));
     database.read_timeout_s = 1;
-    const auto session = open_session(database);
+    const auto session = open_in_spite_of_short_timeouts(database);
     ASSERT_TRUE(session) << session.error().message;
     const auto start = std::chrono::steady_clock::now();
-    EXPECT_FALSE((*session)->run_raw("SELECT SLEEP(15)"));
-    EXPECT_LT(std::chrono::steady_clock::now() - start, milliseconds(10'000));
+    EXPECT_FALSE((*session)->run_raw("SELECT SLEEP(120)"));
+    EXPECT_LT(std::chrono::steady_clock::now() - start, kHangLimit);
     EXPECT_FALSE((*session)->connected());
 }
 
@@ -144,13 +146,13 @@ TEST(MariaDbTimeouts, WriteTimeoutEndsAWaitForAServerThatDoesNotRead) {
     TcpProxy proxy(first_port());
     DatabaseConfig database = with_hosts(on_loopback(proxy.port()));
     database.write_timeout_s = 1;
-    const auto session = open_session(database);
+    const auto session = open_in_spite_of_short_timeouts(database);
     ASSERT_TRUE(session) << session.error().message;
     proxy.stall();
     const auto start = std::chrono::steady_clock::now();
     // No deadline, and more than the sockets hold.
     EXPECT_FALSE((*session)->run_raw("SELECT LENGTH('" + std::string(15'000'000, 'x') + "')"));
-    EXPECT_LT(std::chrono::steady_clock::now() - start, milliseconds(10'000));
+    EXPECT_LT(std::chrono::steady_clock::now() - start, kHangLimit);
 }
 
 TEST(MariaDbDeadline, HoldsWhenNothingIsForwardedAnyMore) {
@@ -159,10 +161,7 @@ TEST(MariaDbDeadline, HoldsWhenNothingIsForwardedAnyMore) {
     ASSERT_TRUE(session) << session.error().message;
     EXPECT_TRUE((*session)->run_raw("SELECT 1"));
     proxy.stall();
-    const auto start = std::chrono::steady_clock::now();
-    (*session)->set_deadline(start + milliseconds(200));
-    EXPECT_FALSE((*session)->run_raw("SELECT 1"));
-    EXPECT_LT(std::chrono::steady_clock::now() - start, milliseconds(2000));
+    expect_deadline_ends(**session, "SELECT 1");
 }
 
 TEST(MariaDbLimits, TooManyConnectionsSaysWhatToRaise) {

@@ -18,7 +18,7 @@ namespace {
 using namespace std::string_literals;
 
 constexpr std::uint16_t kSslOffered = 0x0800;
-constexpr int kPatienceMs = 2000;
+constexpr int kPatienceMs = 60'000;
 
 /// The first packet of a MySQL 8 server: Protocol::HandshakeV10.
 std::string greeting(std::uint16_t more_capabilities, const std::string& plugin) {

@@ -1,7 +1,7 @@
 // What only a Galera cluster does to stores at two of its nodes: apply later, refuse at COMMIT, cut
 // a node off.
 
-#include <chrono>
+#include <barrier>
 #include <thread>
 
 #include "store/sql/lease_row.h"
@@ -11,6 +11,7 @@
 #include "tests/store/contract.h"
 #include "tests/store/troubled_session.h"
 #include "tests/support/private_galera.h"
+#include "tests/support/waiting.h"
 
 namespace leasehold::test {
 namespace {
@@ -36,12 +37,10 @@ class MariaDbGalera : public ::testing::Test {
 
 /// Asks again and again until there is a row. False: it gave up.
 bool comes_soon(Session& session, const std::string& question) {
-    const auto give_up = std::chrono::steady_clock::now() + std::chrono::seconds(30);
-    while (std::chrono::steady_clock::now() < give_up) {
+    return eventually([&] {
         const auto answer = session.run_raw(question);
-        if (answer && !answer->rows.empty()) return true;
-    }
-    return false;
+        return answer && !answer->rows.empty();
+    });
 }
 
 /// The claim of one client for one address, in the transaction that the session has begun.
@@ -104,19 +103,23 @@ TEST_F(MariaDbGalera, NodesThatClaimTheSameAddressesForTheSameClientsComeToAnEnd
         return sum;
     };
     const int before = collisions();
-    const auto write = [](LeaseStore& store, unsigned shift) {
-        for (unsigned round = 0; round < 150; ++round) {
+    // Both nodes start each commit at the same moment, and go on until two commits have collided.
+    constexpr unsigned kRounds = 50, kLegsMax = 100;
+    std::barrier together(2);
+    const auto write = [&](LeaseStore& store, unsigned shift) {
+        for (unsigned round = 0; round < kRounds; ++round) {
             std::vector<Writes> batch;
             for (unsigned n = 0; n < 4; ++n) {
                 Lease lease = wish((n + round * shift) % 4, address(n));
                 lease.valid_lifetime = 0;
                 batch.push_back(claim(lease));
             }
+            together.arrive_and_wait();
             const auto outcomes = store.commit(batch);
-            ASSERT_TRUE(outcomes) << outcomes.error().message;
+            EXPECT_TRUE(outcomes) << outcomes.error().message;
         }
     };
-    {
+    for (unsigned leg = 0; leg < kLegsMax && collisions() == before && !HasFailure(); ++leg) {
         const std::jthread one([&] { write(*here_, 1); });
         const std::jthread other([&] { write(*there_, 3); });
     }
@@ -137,7 +140,8 @@ Writes delegate(unsigned n, const char* what) {
 // Neither node sees what the other has written, until it is committed.
 TEST_F(MariaDbGalera, OfTwoNodesThatLeaseAPrefixAndAPartOfItOneSucceeds) {
     SessionLog log;
-    SqlLeaseStore slow(std::make_unique<TroubledSession>(session_at(0), log), Random(7));
+    SqlLeaseStore slow(std::make_unique<TroubledSession>(session_at(0), log), Random(7),
+                       patient_options());
     const auto race = [&](const Writes& first, const Writes& second) {
         std::vector<Outcome> outcomes;
         log.before_commit = [&] {
@@ -180,11 +184,25 @@ TEST_F(MariaDbGalera, WhatAFrontendAnnouncedBeforeItDiedIsForgotten) {
 TEST_F(MariaDbGalera, ANodeThatIsCutOffIsNoDatabase) {
     const auto before = session_at(1), in_flight = session_at(1), control = session_at(1);
     ASSERT_TRUE(control->run_raw("SET SESSION wsrep_sync_wait = 0"));
+    const auto primary = session_at(0);
+    const auto set_timeouts = [&](const std::string& timeouts) {
+        for (Session* node : {control.get(), primary.get()}) {
+            const auto set =
+                node->run_raw("SET GLOBAL wsrep_provider_options = '" + timeouts + "'");
+            EXPECT_TRUE(set) << set.error().message;
+        }
+    };
     ASSERT_TRUE(in_flight->begin());
     ASSERT_TRUE(claim_at(*in_flight, wish(1, address(1))));
     ASSERT_TRUE(control->run_raw("SET GLOBAL wsrep_provider_options = 'gmcast.isolate=1'"));
-    // It does not know yet that it is alone: the commit waits for the others, and nobody knows.
-    const auto done = in_flight->commit();
+    // The node does not know yet that it is alone, so the commit waits for the other one.
+    SessionResult<void> done;
+    {
+        const std::jthread committer([&] { done = in_flight->commit(); });
+        EXPECT_TRUE(comes_soon(
+            *control, "SELECT 1 FROM information_schema.processlist WHERE info LIKE 'COMMIT%'"));
+        set_timeouts(PrivateGalera::kShortTimeouts);
+    }
     ASSERT_FALSE(done);
     EXPECT_EQ(done.error().kind, Kind::InDoubt) << done.error().message;
     EXPECT_TRUE(
@@ -196,12 +214,18 @@ TEST_F(MariaDbGalera, ANodeThatIsCutOffIsNoDatabase) {
     EXPECT_EQ(answer.error().kind, Kind::InDoubt) << answer.error().message;
     const auto refused = open_session(PrivateGalera::cluster().superuser(1, "bed"));
     EXPECT_FALSE(refused) << "a node that takes no statements is no database";
-    EXPECT_FALSE(there_->commit(std::vector{claim(2, address(2))}));
+    SqlLeaseStore cut_off(*make_session(PrivateGalera::cluster().superuser(1, "bed")), Random(7),
+                          {.deadline = seconds(1)});
+    EXPECT_FALSE(cut_off.commit(std::vector{claim(2, address(2))}));
     // The repeat of a commit in doubt goes to another node, too.
     EXPECT_EQ(here_->commit(std::vector{claim(1, address(1))})->front().kind, kApplied);
+    set_timeouts(PrivateGalera::kLongTimeouts);
     ASSERT_TRUE(control->run_raw("SET GLOBAL wsrep_provider_options = 'gmcast.isolate=0'"));
     PrivateGalera::cluster().wait_for(1, "wsrep_local_state_comment", "Synced");
-    EXPECT_EQ(there_->commit(std::vector{claim(2, address(2))})->front().kind, kApplied);
+    EXPECT_TRUE(eventually([&] {
+        const auto outcomes = cut_off.commit(std::vector{claim(2, address(2))});
+        return outcomes && outcomes->front().kind == kApplied;
+    }));
     EXPECT_EQ(bed_->rows().size(), 2U);
 }
 

@@ -6,6 +6,7 @@
 #include "store/sql/lease_row.h"
 #include "store/sql/session_factory.h"
 #include "store/statements/statements.h"
+#include "tests/store/connect_lab.h"
 #include "tests/store/contract.h"
 #include "tests/store/killed_sessions.h"
 #include "tests/support/mariadb_install.h"
@@ -40,16 +41,7 @@ TEST_F(MariaDbServer, KilledSessionsCostNoLeaseAndInventNone) {
 }
 
 TEST_F(MariaDbServer, AStatementEndsAtTheDeadlineByLosingItsConnection) {
-    const auto session = bed_->session();
-    const auto start = std::chrono::steady_clock::now();
-    session->set_deadline(start + std::chrono::milliseconds(200));
-    const auto answer = session->run_raw("SELECT SLEEP(20)");
-    EXPECT_LT(std::chrono::steady_clock::now() - start, std::chrono::seconds(5));
-    ASSERT_FALSE(answer);
-    EXPECT_EQ(answer.error().kind, SessionError::Kind::InDoubt);
-    EXPECT_NE(answer.error().message.find("no answer in time"), std::string::npos)
-        << answer.error().message;
-    EXPECT_FALSE(session->connected());
+    expect_deadline_ends(*bed_->session(), "SELECT SLEEP(120)");
 }
 
 // A frontend whose host loses its power between two statements holds no row for hours.
@@ -65,12 +57,8 @@ TEST_F(MariaDbServer, ATransactionThatIsLeftAloneLetsGoOfItsRows) {
     EXPECT_EQ(setting->rows.at(0).at(0), Cell(std::int64_t{10}));
     ASSERT_TRUE(session->run_raw("SET SESSION " + limit + " = 1"));
     const auto other = bed_->session();
-    const auto give_up = std::chrono::steady_clock::now() + std::chrono::seconds(10);
-    bool free = false;
-    while (!free && std::chrono::steady_clock::now() < give_up) {
-        free = other->run_raw("SELECT 1 FROM lease FOR UPDATE").has_value();
-    }
-    EXPECT_TRUE(free);
+    EXPECT_TRUE(
+        eventually([&] { return other->run_raw("SELECT 1 FROM lease FOR UPDATE").has_value(); }));
     const auto late = session->commit();
     ASSERT_FALSE(late);
     EXPECT_EQ(late.error().kind, SessionError::Kind::InDoubt) << late.error().message;
@@ -103,10 +91,7 @@ TEST_F(MariaDbServer, CallsByTheNameLocalhostHaveADeadlineToo) {
     config.host = "localhost";
     const auto session = open_session(config);
     ASSERT_TRUE(session) << session.error().message;
-    const auto start = std::chrono::steady_clock::now();
-    (*session)->set_deadline(start + std::chrono::milliseconds(200));
-    EXPECT_FALSE((*session)->run_raw("SELECT SLEEP(20)"));
-    EXPECT_LT(std::chrono::steady_clock::now() - start, std::chrono::seconds(5));
+    expect_deadline_ends(**session, "SELECT SLEEP(120)");
     server.run("", "DROP USER near@localhost, near@'%'");
 }
 
@@ -117,10 +102,9 @@ TEST_F(MariaDbServer, SessionsThatConnectAtOnceEachEndTheirOwnCalls) {
         threads.emplace_back([n, session = std::shared_ptr(bed_->session())] {
             const auto connected = session->connect();
             EXPECT_TRUE(connected) << connected.error().message;
-            const bool late = n % 2 == 0;
-            const auto patience = std::chrono::milliseconds(late ? 300 : 20'000);
-            session->set_deadline(std::chrono::steady_clock::now() + patience);
-            EXPECT_EQ(session->run_raw("SELECT SLEEP(1.5)").has_value(), !late);
+            if (n % 2 == 0) return expect_deadline_ends(*session, "SELECT SLEEP(120)");
+            session->set_deadline(std::chrono::steady_clock::now() + kHangLimit);
+            EXPECT_TRUE(session->run_raw("SELECT SLEEP(1.5)"));
         });
     }
 }

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <csignal>
 #include <fstream>
-#include <thread>
 
 #include "admin/migrate/migrator.h"
 #include "store/sql/sql_lease_store.h"
@@ -40,7 +39,7 @@ class Pooler {
         return config;
     }
     bool becomes_ready() const {
-        const auto give_up = std::chrono::steady_clock::now() + std::chrono::seconds(20);
+        const auto give_up = std::chrono::steady_clock::now() + kHangLimit;
         while (!why_not(database("postgres")).empty()) {
             if (ends_soon(process_) || std::chrono::steady_clock::now() > give_up) return false;
         }
@@ -64,7 +63,7 @@ TEST(PgBouncerPostgres, PoolsSessionsOfTheMigratorAndTheStore) {
     // More stores, one after the other, than the pool has sessions: what one has set up and
     // prepared is gone when the next one gets it.
     for (unsigned round = 1; round <= 8; ++round) {
-        SqlLeaseStore store(std::move(*make_session(database)), Random(7), {});
+        SqlLeaseStore store(std::move(*make_session(database)), Random(7), patient_options());
         const auto done = store.commit(std::vector{claim(round, address(round))});
         ASSERT_TRUE(done) << done.error().message;
         EXPECT_EQ(done->front().kind, kApplied);
@@ -73,8 +72,8 @@ TEST(PgBouncerPostgres, PoolsSessionsOfTheMigratorAndTheStore) {
     EXPECT_EQ(ask(database, "SHOW search_path"), "leasehold");
 }
 
-/// What was prepared and set in one server's session is asked for in another's: an error, nothing
-/// worse. Which one the server finds first is chance.
+/// What a store prepared and set in one session of the server is missing in the next one that the
+/// pooler gives it. That is an error of the call, and nothing worse.
 TEST(PgBouncerPostgres, PoolingTransactionsIsAnErrorOfTheCall) {
     const Pooler pooler("transaction");
     ASSERT_TRUE(pooler.becomes_ready()) << pooler.log();
@@ -82,26 +81,20 @@ TEST(PgBouncerPostgres, PoolingTransactionsIsAnErrorOfTheCall) {
     const auto made =
         initialise_schema(PrivatePostgres::server().superuser("lent"), [](const std::string&) {});
     ASSERT_TRUE(made) << made.error().message;
-    constexpr unsigned kStores = 4, kCalls = 20;
-    std::vector<std::string> errors(kStores);
-    std::vector<std::thread> threads;
-    for (unsigned number = 0; number < kStores; ++number) {
-        threads.emplace_back([&, number] {
-            SqlLeaseStore store(std::move(*make_session(pooler.database("lent"))), Random(number),
-                                {});
-            for (unsigned i = 0; i < kCalls; ++i) {
-                const unsigned n = number * kCalls + i;
-                const auto done = store.commit(std::vector{claim(n, address(n))});
-                if (!done) errors[number] += done.error().message + "\n";
-            }
-        });
-    }
-    for (std::thread& thread : threads) thread.join();
-    std::string all;
-    for (const std::string& some : errors) all += some;
-    EXPECT_TRUE(all.find("prepared") != std::string::npos ||
-                all.find("relation \"lease\" does not exist") != std::string::npos)
-        << all;
+    SqlLeaseStore store(std::move(*make_session(pooler.database("lent"))), Random(7),
+                        patient_options());
+    const auto first = store.commit(std::vector{claim(1, address(1))});
+    ASSERT_TRUE(first) << first.error().message;
+    // The pool has only one session so far. An open transaction keeps it from the store.
+    const auto holder = open_session(pooler.database("lent"));
+    ASSERT_TRUE(holder) << holder.error().message;
+    ASSERT_TRUE((*holder)->begin());
+    ASSERT_TRUE((*holder)->run_raw("SET LOCAL idle_in_transaction_session_timeout TO 0"));
+    const auto second = store.commit(std::vector{claim(2, address(2))});
+    ASSERT_FALSE(second);
+    const std::string& error = second.error().message;
+    EXPECT_TRUE(has(error, "prepared") || has(error, "relation \"lease\" does not exist")) << error;
+    EXPECT_EQ(ask(PrivatePostgres::server().superuser("lent"), "SELECT count(*) FROM lease"), "1");
 }
 
 }  // namespace

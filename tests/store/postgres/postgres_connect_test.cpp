@@ -60,12 +60,8 @@ TEST(PostgresHosts, MayBeIPv6) {
 
 TEST(PostgresHosts, OneThatSwallowsPacketsLeavesTimeForTheNext) {
     const BlackHole hole;
-    const DatabaseConfig database =
-        over_tcp(on_loopback(hole.port()) + "," + on_loopback(PrivatePostgres::server().port()));
-    std::string error;
-    const auto took = time_to_connect(database, milliseconds(2000), &error);
-    EXPECT_EQ(error, "");
-    EXPECT_GE(took, milliseconds(900)) << "half of it was the first one's";
+    expect_time_left_for_second_host(
+        over_tcp(on_loopback(hole.port()) + "," + on_loopback(PrivatePostgres::server().port())));
 }
 
 /// A server that lacks a setting, or does not take a value for it, serves nevertheless.
@@ -87,10 +83,7 @@ TEST(PostgresDeadline, HoldsWhileConnecting) {
     const BlackHole hole;
     const SilentPort silent;
     for (const std::uint16_t port : {hole.port(), silent.port()}) {
-        std::string error;
-        const auto took = time_to_connect(over_tcp(on_loopback(port)), milliseconds(300), &error);
-        EXPECT_LT(took, milliseconds(3000));
-        EXPECT_TRUE(has(error, on_loopback(port) + ": timeout expired")) << error;
+        expect_deadline_ends_connecting(over_tcp(on_loopback(port)));
     }
 }
 
@@ -100,7 +93,7 @@ TEST(PostgresDeadline, ConnectTimeoutHoldsWithoutOne) {
     database.connect_timeout_s = 1;
     const auto took = time_to_connect(database, std::chrono::hours(1));
     EXPECT_GE(took, milliseconds(900));
-    EXPECT_LT(took, milliseconds(10'000));
+    EXPECT_LT(took, kHangLimit);
 }
 
 TEST(PostgresDeadline, HoldsWhenNothingIsForwardedAnyMore) {
@@ -109,10 +102,7 @@ TEST(PostgresDeadline, HoldsWhenNothingIsForwardedAnyMore) {
     ASSERT_TRUE(session) << session.error().message;
     EXPECT_TRUE((*session)->run_raw("SELECT 1"));
     proxy.stall();
-    const auto start = std::chrono::steady_clock::now();
-    (*session)->set_deadline(start + milliseconds(200));
-    EXPECT_FALSE((*session)->run_raw("SELECT 1"));
-    EXPECT_LT(std::chrono::steady_clock::now() - start, milliseconds(2000));
+    expect_deadline_ends(**session, "SELECT 1");
 }
 
 TEST(PostgresTimeouts, TcpUserTimeoutIsTheSockets) {

@@ -35,10 +35,8 @@ class PostgresTls : public ::testing::Test {
         const PrivatePostgres& server = PrivatePostgres::server();
         server.run("postgres", std::string("ALTER SYSTEM SET ssl = ") + (on ? "on" : "off"));
         server.run("postgres", "SELECT pg_reload_conf()");
-        const auto give_up = std::chrono::steady_clock::now() + std::chrono::seconds(10);
-        while (ask(server.superuser("postgres"), "SHOW ssl") != (on ? "on" : "off")) {
-            ASSERT_LT(std::chrono::steady_clock::now(), give_up);
-        }
+        ASSERT_TRUE(eventually(
+            [&] { return ask(server.superuser("postgres"), "SHOW ssl") == (on ? "on" : "off"); }));
     }
 
     PostgresTls() : database_(PrivatePostgres::server().role("taylor", "t", "postgres")) {

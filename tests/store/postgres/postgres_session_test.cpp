@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "store/sql/session_factory.h"
+#include "tests/store/connect_lab.h"
 #include "tests/store/contract.h"
 #include "tests/store/killed_sessions.h"
 #include "tests/support/private_postgres.h"
@@ -19,15 +20,13 @@ class PostgresServer : public ::testing::Test {
         ASSERT_NE(bed_, nullptr);
     }
 
-    /// Looks again and again until it is so; false after ten seconds.
+    /// Waits until the condition holds. False: it never did.
     bool until(const std::string& question) {
-        const auto give_up = std::chrono::steady_clock::now() + std::chrono::seconds(10);
         const auto session = bed_->session();
-        while (std::chrono::steady_clock::now() < give_up) {
+        return eventually([&] {
             const auto answer = session->run_raw("SELECT (" + question + ")::int");
-            if (answer && answer->rows.at(0).at(0) == Cell(std::int64_t{1})) return true;
-        }
-        return false;
+            return answer && answer->rows.at(0).at(0) == Cell(std::int64_t{1});
+        });
     }
     /// Makes every commit wait for a standby that there is not, or no longer.
     void wait_for_standby(bool wait) {
@@ -36,6 +35,8 @@ class PostgresServer : public ::testing::Test {
         bed_->sql("SELECT pg_reload_conf()");
         EXPECT_TRUE(until(std::string("SELECT current_setting('synchronous_standby_names') ") +
                           (wait ? "<> ''" : "= ''")));
+        // Commits follow the setting only once the checkpointer has read it, too.
+        if (wait) bed_->sql("CHECKPOINT");
     }
 
     std::unique_ptr<Bed> bed_;
@@ -71,30 +72,34 @@ TEST_F(PostgresServer, ACommitThatWaitsForAStandbyAnswersOnceItHasIt) {
 }
 
 TEST_F(PostgresServer, AWaitForAStandbyThatIsCancelledIsNoProof) {
-    const auto store = bed_->store({.deadline = milliseconds(900)});
     wait_for_standby(true);
-    std::atomic<bool> done = false;
-    std::jthread worker([&] {
-        const auto outcomes = store->commit(std::vector{claim(1, address(1))});
-        EXPECT_FALSE(outcomes) << "nothing proves that the standby has it";
-        done = true;
-    });
     const auto canceller = bed_->session();
-    unsigned cancelled = 0;
-    while (!done) {
-        const auto answer = canceller->run_raw(
-            "SELECT pg_cancel_backend(pid)::int FROM pg_stat_activity WHERE wait_event = 'SyncRep' "
-            "AND query LIKE 'INSERT%'");
-        ASSERT_TRUE(answer) << answer.error().message;
-        cancelled += static_cast<unsigned>(answer->rows.size());
-    }
-    worker.join();
+    std::unique_ptr<LeaseStore> store;
+    const auto is_cancelled = [&](std::chrono::milliseconds deadline) {
+        store = bed_->store({.deadline = milliseconds(deadline.count())});
+        std::atomic<bool> done = false;
+        const std::jthread worker([&] {
+            const auto outcomes = store->commit(std::vector{claim(1, address(1))});
+            EXPECT_FALSE(outcomes) << "nothing proves that the standby has it";
+            done = true;
+        });
+        bool cancelled = false;
+        eventually([&] {
+            const auto answer = canceller->run_raw(
+                "SELECT pg_cancel_backend(pid)::int FROM pg_stat_activity WHERE "
+                "wait_event = 'SyncRep' AND query LIKE 'INSERT%'");
+            cancelled = cancelled || (answer && !answer->rows.empty());
+            return done.load();
+        });
+        return cancelled;
+    };
+    EXPECT_TRUE(with_growing_deadline(std::chrono::milliseconds(900), is_cancelled));
     wait_for_standby(false);
-    EXPECT_GT(cancelled, 0U);
     EXPECT_EQ(bed_->rows().size(), 1U) << "the primary shows the row, and that proves nothing";
-    const auto again = store->commit(std::vector{claim(1, address(1))});
-    ASSERT_TRUE(again) << again.error().message;
-    EXPECT_EQ(again->front().kind, kApplied);
+    EXPECT_TRUE(eventually([&] {
+        const auto again = store->commit(std::vector{claim(1, address(1))});
+        return again && again->front().kind == kApplied;
+    }));
 }
 
 TEST_F(PostgresServer, ThatDoesNotSyncItsCommitsIsToldTo) {
@@ -150,16 +155,7 @@ TEST_F(PostgresServer, AWarningAboutSomethingElseDoesNotPutACommitInDoubt) {
 }
 
 TEST_F(PostgresServer, AStatementEndsAtTheDeadlineByLosingItsConnection) {
-    const auto session = bed_->session();
-    const auto start = std::chrono::steady_clock::now();
-    session->set_deadline(start + std::chrono::milliseconds(200));
-    const auto answer = session->run_raw("SELECT pg_sleep(20)");
-    EXPECT_LT(std::chrono::steady_clock::now() - start, std::chrono::seconds(5));
-    ASSERT_FALSE(answer);
-    EXPECT_EQ(answer.error().kind, SessionError::Kind::InDoubt);
-    EXPECT_NE(answer.error().message.find("no answer in time"), std::string::npos)
-        << answer.error().message;
-    EXPECT_FALSE(session->connected());
+    expect_deadline_ends(*bed_->session(), "SELECT pg_sleep(120)");
 }
 
 TEST_F(PostgresServer, AStatementWhoseClientHungUpIsEndedByTheServer) {
@@ -180,9 +176,9 @@ TEST_F(PostgresServer, ATransactionThatIsLeftAloneLetsGoOfItsRows) {
         return session->run_raw("SELECT current_setting('" + name + "')")->rows.at(0).at(0);
     };
     EXPECT_EQ(setting("idle_in_transaction_session_timeout"), Cell(std::string("10s")));
-    ASSERT_TRUE(session->run_raw("SET idle_in_transaction_session_timeout TO '100ms'"));
     ASSERT_TRUE(session->begin());
     ASSERT_TRUE(session->run_raw("SELECT 1 FROM lease FOR UPDATE"));
+    ASSERT_TRUE(session->run_raw("SET idle_in_transaction_session_timeout TO '100ms'"));
     EXPECT_TRUE(until("SELECT count(*) = 1 FROM (SELECT 1 FROM lease FOR UPDATE SKIP LOCKED) l"));
     const auto late = session->commit();
     ASSERT_FALSE(late);

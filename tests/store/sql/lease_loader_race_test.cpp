@@ -1,6 +1,9 @@
 // Four frontends serve, and two imports load, the same few addresses and clients at once.
 
 #include <algorithm>
+#include <barrier>
+#include <chrono>
+#include <functional>
 #include <iostream>
 #include <map>
 #include <thread>
@@ -11,20 +14,22 @@
 #include "store/sql/load_plan.h"
 #include "tests/store/contract.h"
 #include "tests/store/race.h"
+#include "tests/support/soak.h"
 
 namespace leasehold::test {
 namespace {
 
 constexpr unsigned kFrontends = 4, kLoaders = 2;
-constexpr std::chrono::milliseconds kTime(2000);
-constexpr unsigned kRoundsMin = 60;
+/// A race runs in legs of so many rounds, until it has shown what its test looks for.
+constexpr unsigned kRounds = 30, kLegsMax = 100;
 
-/// SQLite hands the right to write to whoever asks at the right moment: imports, which are another
-/// process, would wait for ever for writers that never pause.
-Habits habits_on(BedKind kind) {
-    const std::chrono::milliseconds pause(kind == BedKind::Sqlite ? 20 : 0);
-    return {.time = kTime, .lifetime = 1, .one_of = 8, .pause = pause};
-}
+/// Serves the clients that the imports load, too.
+struct RacingFrontend {
+    std::unique_ptr<LeaseStore> store;
+    Random dice;
+
+    void write(Told& told) { write_once(*store, told, dice, {.lifetime = 1, .one_of = 8}); }
+};
 
 /// What is taken out of the loader's statements: then the race must find that a promise is broken.
 enum class Missing : std::uint8_t {
@@ -66,12 +71,13 @@ class Unconditional {
                                                  &statement_.mysql};
 };
 
-/// A real session on a long way, so that others write between look up and write; its statements may
-/// lack something.
+/// A real session that calls `meanwhile` between the loader's look-up and its write. Its statements
+/// may lack a condition.
 class CarelessSession final : public Session {
   public:
-    CarelessSession(std::unique_ptr<Session> inner, Missing missing)
-        : inner_(std::move(inner)), missing_(missing) {}
+    CarelessSession(std::unique_ptr<Session> inner, Missing missing,
+                    std::function<void()> meanwhile)
+        : inner_(std::move(inner)), missing_(missing), meanwhile_(std::move(meanwhile)) {}
 
     SessionResult<Answer> run(const Statement& statement,
                               std::span<const Argument> arguments) override {
@@ -79,7 +85,7 @@ class CarelessSession final : public Session {
         // What comes first in a transaction is the row that is let go.
         const bool lets_go = std::exchange(begun_, false);
         const bool careless = missing_ == (lets_go ? Missing::SeenByLetGo : Missing::SeenByLoad);
-        if (statement.writes && !in_transaction_) dawdle();
+        if (statement.writes && !in_transaction_) meanwhile_();
         if (&statement != &statements::kLoad || !careless) return inner_->run(statement, arguments);
         return inner_->run(load.statement(), arguments);
     }
@@ -89,7 +95,7 @@ class CarelessSession final : public Session {
     void set_deadline(Deadline deadline) override { inner_->set_deadline(deadline); }
     SessionResult<Answer> run_raw(std::string_view sql) override { return inner_->run_raw(sql); }
     SessionResult<void> begin() override {
-        dawdle();
+        meanwhile_();
         in_transaction_ = begun_ = true;
         return inner_->begin();
     }
@@ -103,14 +109,10 @@ class CarelessSession final : public Session {
     }
 
   private:
-    void dawdle() {
-        const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(2);
-        while (std::chrono::steady_clock::now() < end) inner_->run_raw("SELECT 1");
-    }
-
     bool in_transaction_ = false, begun_ = false;
     std::unique_ptr<Session> inner_;
     Missing missing_;
+    std::function<void()> meanwhile_;
 };
 
 using Outcomes = std::map<Loaded, std::size_t>;
@@ -124,18 +126,14 @@ class Importer {
           dice_(number),
           now_(now) {}
 
-    void load_for_a_while() {
-        const auto start = std::chrono::steady_clock::now();
-        for (unsigned rounds = 0;; ++rounds) {
-            const auto passed = std::chrono::steady_clock::now() - start;
-            if (passed > kTime && rounds >= kRoundsMin) return;
-            const DatabaseTime now = now_ + Duration{passed / std::chrono::microseconds(1)};
-            std::vector<Lease> leases;
-            for (std::uint64_t i = 0; i <= dice_.below(5); ++i) leases.push_back(some_lease(now));
-            const auto outcomes = loader_.load(leases);
-            ASSERT_TRUE(outcomes) << outcomes.error().message;
-            for (const LoadOutcome& outcome : *outcomes) ++outcomes_[outcome.kind];
-        }
+    void load_once() {
+        const auto passed = std::chrono::steady_clock::now() - start_;
+        const DatabaseTime now = now_ + Duration{passed / std::chrono::microseconds(1)};
+        std::vector<Lease> leases;
+        for (std::uint64_t i = 0; i <= dice_.below(5); ++i) leases.push_back(some_lease(now));
+        const auto outcomes = loader_.load(leases);
+        ASSERT_TRUE(outcomes) << outcomes.error().message;
+        for (const LoadOutcome& outcome : *outcomes) ++outcomes_[outcome.kind];
     }
     const Outcomes& outcomes() const { return outcomes_; }
 
@@ -155,7 +153,8 @@ class Importer {
     std::unique_ptr<Session> session_;
     LeaseLoader loader_;
     Random dice_;
-    DatabaseTime now_;
+    DatabaseTime now_;  ///< at start_
+    std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
     Lease last_ = wish(0, address(0));
     Outcomes outcomes_;
 };
@@ -218,30 +217,59 @@ Findings examine(const std::vector<Entry>& imports, const std::set<Version>& of_
 
 class Importing : public ::testing::TestWithParam<BedKind> {
   protected:
-    Findings race(Missing missing) {
-        bed_ = make_bed(GetParam());
-        told_ = std::make_unique<Told>();
+    Findings race(Missing missing, unsigned legs_min,
+                  const std::function<bool(const Findings&)>& enough) {
         start_log(*bed_, GetParam());
-        const StoreOptions options{.skew_margin = seconds(0), .deadline = seconds(20)};
+        StoreOptions options = patient_options();
+        options.skew_margin = seconds(0);
+        std::vector<RacingFrontend> frontends;
+        for (unsigned i = 0; i < kFrontends + kLoaders; ++i)
+            frontends.push_back({bed_->store(options), Random(i)});
+        std::vector<std::function<void()>> racers;
+        for (unsigned i = 0; i < kFrontends; ++i)
+            racers.emplace_back([&, i] { frontends[i].write(told_); });
         std::vector<std::unique_ptr<Importer>> imports;
         for (unsigned i = 0; i < kLoaders; ++i) {
+            // One more frontend for each import overtakes half of its writes, however the threads
+            // are scheduled.
+            const auto overtake = [this, &frontend = frontends[kFrontends + i]] {
+                if (frontend.dice.chance(1, 2)) frontend.write(told_);
+            };
             imports.push_back(std::make_unique<Importer>(
-                std::make_unique<CarelessSession>(bed_->session(), missing), bed_->now(), i));
+                std::make_unique<CarelessSession>(bed_->session(), missing, overtake), bed_->now(),
+                i));
+            racers.emplace_back([&, i] { imports[i]->load_once(); });
         }
-        {
-            std::vector<std::jthread> threads;
-            for (unsigned i = 0; i < kFrontends; ++i) {
-                threads.emplace_back([this, i, store = std::shared_ptr(bed_->store(options))] {
-                    write_for_a_while(*store, *told_, Random(i), habits_on(GetParam()));
-                });
-            }
+        for (unsigned leg = 1;; ++leg) {
+            run_leg(racers);
+            outcomes_.clear();
             for (const auto& import : imports)
-                threads.emplace_back([&import] { import->load_for_a_while(); });
+                for (const auto& [kind, count] : import->outcomes()) outcomes_[kind] += count;
+            const Findings found = examine(entries_of_imports(), told_.claims);
+            if ((leg >= legs_min && enough(found)) || leg == kLegsMax || HasFailure()) return found;
         }
-        for (const auto& import : imports)
-            for (const auto& [kind, count] : import->outcomes()) outcomes_[kind] += count;
-        const auto imports_wrote = entries_of_imports();
-        return examine(imports_wrote, told_->claims);
+    }
+
+    /// All racers start each round together. So they overlap, and none is starved of SQLite's lock.
+    static void run_leg(const std::vector<std::function<void()>>& racers) {
+        std::barrier together(static_cast<std::ptrdiff_t>(racers.size()));
+        std::vector<std::jthread> threads;
+        threads.reserve(racers.size());
+        for (const auto& racer : racers) {
+            threads.emplace_back([&] {
+                for (unsigned round = 0; round < kRounds; ++round) {
+                    together.arrive_and_wait();
+                    if (!HasFailure()) racer();
+                }
+            });
+        }
+    }
+
+    /// Each way for a frontend and an import to meet has occurred.
+    bool saw_everything(const Findings& found) {
+        return std::min({frontends_took_, told_.conflicts, found.loaded, found.extended,
+                         found.let_go, found.held, outcomes_[Loaded::Kept],
+                         outcomes_[Loaded::Taken]}) > 0;
     }
 
     /// The frontends know what they wrote (EightWriters); the rest is the imports'.
@@ -250,29 +278,30 @@ class Importing : public ::testing::TestWithParam<BedKind> {
         for (const Entry& entry : read_entries(*bed_)) {
             const Version now(entry.row.address, entry.row.write_id);
             const Version before(entry.row.address, entry.before ? entry.before->write_id : 0);
-            if (told_->claims.contains(now)) {
+            if (told_.claims.contains(now)) {
                 if (entry.before && !entry.row.owner.empty() &&
                     entry.before->owner != entry.row.owner) {
                     EXPECT_LE(entry.before->expires_at, entry.row.changed_at);
                     ++frontends_took_;
                 }
-            } else if (!told_->changes.contains(before)) {
+            } else if (!told_.changes.contains(before)) {
                 imports.push_back(entry);
             }
         }
         return imports;
     }
 
-    std::unique_ptr<Bed> bed_;
-    std::unique_ptr<Told> told_;
+    std::unique_ptr<Bed> bed_ = make_bed(GetParam());
+    Told told_;
     Outcomes outcomes_;
     std::size_t frontends_took_ = 0;
 };
 
 TEST_P(Importing, UnderTrafficBreaksNoPromise) {
-    const Findings found = race(Missing::Nothing);
-    std::cout << "frontends: " << told_->claims.size() << " claims, " << told_->changes.size()
-              << " changes, " << told_->conflicts << " conflicts; imports: " << found.loaded
+    const Findings found = race(Missing::Nothing, is_soak() ? 20 : 2,
+                                [&](const Findings& so_far) { return saw_everything(so_far); });
+    std::cout << "frontends: " << told_.claims.size() << " claims, " << told_.changes.size()
+              << " changes, " << told_.conflicts << " conflicts; imports: " << found.loaded
               << " loaded, " << found.extended << " extended, " << found.held << " held, "
               << found.let_go << " let go, " << found.followed << " followed; kept "
               << outcomes_[Loaded::Kept] << ", taken " << outcomes_[Loaded::Taken] << ", moved "
@@ -291,21 +320,14 @@ TEST_P(Importing, UnderTrafficBreaksNoPromise) {
     std::ranges::sort(owners);
     EXPECT_EQ(std::ranges::adjacent_find(owners), owners.end()) << "a client has two rows";
 
-    EXPECT_GT(frontends_took_, 0U);
-    EXPECT_GT(told_->conflicts, 0U);
-    for (const std::size_t happened : {found.loaded, found.extended, found.let_go, found.held,
-                                       outcomes_[Loaded::Kept], outcomes_[Loaded::Taken]}) {
-        EXPECT_GT(happened, 0U);
-    }
+    EXPECT_TRUE(saw_everything(found));
 }
 
-/// A broken promise is a matter of luck: a few races at most.
 class CarelessImporting : public Importing {
   protected:
     std::size_t broken_promises(Missing missing) {
-        std::size_t broken = 0;
-        for (unsigned races = 0; races < 5 && broken == 0; ++races) broken = race(missing).broken();
-        return broken;
+        return race(missing, 1, [](const Findings& so_far) { return so_far.broken() > 0; })
+            .broken();
     }
 };
 
@@ -319,11 +341,13 @@ TEST_P(CarelessImporting, BreaksThePromiseOnceARowIsLetGoUnseen) {
 }
 
 INSTANTIATE_TEST_SUITE_P(, CarelessImporting,
-                         ::testing::Values(BedKind::Sqlite, BedKind::Postgres, BedKind::MariaDb),
+                         ::testing::ValuesIn(always_and_in_soak(
+                             {BedKind::Sqlite}, {BedKind::Postgres, BedKind::MariaDb})),
                          bed_name);
 INSTANTIATE_TEST_SUITE_P(, Importing,
-                         ::testing::Values(BedKind::Sqlite, BedKind::Postgres, BedKind::MariaDb,
-                                           BedKind::MariaDbGalera),
+                         ::testing::ValuesIn(always_and_in_soak({BedKind::Sqlite, BedKind::Postgres,
+                                                                 BedKind::MariaDb},
+                                                                {BedKind::MariaDbGalera})),
                          bed_name);
 
 }  // namespace

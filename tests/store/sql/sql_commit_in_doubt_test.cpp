@@ -3,6 +3,7 @@
 #include "store/sql/sql_lease_store.h"
 #include "tests/store/contract.h"
 #include "tests/store/troubled_session.h"
+#include "tests/support/waiting.h"
 
 namespace leasehold::test {
 namespace {
@@ -11,7 +12,7 @@ class InDoubt : public SqlContract {
   protected:
     void SetUp() override {
         SqlContract::SetUp();
-        store_ = troubled({});
+        store_ = troubled(patient_options());
     }
     std::unique_ptr<LeaseStore> troubled(StoreOptions options) {
         return std::make_unique<SqlLeaseStore>(
@@ -95,9 +96,8 @@ TEST_P(InDoubt, ALossThatNeverEndsIsAnErrorAndNeverApplied) {
     next_commits(Trouble::None, 0);
     // A busy machine may need more than one deadline to connect again.
     Result<std::vector<Outcome>> later = fail("not tried");
-    for (int i = 0; i < 20 && !later; ++i) {
-        later = store_->commit(std::vector<Writes>{claim(1, address(1))});
-    }
+    eventually(
+        [&] { return (later = store_->commit(std::vector{claim(1, address(1))})).has_value(); });
     ASSERT_TRUE(later) << "the store comes back by itself: " << later.error().message;
     EXPECT_EQ(later->front().kind, kApplied);
 }
@@ -132,7 +132,7 @@ TEST_P(InDoubt, WhatALaterWriterTookMeanwhileIsAConflict) {
     };
     auto thief = std::make_unique<Thief>(bed_->session(), *bed_);
     store_ = std::make_unique<SqlLeaseStore>(
-        std::make_unique<TroubledSession>(std::move(thief), log_), Random(3));
+        std::make_unique<TroubledSession>(std::move(thief), log_), Random(3), patient_options());
     next_commits(Trouble::BeforeCommit, 1);
     EXPECT_EQ(kind_of(claim(1, address(1))), kConflict);
     EXPECT_EQ(row_at(address(1))->owner, wish(2, address(1)).owner);

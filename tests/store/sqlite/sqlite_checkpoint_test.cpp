@@ -10,12 +10,14 @@
 #include <condition_variable>
 #include <csignal>
 #include <cstdlib>
+#include <functional>
 #include <mutex>
 #include <thread>
 
 #include "base/random.h"
 #include "tests/store/checkpoint_ear.h"
 #include "tests/store/contract.h"
+#include "tests/support/soak.h"
 
 namespace leasehold::test {
 namespace {
@@ -73,6 +75,10 @@ class Progress {
         }
         changed_.notify_all();
     }
+    std::size_t batches() {
+        const std::lock_guard lock(mutex_);
+        return batches_;
+    }
     /// Waits for so many commits of others, but not for long: they may have to wait for us.
     void wait_for_others(std::size_t batches) {
         constexpr std::chrono::milliseconds kPatience(30);
@@ -87,11 +93,11 @@ class Progress {
     std::size_t batches_ = 0;
 };
 
-/// Claims new addresses until then; how many it was told are its own.
-std::size_t write_until(LeaseStore& store, unsigned first, steady_clock::time_point end,
+/// Claims new addresses until `over`. Returns how many it got.
+std::size_t write_until(LeaseStore& store, unsigned first, const std::function<bool()>& over,
                         Progress& progress) {
     std::size_t applied = 0;
-    for (unsigned n = first; steady_clock::now() < end; n += kBatch) {
+    for (unsigned n = first; !over(); n += kBatch) {
         const auto done = store.commit(claims_from(n));
         EXPECT_TRUE(done) << done.error().message;
         if (!done) break;
@@ -105,7 +111,7 @@ std::size_t write_until(LeaseStore& store, unsigned first, steady_clock::time_po
 // minutes.
 TEST(SqliteCheckpoint, LosesNothingOfWhatSeveralWritersCommitted) {
     const char* given = std::getenv("LEASEHOLD_CHECKPOINT_SECONDS");
-    const auto end = steady_clock::now() + std::chrono::seconds(given ? std::atoi(given) : 2);
+    const auto end = steady_clock::now() + std::chrono::seconds(given ? std::atoi(given) : 0);
     Progress progress;
     std::atomic<unsigned> checkpoints = 0;
     const CheckpointEar ear([&] {
@@ -114,15 +120,22 @@ TEST(SqliteCheckpoint, LosesNothingOfWhatSeveralWritersCommitted) {
     });
     const auto bed = make_bed(BedKind::Sqlite);
     std::atomic<std::size_t> applied = 0;
+    const unsigned checkpoints_min = is_soak() ? 30 : 5;
+    const auto over = [&] {
+        constexpr std::size_t kLeasesMax = 2'000'000;  // ends the test if there are no checkpoints
+        const bool enough =
+            checkpoints >= checkpoints_min || progress.batches() * kBatch > kLeasesMax;
+        return enough && steady_clock::now() >= end;
+    };
     {
         std::vector<std::jthread> writers;
         for (unsigned number = 0; number < kWriters; ++number) {
             writers.emplace_back([&, number, store = std::shared_ptr(bed->store())] {
-                applied += write_until(*store, number << 22U, end, progress);
+                applied += write_until(*store, number << 22U, over, progress);
             });
         }
     }
-    EXPECT_GT(checkpoints, 0U);
+    EXPECT_GE(checkpoints, checkpoints_min);
     EXPECT_EQ(integrity(*bed), "ok");
     EXPECT_EQ(bed->sql("SELECT count(*) FROM lease").rows.at(0).at(0),
               Cell(static_cast<std::int64_t>(applied)));
