@@ -7,6 +7,7 @@
 #include "admin/migrate/sql_split.h"
 #include "tests/admin/dying_session.h"
 #include "tests/admin/scratch_database.h"
+#include "tests/support/soak.h"
 
 namespace leasehold {
 
@@ -215,7 +216,8 @@ TEST_P(MigrationTest, WaitsForAnotherMigrationAndSaysSo) {
 }
 
 INSTANTIATE_TEST_SUITE_P(On, KilledMigration,
-                         testing::Values(DatabaseType::Sqlite, DatabaseType::Postgres),
+                         testing::ValuesIn(test::always_and_in_soak({DatabaseType::Sqlite},
+                                                                    {DatabaseType::Postgres})),
                          kind_of_database);
 INSTANTIATE_TEST_SUITE_P(On, MigrationTest,
                          testing::Values(DatabaseType::Sqlite, DatabaseType::Postgres,

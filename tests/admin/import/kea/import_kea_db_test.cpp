@@ -11,6 +11,7 @@
 #include "tests/admin/scratch_database.h"
 #include "tests/support/private_mariadb.h"
 #include "tests/support/private_postgres.h"
+#include "tests/support/soak.h"
 
 namespace leasehold {
 
@@ -291,12 +292,12 @@ std::string name_of_kea(const testing::TestParamInfo<Kea>& kea) {
     return server + kReleases[static_cast<std::size_t>(kea.param.release)];
 }
 
-INSTANTIATE_TEST_SUITE_P(Databases, KeaImport,
-                         testing::Values(Kea{DatabaseType::Postgres, KeaRelease::Kea16},
-                                         Kea{DatabaseType::Postgres, KeaRelease::Kea30},
-                                         Kea{DatabaseType::MySql, KeaRelease::Kea22},
-                                         Kea{DatabaseType::MySql, KeaRelease::Kea30}),
-                         name_of_kea);
+INSTANTIATE_TEST_SUITE_P(
+    Databases, KeaImport,
+    testing::ValuesIn(test::always_and_in_soak<Kea>(
+        {{DatabaseType::Postgres, KeaRelease::Kea16}, {DatabaseType::MySql, KeaRelease::Kea30}},
+        {{DatabaseType::Postgres, KeaRelease::Kea30}, {DatabaseType::MySql, KeaRelease::Kea22}})),
+    name_of_kea);
 
 /// The program, from Kea's database into one of each kind.
 class KeaImportProgram : public testing::TestWithParam<DatabaseType> {};
