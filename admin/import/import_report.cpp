@@ -10,7 +10,7 @@ namespace {
 
 struct ReportColumn {
     const char* name;
-    std::uint64_t ImportCounts::*count;
+    std::uint64_t ImportCounts::* count;
 };
 
 constexpr ReportColumn kReportColumns[] = {

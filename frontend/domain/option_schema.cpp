@@ -18,13 +18,11 @@ std::optional<OptionDef> OptionSchema::find_if(std::string_view space, Matches m
 }
 
 std::optional<OptionDef> OptionSchema::find(std::string_view space, std::uint16_t code) const {
-    return find_if(
-        space, [&](const CustomOption& option) { return option.code == code; }, code);
+    return find_if(space, [&](const CustomOption& option) { return option.code == code; }, code);
 }
 
 std::optional<OptionDef> OptionSchema::find(std::string_view space, std::string_view name) const {
-    return find_if(
-        space, [&](const CustomOption& option) { return option.name == name; }, name);
+    return find_if(space, [&](const CustomOption& option) { return option.name == name; }, name);
 }
 
 std::vector<std::string_view> OptionSchema::names_of(std::string_view space) const {

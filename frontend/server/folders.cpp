@@ -85,7 +85,7 @@ Result<void> make_all(const std::vector<Need>& needs) {
 
 /// The kernel's own file systems take no folders.
 bool takes_no_folder(const fs::path& folder) {
-    struct statfs found {};
+    struct statfs found{};
     if (statfs(folder.c_str(), &found) != 0) return false;
     return found.f_type == PROC_SUPER_MAGIC || found.f_type == SYSFS_MAGIC;
 }

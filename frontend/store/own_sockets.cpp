@@ -124,7 +124,7 @@ std::vector<OwnSocket> own_sockets_to(const std::string& host, std::uint16_t por
         const std::string name = entries->path().filename();
         int descriptor = -1;
         std::from_chars(name.data(), name.data() + name.size(), descriptor);
-        struct stat about {};
+        struct stat about{};
         if (Knocking::all().descriptors.contains(descriptor)) continue;
         if (descriptor < 0 || !leads_to(descriptor, host, port)) continue;
         if (fstat(descriptor, &about) == 0) found.push_back({about.st_ino, descriptor});

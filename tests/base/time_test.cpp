@@ -16,12 +16,10 @@ TEST(Time, AddingSaturatesAtTheEndOfTime) {
 
 /// Can one be compared with the other, or the time between them be told?
 template <class One, class Other>
-constexpr bool kMix = requires(One one, Other other) {
-    one < other;
-}
-|| requires(One one, Other other) { one == other; }
-|| requires(One one, Other other) { one - other; }
-|| std::is_convertible_v<One, Other> || std::is_convertible_v<Other, One>;
+constexpr bool kMix = requires(One one, Other other) { one < other; } ||
+                      requires(One one, Other other) { one == other; } ||
+                      requires(One one, Other other) { one - other; } ||
+                      std::is_convertible_v<One, Other> || std::is_convertible_v<Other, One>;
 
 // Promise P5: no host's clock gets into a lease.
 TEST(Time, OfDifferentClocksDoesNotMix) {

@@ -39,7 +39,7 @@ std::vector<std::string> examples(const std::string& folder) {
 }
 
 void load_each(const std::vector<std::string>& files,
-               std::shared_ptr<const Config> LoadedConfig::*config) {
+               std::shared_ptr<const Config> LoadedConfig::* config) {
     const ReadFile read = [](const std::string& path) -> Result<std::string> {
         return text_of(path);
     };

@@ -17,7 +17,7 @@ Config with_lease_file(const std::string& file) {
 }
 
 mode_t mode_of(const std::string& folder) {
-    struct stat found {};
+    struct stat found{};
     return stat(folder.c_str(), &found) == 0 ? found.st_mode & 0777U : 0;
 }
 

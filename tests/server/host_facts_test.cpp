@@ -46,7 +46,7 @@ TEST(HostFacts, KnowAFileByTwoNames) {
 bool is_locked(const std::string& file) {
     const pid_t asks = fork();
     if (asks == 0) {
-        struct flock lock {};
+        struct flock lock{};
         lock.l_type = F_WRLCK;
         const int descriptor = open(file.c_str(), O_RDWR | O_CLOEXEC);
         const bool known = descriptor >= 0 && fcntl(descriptor, F_GETLK, &lock) == 0;

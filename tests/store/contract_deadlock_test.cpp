@@ -44,9 +44,8 @@ TEST_P(Deadlock, IsEndedAndTheBatchIsWrittenAfterAll) {
     std::vector<Outcome> outcomes;
     {
         // Sorted by address: it has the first row, and waits for the second.
-        const std::jthread writer([&] {
-            outcomes = commit({claim(1, address(1)), claim(2, address(2))});
-        });
+        const std::jthread writer(
+            [&] { outcomes = commit({claim(1, address(1)), claim(2, address(2))}); });
         wait_until_somebody_waits(*observer);
         if (other->run_raw(touch("0a000001"))) {
             EXPECT_TRUE(other->commit());

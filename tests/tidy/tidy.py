@@ -215,13 +215,13 @@ def check_unnamed(root, files):
 def check_format(root, files):
     """One finding per file. Starting clang-format costs more than a file: each process gets many."""
     def unformatted(paths):
-        run = subprocess.run(["clang-format-14", "--dry-run", "-Werror", *paths], cwd=root,
+        run = subprocess.run(["clang-format-19", "--dry-run", "-Werror", *paths], cwd=root,
                              capture_output=True, text=True, check=False)
         found = {}
         for path, line in re.findall(r"^(.+?):(\d+):\d+: error", run.stderr, re.MULTILINE):
             found.setdefault(path, int(line))
         if run.returncode != 0 and not found:
-            sys.exit(f"clang-format-14: {run.stderr[:1000]}")
+            sys.exit(f"clang-format-19: {run.stderr[:1000]}")
         return found.items()
 
     processes = os.cpu_count() or 1

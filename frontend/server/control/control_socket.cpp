@@ -56,7 +56,7 @@ Descriptor new_socket(int family) {
 
 /// What a program that ended without removing it left behind goes; what somebody needs stays.
 Result<void> clear_path(const std::string& path) {
-    struct stat found {};
+    struct stat found{};
     if (lstat(path.c_str(), &found) != 0) return {};
     if (!S_ISSOCK(found.st_mode)) {
         return fail(
@@ -93,12 +93,12 @@ bool same_place(const ControlSocketConfig& left, const ControlSocketConfig& righ
 
 ControlSocket::ControlSocket(Descriptor descriptor, std::string path)
     : descriptor_(std::move(descriptor)), path_(std::move(path)) {
-    struct stat own {};
+    struct stat own{};
     if (!path_.empty() && lstat(path_.c_str(), &own) == 0) file_ = own.st_ino;
 }
 
 ControlSocket::~ControlSocket() {
-    struct stat found {};
+    struct stat found{};
     if (path_.empty() || lstat(path_.c_str(), &found) != 0) return;
     if (found.st_ino == file_ && S_ISSOCK(found.st_mode)) unlink(path_.c_str());
 }

@@ -21,7 +21,7 @@ Result<std::shared_ptr<context>> control_tls(const ControlSocketConfig& socket) 
     };
     made->set_options(context::default_workarounds | context::no_tlsv1 | context::no_tlsv1_1,
                       error);
-    struct stat found {};
+    struct stat found{};
     const std::string& anchor = socket.trust_anchor;
     const bool folder = stat(anchor.c_str(), &found) == 0 && S_ISDIR(found.st_mode);
     folder ? made->add_verify_path(anchor, error) : made->load_verify_file(anchor, error);

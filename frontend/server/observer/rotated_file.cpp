@@ -22,13 +22,13 @@ constexpr mode_t kMode = 0640;
 
 /// Where the log is not a file of its own: /dev/stdout, a pipe.
 bool is_plain_file(const std::string& path) {
-    struct stat found {};
+    struct stat found{};
     return !path.starts_with("/dev/") && !path.starts_with("/proc/") &&
            stat(path.c_str(), &found) == 0 && S_ISREG(found.st_mode);
 }
 
 Descriptor open_file(const std::string& path) {
-    struct stat found {};
+    struct stat found{};
     // A named pipe opened for reading, too, needs no reader to be there, now or later.
     const bool pipe = stat(path.c_str(), &found) == 0 && S_ISFIFO(found.st_mode);
     Descriptor file(
@@ -86,7 +86,7 @@ std::size_t RotatedFile::fitting(const LogLines& lines, std::size_t first, std::
 
 /// Others may write to it, or cut it.
 void RotatedFile::look_at_size() {
-    struct stat found {};
+    struct stat found{};
     if (fstat(file_.number(), &found) == 0) size_ = static_cast<std::uint64_t>(found.st_size);
 }
 
@@ -95,8 +95,7 @@ std::string RotatedFile::version(std::uint32_t number) const {
 }
 
 bool RotatedFile::rotate() {
-    struct stat ours {
-    }, found{};
+    struct stat ours{}, found{};
     // Whoever else writes to this file waits, and finds another one in its place.
     flock(file_.number(), LOCK_EX);
     if (fstat(file_.number(), &ours) != 0) return false;

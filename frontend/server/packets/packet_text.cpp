@@ -37,8 +37,7 @@ std::string text_of(const Ia& ia) {
 
 std::string one_line(std::string text) {
     if (text.size() > kContentMax) text.replace(kContentMax, text.npos, " ...");
-    std::ranges::replace_if(
-        text, [](char c) { return c == '\n' || c == '\t'; }, ' ');
+    std::ranges::replace_if(text, [](char c) { return c == '\n' || c == '\t'; }, ' ');
     return printable(text);
 }
 

@@ -90,7 +90,7 @@ Result<void> replace_file(const std::string& path, std::string_view text) {
     const std::filesystem::path found = std::filesystem::canonical(path, missing);
     const std::string name = missing ? path : found.string();
     const std::string what = "cannot write " + name;
-    struct stat old {};
+    struct stat old{};
     const bool exists = stat(name.c_str(), &old) == 0;
     std::string next = name + ".XXXXXX";
     const Descriptor file(mkstemp(next.data()));

@@ -31,7 +31,7 @@ Result<Signals> Signals::open() {
     for (const int signal : {SIGTERM, SIGINT, SIGHUP}) sigaddset(&ours, signal);
     // Whoever reads our output, or asks us something, may go: write() says so.
     signal(SIGPIPE, SIG_IGN);
-    struct sigaction last_lines {};
+    struct sigaction last_lines{};
     last_lines.sa_handler = crash;
     last_lines.sa_flags = SA_RESETHAND;
     for (const int each : {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL}) {

@@ -52,7 +52,7 @@ Result<Read> read_rows(Answer answer) {
 template <class Column>
 class RowsBy {
   public:
-    RowsBy(const std::vector<Lease>& rows, Column Lease::*column) : column_(column) {
+    RowsBy(const std::vector<Lease>& rows, Column Lease::* column) : column_(column) {
         sorted_.reserve(rows.size());
         for (const Lease& row : rows) sorted_.push_back(&row);
         std::ranges::sort(sorted_, {}, key());
@@ -67,7 +67,7 @@ class RowsBy {
         return [column = column_](const Lease* row) -> const Column& { return row->*column; };
     }
 
-    Column Lease::*column_;
+    Column Lease::* column_;
     std::vector<const Lease*> sorted_;
 };
 

@@ -24,7 +24,7 @@ TEST(ControlUnix, AnswersOneCommandAndCloses) {
 TEST(ControlUnix, IsForItsOwnerAndGroup) {
     ControlLab lab;
     ASSERT_EQ(lab.listen({unix_socket(lab.path("socket"))}), "");
-    struct stat found {};
+    struct stat found{};
     ASSERT_EQ(stat(lab.path("socket").c_str(), &found), 0);
     EXPECT_EQ(found.st_mode & 0777U, 0660U);
 }

@@ -86,7 +86,7 @@ TEST(RotatedFile, FollowsWhoeverElseRotatesIt) {
 TEST(RotatedFile, IsForItsOwnerAndGroupWhateverTheUmaskIs) {
     const Folder folder;
     const auto mode = [&](const std::string& version) {
-        struct stat found {};
+        struct stat found{};
         stat((folder.file + version).c_str(), &found);
         return found.st_mode & 0777U;
     };

@@ -14,7 +14,7 @@ namespace leasehold {
 namespace {
 
 mode_t mode_of(const std::string& path) {
-    struct stat found {};
+    struct stat found{};
     EXPECT_EQ(stat(path.c_str(), &found), 0);
     return found.st_mode & 07777;
 }

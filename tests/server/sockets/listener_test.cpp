@@ -18,9 +18,7 @@ struct Host {
     LogFile file;
     Sockets sockets{Family::V4, kPort};
     Listener listener{sockets,
-                      [this] {
-                          return Result<std::vector<Interface>>(std::vector{fit, broken});
-                      },
+                      [this] { return Result<std::vector<Interface>>(std::vector{fit, broken}); },
                       file.log()};
 
     Host() {
