@@ -50,6 +50,17 @@ class HostImport : public testing::TestWithParam<DatabaseType> {
         return is_postgres() ? "'\\x" + hex + "'::bytea" : "x'" + hex + "'";
     }
 
+    /// Since Kea 2.4, MySQL holds reserved IPv6 addresses in binary.
+    std::string address6(const std::string& text) const {
+        const bool binary =
+            !is_postgres() &&
+            source_.value(
+                "SELECT count(*) FROM information_schema.columns WHERE table_schema = DATABASE() "
+                "AND table_name = 'ipv6_reservations' AND column_name = 'address' "
+                "AND data_type = 'binary'") == "1";
+        return binary ? "INET6_ATON('" + text + "')" : "'" + text + "'";
+    }
+
     void in_kea(const std::string& sql) const {
         const auto session = source_.session();
         // Our own sessions look for Leasehold's tables.
@@ -190,9 +201,9 @@ TEST_P(HostImport, BringsWhatIsReservedOfIpv6) {
         "INSERT INTO hosts (host_id, dhcp_identifier_type, dhcp_identifier, dhcp6_subnet_id) "
         "VALUES (2, 0, " +
         octets("020000000001") + ", 8)");
-    in_kea(
-        "INSERT INTO ipv6_reservations (address, prefix_len, type, host_id) VALUES "
-        "('2001:db8::1', 128, 0, 1), ('2001:db8:100::', 56, 2, 1)");
+    in_kea("INSERT INTO ipv6_reservations (address, prefix_len, type, host_id) VALUES (" +
+           address6("2001:db8::1") + ", 128, 0, 1), (" + address6("2001:db8:100::") +
+           ", 56, 2, 1)");
     in_kea(
         "INSERT INTO dhcp6_options (host_id, scope_id, code, space, formatted_value, persistent) "
         "VALUES (1, 3, 23, 'dhcp6', '2001:db8::53', false)");
