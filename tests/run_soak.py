@@ -5,13 +5,12 @@ With the defaults it takes more than a day on two cores, most of it for fuzzing.
 """
 import argparse
 import dataclasses
-import signal
 import sys
 import time
 from collections.abc import Iterator
 
 from runner.counting import Tally, own_network
-from runner.process import BIN, ROOT, Command, interrupt_all, run
+from runner.process import BIN, ROOT, Command, interrupt_all, interrupt_by_signals, run
 from runner.suites import PYTHON, unit_folders
 
 HOUR = 3600
@@ -149,7 +148,7 @@ def parse_options() -> Options:
 def main() -> int:
     options = parse_options()
     parts = options.parts or list(PARTS)
-    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    interrupt_by_signals()
     tally = Tally()
     try:
         if set(parts) - WITHOUT_RELEASE_BUILD and not passes("build", Step("everything", ["./dev", "build"], 2 * HOUR)):

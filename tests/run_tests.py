@@ -14,11 +14,11 @@ import argparse
 import contextlib
 import os
 import shutil
-import signal
 import sys
 import tempfile
 from collections.abc import Iterator
 
+from runner.process import interrupt_by_signals
 from runner.schedule import Schedule
 from runner.suites import FAST, SUITES, Choice, UsageError, parse_words
 
@@ -30,8 +30,8 @@ MEMORY_DISK_BYTES_MIN = 8 << 30
 def scratch_in_memory() -> Iterator[None]:
     """Moves temporary folders to memory if there is room, so that no test's database waits for a busy disk. Tests
     kill processes, never the machine, so they cannot tell the difference."""
-    if "TMPDIR" in os.environ or not os.access(MEMORY_DISK, os.W_OK) or os.statvfs(MEMORY_DISK).f_flag & os.ST_NOEXEC \
-            or shutil.disk_usage(MEMORY_DISK).free < MEMORY_DISK_BYTES_MIN:
+    usable = os.access(MEMORY_DISK, os.W_OK) and not os.statvfs(MEMORY_DISK).f_flag & os.ST_NOEXEC
+    if not usable or shutil.disk_usage(MEMORY_DISK).free < MEMORY_DISK_BYTES_MIN or os.environ.keys() & {"TMPDIR", "LAB_KEEP"}:
         yield
         return
     with tempfile.TemporaryDirectory(prefix="lh.", dir=MEMORY_DISK, ignore_cleanup_errors=True) as folder:
@@ -53,7 +53,7 @@ def main() -> int:
                  for name, suite in SUITES.items() if name in chosen}
     except UsageError as error:
         parser.error(str(error))
-    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    interrupt_by_signals()
     # The package and the image must hold optimised programs.
     schedule = Schedule(plans, quick=all(chosen.values()) and not chosen.keys() & {"package", "compose"})
     try:

@@ -16,9 +16,16 @@ mirror() {
 [[ -n $(mirror) ]] || apt-get update --quiet=2
 [[ -n $(mirror) ]] || fail "apt knows no Debian mirror: add one to this machine's sources"
 
-# debootstrap does not know releases that are newer than itself by name, but all use the script of sid.
+# debootstrap cannot continue an interrupted installation.
+[[ ! -e $root/.begun ]] || rm -rf --one-file-system "$root"
 mkdir -p "$root"
-debootstrap --variant=minbase "$release" "$root" "$(mirror)" /usr/share/debootstrap/scripts/sid >"$root.log" 2>&1 || {
+[[ -z $(ls -A "$root") ]] || fail "$root holds other files: name a new or empty folder"
+touch "$root/.begun"
+
+# debootstrap does not know releases that are newer than itself by name, but all use the script of sid. It mounts /proc
+# in the folder; a namespace makes sure that this mount ends with it.
+unshare --mount debootstrap --variant=minbase "$release" "$root" "$(mirror)" /usr/share/debootstrap/scripts/sid \
+    >"$root.log" 2>&1 || {
     tail -n 20 "$root.log" >&2
     fail "debootstrap could not install $release (its whole output: $root.log)"
 }

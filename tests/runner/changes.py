@@ -11,7 +11,7 @@ def _git(*arguments: str) -> list[str]:
 
 
 def changed_files() -> set[str]:
-    """The files that differ from origin/main. If none do, as in a fresh clone, those of the last commit."""
+    """New files, and those that differ from origin/main. If none differ, as in a fresh clone, those of the last commit."""
     base = _git("merge-base", "HEAD", "origin/main") or ["HEAD"]
-    changed = _git("diff", "--name-only", base[0]) + _git("ls-files", "--others", "--exclude-standard")
-    return set(changed or _git("diff", "--name-only", "HEAD~1", "HEAD"))
+    changed = _git("diff", "--name-only", base[0]) or _git("diff", "--name-only", "HEAD~1", "HEAD")
+    return {*changed, *_git("ls-files", "--others", "--exclude-standard")}

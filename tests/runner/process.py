@@ -34,6 +34,12 @@ def _signal_group(group: int, number: int) -> None:
         os.killpg(group, number)
 
 
+def interrupt_by_signals() -> None:
+    """Makes SIGTERM and a closed terminal act like Ctrl-C."""
+    for number in (signal.SIGTERM, signal.SIGHUP):
+        signal.signal(number, signal.default_int_handler)
+
+
 def interrupt_all() -> None:
     """Asks every running program to end, and starts no more."""
     _interrupted.set()

@@ -12,7 +12,6 @@ import argparse
 import concurrent.futures
 import os
 import resource
-import shutil
 import signal
 import subprocess
 import sys
@@ -28,6 +27,8 @@ from lab.programs import missing  # noqa: E402
 
 # With more failures than this, a second try would only delay the report.
 AGAIN_MAX = 4
+
+running_cases = set()
 
 
 def run_in_process(case):
@@ -49,6 +50,7 @@ def run_bounded(case):
     with subprocess.Popen(["setpriv", "--pdeathsig", "TERM", sys.executable, __file__, "--only", case.name],
                           stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                           errors="replace", start_new_session=True) as child:
+        running_cases.add(child)
         try:
             said = child.communicate(timeout=case.seconds)[0]
         except subprocess.TimeoutExpired:
@@ -60,6 +62,7 @@ def run_bounded(case):
                 child.kill()
                 said = child.communicate()[0]
             said += f"\nstopped: longer than {case.seconds} s"
+    running_cases.discard(child)
     return child.returncode == 0, time.monotonic() - start, said
 
 
@@ -81,9 +84,11 @@ def failures_of(cases, jobs):
                 if not done.result()[0]:
                     failed.append(running[done])
         except KeyboardInterrupt:
-            # Dying at once sends SIGTERM to every running case, which then cleans up.
-            shutil.rmtree(os.environ["LAB_SHARED"], ignore_errors=True)
-            os._exit(130)
+            # Leaving the pool waits until the cases have cleaned up.
+            pool.shutdown(wait=False, cancel_futures=True)
+            for child in list(running_cases):
+                child.terminate()
+            sys.exit(130)
     return failed
 
 
@@ -112,6 +117,8 @@ def main():
         print("\n".join(lacks or [f"no case is named {' or '.join(options.names)}"]))
         print("0 passed, 1 failed")
         sys.exit(1)
+    for number in (signal.SIGTERM, signal.SIGHUP):
+        signal.signal(number, signal.default_int_handler)
     with tempfile.TemporaryDirectory(prefix="leasehold-shared.") as shared:
         # For what is prepared once and copied by many cases, such as a database's folder.
         os.chmod(shared, 0o755)

@@ -10,7 +10,9 @@ import time
 from lab.debian import bare_root
 from lab.process import run
 
-MOUNTS = ("proc", "sys", "dev")
+# The mounts exist only for the one command, so that deleting the folder can never reach this machine's /dev.
+CHROOT = ["unshare", "--mount", "sh", "-ec",
+          'for it in proc sys dev; do mount --bind "/$it" "$0/$it"; done; exec chroot "$0" "$@"']
 CLEAN = ["env", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "LANG=C.UTF-8", "DEBIAN_FRONTEND=noninteractive"]
 
 
@@ -68,23 +70,14 @@ class BareMachine:
     def __enter__(self):
         with bare_root() as root:
             run("cp", "--archive", root, self.folder, seconds=300)
-        for mount in MOUNTS:
-            run("mount", "--bind", f"/{mount}", f"{self.folder}/{mount}")
         return self
 
     def __exit__(self, *_):
-        for mount in reversed(MOUNTS):
-            run("umount", f"{self.folder}/{mount}", check=False)
-        with open("/proc/mounts", encoding="utf-8") as mounts:
-            # Never remove a folder with something of this machine still in it.
-            if f" {self.folder}/" not in mounts.read():
-                shutil.rmtree(self.folder)
+        shutil.rmtree(self.folder)
 
     def boot(self, host):
         """Starts its systemd, with the interfaces of this host of the lab. Nothing: this machine's kernel or
         container does not let it start; says so."""
-        for mount in reversed(MOUNTS):
-            run("umount", f"{self.folder}/{mount}")
         booted = Booted(self, host)
         if not booted.is_up():
             print(f"not tried: systemd does not start here: {booted.process.output()[-500:]}")
@@ -93,7 +86,7 @@ class BareMachine:
         return booted
 
     def run(self, *argv, **keywords):
-        return run("chroot", self.folder, *CLEAN, *argv, **keywords)
+        return run(*CHROOT, self.folder, *CLEAN, *argv, **keywords)
 
     def apt(self, *words):
         """apt-get, which says no to every question."""
@@ -113,6 +106,6 @@ class BareMachine:
         rights = ",".join(f"+{name.lower()}" for name in service["AmbientCapabilities"].split())
         rights = "-all," + rights.replace("cap_", "")
         environment = shlex.split(service["Environment"].replace("\n", " "))
-        return ["chroot", self.folder, *CLEAN, *environment, "setpriv", f"--reuid={service['User']}",
+        return [*CHROOT, self.folder, *CLEAN, *environment, "setpriv", f"--reuid={service['User']}",
                 f"--regid={service['Group']}", "--clear-groups", "--no-new-privs", f"--bounding-set={rights}",
                 f"--inh-caps={rights}", f"--ambient-caps={rights}", *shlex.split(service["ExecStart"])]
