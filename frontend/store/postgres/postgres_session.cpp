@@ -50,8 +50,11 @@ Kind kind_of(std::string_view sqlstate) {
     // 53200: also when there is no room for more locks; a smaller batch takes fewer.
     constexpr std::string_view kRetries[] = {"23505", "40P01", "40001", "55P03", "57014", "53200"};
     if (std::ranges::find(kRetries, sqlstate) != std::end(kRetries)) return Kind::Retry;
-    // 57P: it is going down.
-    if (sqlstate == kReadOnly || sqlstate.starts_with("57P")) return Kind::Lost;
+    // 08: the connection has failed. 40003: the outcome is unknown. 57P: the server is going down.
+    constexpr std::string_view kLosses[] = {kReadOnly, "08", "40003", "57P"};
+    for (const std::string_view prefix : kLosses) {
+        if (sqlstate.starts_with(prefix)) return Kind::Lost;
+    }
     constexpr std::string_view kData[] = {"22", "23", "54", "P0"};
     if (std::ranges::find(kData, sqlstate.substr(0, 2)) != std::end(kData)) return Kind::Refused;
     return Kind::Unusable;
@@ -279,6 +282,10 @@ class PostgresSession final : public Session {
             return failed(Kind::Retry, error);
         } catch (const pqxx::sql_error& error) {
             return failed(kind_of(error.sqlstate()), error, error.sqlstate() == kReadOnly);
+        } catch (const pqxx::usage_error& error) {
+            return failed(Kind::Unusable, error);  // since libpqxx 8, these two are failures too
+        } catch (const pqxx::conversion_error& error) {
+            return failed(Kind::Unusable, error);
         } catch (const pqxx::failure& error) {
             return failed(Kind::Lost, error);
         } catch (const std::exception& error) {

@@ -55,6 +55,24 @@ TEST_F(PostgresServer, KilledSessionsCostNoLeaseAndInventNone) {
     });
 }
 
+// Each version of libpqxx maps the codes to other exceptions.
+TEST_F(PostgresServer, AnErrorIsClassedByItsCodeWithEveryVersionOfTheDriver) {
+    using Kind = SessionError::Kind;
+    const std::pair<std::string, Kind> codes[] = {
+        {"23505", Kind::Retry},    {"40001", Kind::Retry},    {"40P01", Kind::Retry},
+        {"55P03", Kind::Retry},    {"57014", Kind::Retry},    {"53200", Kind::Retry},
+        {"22003", Kind::Refused},  {"23514", Kind::Refused},  {"P0001", Kind::Refused},
+        {"42501", Kind::Unusable}, {"42P01", Kind::Unusable}, {"53100", Kind::Unusable},
+        {"25006", Kind::Lost},     {"40003", Kind::InDoubt},  {"08006", Kind::InDoubt},
+        {"08P01", Kind::InDoubt},  {"57P01", Kind::InDoubt}};
+    for (const auto& [code, kind] : codes) {
+        const auto answer = bed_->session()->run_raw(
+            "DO $$ BEGIN RAISE 'on purpose' USING ERRCODE = '" + code + "'; END $$");
+        ASSERT_FALSE(answer) << code;
+        EXPECT_EQ(answer.error().kind, kind) << code << ": " << answer.error().message;
+    }
+}
+
 TEST_F(PostgresServer, ACommitThatWaitsForAStandbyAnswersOnceItHasIt) {
     const auto store = bed_->store();
     wait_for_standby(true);
