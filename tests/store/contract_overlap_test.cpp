@@ -10,6 +10,7 @@
 #include "tests/store/contract.h"
 #include "tests/store/troubled_session.h"
 #include "tests/support/soak.h"
+#include "tests/support/waiting.h"
 
 namespace leasehold::test {
 namespace {
@@ -204,6 +205,11 @@ class CountedLook : public SqlContract {
         store_ = std::make_unique<SqlLeaseStore>(
             std::make_unique<TroubledSession>(bed_->session(), log_), Random(7));
     }
+    /// SQLite counts milliseconds, and a renewal at the time of its claim looks like a new lease.
+    void wait_for_the_next_tick() {
+        const DatabaseTime start = bed_->now();
+        EXPECT_TRUE(eventually([&] { return bed_->now() > start; }));
+    }
     SessionLog log_;
 };
 
@@ -215,6 +221,7 @@ TEST_P(CountedLook, IsForNewLeasesOfIpv6Alone) {
     const Names together = {"begin", "claim_together", "hold", "alone", "commit"};
     commit(batch);
     EXPECT_EQ(log_.statements, at_once ? together : (Names{"begin", "claim", "around", "commit"}));
+    wait_for_the_next_tick();
     log_.statements.clear();
     commit(batch);
     EXPECT_EQ(log_.statements, at_once ? together : (Names{"begin", "claim", "commit"}));
@@ -229,6 +236,7 @@ TEST_P(CountedLook, AndARenewalOfWhatWasJustSeenIsOneStatement) {
     const auto first = commit(batch);
     facts(question(9, {both.claims[0].lease.address, both.claims[1].lease.address,
                        batch[1].claims[0].lease.address}));
+    wait_for_the_next_tick();
     log_.statements.clear();
     const auto second = commit(batch);
     EXPECT_EQ(
