@@ -20,6 +20,9 @@ DECLARATION = re.compile(r"^(?!namespace |TEST|INSTANTIATE_)[a-zA-Z\[].*(?:(?<=,
 NAME = re.compile(r"(?:struct|class|enum) (?!class)(\w+)|(?<![\w:])(?!void\b)([a-zA-Z_]\w*)(?: ?=|[(\[{;])|^using .*::(\w+);")
 # In `constexpr Duration kShort = seconds(1), kLong = seconds(9);`, the names after the first.
 FURTHER_NAME = re.compile(r",\s+(k[A-Z]\w*)(?: =|[({])")
+# Functions of the C library whose names tests like to give to helpers.
+C_FUNCTIONS = {"accept", "bind", "close", "connect", "link", "listen", "open", "pause", "poll", "read", "remove", "rename",
+               "send", "signal", "socket", "stat", "time", "wait", "write"}
 
 
 def declared(text: str) -> set[str]:
@@ -61,7 +64,7 @@ def disturbs(one: Source, other: Source) -> bool:
     if (one.names & other.names) - (one.usings & other.usings):
         return True
     # A name that its own headers declare is one that `one` defines for everybody.
-    hidden = (one.names - one.names_of_headers - other.usings) & other.names_of_headers
+    hidden = ((one.names - one.names_of_headers | one.usings) - other.usings) & (other.names_of_headers | C_FUNCTIONS)
     return any(hidden & source.words for source in [other, *map(read, other.included - one.included)])
 
 
