@@ -107,6 +107,9 @@ def restore(database: "Database", folder: pathlib.Path, kind: str) -> dict[str, 
         run(f"{database.binaries}/psql", "-X", "-q", "-v", "ON_ERROR_STOP=1", "-h", database.directory, "-U",
             database.user, "-d", database.name, "-f", unpacked)
     elif not isinstance(database, Sqlite):
+        # As docs/upgrading.md says for views that were made before MariaDB 11.5.
+        if database.rows("SHOW VARIABLES LIKE 'character_set_collations'"):
+            database.sql("SET GLOBAL character_set_collations = 'utf8mb4=utf8mb4_general_ci'")
         database.sql(f"DROP DATABASE {database.name}; CREATE DATABASE {database.name}", "")
         with open(unpacked, encoding="utf-8") as file:
             run("mariadb", "--no-defaults", f"--socket={database.socket}", f"--user={database.user}",
