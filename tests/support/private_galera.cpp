@@ -65,26 +65,18 @@ void PrivateGalera::start(std::size_t number, bool first) {
                                 ";evs.keepalive_period=PT0.3S;evs.join_retrans_period=PT0.2S"
                                 ";evs.install_timeout=PT60S;gmcast.peer_timeout=PT60S;" +
                                 kLongTimeouts;
-    std::vector<std::string> arguments = {kServer,
-                                          "--no-defaults",
-                                          "--datadir=" + node.data(),
-                                          "--tmpdir=" + node.folder,
-                                          "--socket=" + node.socket(),
-                                          "--pid-file=" + node.folder + "/pid",
-                                          "--bind-address=127.0.0.1",
-                                          "--port=" + std::to_string(node.port),
-                                          "--wsrep-on=ON",
-                                          std::string("--wsrep-provider=") + kProvider,
-                                          "--wsrep-cluster-name=" + folder_.path(),
-                                          "--wsrep-cluster-address=gcomm://" +
-                                              local(nodes_[0].group_port) + "," +
-                                              local(nodes_[1].group_port),
-                                          "--wsrep-node-address=" + local(node.group_port),
-                                          "--wsrep-sst-method=rsync",
-                                          "--wsrep-sst-receive-address=" + local(node.copy_port),
-                                          "--binlog-format=ROW",
-                                          "--innodb-autoinc-lock-mode=2",
-                                          "--wsrep-provider-options=" + options};
+    std::vector<std::string> arguments = {
+        kServer, "--no-defaults", "--datadir=" + node.data(), "--tmpdir=" + node.folder,
+        "--socket=" + node.socket(), "--pid-file=" + node.folder + "/pid",
+        "--bind-address=127.0.0.1", "--port=" + std::to_string(node.port), "--wsrep-on=ON",
+        // With it, wsrep_provider_options cannot be set at run time.
+        "--loose-plugin-wsrep-provider=OFF", std::string("--wsrep-provider=") + kProvider,
+        "--wsrep-cluster-name=" + folder_.path(),
+        "--wsrep-cluster-address=gcomm://" + local(nodes_[0].group_port) + "," +
+            local(nodes_[1].group_port),
+        "--wsrep-node-address=" + local(node.group_port), "--wsrep-sst-method=rsync",
+        "--wsrep-sst-receive-address=" + local(node.copy_port), "--binlog-format=ROW",
+        "--innodb-autoinc-lock-mode=2", "--wsrep-provider-options=" + options};
     if (first) arguments.emplace_back("--wsrep-new-cluster");
     node.process = start_as("mysql", arguments, node.log());
     wait_for(number, "wsrep_local_state_comment", "Synced");

@@ -1,6 +1,6 @@
 """The four clients that networks have: each acquires, renews, rebinds, releases and declines, on the link of a
 frontend and behind dhcrelay, and configures what it was told."""
-from lab import DNS, PATIENCE, Lab, until
+from lab import DNS, PATIENCE, Lab, networkd, until
 from lab.cases import case
 from lab.claims import acks, exactly_what_was_acked, expect, in_use
 from lab.dhcp import DNS as DNS_OPTION
@@ -135,8 +135,9 @@ def declines(database, direct):
         if not direct:
             lab.start_relay()
         capture = lab.capture()
-        clients = [lab.client("udhcpc", "alice", flags=["-a"]), lab.client("dhcpcd that probes", "carol"),
-                   lab.client("networkd", "dave", flags=["SendDecline=yes"])]
+        clients = [lab.client("udhcpc", "alice", flags=["-a"]), lab.client("dhcpcd that probes", "carol")]
+        if networkd.sends_declines():
+            clients.append(lab.client("networkd", "dave", flags=["SendDecline=yes"]))
         taken = {}
         for client in clients:
             client.start()

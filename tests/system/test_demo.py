@@ -27,8 +27,8 @@ def test_the_demo_tells_a_true_story(database):
 # Instead of the real ones: everything is installed, commands are told and not run (but for CMake's own trials), and
 # no demo follows.
 STUBS = {
-    "dpkg-query": "echo installed",
-    "ninja": 'case "$PWD $1" in */CMakeFiles/* | *" -"*) ;; *) set -- -t commands "$@" ;; esac; exec "$NINJA" "$@"',
+    "dpkg-query": 'for package; do echo "installed $package"; done',
+    "ninja": 'case "$PWD $1" in */CMakeFiles/*) ;; *" -j") shift 2; set -- -t commands "$@" ;; esac; exec "$NINJA" "$@"',
     "python3": "exit 0",
 }
 

@@ -94,8 +94,8 @@ def test_log_files_are_rotated_as_configured(database):
         log = {"output": os.path.join(lab.directory, "frontend", "log"), "maxsize": 204800, "maxver": 2}
         frontend = lab.log_into(log, **EVERYTHING)
         lab.starts(frontend)
-        lab.flood(frontend, 1500)
-        until(lambda: os.path.exists(lab.file + ".2"), PATIENCE, "two rotated files")
+        # The frontend leaves out lines that repeat too fast, so it is not known how many messages fill two files.
+        until(lambda: lab.flood(frontend, 200) or os.path.exists(lab.file + ".2"), PATIENCE, "two rotated files")
         lab.answers(frontend, 77)  # the flood is over
         # A reload goes on in the same file.
         frontend.process.send(signal.SIGHUP)
@@ -122,8 +122,9 @@ def test_syslog_gets_lines_with_the_facility_and_without_a_date(database):
             syslog.bind(os.path.join(devices, "log"))
             syslog.settimeout(PATIENCE)
             frontend = lab.log_into({"output": "syslog"}, {"output": "syslog:local3"})
-            # Nobody else on this machine sees that /dev.
-            frontend.prefix = ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /dev && exec "$@"', devices]
+            # Only the frontend sees that /dev. It keeps /dev/shm, where the lab's folder may be.
+            script = 'mkdir "$0/shm" && mount --bind /dev/shm "$0/shm" && mount --rbind "$0" /dev && exec "$@"'
+            frontend.prefix = ["unshare", "--mount", "sh", "-c", script, devices]
             frontend.launch()
             said = []
             while sum("DHCP4_STARTED" in line for line in said) < 2:

@@ -34,6 +34,7 @@ class Node(MariaDb):
             f"--wsrep-cluster-address=gcomm://{','.join(self.addresses)}", f"--wsrep-node-address={self.address}",
             f"--wsrep-node-name={self.host.name}", "--wsrep-sst-method=rsync", "--binlog-format=ROW",
             "--innodb-autoinc-lock-mode=2",
+            "--loose-plugin-wsrep-provider=OFF",  # with it, wsrep_provider_options cannot be set at run time
             f"--wsrep-provider-options=gcache.size=32M;{self.provider_options}"
         ]
 

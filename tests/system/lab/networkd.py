@@ -5,29 +5,41 @@ the run, /etc/systemd/network holds one file, and /sys is read-only, which tells
 udev to wait for. It starts as its own user, as its service does: a program that changes its user
 later would outlive the run."""
 import os
+import re
 import shlex
 import signal
 
 from lab.client_event import prefix_length
 from lab.clients import Client
-from lab.process import LabError, until
+from lab.process import LabError, run, until
 
 PROGRAM = "/lib/systemd/systemd-networkd"
 CAPABILITIES = ",".join(f"+{name}" for name in ("net_admin", "net_bind_service", "net_broadcast", "net_raw"))
+UNITS = {"": 1, "s": 1, "min": 60, "h": 3600, "d": 86400, "w": 7 * 86400}
+
+
+def sends_declines():
+    """Since systemd 255, it sees the conflict but sends no DHCPDECLINE (systemd/systemd#39460)."""
+    return int(run("networkctl", "--version").split()[1]) < 255
+
+
+def seconds_of(span):
+    """systemd 252 writes a number of seconds, and 257 a span such as "1h 30min"."""
+    return sum(int(count) * UNITS[unit] for count, unit in re.findall(r"(\d+)([a-z]*)", span))
 
 
 class Networkd(Client):
     program = "systemd-networkd"
 
     def command(self):
-        run = os.path.join(self.namespace.directory, f"{self.name}.run")
+        run_folder = os.path.join(self.namespace.directory, f"{self.name}.run")
         network = os.path.join(self.namespace.directory, f"{self.name}.network")
         with open(network, "w", encoding="utf-8") as file:
             file.write(f"[Match]\nName={self.device}\n[Network]\nDHCP=ipv4\nLinkLocalAddressing=no\nLLDP=no\n"
                        "[DHCPv4]\nSendRelease=yes\n" + "".join(f"{flag}\n" for flag in self.flags))
         folders = " ".join(f"/run/systemd/netif/{name}" for name in ("links", "leases", "lldp"))
         script = "; ".join([
-            "set -e", f"mkdir -p {shlex.quote(run)}", f"mount --bind {shlex.quote(run)} /run",
+            "set -e", f"mkdir -p {shlex.quote(run_folder)}", f"mount --bind {shlex.quote(run_folder)} /run",
             "mount -t sysfs -o ro sysfs /sys", f"mkdir -p {folders}",
             "chown -R systemd-network: /run/systemd", "mkdir -p /etc/systemd/network",
             "mount -t tmpfs tmpfs /etc/systemd/network",
@@ -55,7 +67,7 @@ class Networkd(Client):
         return [{
             "event": "bound", "word": "", "interface": self.device, "address": lease["ADDRESS"],
             "prefix_length": prefix_length(lease["NETMASK"]), "routers": lease.get("ROUTER", "").split(),
-            "dns": lease.get("DNS", "").split(), "server": lease["SERVER_ADDRESS"], "lifetime": int(lease["LIFETIME"])
+            "dns": lease.get("DNS", "").split(), "server": lease["SERVER_ADDRESS"], "lifetime": seconds_of(lease["LIFETIME"])
         }]
 
     def wait_for_other_than(self, address, seconds):

@@ -6,17 +6,20 @@ import signal
 from lab import kea_install
 from lab.process import PATIENCE, LabError
 
-ROUNDS_MAX = 6
+ROUNDS_MAX = 12
+RATE_MIN = 20
 
 
 def until_leased(lab, server, clients, rate, count):
     """Plays new clients until `count()` says that the server has `clients` leases. perfdhcp never asks twice, and on
-    a busy machine some answers come too late for it, so further rounds make up for them."""
+    a busy machine the server drops what it cannot keep up with. Further rounds make up for that, at the rate that the
+    server has shown."""
     missing = clients
     for _ in range(ROUNDS_MAX):
         playing = missing + clients // 20  # a few more, so that a round need not be perfect
         lab.perfdhcp(server, rate=rate, clients=playing, patient=True).wait(playing / rate + PATIENCE)
-        missing = clients - count()
+        before, missing = missing, clients - count()
+        rate = max(RATE_MIN, rate * (before - missing) // playing)
         if missing <= 0:
             return
     raise LabError(f"{missing} of {clients} leases are missing after {ROUNDS_MAX} rounds of perfdhcp")
