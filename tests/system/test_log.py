@@ -94,8 +94,8 @@ def test_log_files_are_rotated_as_configured(database):
         log = {"output": os.path.join(lab.directory, "frontend", "log"), "maxsize": 204800, "maxver": 2}
         frontend = lab.log_into(log, **EVERYTHING)
         lab.starts(frontend)
-        # The frontend leaves out lines that repeat too fast, so it is not known how many messages fill two files.
-        until(lambda: lab.flood(frontend, 200) or os.path.exists(lab.file + ".2"), PATIENCE, "two rotated files")
+        lab.flood(frontend, 1500)
+        until(lambda: os.path.exists(lab.file + ".2"), PATIENCE, "two rotated files")
         lab.answers(frontend, 77)  # the flood is over
         # A reload goes on in the same file.
         frontend.process.send(signal.SIGHUP)

@@ -20,11 +20,12 @@ namespace {
 constexpr std::uint64_t kSizeLeast = 204800;
 constexpr mode_t kMode = 0640;
 
-/// Where the log is not a file of its own: /dev/stdout, a pipe.
+/// False for a pipe, and for a name such as /dev/stdout, even if it leads to a regular file.
 bool is_plain_file(const std::string& path) {
+    const bool is_device = path.starts_with("/dev/") && !path.starts_with("/dev/shm/");
     struct stat found{};
-    return !path.starts_with("/dev/") && !path.starts_with("/proc/") &&
-           stat(path.c_str(), &found) == 0 && S_ISREG(found.st_mode);
+    return !is_device && !path.starts_with("/proc/") && stat(path.c_str(), &found) == 0 &&
+           S_ISREG(found.st_mode);
 }
 
 Descriptor open_file(const std::string& path) {
