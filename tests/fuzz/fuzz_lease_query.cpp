@@ -85,11 +85,7 @@ extern "C" int LLVMFuzzerTestOneInput(  // NOLINT(readability-identifier-naming)
         const auto row = std::ranges::find(rows, address, &Lease::address);
         check(row != rows.end() && row->valid_lifetime > 0, "what is reported is a live lease");
     }
-    // A known fault is left out: QueryRun repeats the lease at the queried address on every page,
-    // so a bulk query by address never ends with pages of one lease.
-    const bool by_address = query->search && query->search->by == LeaseSearch::By::Address;
-    if (bulk && !by_address)
-        check(checked_leases(server, *query, 1) == leased, "paging loses no lease");
+    if (bulk) check(checked_leases(server, *query, 1) == leased, "paging loses no lease");
     return 0;
 }
 

@@ -23,6 +23,7 @@ QueryRun::QueryRun(LeaseQuery query) : query_(std::move(query)) { plan(); }
 
 void QueryRun::plan() {
     const LeaseSearch& search = *query_.search;
+    addresses_found_ = false;
     if (search.by == By::Address) return;
     for (const LeaseKind kind : kinds_of(query_.config->family)) {
         LeaseFilter filter{kind, {}, {}};
@@ -54,7 +55,9 @@ Result<FoundLeases> QueryRun::find(LeaseStore& store, std::size_t limit) {
     question.candidates = query_.search->addresses;
     auto facts = store.look_up({&question, 1});
     if (!facts) return tl::unexpected(facts.error());
-    FoundLeases found{facts->front().now, std::move(facts->front().at_candidates)};
+    FoundLeases found{facts->front().now, {}};
+    if (!addresses_found_) found.rows = std::move(facts->front().at_candidates);
+    addresses_found_ = true;
     while (!steps_.empty() && found.rows.size() < limit) {
         auto page = store.list(steps_.front(), {after_, limit - found.rows.size()});
         if (!page) return tl::unexpected(page.error());

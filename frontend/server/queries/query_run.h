@@ -27,6 +27,8 @@ class QueryRun {
     LeaseQuery query_;
     std::vector<LeaseFilter> steps_;  ///< the first one is under way
     std::optional<Ip> after_;         ///< where its next page begins
+    /// Only the first page of a search has the leases at its addresses.
+    bool addresses_found_ = false;
     bool first_ = true, over_ = false;
 };
 

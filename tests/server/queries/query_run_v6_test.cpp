@@ -107,6 +107,17 @@ TEST_F(LeaseQuery6, TellsAllLeasesOfTheClientThatHasAnAddress) {
     EXPECT_EQ(status_of(answers), std::nullopt);
 }
 
+TEST_F(LeaseQuery6, TellsEachLeaseOnceWhenAQueryByAddressTakesSeveralPages) {
+    give(lease6("2001:db8:100::/56"));
+    give(lease6("2001:db8:1::10"));
+    page_size = 1;
+    std::string leases;
+    for (const Packet6& answer : ask(asking_for("2001:db8:1::10"), true)) {
+        if (const std::string text = leases_in(answer); !text.empty()) leases += text + ";";
+    }
+    EXPECT_EQ(leases, "2001:db8:1::10;2001:db8:100::;");
+}
+
 // RFC 5007 §4.1.2.1: who was delegated a prefix that contains the address.
 TEST_F(LeaseQuery6, FindsTheDelegatedPrefixAroundAnAddress) {
     give(lease6("2001:db8:100:ab00::/56"));
