@@ -134,6 +134,11 @@ def fuzz(_: Choice) -> Plan:
     return Plan(["fuzz_targets"], {"fuzz": partial(by_last_line, "fuzz", [PYTHON, "tests/run_fuzz.py", "--replay"], 600)})
 
 
+def benches(_: Choice) -> Plan:
+    """The compiled benches still build and start. ./dev bench measures."""
+    return Plan(["bench", "rows"], {"bench": partial(by_exit_code, "bench", [BIN / "bench", "--benchmark_list_tests"], 600)})
+
+
 def system_cases(suite: str, choice: Choice) -> Tally:
     return by_last_line(suite, [PYTHON, "tests/system/run.py", "--suite", suite, *choice.names], 3600)
 
@@ -173,7 +178,8 @@ def compose(choice: Choice) -> Plan:
 
 
 # Jobs of one lane start in this order, so the long ones come first.
-SUITES = {suite.__name__: suite for suite in (system, package, compose, unit, talks, mysql, simulator, tidy, released, fuzz)}
+SUITES = {suite.__name__: suite
+          for suite in (system, package, compose, mysql, talks, simulator, unit, tidy, released, fuzz, benches)}
 FAST = ("unit", "talks", "tidy", "released")
 WITH_NAMES = ("unit", "talks", "simulator", "system", "package", "compose")
 

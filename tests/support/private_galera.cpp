@@ -65,13 +65,15 @@ void PrivateGalera::start(std::size_t number, bool first) {
                                 ";evs.keepalive_period=PT0.3S;evs.join_retrans_period=PT0.2S"
                                 ";evs.install_timeout=PT60S;gmcast.peer_timeout=PT60S;" +
                                 kLongTimeouts;
+    // Galera takes at most 32 characters.
+    const std::string name = std::filesystem::path(folder_.path()).filename();
     std::vector<std::string> arguments = {
         kServer, "--no-defaults", "--datadir=" + node.data(), "--tmpdir=" + node.folder,
         "--socket=" + node.socket(), "--pid-file=" + node.folder + "/pid",
         "--bind-address=127.0.0.1", "--port=" + std::to_string(node.port), "--wsrep-on=ON",
         // With it, wsrep_provider_options cannot be set at run time.
         "--loose-plugin-wsrep-provider=OFF", std::string("--wsrep-provider=") + kProvider,
-        "--wsrep-cluster-name=" + folder_.path(),
+        "--wsrep-cluster-name=" + name,
         "--wsrep-cluster-address=gcomm://" + local(nodes_[0].group_port) + "," +
             local(nodes_[1].group_port),
         "--wsrep-node-address=" + local(node.group_port), "--wsrep-sst-method=rsync",

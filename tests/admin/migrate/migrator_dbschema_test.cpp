@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include <cctype>
 #include <cstdlib>
 #include <fstream>
 #include <iterator>
@@ -30,10 +31,25 @@ std::string contents(const std::string& path) {
     return std::string(std::istreambuf_iterator<char>(file), {});
 }
 
+/// The text without the "table." before each column. Since version 16, PostgreSQL leaves that out
+/// of a view's definition where there is only one table.
+std::string unqualified(const std::string& text) {
+    std::string result;
+    for (std::size_t i = 0; i < text.size(); ++i) {
+        if (text[i] == '.' && (std::islower(text[i + 1]) != 0 || text[i + 1] == '"')) {
+            result.erase(result.find_last_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") + 1);
+        } else {
+            result += text[i];
+        }
+    }
+    return result;
+}
+
 /// Compares, or writes if LEASEHOLD_UPDATE_DBSCHEMA is set.
 void expect_file(const std::string& path, const std::string& text) {
     if (std::getenv("LEASEHOLD_UPDATE_DBSCHEMA") != nullptr) std::ofstream(path) << kHeader << text;
-    EXPECT_EQ(contents(path), kHeader + text) << path << " is out of date, see dbschema/README.md";
+    EXPECT_EQ(unqualified(contents(path)), unqualified(kHeader + text))
+        << path << " is out of date, see dbschema/README.md";
 }
 
 /// A database of that type with today's schema.
