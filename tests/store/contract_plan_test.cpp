@@ -97,7 +97,7 @@ TEST_P(Plan, OfASearchForADeviceLooksAtTheLeasesThatTheIndexFound) {
     std::string whole;
     for (const std::string& line : plan_of(*bed_, statements::kFind, GetParam())) whole += line;
     const char* found = GetParam() == BedKind::Sqlite ? "SEARCH lease USING PRIMARY KEY (address=?)"
-                                                      : "(address = ANY ($";
+                                                      : "Index Cond: ((address = ANY (";
     EXPECT_NE(whole.find(found), whole.npos) << whole;
 }
 

@@ -12,11 +12,7 @@
 #include "tests/support/waiting.h"
 
 namespace leasehold::test {
-namespace {
 
-using Strings = std::vector<std::string>;
-
-}  // namespace
 const PrivateMariaDb& PrivateMariaDb::server() {
     static const PrivateMariaDb kServer(Kind::Plain);
     return kServer;
@@ -44,7 +40,8 @@ PrivateMariaDb::PrivateMariaDb(Kind kind) {
 
 std::vector<std::string> PrivateMariaDb::arguments_of(Kind kind) const {
     // Kea's triggers need more rights where there is a binary log, which MySQL has by itself.
-    if (kind == Kind::Plain) return is_mysql() ? Strings{"--skip-log-bin"} : Strings();
+    // MariaDB has TLS by default since 11.4.
+    if (kind == Kind::Plain) return {is_mysql() ? "--skip-log-bin" : "--skip-ssl"};
     if (kind == Kind::Careless && is_mysql())
         return {"--log-bin", "--sync-binlog=0", "--innodb-doublewrite=OFF"};
     if (kind == Kind::Careless)

@@ -37,13 +37,18 @@ TEST_F(MariaDbTls, ATrustAnchorAloneEncryptsAndVerifies) {
 }
 
 TEST_F(MariaDbTls, EveryModeIsKept) {
+    // Another spelling of 127.0.0.1, for which the client library since 3.4 compares no names.
+    const std::string other_name = "127.1";
+    database_.host = other_name;
     database_.tls.mode = SslMode::VerifyFull;
-    EXPECT_FALSE(is_cipher(cipher())) << "the certificate is not 127.0.0.1's";
+    EXPECT_FALSE(is_cipher(cipher())) << "the certificate is that of localhost";
     database_.host = "localhost";
     EXPECT_TRUE(is_cipher(cipher())) << cipher();
-    database_.host = "127.0.0.1";
+    database_.host = other_name;
     database_.tls.mode = SslMode::VerifyCa;
     EXPECT_TRUE(is_cipher(cipher())) << cipher();
+    database_.tls.trust_anchor = Certificates::all().another_authority();
+    EXPECT_TRUE(has(cipher(), "certificate")) << cipher();
     database_.tls = {};
     database_.tls.mode = SslMode::Require;
     EXPECT_TRUE(is_cipher(cipher())) << cipher();

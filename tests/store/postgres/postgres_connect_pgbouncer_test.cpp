@@ -84,7 +84,13 @@ TEST(PgBouncerPostgres, PoolingTransactionsIsAnErrorOfTheCall) {
     SqlLeaseStore store(std::move(*make_session(pooler.database("lent"))), Random(7),
                         patient_options());
     const auto first = store.commit(std::vector{claim(1, address(1))});
-    ASSERT_TRUE(first) << first.error().message;
+    if (!first) {
+        // PgBouncer 1.24 renames prepared statements, which the store notices at once.
+        EXPECT_TRUE(has(first.error().message, "by a pooler that keeps")) << first.error().message;
+        EXPECT_EQ(ask(PrivatePostgres::server().superuser("lent"), "SELECT count(*) FROM lease"),
+                  "0");
+        return;
+    }
     // The pool has only one session so far. An open transaction keeps it from the store.
     const auto holder = open_session(pooler.database("lent"));
     ASSERT_TRUE(holder) << holder.error().message;

@@ -155,8 +155,8 @@ TEST(MySqlLint, MariaDbRefusesItsReservedWordsAsNames) {
                                                     : mysql_words::reserved_in_mariadb())};
     std::size_t count = 0;
     for (std::string word; words >> word; ++count) {
-        // MySQL 8.4 has two fewer than 8.0.
-        if (is_mysql() && word.starts_with("master_")) continue;
+        // MySQL 8.4 and MariaDB 11.8 no longer reserve all of these.
+        if (word.starts_with("master_")) continue;
         const std::string sql = "SELECT " + word + " FROM (SELECT 1 AS " + word + ") " + word;
         EXPECT_FALSE((*session)->run_raw(sql)) << word;
     }
