@@ -157,7 +157,8 @@ TEST(MySqlLint, MariaDbRefusesItsReservedWordsAsNames) {
     for (std::string word; words >> word; ++count) {
         // MySQL 8.4 and MariaDB 11.8 no longer reserve all of these.
         if (word.starts_with("master_")) continue;
-        const std::string sql = "SELECT " + word + " FROM (SELECT 1 AS " + word + ") " + word;
+        std::string sql = "SELECT " + word;
+        sql.append(" FROM (SELECT 1 AS ").append(word).append(") ").append(word);
         EXPECT_FALSE((*session)->run_raw(sql)) << word;
     }
     EXPECT_GT(count, 200U);
