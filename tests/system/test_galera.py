@@ -10,7 +10,7 @@ from lab.service import acks_asked_since
 from lab.trial import WIDE, Trial
 
 # Galera itself calls a node dead after 5 s, and commits wait for it until then. No node writes meanwhile.
-QUICKER = "evs.keepalive_period=PT0.5S;evs.suspect_timeout=PT2S;evs.inactive_timeout=PT4S"
+QUICKER = "evs.keepalive_period=PT0.5S;evs.suspect_timeout=PT2S;evs.inactive_timeout=PT4S;evs.join_retrans_period=PT0.5S"
 # Seconds without full service when a node is lost: about three times what an idle machine needs with Galera's defaults.
 INTERRUPTION_MAX = 20.0
 

@@ -8,6 +8,10 @@ from lab.process import PATIENCE, LabError, run, until
 
 PROVIDER = "/usr/lib/galera/libgalera_smm.so"
 USER = ("leasehold", "leasehold", "a secret of this run")
+# A node that starts, or gives its state to another, may stall on a busy machine. If it is expelled then, it may never
+# be synced again. So the cluster gets its real timeouts only when it is whole.
+TIMEOUTS_AT_START = "evs.suspect_timeout=PT30S;evs.inactive_timeout=PT60S;evs.install_timeout=PT7.5S"
+DEFAULT_TIMEOUTS = "evs.suspect_timeout=PT5S;evs.inactive_timeout=PT15S"
 
 
 class Node(MariaDb):
@@ -72,7 +76,8 @@ class Galera:
 
     def __init__(self, hosts, provider_options=""):
         addresses = [address for _, address in hosts]
-        make = lambda number, seed: Node(*hosts[number], addresses, provider_options, seed)
+        self.provider_options = provider_options or DEFAULT_TIMEOUTS
+        make = lambda number, seed: Node(*hosts[number], addresses, TIMEOUTS_AT_START, seed)
         first = make(0, None)
         self.nodes = [first]
         first.start("--wsrep-new-cluster").create(*USER).stop()
@@ -87,6 +92,9 @@ class Galera:
         for node in others:
             until(node.ready, 2 * PATIENCE, f"{node.host.name} to be synced")
         self.is_whole()
+        for node in self.nodes:
+            node.provider_options = self.provider_options
+            node.client(f"SET GLOBAL wsrep_provider_options = '{self.provider_options}'")
         return self
 
     def running(self):

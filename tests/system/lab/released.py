@@ -7,6 +7,7 @@ import shutil
 import typing
 
 from lab.database import Postgres, Sqlite
+from lab.differential import ONE_THREAD
 from lab.lab import Lab
 from lab.process import run
 from lab.programs import LEASEHOLD_ADMIN
@@ -27,6 +28,7 @@ def configuration(lab: Lab) -> dict:
     """One subnet with a history, reservations in the database, and a class whose leases never end."""
     settings, database = lab.configuration(), lab.database.configuration()
     settings["Dhcp4"].update({
+        **ONE_THREAD,  # a Conversation needs it
         "lease-history": {"enabled": True, "retention": 0}, "hosts-databases": [database],
         "decline-probation-period": LIFETIMES[0],
         "expired-leases-processing": {"hold-reclaimed-time": LIFETIMES[0]},  # whenever the test runs
