@@ -33,7 +33,7 @@ Result<Signals> Signals::open() {
     signal(SIGPIPE, SIG_IGN);
     struct sigaction last_lines{};
     last_lines.sa_handler = crash;
-    last_lines.sa_flags = SA_RESETHAND;
+    last_lines.sa_flags = static_cast<int>(SA_RESETHAND);
     for (const int each : {SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL}) {
         sigaction(each, &last_lines, nullptr);
     }
