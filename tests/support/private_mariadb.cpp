@@ -40,13 +40,13 @@ PrivateMariaDb::PrivateMariaDb(Kind kind) {
 
 std::vector<std::string> PrivateMariaDb::arguments_of(Kind kind) const {
     // Kea's triggers need more rights where there is a binary log, which MySQL has by itself.
-    // MariaDB has TLS by default since 11.4.
-    if (kind == Kind::Plain) return {is_mysql() ? "--skip-log-bin" : "--skip-ssl"};
+    if (kind == Kind::Plain && is_mysql()) return {"--skip-log-bin"};
+    if (kind == Kind::Plain) return {};
     if (kind == Kind::Careless && is_mysql())
         return {"--log-bin", "--sync-binlog=0", "--innodb-doublewrite=OFF"};
     if (kind == Kind::Careless)
         return {"--version=10.6.18-MariaDB", "--log-bin", "--sync-binlog=0",
-                "--skip-innodb-doublewrite"};
+                "--skip-innodb-doublewrite", "--skip-ssl"};
     Certificates::all().copy_to(folder_.path(), "mysql");
     return {"--ssl-ca=" + folder_.path() + "/ca.crt",
             "--ssl-cert=" + folder_.path() + "/localhost.crt",

@@ -11,7 +11,7 @@ class MariaDbTls : public ::testing::Test {
   protected:
     static void SetUpTestSuite() {
         for (const PrivateMariaDb* server :
-             {&PrivateMariaDb::server(), &PrivateMariaDb::encrypted()}) {
+             {&PrivateMariaDb::careless(), &PrivateMariaDb::encrypted()}) {
             server->run("", "CREATE USER taylor IDENTIFIED BY 't'");
         }
         PrivateMariaDb::encrypted().run("", "CREATE USER certified IDENTIFIED BY 'c' REQUIRE X509");
@@ -60,7 +60,7 @@ TEST_F(MariaDbTls, EveryModeIsKept) {
 
 // The driver's own "enforce" connects in the clear to such a server.
 TEST_F(MariaDbTls, AServerWithoutItIsRefused) {
-    database_.port = PrivateMariaDb::server().port();
+    database_.port = PrivateMariaDb::careless().port();
     EXPECT_TRUE(has(cipher(), "SSL") || has(cipher(), "does not encrypt")) << cipher();
     database_.tls = {};
     database_.tls.mode = SslMode::Require;
