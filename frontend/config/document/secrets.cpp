@@ -132,11 +132,12 @@ std::vector<std::string_view> find_secrets(std::string_view text) {
 }
 
 std::string without_secrets(std::string message, const std::vector<std::string_view>& secrets) {
-    // Those that are longer are in no part of it.
+    // A secret that is longer than the message cannot be in it.
     const auto first = std::ranges::partition_point(
         secrets, [&](std::string_view secret) { return secret.size() > message.size(); });
     for (auto next = first; next != secrets.end(); ++next) {
         const std::string_view secret = *next;
+        if (secret.empty()) continue;  // it would match everywhere, without end
         for (std::size_t at = message.find(secret); at != std::string::npos;
              at = message.find(secret, at)) {
             const std::size_t end = at + secret.size();

@@ -60,6 +60,7 @@ TEST(ConfigSecrets, LeaveOtherWordsAsTheyAre) {
     EXPECT_EQ(find_secrets("key-file: /etc/a.pem\nmonkey: banana\npassword: ''\n"
                            "# password without limits\n"),
               std::vector<std::string_view>{});
+    EXPECT_EQ(without_secrets("a text, not closed", {""}), "a text, not closed");
     EXPECT_EQ(without_secrets("database kean, kean4, ikean", {"kean"}),
               "database (hidden), kean4, ikean");
 }
