@@ -343,18 +343,19 @@ def halves_lose_each_other(database, clients):
         load = lab.perfdhcp(rate=250, clients=ENDLESS)
 
         def offered_by(half):
-            """Counts OFFERs, because both halves send the ACK in the name of the frontend that the client chose."""
+            """Looks at OFFERs, because both halves send the ACK in the name of the frontend that the client chose."""
             servers = {frontend.address for frontend in half}
-            return sum(one.server_id in servers for one in offers(capture))
+            return {one.hwaddr for one in offers(capture) if one.server_id in servers}
 
-        def both_answer_most():
-            answered = [offered_by(half) for half in halves]
-            asked = len(capture.messages("DISCOVER"))
-            expect(min(answered) > 0.7 * asked, f"a half answered few of {asked} clients: {answered}")
-            return answered
+        def both_answer_everybody():
+            """A busy machine drops messages, so the halves are compared with each other. One that had kept only its
+            old share would answer half as many clients."""
+            first, second = map(offered_by, halves)
+            counts = [len(first), len(second)]
+            return len(first & second) >= clients and min(counts) > 0.7 * max(counts) and counts
 
-        until(lambda: len(capture.messages("REQUEST")) >= clients, PATIENCE + clients / 250, f"{clients} clients to ask")
-        answered = settled(both_answer_most)
+        answered = until(both_answer_everybody, PATIENCE + clients / 250, f"both halves to answer the same {clients} clients",
+                         pause=0.5)
         heard = nothing_lost(capture.messages(), lab.database.leases())
         for frontend in halves[1]:
             drop(frontend, lab.database.address)
