@@ -31,14 +31,17 @@ class Schedule:
         # One job more than there are cores, because some wait for their databases.
         workers = {Lane.NETWORKS: 1, Lane.INSTALLATIONS: 1, Lane.COMPUTING: len(os.sched_getaffinity(0)) + 1}
         pools = {lane: concurrent.futures.ThreadPoolExecutor(count) for lane, count in workers.items()}
-        started = []
+        started: dict[concurrent.futures.Future[Tally], Lane] = {}
         try:
             for step, lanes in (("programs", (Lane.NETWORKS, Lane.INSTALLATIONS)), ("tests", (Lane.COMPUTING,))):
                 plans = {suite: plan for suite, plan in self.plans.items() if plan.lane in lanes}
                 if not self.build(f"build {step}", sorted({target for plan in plans.values() for target in plan.targets})):
                     break
-                started += [pools[plan.lane].submit(self.run_job, suite, name, job)
-                            for suite, plan in plans.items() for name, job in plan.jobs.items()]
+                if Lane.COMPUTING in lanes:
+                    # Together, the two lanes would only slow each other down, and system tests have real timers.
+                    concurrent.futures.wait([future for future, lane in started.items() if lane is Lane.NETWORKS])
+                started |= {pools[plan.lane].submit(self.run_job, suite, name, job): plan.lane
+                            for suite, plan in plans.items() for name, job in plan.jobs.items()}
             for future in started:
                 future.result()
         finally:
