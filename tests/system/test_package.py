@@ -93,7 +93,8 @@ def ends_when_it_stands_still(systemd):
 @case("sqlite", seconds=600, suite="package")
 def test_systemd_starts_watches_reloads_and_upgrades_it(database):
     package, = glob.glob(f"{ROOT}/build/leasehold_*.deb")
-    with Lab(database, direct=True) as lab, BareMachine(f"{lab.directory}/machine") as machine:
+    with Lab(database, direct=True) as lab:
+        machine = BareMachine(lab)
         os.rename(earlier(package, lab.directory), f"{machine.folder}/earlier.deb")
         run("cp", package, f"{machine.folder}/later.deb")
         machine.apt("install", "/earlier.deb")
@@ -132,7 +133,8 @@ def test_systemd_starts_watches_reloads_and_upgrades_it(database):
 @case("sqlite", seconds=900, suite="package")
 def test_it_is_installed_edited_started_upgraded_removed_and_purged(database):
     package, = glob.glob(f"{ROOT}/build/leasehold_*.deb")
-    with Lab(database, direct=True) as lab, BareMachine(f"{lab.directory}/machine") as machine:
+    with Lab(database, direct=True) as lab:
+        machine = BareMachine(lab)
         os.rename(earlier(package, lab.directory), f"{machine.folder}/earlier.deb")
         run("cp", package, f"{machine.folder}/later.deb")
         machine.apt("install", "/earlier.deb")

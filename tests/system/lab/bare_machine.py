@@ -4,7 +4,6 @@ import configparser
 import contextlib
 import os
 import shlex
-import shutil
 import time
 
 from lab.debian import bare_root
@@ -63,17 +62,11 @@ class Booted:
 
 
 class BareMachine:
-    """Use as `with BareMachine(folder) as machine:`; the folder is made, and removed at the end."""
-    def __init__(self, folder):
-        self.folder = os.path.abspath(folder)
-
-    def __enter__(self):
+    """A folder in the lab's directory. The lab removes it, after it has stopped everything that runs there."""
+    def __init__(self, lab):
+        self.folder = os.path.join(lab.directory, "machine")
         with bare_root() as root:
             run("cp", "--archive", root, self.folder, seconds=300)
-        return self
-
-    def __exit__(self, *_):
-        shutil.rmtree(self.folder)
 
     def boot(self, host):
         """Starts its systemd, with the interfaces of this host of the lab. Nothing: this machine's kernel or
