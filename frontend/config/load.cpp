@@ -16,6 +16,10 @@ namespace {
 void read_globals(const Section& dhcp, Config& config) {
     config.decline_probation_s =
         dhcp.integer("decline-probation-period").value_or(config.decline_probation_s);
+    ClientLimits& limits = config.client_limits;
+    limits.leases = dhcp.integer("max-leases-per-client").value_or(limits.leases);
+    limits.declines_per_hour =
+        dhcp.integer("max-declines-per-hour").value_or(limits.declines_per_hour);
     if (const auto processing = dhcp.map("expired-leases-processing")) {
         config.hold_reclaimed_s =
             processing->integer("hold-reclaimed-time").value_or(config.hold_reclaimed_s);

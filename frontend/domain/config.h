@@ -13,6 +13,7 @@
 #include "base/result.h"
 #include "codec/option_defs.h"
 #include "domain/address_set.h"
+#include "domain/client_limits.h"
 #include "domain/document_parts.h"
 #include "domain/expression.h"
 #include "domain/high_availability.h"
@@ -442,6 +443,7 @@ struct Config {
     InterfacesConfig interfaces;
     std::vector<LoggerConfig> loggers;
     std::uint32_t decline_probation_s = 86400;
+    ClientLimits client_limits;
     /// hold-reclaimed-time: how long a released or expired row is remembered for its client; 0:
     /// not.
     std::uint32_t hold_reclaimed_s = 3600;

@@ -92,6 +92,8 @@ struct Request {
     HostQuestion host_question;
     /// Where pools of the subnet have guards: those that let the client in, without their options.
     std::vector<Pool> guarded_pools;
+    /// For a DECLINE: how many more addresses the client may take out of use this hour.
+    std::uint32_t declines_left = ~std::uint32_t{0};
 
   protected:
     Request() = default;
@@ -219,6 +221,8 @@ struct Change {
 struct Writes {
     std::vector<Change> changes;
     std::vector<Claim> claims;
+    /// For a DECLINE: decliner_of() its client, which becomes part of the write_id. Otherwise 0.
+    std::uint32_t decliner = 0;
 
     bool empty() const { return changes.empty() && claims.empty(); }
     bool operator==(const Writes&) const = default;
@@ -251,6 +255,7 @@ enum class EventKind : std::uint8_t {
     ReleaseIgnored,   ///< DHCP4_RELEASE_FAIL: nothing of that client there
     Declined,         ///< DHCP4_DECLINE_LEASE
     DeclineIgnored,   ///< DHCP4_DECLINE_LEASE_NOT_FOUND
+    DeclineLimit,     ///< max-declines-per-hour is reached: the address stays in use
     FoundInUse,       ///< DHCP4_SERVER_INITIATED_DECLINE: a ping to the free address was answered
     V6Only,           ///< RFC 8925: the client was offered no address, since it can do without
     Informed,         ///< DHCP4_INFORM …
@@ -262,6 +267,7 @@ enum class EventKind : std::uint8_t {
     UnknownClient,    ///< RFC 2131 §4.3.2: silence, another server may know this client
     NoSubnet,         ///< DHCP4_SUBNET_SELECTION_FAILED
     PoolExhausted,    ///< ALLOC_ENGINE_V4_ALLOC_FAIL
+    LeaseLimit,       ///< max-leases-per-client is reached
     LostRace,         ///< every round of the race for an address was lost: the client tries again
     Outdated,         ///< the client got another lease while this message waited; silence
     Dropped,          ///< DHCP4_PACKET_DROP_0010: the client is in the class DROP

@@ -1,5 +1,7 @@
 #include "domain/lease.h"
 
+#include "base/hash.h"
+
 namespace leasehold {
 
 DatabaseTime begun_at(const Lease& lease) {
@@ -11,7 +13,7 @@ DatabaseTime begun_at(const Lease& lease) {
 Bytes owner_key(LeaseKind kind, std::uint32_t subnet_id, std::uint32_t iaid,
                 const ClientId& client) {
     Writer key;
-    key.reserve(10 + client.value.size());
+    key.reserve(kOwnerKeyHeader + client.value.size());
     key.u8(static_cast<std::uint8_t>(kind));
     key.u32(subnet_id);
     key.u32(iaid);
@@ -45,6 +47,11 @@ DatabaseTime free_from(const Lease& row, DatabaseTime now, Duration skew_margin)
 bool is_open_offer(const Lease& row) {
     return row.state == LeaseState::Assigned && row.valid_lifetime == kOpenOfferSeconds &&
            row.write_id >> kOpenOfferShift == kOpenOfferMark;
+}
+
+std::uint32_t decliner_of(const ClientId& client) {
+    const auto hash = static_cast<std::uint32_t>(hash64(client.value, HashSeed::Known));
+    return hash == 0 ? 1 : hash;
 }
 
 bool may_claim(const Lease& row, const Bytes& owner, DatabaseTime now, Duration skew_margin) {

@@ -57,6 +57,8 @@ DatabaseTime begun_at(const Lease& lease);
 /// identifier.
 Bytes owner_key(LeaseKind kind, std::uint32_t subnet_id, std::uint32_t iaid,
                 const ClientId& client);
+/// The bytes of an owner key before the identity.
+inline constexpr std::size_t kOwnerKeyHeader = 10;
 
 /// How long another client's row must have been expired before it counts as free: the clocks of a
 /// database's nodes may differ by that.
@@ -82,5 +84,11 @@ inline constexpr unsigned kOpenOfferShift = 39;
 /// first has it. An old release knew no mark, and one in 2^24 of its leases has it by chance: the
 /// lifetime tells them apart.
 bool is_open_offer(const Lease& row);
+
+/// A declined row names no client. So that all frontends can count a client's declines, the first
+/// 32 of the 63 bits of its write_id are a hash of that client.
+inline constexpr unsigned kDeclinerShift = 31;
+/// That hash; never 0.
+std::uint32_t decliner_of(const ClientId& client);
 
 }  // namespace leasehold

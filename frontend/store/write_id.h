@@ -1,6 +1,7 @@
 #pragma once
 // A write_id tells one write of a row from every other: never 0 (nothing was seen), and without the
-// sign bit, so that SQL's bigint shows the same number. Those of open offers have a mark (lease.h).
+// sign bit, so that SQL's bigint shows the same number. Those of open offers and of declines have
+// a mark (lease.h).
 
 #include <algorithm>
 #include <cstdint>
@@ -25,6 +26,11 @@ inline std::vector<std::uint64_t> new_write_ids(Random& random, std::span<const 
     ids.reserve(batch.size());
     for (const Writes& writes : batch) {
         const std::uint64_t id = new_write_id(random);
+        if (writes.decliner != 0) {
+            constexpr std::uint64_t kRandomBits = (std::uint64_t{1} << kDeclinerShift) - 1;
+            ids.push_back(std::uint64_t{writes.decliner} << kDeclinerShift | (id & kRandomBits));
+            continue;
+        }
         constexpr std::uint64_t kRest = (std::uint64_t{1} << kOpenOfferShift) - 1;
         const bool open = std::ranges::any_of(writes.claims, &Claim::open);
         ids.push_back(open ? kOpenOfferMark << kOpenOfferShift | (id & kRest) : id);

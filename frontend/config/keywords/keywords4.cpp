@@ -72,6 +72,8 @@ constexpr Keyword kKeywords4[] = {
 
     // Leasehold's own
     {kInherited, "relay-sends-to", Word, Built, "relay_sends_to_one.talk", "", Scope::Free, 0, 0, "all|one"},
+    {kServer, "max-declines-per-hour", Integer, Built, "decline_limit.talk"},
+    {Scope::Dhcp6, "max-leases-per-client", Integer, Built, "talks/v6/lease_limit.talk"},
 
     {Scope::Dhcp4, "serve-during-outage", Word, Built, "renewal_in_outage.talk", "nothing", Scope::Free, 0, 0, "nothing|renewals"},
 

@@ -86,6 +86,8 @@ bool PoolView::serve(std::span<const Subnet> subnets) {
 }
 
 void PoolView::learn(const Lease& row) {
+    leases_seen_.learn(row);
+    declines_.learn(row, now_);
     const auto known = numbers_.of(row.address);
     if (!known) return;
     const std::uint32_t number = *known;

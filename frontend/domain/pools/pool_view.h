@@ -21,6 +21,8 @@
 #include "domain/lease.h"
 #include "domain/pools/held_offers.h"
 #include "domain/pools/known_leases.h"
+#include "domain/pools/leases_seen.h"
+#include "domain/pools/recent_declines.h"
 #include "domain/pools/search_times.h"
 #include "domain/pools/taken_addresses.h"
 #include "domain/pools/unit_numbers.h"
@@ -67,6 +69,8 @@ class PoolView {
     WrittenOffers& written_offers() { return written_offers_; }
     /// The leases among the rows learnt, for when no database answers.
     KnownLeases& leases() { return leases_; }
+    const LeasesSeen& leases_seen() const { return leases_seen_; }
+    RecentDeclines& declines() { return declines_; }
     SearchTimes& search_times() { return search_times_; }
 
     /// Addresses of the pools believed free and not held for others, each once: first of this
@@ -116,6 +120,8 @@ class PoolView {
     HeldOffers held_offers_;
     WrittenOffers written_offers_;
     KnownLeases leases_;
+    LeasesSeen leases_seen_;
+    RecentDeclines declines_;
     SearchTimes search_times_;
 };
 

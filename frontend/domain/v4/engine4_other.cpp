@@ -39,10 +39,18 @@ Decision4 decide_decline(const Request4& request, const Facts& facts, const Conf
     if (lease == nullptr) {
         return silence({EventKind::DeclineIgnored, address, "the client holds no such lease"});
     }
+    if (request.declines_left == 0) {
+        // The client no longer uses the address, so it goes back to the pool.
+        Decision4 decision = silence({EventKind::DeclineLimit, address, {}});
+        decision.writes.changes.push_back(
+            {address, lease->write_id, LeaseState::Released, /*keep_owner=*/false, 0});
+        return decision;
+    }
     // §4.3.3: the server "MUST mark the network address as not available". No answer.
     Decision4 decision = silence({EventKind::Declined, address, {}, config.decline_probation_s});
     decision.writes.changes.push_back({address, lease->write_id, LeaseState::Declined,
                                        /*keep_owner=*/false, config.decline_probation_s});
+    decision.writes.decliner = decliner_of(request.client);
     return decision;
 }
 
@@ -54,8 +62,10 @@ Decision4 decline_offer(const Request4& request, const Facts& facts) {
     if (requested || !is_claimable(request, address, facts)) {
         return silence({EventKind::DeclineIgnored, address, "the offer is out of date"});
     }
+    if (request.declines_left == 0) return silence({EventKind::DeclineLimit, address, {}});
     Decision4 decision = quarantine(request, address, facts);
     decision.event.kind = EventKind::Declined;
+    decision.writes.decliner = decliner_of(request.client);
     return decision;
 }
 

@@ -18,7 +18,10 @@ namespace {
 class Granting {
   public:
     Granting(const Request6& request, std::span<Grant> grants)
-        : request_(request), type_(request.packet.type), grants_(grants) {}
+        : request_(request),
+          type_(request.packet.type),
+          grants_(grants),
+          leases_left_(request.leases_left) {}
 
     Decision6 decide() {
         for (std::size_t i = 0; i < grants_.size(); ++i) grant(i);
@@ -49,7 +52,12 @@ class Granting {
             // RFC 9915 §18.3.2.
             add_status(StatusCode6::NotOnLink, foreign->text() + " is not of this link", answer);
             grant.event = {EventKind::Refused, *foreign, "the address is not of this link"};
-        } else if (auto lease = choose_lease(request_, index, grant, of_others(index))) {
+        } else if (auto lease = choose_lease(request_, index, grant, of_others(index));
+                   leases_left_ == 0U && would_count(index, lease)) {
+            refuse(grant, asked, "the client has as many leases as it may", answer);
+            grant.event = {EventKind::LeaseLimit, {}, {}};
+        } else if (lease) {
+            if (leases_left_ && would_count(index, lease)) --*leases_left_;
             knows_any_ = true;
             give(index, std::move(*lease), answer);
         } else {
@@ -57,6 +65,16 @@ class Granting {
         }
         end_others(index, answer);
         answers_.push_back(std::move(answer));
+    }
+
+    /// Would the association add to the client's leases under max-leases-per-client? `chosen` is
+    /// what it would get, if anything was found yet.
+    bool would_count(std::size_t index, const std::optional<Lease>& chosen) const {
+        const Facts& facts = grants_[index].facts;
+        const Lease* own = own_row(request_, index, facts);
+        if (own != nullptr && is_live(*own, facts)) return false;
+        return chosen ? !is_reserved_for_client(request_, *chosen)
+                      : has_open_pool(request_, kind_of(request_.ias[index]));
     }
 
     std::optional<Ip> named_of_other_link(const Ia& asked) const {
@@ -213,6 +231,7 @@ class Granting {
     const Request6& request_;
     const MessageType6 type_;
     std::span<Grant> grants_;
+    std::optional<std::uint32_t> leases_left_;
     Decision6 decision_;
     std::vector<Ia> answers_;
     std::vector<Lease> leases_;
@@ -226,7 +245,8 @@ class Ending {
     Ending(const Request6& request, std::span<Grant> grants)
         : request_(request),
           grants_(grants),
-          declines_(request.packet.type == MessageType6::Decline) {}
+          declines_(request.packet.type == MessageType6::Decline),
+          declines_left_(request.declines_left) {}
 
     Decision6 decide() {
         for (std::size_t i = 0; i < grants_.size(); ++i) end(i);
@@ -267,7 +287,14 @@ class Ending {
 
     void end(const Lease& row, Grant& grant) {
         const std::uint32_t probation = request_.config->decline_probation_s;
-        if (declines_) {
+        if (declines_ && declines_left_ == 0) {
+            // The client no longer uses the address, so it goes back to the pool.
+            decision_.writes.changes.push_back(
+                {row.address, row.write_id, LeaseState::Released, /*keep_owner=*/false, 0});
+            grant.event = {EventKind::DeclineLimit, row.address, {}};
+        } else if (declines_) {
+            --declines_left_;
+            decision_.writes.decliner = decliner_of(request_.client);
             decision_.writes.changes.push_back({row.address, row.write_id, LeaseState::Declined,
                                                 /*keep_owner=*/false, probation});
             grant.event = {EventKind::Declined, row.address, {}, probation};
@@ -283,6 +310,7 @@ class Ending {
     const Request6& request_;
     std::span<Grant> grants_;
     const bool declines_;
+    std::uint32_t declines_left_;
     Decision6 decision_;
     std::vector<Ia> answers_;
 };

@@ -307,6 +307,11 @@ std::vector<Prefix> reserved_for(const Request6& request, std::size_t index) {
     return reserved;
 }
 
+bool is_reserved_for_client(const Request6& request, const Lease& lease) {
+    return request.host != nullptr &&
+           std::ranges::count(request.host->prefixes, space_of(lease)) > 0;
+}
+
 std::optional<Prefix> excluded_of(const Request6& request, const Lease& lease) {
     if (lease.kind != LeaseKind::Pd) return prefix_around(request, lease.address);
     const Prefix whole{lease.address, lease.prefix_length};

@@ -43,6 +43,8 @@ bool has_open_pool(const Request6& request, LeaseKind kind);
 
 /// What is reserved for the client, and may be given to request.ias[index]: the best first.
 std::vector<Prefix> reserved_for(const Request6& request, std::size_t index);
+/// Does the client's reservation name the address or prefix of this lease?
+bool is_reserved_for_client(const Request6& request, const Lease& lease);
 /// RFC 6603, as Claim::excluded has it: of a delegated prefix the part that its router leaves out;
 /// of an address in such a part that prefix. Nothing: there is none.
 std::optional<Prefix> excluded_of(const Request6& request, const Lease& lease);

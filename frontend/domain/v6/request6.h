@@ -1,6 +1,7 @@
 #pragma once
 // A client's DHCPv6 message, read once: Request with what only this family has.
 
+#include <optional>
 #include <vector>
 
 #include "codec/ia.h"
@@ -24,6 +25,8 @@ struct Request6 final : Request {
     Packet6 packet;
     std::vector<Ia> ias;      ///< IA_NA and IA_PD, in the order of the message
     Bytes server_identifier;  ///< what the answer carries as option 2
+    /// How many more leases the client may get. Nothing: it is far from its limit, or has none.
+    std::optional<std::uint32_t> leases_left;
 };
 
 /// RFC 9915 §18.3.1: a SOLICIT that asks for its REPLY at once, where that is allowed.

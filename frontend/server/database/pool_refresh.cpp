@@ -70,6 +70,7 @@ void learn(PoolView& view, std::span<const Grant> grants, const Writes& writes,
         }
     }
     for (const Lease& row : applied.claimed) view.learn(row);
+    view.declines().learn(writes, view.now());
 }
 
 namespace {

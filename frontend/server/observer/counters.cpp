@@ -58,6 +58,8 @@ constexpr std::array<Names, kCounters> kNames{{
     {"leases-renewed-in-outage", ""},
     {"leases-released", ""},
     {"leases-declined", ""},
+    {"limit-leases-per-client", ""},
+    {"limit-declines-per-hour", ""},
     {"pings-sent", ""},
     {"pings-skipped", ""},
     {"exchanges-refused", ""},

@@ -65,6 +65,8 @@ enum class Counter : std::size_t {
     LeasesRenewedInOutage,
     LeasesReleased,
     LeasesDeclined,
+    LeasesOverLimit,
+    DeclinesOverLimit,
     PingsSent,
     PingsSkipped,
     Refused,

@@ -7,6 +7,7 @@
 #include "domain/clients/hosts.h"
 #include "domain/v4/stashed_information.h"
 #include "server/database/pool_refresh.h"
+#include "server/packets/client_usage.h"
 #include "server/packets/responder_exchange.h"
 
 namespace leasehold {
@@ -53,6 +54,10 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
         if (round && recall(open, *cluster)) {
             find_hosts(open, *cluster);
             round = look_up(open);
+        }
+        ClientUsage usage(store_, view_);
+        for (Exchange& exchange : open) {
+            if (round) round = usage.read(exchange.request, exchange.grants);
         }
         if (round) {
             decide_all(open);
