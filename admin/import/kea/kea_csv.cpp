@@ -44,15 +44,20 @@ std::size_t quoted_size(std::string_view line, char separator) {
     return 0;
 }
 
-/// As Kea escapes, and line ends besides; at the ends of the text also what readers take away
-/// there, blanks and quotes.
+/// Escapes in Kea's notation: separators and control characters anywhere, blanks and quotes at the
+/// ends, where readers strip them, and a first character that makes a spreadsheet run the value as
+/// a formula. Many spreadsheets split at semicolons, so a formula could also begin behind one.
 std::string escaped(std::string_view text) {
+    constexpr std::string_view kFormulaStarts = "=+-@";
     std::string out;
     for (std::size_t i = 0; i < text.size(); ++i) {
         const char c = text[i];
         const auto octet = static_cast<std::uint8_t>(c);
         const bool taken_away = (c == ' ' || c == '"') && (i == 0 || i + 1 == text.size());
-        if (c == ',' || c == '&' || octet < 0x20 || octet == 0x7f || taken_away) {
+        const bool starts_formula = i == 0 && kFormulaStarts.find(c) != kFormulaStarts.npos;
+        const bool separates = kSeparators.find(c) != kSeparators.npos;
+        if (separates || c == '&' || octet < 0x20 || octet == 0x7f || taken_away ||
+            starts_formula) {
             out += kEscape;
             out += kDigits[octet >> 4];
             out += kDigits[octet & 15];

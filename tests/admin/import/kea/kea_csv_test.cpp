@@ -61,6 +61,26 @@ TEST(KeaCsv, WritesTheColumnsOfKea22) {
               "0,a.example");
 }
 
+TEST(KeaCsv, WritesNoCellThatASpreadsheetRuns) {
+    for (Lease lease : {some4(), some6()}) {
+        const std::string_view header = lease.kind == LeaseKind::V4 ? k4 : k6;
+        for (const char* text : {"=1+1", "+1", "-1", "@sum(a1)", " =1", "\"=1\"", "a;=1", "-"}) {
+            lease.hostname = text;
+            lease.user_context = R"({"a": "b;=1"})";
+            const std::string line = kea_csv_line(lease);
+            EXPECT_EQ(line.find(';'), line.npos) << line;
+            for (const char* start : {",=", ",+", ",-", ",@", ", ", ",\""}) {
+                EXPECT_EQ(line.find(start), line.npos) << line;
+            }
+            EXPECT_EQ(read(header, line), lease);
+        }
+        lease.hostname = "=a-b";
+        lease.user_context = "@c";
+        EXPECT_NE(kea_csv_line(lease).find(",&#x3da-b,"), std::string::npos);
+        EXPECT_NE(kea_csv_line(lease).find(",&#x40c"), std::string::npos);
+    }
+}
+
 TEST(KeaCsv, ReadsWhatItWrites) {
     for (Lease lease : {some4(), some6()}) {
         const std::string_view header = lease.kind == LeaseKind::V4 ? k4 : k6;
