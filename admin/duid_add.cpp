@@ -1,5 +1,7 @@
 #include "admin/duid_add.h"
 
+#include <algorithm>
+
 #include "admin/command/command.h"
 #include "admin/import/import_command.h"
 #include "admin/import/isc/isc_tokens.h"
@@ -45,7 +47,17 @@ Result<Bytes> wanted_duid(const AdminOptions& options) {
             "expected a DUID in hexadecimal, or dhcpd6.leases with its 'server-duid', got " +
             std::to_string(digits.size()) + " octets");
     }
-    return from_hex(digits).and_then(checked);
+    // Windows writes DUIDs with hyphens.
+    std::string with_colons(digits);
+    std::ranges::replace(with_colons, '-', ':');
+    const auto duid = from_hex(with_colons);
+    if (!duid) {
+        return fail(
+            "expected a DUID in hexadecimal, with ':', '-' or nothing between its octets, "
+            "got '" +
+            std::string(digits) + "'");
+    }
+    return checked(*duid);
 }
 
 }  // namespace

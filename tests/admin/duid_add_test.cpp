@@ -52,6 +52,13 @@ TEST_P(DuidAddTest, FindsThatOfDhcpdInItsLeaseFile) {
     EXPECT_EQ(duids().size(), 2U);
 }
 
+TEST_P(DuidAddTest, TakesHyphensAsWindowsWritesThem) {
+    expect_says(add("--duid", "00-03-00-01-02-00-00-00-00-0B").output,
+                {"00:03:00:01:02:00:00:00:00:0b", "can renew"});
+    expect_refused(add("--duid", "00-03-0x"), {"'00-03-0x'"});
+    EXPECT_EQ(duids().size(), 2U);
+}
+
 TEST_P(DuidAddTest, SaysWhatIsWrong) {
     expect_refused(run("duid-add", database_.config()), {"--duid DUID", "kea-dhcp6-serverid"});
     expect_refused(add("--duid", "00:01"), {"3 to 130 octets, not 2"});
