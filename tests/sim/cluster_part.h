@@ -6,10 +6,10 @@
 #include <memory>
 #include <optional>
 
-#include "gossip_oracle.h"
+#include "database/sim_registry.h"
+#include "gossip/gossip_oracle.h"
 #include "server/cluster/cluster_views.h"
 #include "server/packets/unanswered_clients.h"
-#include "sim_registry.h"
 
 namespace leasehold::sim {
 

@@ -7,7 +7,7 @@
 #include <cstdio>
 #include <thread>
 
-#include "gossip_world.h"
+#include "gossip/gossip_world.h"
 #include "seeds.h"
 
 namespace leasehold::sim {

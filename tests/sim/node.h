@@ -7,9 +7,9 @@
 #include <optional>
 
 #include "cluster_part.h"
+#include "database/sim_store.h"
 #include "server/packets/lanes.h"
 #include "server/packets/responder.h"
-#include "sim_store.h"
 
 namespace leasehold::sim {
 

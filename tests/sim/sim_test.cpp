@@ -3,8 +3,8 @@
 #include <gtest/gtest.h>
 
 #include "answer_book.h"
-#include "gossip_oracle.h"
-#include "gossip_world.h"
+#include "gossip/gossip_oracle.h"
+#include "gossip/gossip_world.h"
 #include "oracle.h"
 #include "process.h"
 #include "seeds.h"

@@ -1,4 +1,4 @@
-#include "gossip_oracle.h"
+#include "gossip/gossip_oracle.h"
 
 #include <algorithm>
 

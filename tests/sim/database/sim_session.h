@@ -8,10 +8,10 @@
 #include <optional>
 
 #include "base/random.h"
+#include "database/sim_database.h"
 #include "oracle.h"
 #include "process.h"
 #include "scenario.h"
-#include "sim_database.h"
 
 namespace leasehold::sim {
 

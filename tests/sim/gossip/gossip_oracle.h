@@ -8,7 +8,7 @@
 #include <set>
 #include <string>
 
-#include "gossip_peer.h"
+#include "gossip/gossip_peer.h"
 
 namespace leasehold::sim {
 

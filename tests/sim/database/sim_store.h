@@ -3,8 +3,8 @@
 // repeated with the same write_ids until the database answers, as SqlLeaseStore does.
 
 #include "counts.h"
+#include "database/sim_session.h"
 #include "oracle.h"
-#include "sim_session.h"
 #include "store/lease_store.h"
 
 namespace leasehold::sim {

@@ -8,7 +8,7 @@
 #include "base/clock_offset.h"
 #include "cluster/gossip_seal.h"
 #include "cluster/membership.h"
-#include "gossip_network.h"
+#include "gossip/gossip_network.h"
 #include "process.h"
 
 namespace leasehold::sim {

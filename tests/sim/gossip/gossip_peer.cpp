@@ -1,4 +1,4 @@
-#include "gossip_peer.h"
+#include "gossip/gossip_peer.h"
 
 #include <algorithm>
 #include <utility>

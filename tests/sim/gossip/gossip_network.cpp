@@ -1,4 +1,4 @@
-#include "gossip_network.h"
+#include "gossip/gossip_network.h"
 
 namespace leasehold::sim {
 

@@ -1,4 +1,4 @@
-#include "gossip_scenario.h"
+#include "gossip/gossip_scenario.h"
 
 namespace leasehold::sim {
 

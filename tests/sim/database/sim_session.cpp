@@ -1,4 +1,4 @@
-#include "sim_session.h"
+#include "database/sim_session.h"
 
 namespace leasehold::sim {
 

@@ -1,4 +1,4 @@
-#include "sim_registry.h"
+#include "database/sim_registry.h"
 
 #include <algorithm>
 

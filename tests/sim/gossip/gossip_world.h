@@ -2,7 +2,7 @@
 // One run of gossip alone: members on one timeline, from one seed, with a list of endpoints in
 // place of the `frontend` table. What is promised is checked at instants by which it must hold.
 
-#include "gossip_scenario.h"
+#include "gossip/gossip_scenario.h"
 #include "world.h"
 
 namespace leasehold::sim {

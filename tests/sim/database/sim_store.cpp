@@ -1,4 +1,4 @@
-#include "sim_store.h"
+#include "database/sim_store.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "gossip_world.h"
+#include "gossip/gossip_world.h"
 
 #include <algorithm>
 #include <cmath>
@@ -8,7 +8,7 @@
 #include <set>
 
 #include "base/hash.h"
-#include "gossip_oracle.h"
+#include "gossip/gossip_oracle.h"
 
 namespace leasehold::sim {
 

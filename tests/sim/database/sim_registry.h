@@ -1,7 +1,7 @@
 #pragma once
 // The `frontend` table as frontends reach it: through a session that fails like any other.
 
-#include "sim_session.h"
+#include "database/sim_session.h"
 #include "store/frontend_registry.h"
 
 namespace leasehold::sim {
