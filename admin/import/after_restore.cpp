@@ -1,151 +1,263 @@
 #include "admin/import/after_restore.h"
 
 #include <algorithm>
-#include <map>
+#include <functional>
+#include <span>
+#include <utility>
 
 #include "admin/command/command.h"
 #include "admin/import/import_command.h"
+#include "admin/import/restore_plan.h"
 #include "admin/migrate/migrator.h"
+#include "base/text.h"
+#include "domain/overlap.h"
+#include "store/sql/lease_loader.h"
 #include "store/sql/lease_row.h"
 #include "store/sql/session_factory.h"
 #include "store/statements/statements.h"
+#include "store/write_id.h"
 
 namespace leasehold {
 
 namespace {
 
-/// In user_context of the rows that are held for nobody, for people who wonder.
-constexpr char kReason[] = R"({"leasehold": {"held-by": "after-restore"}})";
+/// Counts addresses or prefixes, and names the first few.
+class Examples {
+  public:
+    void add(const Prefix& space) {
+        constexpr std::uint64_t kNamedMax = 5;
+        if (++count_ > kNamedMax + 1) return;
+        if (count_ > 1) names_ += ", ";
+        const bool is_address = space.first() == space.last();
+        names_ += count_ > kNamedMax ? "..." : is_address ? space.address.text() : space.text();
+    }
+    std::uint64_t count() const { return count_; }
+    const std::string& names() const { return names_; }
 
-struct Rows {
-    DatabaseTime now;
-    std::map<Ip, Lease> at;
+  private:
+    std::uint64_t count_ = 0;
+    std::string names_;
 };
 
-Result<Rows> rows_from(Session& session, const Ip& first, std::uint64_t count) {
-    std::vector<Ip> addresses;
-    for (std::uint64_t i = 0; i < count; ++i) addresses.push_back(first.plus(i));
-    std::vector<Argument> arguments(2, Argument::list({}));
-    for (const Ip& address : addresses) arguments[1].values.emplace_back(address.bytes());
-    const auto answer = session.run(statements::kLookUp, arguments);
-    if (!answer) return fail(answer.error().message);
-    Rows rows;
-    for (const Row& row : answer->rows) {
-        rows.now = {number_of(row.at(0))};
-        if (std::holds_alternative<std::monostate>(row.at(1))) continue;
-        auto lease = read_lease(row, 1);
-        if (!lease) return tl::unexpected(lease.error());
-        rows.at.insert_or_assign(lease->address, std::move(*lease));
-    }
-    return rows;
-}
+/// What was done with a pool, or would be.
+struct RestoreCounts {
+    std::uint64_t held = 0, extended = 0, kept = 0;
+    Examples dropped;
 
-void count(const LoadOutcome& outcome, RestoreCounts& counts) {
-    if (outcome.kind == Loaded::Added) {
-        ++counts.held;
-    } else if (outcome.kind == Loaded::Extended) {
-        ++counts.extended;
-    } else {
-        ++counts.kept;
-    }
-}
-
-/// At most kLoadMax addresses.
-Result<void> hold_part(Session& session, LeaseLoader& loader, const PlannedSubnet& subnet,
-                       const Ip& first, std::uint64_t size, bool dry_run, RestoreCounts& counts) {
-    const auto rows = rows_from(session, first, size);
-    if (!rows) return tl::unexpected(rows.error());
-    std::vector<Lease> leases;
-    for (std::uint64_t i = 0; i < size; ++i) {
-        const auto found = rows->at.find(first.plus(i));
-        const Lease* row = found == rows->at.end() ? nullptr : &found->second;
-        auto lease = after_restore_row(first.plus(i), row, subnet, rows->now);
-        if (!lease) {
-            ++counts.kept;
-        } else if (dry_run) {
-            count({row == nullptr ? Loaded::Added : Loaded::Extended, {}}, counts);
-        } else {
-            leases.push_back(std::move(*lease));
+    void add(const RestoreStep& step) {
+        switch (step.kind) {
+            case RestoreStep::Kind::Hold:
+                ++held;
+                break;
+            case RestoreStep::Kind::Extend:
+                ++extended;
+                break;
+            case RestoreStep::Kind::Keep:
+                ++kept;
+                break;
+            case RestoreStep::Kind::Drop:
+                dropped.add(space_of(step.lease));
+                break;
         }
     }
-    const auto outcomes = loader.load(leases);
-    if (!outcomes) return tl::unexpected(outcomes.error());
-    for (std::size_t i = 0; i < leases.size(); ++i) count((*outcomes)[i], counts);
+};
+
+std::string text_of(const RestoredPool& pool) {
+    const std::string range = pool.range.first.text() + " - " + pool.range.last.text();
+    return "subnet " + std::to_string(pool.subnet_id) +
+           (pool.kind == LeaseKind::Pd
+                ? ", pd-pool " + range + " of /" + std::to_string(pool.length)
+                : ", pool " + range);
+}
+
+std::string text_of(const RestoreCounts& counts, const RestoredPool& pool, bool dry_run) {
+    const char* would = dry_run ? "to be " : "";
+    const std::string held =
+        pool.is_too_large()
+            ? "too large to hold what has no row, "
+            : std::to_string(counts.held) + " without a row: " + would + "held for nobody, ";
+    return held + std::to_string(counts.extended) + " rows: " + would +
+           "extended for their owners, " + std::to_string(counts.kept) +
+           " rows that last long enough";
+}
+
+/// The ranges of the pools, ascending. Those that overlap become one.
+std::vector<IpRange> ranges_of(std::span<const RestoredPool> pools) {
+    std::vector<IpRange> ranges, apart;
+    for (const RestoredPool& pool : pools) ranges.push_back(pool.range);
+    std::ranges::sort(ranges);
+    for (const IpRange& range : ranges) {
+        if (apart.empty() || apart.back().last < range.first) apart.push_back(range);
+        apart.back().last = std::max(apart.back().last, range.last);
+    }
+    return apart;
+}
+
+bool touches_any(const Prefix& space, std::span<const IpRange> ranges) {
+    const auto next = std::ranges::lower_bound(ranges, space.first(), {}, &IpRange::last);
+    return next != ranges.end() && next->first <= space.last();
+}
+
+/// Reads and writes the restored database.
+class RestoredTable {
+  public:
+    RestoredTable(LeaseStore& store, Session& session, Random random, bool dry_run)
+        : store_(store), session_(session), random_(random), dry_run_(dry_run) {}
+
+    Result<RestoreCounts> hold(const RestoredPool& pool);
+    /// Adds the clients' leases that touch none of these ranges.
+    Result<void> find_outside(std::span<const IpRange> ranges, Examples& found);
+
+  private:
+    Result<void> each_row(const IpRange& range, const std::function<void(Lease)>& take);
+    Result<Facts> rows_around(const RestoredPool& pool);
+    void flush();
+
+    LeaseStore& store_;
+    Session& session_;
+    Random random_;
+    const bool dry_run_;
+    std::vector<Lease> unwritten_;
+    Result<void> written_;  ///< the first error sticks
+};
+
+Result<void> RestoredTable::each_row(const IpRange& range, const std::function<void(Lease)>& take) {
+    LeaseFilter filter;
+    filter.kind = range.first.is_v4() ? LeaseKind::V4 : LeaseKind::Na;
+    filter.with_prefixes = !range.first.is_v4();
+    filter.range = range;
+    Cursor cursor;
+    for (bool last = false; !last && written_;) {
+        auto page = store_.list(filter, cursor);
+        if (!page) return tl::unexpected(page.error());
+        last = page->last || page->rows.empty();
+        if (!last) cursor.after = page->rows.back().address;
+        for (Lease& row : page->rows) take(std::move(row));
+    }
+    return written_;
+}
+
+/// The database's time, and the prefixes that begin before the pool and may contain it.
+Result<Facts> RestoredTable::rows_around(const RestoredPool& pool) {
+    Question question;
+    question.kind = pool.kind;
+    if (pool.kind == LeaseKind::Pd) {
+        for (const Prefix& larger : prefixes_around({pool.range.first, pool.length})) {
+            question.candidates.push_back(larger.address);
+        }
+    }
+    auto facts = store_.look_up({&question, 1});
+    if (!facts) return tl::unexpected(facts.error());
+    std::ranges::sort(facts->front().at_candidates, {}, &Lease::address);
+    return std::move(facts->front());
+}
+
+/// A row is replaced only if it is still as it was read.
+void RestoredTable::flush() {
+    const std::vector<Lease> leases = std::exchange(unwritten_, {});
+    if (leases.empty() || !written_) return;
+    std::vector<LoadRow> rows;
+    for (const Lease& lease : leases)
+        rows.push_back({&lease, new_write_id(random_), lease.write_id});
+    const auto answer = session_.run(statements::kLoad, load_arguments(rows));
+    if (!answer) {
+        written_ = fail(answer.error().message);
+    } else if (answer->rows.size() < rows.size()) {
+        written_ = fail("leases from " + leases.front().address.text() +
+                        " on were changed meanwhile: stop all frontends of this database");
+    }
+}
+
+Result<RestoreCounts> RestoredTable::hold(const RestoredPool& pool) {
+    const auto around = rows_around(pool);
+    if (!around) return tl::unexpected(around.error());
+    RestoreCounts counts;
+    RestorePlanner planner(pool, around->now, [&](RestoreStep step) {
+        counts.add(step);
+        if (step.writes() && !dry_run_) unwritten_.push_back(std::move(step.lease));
+        if (unwritten_.size() == kLoadMax) flush();
+    });
+    for (const Lease& row : around->at_candidates) planner.add(row);
+    const auto read = each_row(pool.range, [&](Lease row) { planner.add(std::move(row)); });
+    if (!read) return tl::unexpected(read.error());
+    planner.finish();
+    flush();
+    return written_.map([&] { return counts; });
+}
+
+Result<void> RestoredTable::find_outside(std::span<const IpRange> ranges, Examples& found) {
+    const auto look_at = [&](const Lease& row) {
+        if (!row.owner.empty() && !touches_any(space_of(row), ranges)) found.add(space_of(row));
+    };
+    for (const Prefix& all : {Prefix{Ip(), 0}, Prefix{*Ip::from_bytes(Bytes(16)), 0}}) {
+        Ip from = all.first();
+        for (const IpRange& range : ranges) {
+            if (!all.contains(range.first)) continue;
+            if (auto read = each_row({from, range.first}, look_at); !read) return read;
+            from = range.last;
+        }
+        if (auto read = each_row({from, all.last()}, look_at); !read) return read;
+    }
     return {};
 }
 
-std::string text_of(const PlannedSubnet& subnet, const IpRange& pool) {
-    return "subnet " + std::to_string(subnet.id) + ", pool " + pool.first.text() + " - " +
-           pool.last.text();
+Result<void> name_outside(RestoredTable& table, const SubnetPlan& plan,
+                          std::span<const IpRange> ranges, std::ostream& out) {
+    Examples leases, reserved;
+    if (auto read = table.find_outside(ranges, leases); !read) return read;
+    if (leases.count() > 0) {
+        out << "Left out: " << counted(leases.count(), "lease")
+            << " outside the pools of this configuration (" << leases.names()
+            << "). If another configuration has pools for them, run this with it too.\n";
+    }
+    for (const Prefix& space : plan.reserved()) {
+        if (!touches_any(space, ranges)) reserved.add(space);
+    }
+    if (reserved.count() > 0) {
+        out << "Left out: " << counted(reserved.count(), "reservation") << " outside the pools ("
+            << reserved.names() << "). Frontends give these only to their hosts.\n";
+    }
+    return {};
 }
 
-std::string text_of(const RestoreCounts& counts, bool dry_run) {
-    const char* would = dry_run ? "to be " : "";
-    return std::to_string(counts.held) + " without a row: " + would + "held for nobody, " +
-           std::to_string(counts.extended) + " rows: " + would + "extended for their owners, " +
-           std::to_string(counts.kept) + " rows that last long enough";
+Result<void> hold_pools(RestoredTable& table, const SubnetPlan& plan, bool dry_run,
+                        std::ostream& out) {
+    const std::vector<RestoredPool> pools = restored_pools(plan);
+    for (const RestoredPool& pool : pools) {
+        out << text_of(pool) << ", for " << pool.lifetime << " s: " << std::flush;
+        const auto counts = table.hold(pool);
+        if (!counts) return tl::unexpected(counts.error());
+        out << text_of(*counts, pool, dry_run) << std::endl;
+        if (pool.is_too_large()) {
+            out << "Left out: the rest of this pool, which gives more than " << kRestorePoolMax
+                << " leases. A new client may get one that is in use, though that is unlikely.\n";
+        }
+        if (counts->dropped.count() > 0) {
+            out << "Left out: " << counted(counts->dropped.count(), "ended lease")
+                << " of an earlier delegated-len or pool (" << counts->dropped.names()
+                << "). Their owners do not get them back.\n";
+        }
+    }
+    return name_outside(table, plan, ranges_of(pools), out);
 }
 
 Result<void> hold_all(const AdminOptions& options, const SubnetPlan& plan, std::ostream& out) {
     const auto schema = read_schema_version(options.database);
     if (!schema) return tl::unexpected(schema.error());
     if (auto fits = check_schema(*schema); !fits) return fits;
-    auto session = open_session(options.database);
+    const auto session = open_session(options.database);
     if (!session) return tl::unexpected(session.error());
-    const auto random = system_dice();
+    // The search for leases outside the pools may pass over all rows of the other family.
+    const auto make_store = store_maker(options.database, {.deadline = seconds(120)});
+    if (!make_store) return tl::unexpected(make_store.error());
+    auto random = system_dice();
     if (!random) return tl::unexpected(random.error());
-    LeaseLoader loader(**session, *random);
-    for (const PlannedSubnet& subnet : plan.subnets()) {
-        for (const IpRange& pool : subnet.pools) {
-            out << text_of(subnet, pool) << ", for " << subnet.lifetime_max << " s: " << std::flush;
-            if (pool.size() > kRestorePoolMax) {
-                out << "too large to hold; left as it is" << std::endl;
-                continue;
-            }
-            const auto counts = hold_pool(**session, loader, subnet, pool, options.dry_run);
-            if (!counts) return tl::unexpected(counts.error());
-            out << text_of(*counts, options.dry_run) << std::endl;
-        }
-    }
-    return {};
+    const auto store = (*make_store)(random->split());
+    RestoredTable table(*store, **session, *random, options.dry_run);
+    return hold_pools(table, plan, options.dry_run, out);
 }
 
 }  // namespace
-
-std::optional<Lease> after_restore_row(const Ip& address, const Lease* row,
-                                       const PlannedSubnet& subnet, DatabaseTime now) {
-    const DatabaseTime end = end_of(now, subnet.lifetime_max);
-    if (row != nullptr && row->expires_at >= end) return std::nullopt;
-    Lease lease;
-    if (row != nullptr) {
-        lease = *row;
-        // Its owner may have renewed it, or come back for it, after the backup.
-        lease.state = row->owner.empty() ? LeaseState::Declined : LeaseState::Assigned;
-    } else {
-        lease.kind = subnet.kind;
-        lease.address = address;
-        lease.prefix_length = address.is_v4() ? 32 : 128;
-        lease.subnet_id = subnet.id;
-        lease.state = LeaseState::Declined;
-        lease.user_context = kReason;
-    }
-    lease.valid_lifetime = subnet.lifetime_max;
-    lease.expires_at = end;
-    return lease;
-}
-
-Result<RestoreCounts> hold_pool(Session& session, LeaseLoader& loader, const PlannedSubnet& subnet,
-                                const IpRange& pool, bool dry_run) {
-    RestoreCounts counts;
-    const std::uint64_t size = pool.size();
-    for (std::uint64_t done = 0; done < size; done += kLoadMax) {
-        const std::uint64_t part = std::min<std::uint64_t>(kLoadMax, size - done);
-        auto held =
-            hold_part(session, loader, subnet, pool.first.plus(done), part, dry_run, counts);
-        if (!held) return tl::unexpected(held.error());
-    }
-    return counts;
-}
 
 int after_restore(const AdminOptions& options, std::ostream& out, std::ostream& error) {
     if (options.config_file.empty())
@@ -157,7 +269,7 @@ int after_restore(const AdminOptions& options, std::ostream& out, std::ostream& 
     if (auto held = hold_all(options, *plan, out); !held)
         return refuse(error, {held.error().message + ". Run the same again to go on"});
     out << (options.dry_run ? "Nothing was changed (--dry-run)."
-                            : "Nobody but its owner is given one of these addresses until then. "
+                            : "Until then, a held address or prefix goes only to its owner. "
                               "Now start the frontends.")
         << std::endl;
     return 0;

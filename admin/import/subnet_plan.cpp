@@ -17,8 +17,15 @@ namespace {
 
 /// What a subnet inherits from its shared network, and that from the whole.
 struct Inherited {
-    std::uint32_t lifetime_max = 7200;
+    /// valid-lifetime and its limits, each of which is inherited by itself.
+    std::optional<std::uint32_t> lifetime, lifetime_min, lifetime_max;
     bool match_client_id = true;
+
+    std::uint32_t longest_lifetime() const {
+        constexpr std::uint32_t kUsual = 7200;
+        const std::uint32_t standard = lifetime.value_or(lifetime_max.value_or(kUsual));
+        return std::max({standard, lifetime_min.value_or(0), lifetime_max.value_or(0)});
+    }
 };
 
 std::optional<std::uint32_t> number_in(const ConfigNode& map, std::string_view key) {
@@ -43,16 +50,17 @@ std::span<const ConfigNode> items_in(const ConfigNode& map, std::string_view key
     return node->children;
 }
 
-std::uint32_t lifetime_in(const ConfigNode& map, std::uint32_t otherwise) {
-    const auto valid = number_in(map, "valid-lifetime");
-    const auto longest = number_in(map, "max-valid-lifetime");
-    if (!valid && !longest) return otherwise;
-    return std::max(valid.value_or(0), longest.value_or(0));
+std::uint32_t lifetime_of_class(const ConfigNode& map) {
+    return std::max({number_in(map, "valid-lifetime").value_or(0),
+                     number_in(map, "min-valid-lifetime").value_or(0),
+                     number_in(map, "max-valid-lifetime").value_or(0)});
 }
 
 Inherited inherit(const ConfigNode& map, const Inherited& outer) {
-    Inherited inner;
-    inner.lifetime_max = lifetime_in(map, outer.lifetime_max);
+    Inherited inner = outer;
+    if (const auto own = number_in(map, "valid-lifetime")) inner.lifetime = own;
+    if (const auto own = number_in(map, "min-valid-lifetime")) inner.lifetime_min = own;
+    if (const auto own = number_in(map, "max-valid-lifetime")) inner.lifetime_max = own;
     const ConfigNode* matches = map.find("match-client-id");
     inner.match_client_id = matches == nullptr
                                 ? outer.match_client_id
@@ -66,8 +74,9 @@ class PlanReader {
 
     void read(const ConfigNode& whole) {
         Inherited global = inherit(whole, {});
+        read_reserved(whole);
         for (const ConfigNode& one : items_in(whole, "client-classes"))
-            class_lifetime_ = std::max(class_lifetime_, lifetime_in(one, 0));
+            class_lifetime_ = std::max(class_lifetime_, lifetime_of_class(one));
         const std::string_view key = kind_ == LeaseKind::V4 ? "subnet4" : "subnet6";
         for (const ConfigNode& network : items_in(whole, "shared-networks")) {
             const Inherited shared = inherit(network, global);
@@ -80,8 +89,24 @@ class PlanReader {
     }
 
     std::vector<PlannedSubnet> take() { return std::move(subnets_); }
+    const std::vector<Prefix>& reserved() const { return reserved_; }
 
   private:
+    /// Skips what it cannot read: tools only name these.
+    void read_reserved(const ConfigNode& node) {
+        const auto add_address = [&](const std::string& text) {
+            const auto ip = Ip::from_text(text);
+            if (ip) reserved_.push_back({*ip, static_cast<std::uint8_t>(8 * ip->bytes().size())});
+        };
+        for (const ConfigNode& host : items_in(node, "reservations")) {
+            add_address(text_in(host, "ip-address"));
+            for (const ConfigNode& one : items_in(host, "ip-addresses")) add_address(one.text);
+            for (const ConfigNode& one : items_in(host, "prefixes")) {
+                if (const auto prefix = network_of(one.text)) reserved_.push_back(*prefix);
+            }
+        }
+    }
+
     /// Frontends know the clients of a shared network by its lowest id.
     static void join(std::span<PlannedSubnet> network) {
         if (network.empty()) return;
@@ -106,8 +131,9 @@ class PlanReader {
         subnet.id = ids_.of(id.value_or(0));
         const Inherited own = inherit(node, outer);
         subnet.match_client_id = own.match_client_id;
-        subnet.lifetime_max = std::max(own.lifetime_max, class_lifetime_);
+        subnet.lifetime_max = std::max(own.longest_lifetime(), class_lifetime_);
         read_pools(node, subnet);
+        read_reserved(node);
         subnets_.push_back(std::move(subnet));
     }
 
@@ -128,7 +154,9 @@ class PlanReader {
                 Prefix::from_text(text_in(pool, "prefix") + "/" +
                                   std::to_string(number_in(pool, "prefix-len").value_or(0)));
             if (prefix && !prefix->address.is_v4()) {
-                subnet.delegated.push_back(*prefix);
+                const auto length = std::clamp<std::uint32_t>(
+                    number_in(pool, "delegated-len").value_or(0), prefix->length, 128);
+                subnet.delegated.push_back({*prefix, static_cast<std::uint8_t>(length)});
             } else {
                 problems_.error(pool.line, subnet.prefix.text(),
                                 "expected 'prefix' and 'prefix-len' of the delegated prefixes");
@@ -141,6 +169,7 @@ class PlanReader {
     std::uint32_t class_lifetime_ = 0;
     SubnetIds ids_;
     std::vector<PlannedSubnet> subnets_;
+    std::vector<Prefix> reserved_;
 };
 
 tl::unexpected<Error> first_of(ConfigProblems& problems) {
@@ -149,12 +178,13 @@ tl::unexpected<Error> first_of(ConfigProblems& problems) {
 
 }  // namespace
 
-SubnetPlan::SubnetPlan(std::vector<PlannedSubnet> subnets) : subnets_(std::move(subnets)) {
+SubnetPlan::SubnetPlan(std::vector<PlannedSubnet> subnets, std::vector<Prefix> reserved)
+    : subnets_(std::move(subnets)), reserved_(std::move(reserved)) {
     for (std::size_t i = 0; i < subnets_.size(); ++i) {
         const PlannedSubnet& subnet = subnets_[i];
         by_id_.emplace(std::pair(subnet.kind == LeaseKind::V4, subnet.id), i);
         networks_.push_back({subnet.prefix, i});
-        for (const Prefix& prefix : subnet.delegated) delegated_.push_back({prefix, i});
+        for (const auto& pool : subnet.delegated) delegated_.push_back({pool.prefix, i});
     }
     nest(networks_);
     nest(delegated_);
@@ -204,16 +234,18 @@ Result<SubnetPlan> parse_subnet_plan(std::string_view text, const std::string& f
     if (v4 == nullptr && v6 == nullptr)
         return fail("the configuration " + file + " has neither 'Dhcp4' nor 'Dhcp6'");
     std::vector<PlannedSubnet> subnets;
+    std::vector<Prefix> reserved;
     const auto read = [&](const ConfigNode* part, LeaseKind kind) {
         if (part == nullptr) return;
         PlanReader reader(problems, kind);
         reader.read(*part);
         for (PlannedSubnet& subnet : reader.take()) subnets.push_back(std::move(subnet));
+        reserved.insert(reserved.end(), reader.reserved().begin(), reader.reserved().end());
     };
     read(v4, LeaseKind::V4);
     read(v6, LeaseKind::Na);
     if (!problems.ok()) return first_of(problems);
-    return SubnetPlan(std::move(subnets));
+    return SubnetPlan(std::move(subnets), std::move(reserved));
 }
 
 Result<SubnetPlan> read_subnet_plan(const std::string& file, const ReadFile& read_file) {

@@ -17,13 +17,19 @@
 
 namespace leasehold {
 
+struct PlannedPrefixPool {
+    Prefix prefix;
+    std::uint8_t delegated_length = 0;
+    bool operator==(const PlannedPrefixPool&) const = default;
+};
+
 struct PlannedSubnet {
     LeaseKind kind = LeaseKind::V4;  ///< V4, or Na for any subnet of DHCPv6
     std::uint32_t id = 0;
     Prefix prefix;
     std::vector<IpRange> pools;  ///< of addresses
     /// Where prefixes are delegated from; no part of `prefix`.
-    std::vector<Prefix> delegated;
+    std::vector<PlannedPrefixPool> delegated;
     /// The longest that a lease of it can be given for, client classes included.
     std::uint32_t lifetime_max = 7200;
     bool match_client_id = true;
@@ -35,9 +41,11 @@ struct PlannedSubnet {
 class SubnetPlan {
   public:
     SubnetPlan() = default;
-    explicit SubnetPlan(std::vector<PlannedSubnet> subnets);
+    explicit SubnetPlan(std::vector<PlannedSubnet> subnets, std::vector<Prefix> reserved = {});
 
     const std::vector<PlannedSubnet>& subnets() const { return subnets_; }
+    /// The addresses and prefixes that the file reserves for hosts.
+    const std::vector<Prefix>& reserved() const { return reserved_; }
     /// nullptr: no such subnet.
     const PlannedSubnet* by_id(LeaseKind kind, std::uint32_t id) const;
     /// The subnet that an address, or a delegated prefix, belongs to; nullptr: none.
@@ -57,6 +65,7 @@ class SubnetPlan {
     const PlannedSubnet* narrowest(const Networks& networks, const Ip& address) const;
 
     std::vector<PlannedSubnet> subnets_;
+    std::vector<Prefix> reserved_;
     std::map<std::pair<bool, std::uint32_t>, std::size_t> by_id_;  ///< first: is it of IPv4?
     Networks networks_, delegated_;
 };

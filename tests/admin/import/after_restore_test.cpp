@@ -13,61 +13,6 @@ namespace leasehold {
 namespace {
 
 constexpr std::int64_t kForEver = 9'223'372'036'854'775'807;
-constexpr DatabaseTime kNow{1'000'000'000'000};
-
-PlannedSubnet subnet() {
-    PlannedSubnet subnet;
-    subnet.id = 7;
-    subnet.lifetime_max = 3600;
-    return subnet;
-}
-
-std::optional<Lease> after(const Lease& row) {
-    return after_restore_row(row.address, &row, subnet(), kNow);
-}
-
-TEST(AfterRestore, HoldsAnAddressWithoutARowForNobody) {
-    const Ip address = Ip::v4(0xc0000207);
-    const auto held = after_restore_row(address, nullptr, subnet(), kNow);
-    ASSERT_TRUE(held);
-    EXPECT_EQ(held->address, address);
-    EXPECT_EQ(held->subnet_id, 7U);
-    EXPECT_TRUE(held->owner.empty());
-    EXPECT_EQ(held->state, LeaseState::Declined);
-    EXPECT_EQ(held->expires_at, kNow + seconds(3600));
-    EXPECT_NE(held->user_context.find("after-restore"), std::string::npos);
-}
-
-TEST(AfterRestore, KeepsARowForItsOwnerWhateverBecameOfIt) {
-    Lease row;
-    row.owner = {4, 7};
-    row.user_context = "{}";
-    for (const LeaseState state :
-         {LeaseState::Assigned, LeaseState::Released, LeaseState::ExpiredReclaimed}) {
-        row.state = state;
-        for (const std::int64_t left : {-90'000, -1, 0, 1, 3599}) {
-            row.expires_at = kNow + seconds(left);
-            const auto kept = after(row);
-            ASSERT_TRUE(kept) << left;
-            EXPECT_EQ(kept->owner, row.owner);
-            EXPECT_EQ(kept->state, LeaseState::Assigned);
-            EXPECT_EQ(kept->user_context, "{}");
-            EXPECT_EQ(kept->expires_at, kNow + seconds(3600));
-        }
-    }
-}
-
-TEST(AfterRestore, LeavesWhatLastsLongEnough) {
-    Lease row;
-    row.owner = {4, 7};
-    row.expires_at = kNow + seconds(3600);
-    EXPECT_FALSE(after(row));
-    row.expires_at = DatabaseTime::never();
-    EXPECT_FALSE(after(row));
-    row.owner.clear();
-    row.expires_at = kNow;
-    EXPECT_EQ(after(row)->state, LeaseState::Declined) << "declined, and held on for nobody";
-}
 
 class AfterRestoreProgram : public testing::TestWithParam<DatabaseType> {
   protected:
@@ -79,7 +24,10 @@ class AfterRestoreProgram : public testing::TestWithParam<DatabaseType> {
     }
     std::string config() const { return folder_.path() + "/kea.conf"; }
 
-    void row(const std::string& address, const std::string& owner, std::int64_t expires_at) const {
+    /// With a length, the row is a prefix.
+    void row(const std::string& address, const std::string& owner, std::int64_t expires_at,
+             unsigned length = 0) const {
+        const std::string kind = length == 0 ? ", 4, 32" : ", 7, " + std::to_string(length);
         const bool postgres = GetParam() == DatabaseType::Postgres;
         const auto octets = [&](const std::string& hex) {
             return hex.empty() ? "NULL" : postgres ? "'\\x" + hex + "'" : "x'" + hex + "'";
@@ -90,7 +38,7 @@ class AfterRestoreProgram : public testing::TestWithParam<DatabaseType> {
             "hwaddr, client_id, state, valid_lifetime, preferred_lifetime, expires_at, changed_at, "
             "hostname, fqdn_forward, fqdn_reverse, relay_id, remote_id, user_context, write_id) "
             "VALUES (" +
-            octets(address) + ", 4, 32, 7, 0, 0, " + octets(owner) + ", " + empty + ", " + empty +
+            octets(address) + kind + ", 7, 0, 0, " + octets(owner) + ", " + empty + ", " + empty +
             ", 0, 600, 0, " + std::to_string(expires_at) + ", 1, '', 0, 0, " + empty + ", " +
             empty + ", '', 5)");
     }
@@ -131,11 +79,43 @@ TEST_P(AfterRestoreProgram, HoldsThePoolsOfTheConfiguration) {
                                       "their owners, 1 rows that last long enough"),
               std::string::npos)
         << done;
+    EXPECT_NE(done.output.find("1 lease outside the pools of this configuration (192.0.2.30)"),
+              std::string::npos)
+        << done;
     EXPECT_EQ(database_.value("SELECT count(*) FROM lease WHERE owner IS NULL AND state = 1"), "8");
     EXPECT_EQ(database_.value("SELECT count(*) FROM lease WHERE expires_at = 1"), "1");
     // Again: no row more.
     EXPECT_EQ(run({"--config", config()}).exit_code, 0);
     EXPECT_EQ(database_.value("SELECT count(*) FROM lease"), "11");
+}
+
+TEST_P(AfterRestoreProgram, HoldsPrefixesAndNamesWhatItLeavesOut) {
+    std::ofstream(config()) << R"({ "Dhcp6": { "valid-lifetime": 1200, "subnet6": [ {
+        "id": 7, "subnet": "2001:db8:1::/64", "pools": [ { "pool": "2001:db8:1::/64" } ],
+        "reservations": [ { "duid": "01:02:03", "prefixes": [ "2001:db8:900::/48" ] } ],
+        "pd-pools": [ { "prefix": "2001:db8:100::", "prefix-len": 46, "delegated-len": 56 },
+                      { "prefix": "2001:db8:201::", "prefix-len": 48, "delegated-len": 56 },
+                      { "prefix": "3fff::", "prefix-len": 32, "delegated-len": 56 } ] } ] } })";
+    const auto prefix = [](const char* text) { return to_hex(Ip::from_text(text)->bytes()); };
+    row(prefix("2001:db8:100::"), "0701", 1, 52);
+    row(prefix("2001:db8:100:100::"), "0702", 2, 56);     // given later, inside the first
+    row(prefix("2001:db8:200::"), "0703", kForEver, 40);  // contains the second pool
+    const ProgramResult done = run({"--config", config()});
+    EXPECT_EQ(done.exit_code, 0) << done;
+    for (const char* part :
+         {"1023 without a row: held for nobody, 1 rows: extended",
+          "0 without a row: held for nobody, 0 rows: extended for their owners, 1",
+          "Left out: the rest of this pool", "(2001:db8:100::/52)",
+          "1 reservation outside the pools (2001:db8:900::/48)"}) {
+        EXPECT_NE(done.output.find(part), std::string::npos) << part << done;
+    }
+    EXPECT_EQ(done.output.find("lease outside"), std::string::npos) << done;
+    const std::string count = "SELECT count(*) FROM lease WHERE kind = 7 AND expires_at > 2 AND ";
+    EXPECT_EQ(database_.value(count + "owner IS NULL AND prefix_length = 56"), "1023");
+    EXPECT_EQ(database_.value(count + "owner IS NULL AND prefix_length = 32"), "1");
+    EXPECT_EQ(database_.value(count + "owner IS NOT NULL"), "2");
+    EXPECT_EQ(run({"--config", config()}).exit_code, 0);
+    EXPECT_EQ(database_.value("SELECT count(*) FROM lease"), "1026");
 }
 
 TEST_P(AfterRestoreProgram, WantsAConfiguration) {

@@ -47,6 +47,17 @@ TEST(SubnetPlan, ReadsKeasFileWhateverElseStandsInIt) {
     EXPECT_FALSE(found[1].match_client_id);
 }
 
+TEST(SubnetPlan, InheritsALifetimeAndItsLimitsSeparately) {
+    const auto longest = [](const std::string& global, const std::string& own) {
+        return subnets("Dhcp4: {" + global + ", subnet4: [{subnet: 192.0.2.0/24, " + own + "}]}\n")
+            .at(0)
+            .lifetime_max;
+    };
+    EXPECT_EQ(longest("max-valid-lifetime: 9000", "valid-lifetime: 600"), 9000U);
+    EXPECT_EQ(longest("valid-lifetime: 9000", "valid-lifetime: 600"), 600U);
+    EXPECT_EQ(longest("min-valid-lifetime: 9000", "id: 1"), 9000U);
+}
+
 TEST(SubnetPlan, TellsWhoseAnAddressOrAPrefixIs) {
     const auto plan = parse(R"({ "Dhcp6": { "subnet6": [
         { "id": 3, "subnet": "2001:db8:1::/48",
