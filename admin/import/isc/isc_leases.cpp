@@ -382,7 +382,7 @@ class IscParser {
         const auto length = slash == std::string::npos
                                 ? std::optional<std::uint8_t>(std::uint8_t{128})
                                 : number_in<std::uint8_t>(token_.text.substr(slash + 1));
-        if (!address || address->is_v4() || !length || *length > 128)
+        if (!address || address->is_v4() || !length || *length == 0 || *length > 128)
             return complain("expected an IPv6 address or prefix");
         entry.read.lease.address = *address;
         entry.read.lease.prefix_length = *length;

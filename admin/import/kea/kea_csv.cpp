@@ -238,7 +238,10 @@ void read_v6(Fields& in, Lease& lease) {
         in.fail_at("duid", "a DUID: only a declined lease has none");
     lease.preferred_lifetime = in.u32("pref_lifetime");
     lease.iaid = in.u32("iaid");
-    lease.prefix_length = static_cast<std::uint8_t>(in.number("prefix_len", 128));
+    // The length of an address means nothing to Kea, and may be 0. Here it would cover all others.
+    const auto length = static_cast<std::uint8_t>(in.number("prefix_len", 128));
+    lease.prefix_length = lease.kind == LeaseKind::Pd ? length : std::uint8_t{128};
+    if (lease.prefix_length == 0) in.fail_at("prefix_len", "the length of the prefix, 1 to 128");
 }
 
 }  // namespace

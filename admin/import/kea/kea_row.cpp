@@ -77,6 +77,7 @@ void read_kind(KeaCells& cells, SourceLease& read) {
     const std::int64_t length = cells.number(KeaColumn::PrefixLength, 128, "prefix_len");
     lease.prefix_length =
         lease.kind == LeaseKind::Pd ? static_cast<std::uint8_t>(length) : std::uint8_t{128};
+    if (lease.prefix_length == 0) cells.complain("its prefix_len is impossible");
     lease.iaid = cells.signed_or_not(KeaColumn::Iaid);
 }
 

@@ -106,6 +106,16 @@ TEST(KeaCsv, ReadsWhatItWrites) {
     }
 }
 
+TEST(KeaCsv, LetsNoLeaseCoverAllAddresses) {
+    const auto line = [](const std::string& type, const std::string& length) {
+        return "2001:db8::,00:01:02:03,600,1800000000,1,300," + type + ",7," + length + ",0,0,";
+    };
+    EXPECT_EQ(read(k6, line("0", "0")).prefix_length, 128);
+    EXPECT_EQ(read(k6, line("0", "64")).prefix_length, 128);
+    EXPECT_EQ(problem(k6, line("2", "0")),
+              "prefix_len is \"0\", expected the length of the prefix, 1 to 128");
+}
+
 TEST(KeaCsv, TakesTheHardwareAddressWhereClientIdentifiersDoNotCount) {
     PlannedSubnet subnet;
     subnet.id = some4().subnet_id;
