@@ -2,18 +2,21 @@
 
 namespace leasehold {
 
-SessionResult<Answer> Session::run_together(std::span<const BoundStatement> steps) {
+SessionResult<Answer> Session::begin_with(std::span<const BoundStatement> steps) {
     if (auto begun = begin(); !begun) return tl::unexpected(begun.error());
-    SessionResult<Answer> first;
+    SessionResult<Answer> last;
     for (const BoundStatement& step : steps) {
-        auto done = run(*step.statement, step.arguments);
-        if (!done) {
-            rollback();
-            return done;
-        }
-        if (&step == &steps.front()) first = std::move(done);
+        last = run(*step.statement, step.arguments);
+        if (!last) break;
     }
-    return commit().map([&] { return std::move(*first); });
+    return last;
+}
+
+SessionResult<Answer> Session::run_together(std::span<const BoundStatement> steps) {
+    auto last = begin_with(steps);
+    if (last) return commit().map([&] { return std::move(*last); });
+    rollback();
+    return last;
 }
 
 }  // namespace leasehold

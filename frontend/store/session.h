@@ -90,8 +90,11 @@ class Session {
     virtual SessionResult<Answer> run(const Statement& statement,
                                       std::span<const Argument> arguments) = 0;
     /// Runs all of them as one transaction, where it can in one round trip. Durable on return;
-    /// after an error nothing of it was written. Answers the first.
+    /// after an error nothing of it was written. Answers the last.
     virtual SessionResult<Answer> run_together(std::span<const BoundStatement> steps);
+    /// begin() and then all of them, where it can in one round trip. Answers the last. After an
+    /// error the transaction must be rolled back.
+    virtual SessionResult<Answer> begin_with(std::span<const BoundStatement> steps);
     /// Runs any statement without parameters: for migrations and tools.
     virtual SessionResult<Answer> run_raw(std::string_view sql) = 0;
 

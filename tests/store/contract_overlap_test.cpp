@@ -218,7 +218,7 @@ TEST_P(CountedLook, IsForNewLeasesOfIpv6Alone) {
     const std::vector<Writes> batch = {claim6(1, kHome), claim6(2, "2001:db8::1/128")};
     // PostgreSQL is sent all of them at once (run_together), which costs no time to wait for.
     const bool at_once = GetParam() == BedKind::Postgres;
-    const Names together = {"begin", "claim_together", "hold", "alone", "commit"};
+    const Names together = {"begin", "hold", "claim_apart", "commit"};
     commit(batch);
     EXPECT_EQ(log_.statements, at_once ? together : (Names{"begin", "claim", "around", "commit"}));
     wait_for_the_next_tick();
@@ -239,9 +239,8 @@ TEST_P(CountedLook, AndARenewalOfWhatWasJustSeenIsOneStatement) {
     wait_for_the_next_tick();
     log_.statements.clear();
     const auto second = commit(batch);
-    EXPECT_EQ(
-        log_.statements,
-        (GetParam() == BedKind::Postgres ? Names{"renew"} : Names{"begin", "claim", "commit"}));
+    const bool at_once = GetParam() == BedKind::Postgres;
+    EXPECT_EQ(log_.statements, (Names{"begin", at_once ? "renew" : "claim", "commit"}));
     for (std::size_t i = 0; i < batch.size(); ++i) {
         ASSERT_EQ(second[i].kind, kApplied);
         for (std::size_t n = 0; n < batch[i].claims.size(); ++n) {
@@ -251,6 +250,10 @@ TEST_P(CountedLook, AndARenewalOfWhatWasJustSeenIsOneStatement) {
             EXPECT_GE(renewed.expires_at, first[i].claimed[n].expires_at);
         }
     }
+    // An exchange with one claim cannot be left half done.
+    log_.statements.clear();
+    EXPECT_EQ(kind_of(batch[1]), kApplied);
+    EXPECT_EQ(log_.statements, (at_once ? Names{"renew"} : Names{"begin", "claim", "commit"}));
 }
 
 TEST_P(CountedLook, AndWhatWasSeenIsNotRenewedOnceOthersHaveAPartOfIt) {

@@ -31,6 +31,8 @@ class PrivatePostgres {
                         const std::string& database) const;
     /// Runs one statement as the superuser. Stops the program if it fails.
     void run(const std::string& database, const std::string& sql) const;
+    /// What the server has logged.
+    std::string log() const;
 
   private:
     enum class Role { Primary, Standby };
@@ -40,7 +42,6 @@ class PrivatePostgres {
     void initialise(Role role) const;
     bool launch();
     bool becomes_ready() const;
-    std::string log() const;
     std::string data() const { return folder() + "/data"; }
 
     ScratchFolder folder_;

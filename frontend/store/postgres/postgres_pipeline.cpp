@@ -26,15 +26,20 @@ bool has_failed(const PGresult* result) {
 
 }  // namespace
 
-PostgresResult run_pipeline(PGconn& connection, std::span<const PreparedCall> calls) {
+PostgresResult run_pipeline(PGconn& connection, std::span<const PreparedCall> calls,
+                            bool stays_open) {
     if (PQenterPipelineMode(&connection) == 0) {
+        throw pqxx::broken_connection(PQerrorMessage(&connection));
+    }
+    if (stays_open &&
+        PQsendQueryParams(&connection, "BEGIN", 0, nullptr, nullptr, nullptr, nullptr, 0) == 0) {
         throw pqxx::broken_connection(PQerrorMessage(&connection));
     }
     for (const PreparedCall& call : calls) send(connection, call);
     if (PQpipelineSync(&connection) == 0) {
         throw pqxx::broken_connection(PQerrorMessage(&connection));
     }
-    PostgresResult first(nullptr, PQclear), failed(nullptr, PQclear);
+    PostgresResult last(nullptr, PQclear), failed(nullptr, PQclear);
     // An end comes behind each statement's results, and none behind those of a lost connection.
     for (ExecStatusType status = PGRES_EMPTY_QUERY; status != PGRES_PIPELINE_SYNC;) {
         if (PQstatus(&connection) != CONNECTION_OK) {
@@ -45,11 +50,11 @@ PostgresResult run_pipeline(PGconn& connection, std::span<const PreparedCall> ca
         status = PQresultStatus(result.get());
         if (failed == nullptr && has_failed(result.get()))
             failed = std::move(result);
-        else if (first == nullptr)
-            first = std::move(result);
+        else if (status != PGRES_PIPELINE_SYNC)
+            last = std::move(result);
     }
     PQexitPipelineMode(&connection);
-    if (failed == nullptr) return first;
+    if (failed == nullptr) return last;
     const char* code = PQresultErrorField(failed.get(), PG_DIAG_SQLSTATE);
     const char* text = PQresultErrorMessage(failed.get());
     if (code == nullptr) throw pqxx::broken_connection(text);

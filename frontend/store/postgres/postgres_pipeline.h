@@ -19,7 +19,9 @@ struct PreparedCall {
 
 using PostgresResult = std::unique_ptr<PGresult, void (*)(PGresult*)>;
 
-/// The result of the first. Throws as libpqxx does.
-PostgresResult run_pipeline(PGconn& connection, std::span<const PreparedCall> calls);
+/// The result of the last. `stays_open`: BEGIN comes first, so that the end of the pipeline commits
+/// nothing. Throws as libpqxx does.
+PostgresResult run_pipeline(PGconn& connection, std::span<const PreparedCall> calls,
+                            bool stays_open);
 
 }  // namespace leasehold

@@ -150,12 +150,14 @@ class PostgresSession final : public Session {
 
     SessionResult<Answer> run_together(std::span<const BoundStatement> steps) override {
         return proven(true, [&](Connection& to) {
-            std::vector<PreparedCall> calls;
-            for (const BoundStatement& step : steps) {
-                calls.push_back(
-                    {step.statement->name, parameters_of(to, *step.statement, step.arguments)});
-            }
-            return run_pipeline(to.server.raw(), calls);
+            return run_pipeline(to.server.raw(), calls_of(to, steps), /*stays_open=*/false);
+        });
+    }
+
+    SessionResult<Answer> begin_with(std::span<const BoundStatement> steps) override {
+        in_transaction_ = connected();
+        return proven(false, [&](Connection& to) {
+            return run_pipeline(to.server.raw(), calls_of(to, steps), /*stays_open=*/true);
         });
     }
 
@@ -196,6 +198,16 @@ class PostgresSession final : public Session {
         const auto ready = set_up_postgres([&](std::string_view sql) { return run_raw(sql); });
         if (!ready) connection_.reset();
         return ready;
+    }
+
+    static std::vector<PreparedCall> calls_of(Connection& to,
+                                              std::span<const BoundStatement> steps) {
+        std::vector<PreparedCall> calls;
+        for (const BoundStatement& step : steps) {
+            calls.push_back(
+                {step.statement->name, parameters_of(to, *step.statement, step.arguments)});
+        }
+        return calls;
     }
 
     static std::vector<std::string> parameters_of(Connection& to, const Statement& statement,

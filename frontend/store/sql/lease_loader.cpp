@@ -42,7 +42,7 @@ struct PendingRow {
     Lease let_go;  ///< as it is to be; its write_id is the one that was seen
     /// Of IPv6, and has not ended: it must not overlap with another client's (domain/overlap.h).
     bool needs_room = false;
-    bool has_room = false;  ///< only its own client's leases overlap with it
+    std::set<Ip> own_in_way;  ///< its client's other leases, which may overlap with it
     bool settled = false;
 };
 
@@ -53,7 +53,7 @@ using PendingRows = std::vector<PendingRow*>;
 class Load {
   public:
     Load(Session& session, Duration skew_margin, std::uint64_t key)
-        : session_(session), skew_margin_(skew_margin), announcement_(session, key) {}
+        : session_(session), skew_margin_(skew_margin), guard_(session, skew_margin, key) {}
 
     Result<void> run(Part part);
 
@@ -73,9 +73,23 @@ class Load {
 
     Session& session_;
     Duration skew_margin_;
-    Announcement announcement_;
+    OverlapGuard guard_;
     unsigned losses_ = 0;
 };
+
+std::vector<Claim> claims_for_room(Part part) {
+    std::vector<Claim> claims;
+    for (const PendingRow* pending : part) {
+        if (pending->needs_room) claims.push_back({pending->to_write});
+    }
+    return claims;
+}
+
+std::vector<const Claim*> pointers_to(const std::vector<Claim>& claims) {
+    std::vector<const Claim*> pointers;
+    for (const Claim& claim : claims) pointers.push_back(&claim);
+    return pointers;
+}
 
 /// Those of kLookUp and kList.
 SessionResult<void> add_rows(const Answer& answer, KnownRows& known) {
@@ -153,8 +167,8 @@ SessionResult<void> Load::round(Part part) {
         pending->to_write = pending->plan.for_nobody
                                 ? held_for_nobody(*pending->lease, known->now, true)
                                 : *pending->lease;
-        pending->needs_room = pending->to_write.kind != LeaseKind::V4 &&
-                              pending->to_write.expires_at > known->now && !pending->has_room;
+        pending->needs_room =
+            pending->to_write.kind != LeaseKind::V4 && pending->to_write.expires_at > known->now;
         if (again) {
             together.push_back(pending);
             continue;
@@ -216,7 +230,10 @@ SessionResult<PendingRows> Load::put(Part part) {
 /// The same in a transaction, with the row that is let go for it and a look around. Answers nothing
 /// if it was rolled back: the next round knows more.
 SessionResult<PendingRows> Load::put_apart(Part part, std::span<const LoadRow> old) {
-    if (auto begun = session_.begin(); !begun) return tl::unexpected(begun.error());
+    const std::vector<Claim> expected = claims_for_room(part);
+    if (auto begun = guard_.begin(pointers_to(expected)); !begun) {
+        return tl::unexpected(begun.error());
+    }
     PendingRows overlapping;
     auto written =
         let_go(old)
@@ -225,12 +242,11 @@ SessionResult<PendingRows> Load::put_apart(Part part, std::span<const LoadRow> o
             })
             .and_then([&](const PendingRows& rows) { return keep_apart(rows, overlapping); });
     if (written && !written->empty()) {
-        if (auto done = announcement_.commit(); !done) return tl::unexpected(done.error());
+        if (auto done = guard_.commit(); !done) return tl::unexpected(done.error());
         return written;
     }
     session_.rollback();
     if (!written) return written;
-    if (auto made = announcement_.make(); !made) return tl::unexpected(made.error());
     for (PendingRow* pending : overlapping) {
         if (auto looked = look_around(*pending, part); !looked)
             return tl::unexpected(looked.error());
@@ -248,15 +264,15 @@ SessionResult<bool> Load::let_go(std::span<const LoadRow> old) {
 
 /// Answers what was written, or nothing if it must not stay.
 SessionResult<PendingRows> Load::keep_apart(const PendingRows& written, PendingRows& overlapping) {
-    std::vector<Claim> claims;
-    for (const PendingRow* pending : written) {
-        if (pending->needs_room) claims.push_back({pending->to_write});
-    }
+    const std::vector<Claim> claims = claims_for_room(written);
     if (claims.empty()) return written;
-    std::vector<const Claim*> fresh;
-    for (const Claim& claim : claims) fresh.push_back(&claim);
-    if (!announcement_.covers(fresh)) return PendingRows();
-    const auto found = find_overlapping(session_, fresh, skew_margin_);
+    const std::vector<const Claim*> fresh = pointers_to(claims);
+    if (!guard_.is_announced(fresh)) return PendingRows();
+    AllowedOverlaps allowed;
+    for (const PendingRow* pending : written) {
+        for (const Ip& own : pending->own_in_way) allowed.emplace(pending->lease->address, own);
+    }
+    const auto found = guard_.find_overlapping(fresh, allowed);
     if (!found) return tl::unexpected(found.error());
     std::ranges::copy_if(written, std::back_inserter(overlapping), [&](const PendingRow* pending) {
         return found->contains(pending->lease->address);
@@ -296,10 +312,13 @@ SessionResult<void> Load::look_around(PendingRow& pending, Part part) {
         pending.settled = true;
     }
     // It may have an address in its own prefix.
+    for (const Lease* own : in_way) pending.own_in_way.insert(own->address);
     const Claim claim{lease};
-    pending.has_room = !in_way.empty() || std::ranges::any_of(part, [&](const PendingRow* beside) {
-        return beside != &pending && is_in_way(space_of(*beside->lease), claim);
-    });
+    for (const PendingRow* beside : part) {
+        if (beside != &pending && is_in_way(space_of(*beside->lease), claim)) {
+            pending.own_in_way.insert(beside->lease->address);
+        }
+    }
     return {};
 }
 

@@ -9,6 +9,7 @@
 #include "base/check.h"
 #include "store/sql/lease_row.h"
 #include "store/sql/records.h"
+#include "store/sql/written_rows.h"
 
 namespace leasehold {
 namespace {
@@ -60,6 +61,17 @@ bool may_overlap(std::span<const Pending> part) {
             return claim.lease.kind != LeaseKind::V4;
         });
     });
+}
+
+std::vector<const Claim*> ipv6_claims(std::span<const Pending> part, bool with_renewals) {
+    std::vector<const Claim*> claims;
+    for (const Pending& pending : part) {
+        if (pending.renews && !with_renewals) continue;
+        for (const Claim& claim : pending.writes->claims) {
+            if (claim.lease.kind != LeaseKind::V4) claims.push_back(&claim);
+        }
+    }
+    return claims;
 }
 
 /// Did the lease begin with the claim that wrote this row? A renewal keeps changed_at. Of a lease
@@ -120,47 +132,8 @@ std::vector<ClaimRow> claims_of(std::span<const Pending> part, WriteKind kind) {
     return rows;
 }
 
-/// The rows that a write brought back, by the address in their first column.
-class Written {
-  public:
-    void add(Answer answer) {
-        std::ranges::move(answer.rows, std::back_inserter(rows_));
-        std::ranges::sort(rows_, {}, address_of);
-    }
-    const Row* find(const Ip& address) const {
-        const Bytes wanted = to_bytes(address.bytes());
-        const auto found = std::ranges::lower_bound(rows_, wanted, {}, address_of);
-        return found != rows_.end() && address_of(*found) == wanted ? &*found : nullptr;
-    }
-    std::size_t size() const { return rows_.size(); }
-
-  private:
-    static const Bytes& address_of(const Row& row) { return bytes_of(row.front()); }
-
-    std::vector<Row> rows_;
-};
-
-/// The row as it is in the database now (kClaim returns what only the database knew).
-Lease claimed_row(const Claim& claim, std::uint64_t write_id, const Row& row) {
-    Lease lease = claim.lease;
-    lease.write_id = write_id;
-    lease.expires_at = {number_of(row.at(1))};
-    lease.changed_at = {number_of(row.at(2))};
-    return lease;
-}
-
-/// The row as it was made.
-Lease new_row(const Claim& claim, std::uint64_t write_id, DatabaseTime now) {
-    Lease lease = claim.lease;
-    lease.write_id = write_id;
-    lease.expires_at = end_of(now, lease.valid_lifetime);
-    lease.changed_at = now;
-    return lease;
-}
-
-/// Each number of rows is prepared for itself, which costs memory (with all 64 of them a frontend
-/// takes half as much again), so there are twelve: the last row comes again, and finds itself as it
-/// is.
+/// Repeats the last row to reach one of twelve prepared sizes: with all 64 a frontend would take
+/// half as much memory again. The repeat changes nothing.
 std::vector<ClaimRow> filled_up(std::span<const ClaimRow> rows) {
     const std::size_t all = std::bit_ceil(rows.size());
     const std::size_t less = all / 4 * 3;
@@ -245,7 +218,7 @@ SessionResult<bool> SqlCommit::try_all(std::vector<Pending>& part, bool in_trans
 
 /// As try_all, of which it is the second part: false if a new lease overlaps with another's, or
 /// must be announced before it is written.
-SessionResult<bool> SqlCommit::keep_apart(std::vector<Pending>& part, Announcement& announcement) {
+SessionResult<bool> SqlCommit::keep_apart(std::vector<Pending>& part, OverlapGuard& guard) {
     std::vector<const Claim*> fresh;
     for (const Pending& pending : part) {
         const std::vector<Lease>& claimed = pending.outcome->claimed;
@@ -254,8 +227,8 @@ SessionResult<bool> SqlCommit::keep_apart(std::vector<Pending>& part, Announceme
         }
     }
     if (fresh.empty()) return true;
-    if (!announcement.covers(fresh)) return false;
-    const auto overlapping = find_overlapping(session_, fresh, margin_of(options_));
+    if (!guard.is_announced(fresh)) return false;
+    const auto overlapping = guard.find_overlapping(fresh);
     if (!overlapping) return tl::unexpected(overlapping.error());
     std::erase_if(part, [&](const Pending& pending) {
         const std::vector<Claim>& claims = pending.writes->claims;
@@ -309,35 +282,46 @@ SessionResult<bool> SqlCommit::claim_at_once(std::span<const Pending> part) {
     return true;
 }
 
-/// PostgreSQL's way to claim leases of IPv6 in one round trip. False: one of them has ended, cannot
-/// be had, or may overlap with another, and nothing was written.
-SessionResult<bool> SqlCommit::claim6_at_once(std::span<const Pending> part) {
-    const bool renews = std::ranges::all_of(part, &Pending::renews);
+/// PostgreSQL: claims leases of IPv6 in one round trip, and takes the exchanges that it has written
+/// out of `part`. False: some are left, which have ended, cannot be had, or may overlap. Where an
+/// exchange has several claims, COMMIT follows by itself once all are known to have succeeded: only
+/// an error, which the server would log, could undo half an exchange in the same round trip.
+SessionResult<bool> SqlCommit::claim6_at_once(std::vector<Pending>& part) {
     const WriteKind kind = kind_of(part.front().writes->claims.front());
     const auto rows = claims_of(part, kind);
     std::vector<Argument> arguments =
         claim_arguments(rows, margin_of(options_), kind == WriteKind::Offer);
-    if (renews) arguments.resize(kClaimColumns);
-    std::vector<const Claim*> fresh;
-    for (const Pending& pending : part) {
-        for (const Claim& claim : pending.writes->claims) fresh.push_back(&claim);
+    const bool stays_open = rows.size() > part.size();
+    SessionResult<Answer> done;
+    if (std::ranges::all_of(part, &Pending::renews)) {
+        arguments.resize(kClaimColumns);
+        const BoundStatement renew{&statements::kRenew, std::move(arguments)};
+        done = stays_open ? session_.begin_with({&renew, 1})
+                          : session_.run(*renew.statement, renew.arguments);
+    } else {
+        done = claim_apart(session_, std::move(arguments), ipv6_claims(part, true), stays_open);
     }
-    auto done = renews ? session_.run(statements::kRenew, arguments)
-                       : claim_apart(session_, {&statements::kClaimTogether, std::move(arguments)},
-                                     fresh, margin_of(options_));
-    if (!done && done.error().kind == Kind::Refused) return false;
+    if (stays_open && (!done || done->rows.size() < rows.size())) {
+        session_.rollback();
+        return done.map([](const Answer&) { return false; });
+    }
     if (!done) return tl::unexpected(done.error());
-    Written renewed;
-    renewed.add(std::move(*done));
-    if (renewed.size() < rows.size()) return false;
-    for (const Pending& pending : part) {
+    if (stays_open) {
+        if (auto committed = session_.commit(); !committed)
+            return tl::unexpected(committed.error());
+    }
+    Written written;
+    written.add(std::move(*done));
+    std::erase_if(part, [&](const Pending& pending) {
         *pending.outcome = {};
         for (const Claim& claim : pending.writes->claims) {
-            pending.outcome->claimed.push_back(
-                claimed_row(claim, pending.write_id, *renewed.find(claim.lease.address)));
+            const Row* row = written.find(claim.lease.address);
+            if (row == nullptr) return false;
+            pending.outcome->claimed.push_back(claimed_row(claim, pending.write_id, *row));
         }
-    }
-    return true;
+        return true;
+    });
+    return part.empty();
 }
 
 /// Before they are made, since a change may empty the columns that say whose lease it was. The rows
@@ -352,38 +336,41 @@ SessionResult<void> SqlCommit::record_changes(std::span<const Pending> part) {
         .map([](const Answer&) {});
 }
 
-SessionResult<void> SqlCommit::transact(std::span<const Pending> part) {
-    std::vector<Pending> rest(part.begin(), part.end());
-    const bool with_look = may_overlap(rest);
-    const bool is_postgres = session_.dialect() == Dialect::Postgres;
-    if (at_once_ && with_look == is_postgres && are_claims_of_one_kind(rest)) {
-        const auto done = with_look ? claim6_at_once(rest) : claim_at_once(rest);
+/// Exchanges that are committed ahead of the others are taken out of `part`.
+SessionResult<void> SqlCommit::transact(std::vector<Pending>& part) {
+    const bool with_look = may_overlap(part);
+    const Dialect has_shortcut = with_look ? Dialect::Postgres : Dialect::MySql;
+    if (at_once_ && session_.dialect() == has_shortcut && are_claims_of_one_kind(part)) {
+        const auto done = with_look ? claim6_at_once(part) : claim_at_once(part);
         at_once_ = done.value_or(false);
         if (!done) return tl::unexpected(done.error());
         if (*done) return {};
     }
-    if (!with_look && !options_.recorded_as && is_one_statement(rest)) {
-        return try_all(rest, false).map([](bool) {});
+    if (!with_look && !options_.recorded_as && is_one_statement(part)) {
+        return try_all(part, false).map([](bool) {});
     }
-    Announcement announcement(session_, part.front().write_id);
+    return write_checked(part, with_look);
+}
+
+SessionResult<void> SqlCommit::write_checked(std::vector<Pending> rest, bool with_look) {
+    // The rows that the guard marks must not pass for rows that an exchange has written.
+    const std::uint64_t id = rest.front().write_id ^ 1U;
+    OverlapGuard guard(session_, margin_of(options_), id, options_.recorded_as);
     // Every turn but the last takes an exchange out, or announces some.
     while (!rest.empty()) {
-        if (auto told = announcement.make(); !told) return told;
-        if (auto begun = session_.begin(); !begun) return begun;
+        if (auto begun = guard.begin(ipv6_claims(rest, false)); !begun) return begun;
         auto no_half = try_all(rest, true);
-        if (with_look && no_half.value_or(false)) no_half = keep_apart(rest, announcement);
-        if (!no_half) {
-            session_.rollback();
-            return tl::unexpected(no_half.error());
-        }
-        if (*no_half) return announcement.commit();
+        if (with_look && no_half.value_or(false)) no_half = keep_apart(rest, guard);
+        if (no_half.value_or(false)) return guard.commit();
         session_.rollback();
+        if (!no_half) return tl::unexpected(no_half.error());
     }
     return {};
 }
 
-Result<void> SqlCommit::settle(std::span<const Pending> part, unsigned tries_max) {
-    if (part.empty()) return {};
+Result<void> SqlCommit::settle(std::span<const Pending> all, unsigned tries_max) {
+    if (all.empty()) return {};
+    std::vector<Pending> part(all.begin(), all.end());
     for (unsigned tries = 1;; ++tries) {
         const auto done = transact(part);
         if (done) return {};

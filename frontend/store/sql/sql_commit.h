@@ -38,14 +38,15 @@ class SqlCommit {
     /// Collisions with other writers after which one exchange has lost its race.
     static constexpr unsigned kTriesMax = 4;
 
-    Result<void> settle(std::span<const Pending> part, unsigned tries_max);
+    Result<void> settle(std::span<const Pending> all, unsigned tries_max);
     Result<void> settle_around_held(std::span<const Pending> part, const SessionError& error);
     std::set<Bytes> held_by_others(std::span<const Pending> part);
-    SessionResult<void> transact(std::span<const Pending> part);
+    SessionResult<void> transact(std::vector<Pending>& part);
+    SessionResult<void> write_checked(std::vector<Pending> rest, bool with_look);
     SessionResult<bool> claim_at_once(std::span<const Pending> part);
-    SessionResult<bool> claim6_at_once(std::span<const Pending> part);
+    SessionResult<bool> claim6_at_once(std::vector<Pending>& part);
     SessionResult<bool> try_all(std::vector<Pending>& part, bool in_transaction);
-    SessionResult<bool> keep_apart(std::vector<Pending>& part, Announcement& announcement);
+    SessionResult<bool> keep_apart(std::vector<Pending>& part, OverlapGuard& guard);
     SessionResult<void> record_changes(std::span<const Pending> part);
     Result<void> settle_each(std::span<const Pending> part, const SessionError& error);
     Result<void> settle_halves(std::span<const Pending> part, const SessionError& error);

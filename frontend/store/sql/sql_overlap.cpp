@@ -1,13 +1,15 @@
 #include "store/sql/sql_overlap.h"
 
 #include <algorithm>
-#include <array>
 #include <bit>
+#include <iterator>
 #include <map>
+#include <utility>
 
 #include "domain/overlap.h"
 #include "store/cells.h"
 #include "store/lease_store.h"
+#include "store/sql/records.h"
 #include "store/statements/statements.h"
 
 namespace leasehold {
@@ -17,13 +19,17 @@ namespace {
 /// parameters.
 constexpr std::size_t kClaimsAtOnce = 256;
 
-/// The parameters of kAround, or of kAlone.
+/// Expired leases that one statement marks, and how many such statements a transaction runs. Beyond
+/// that they stay in the way until housekeeping has reclaimed them.
+constexpr std::size_t kRevokedAtOnce = 1000;
+constexpr unsigned kRevocationsMax = 64;
+
+/// The lists that say where kAround or kClaimApart looks.
 class Surroundings {
   public:
     enum class For : std::uint8_t { Around, Alone };
 
-    Surroundings(std::span<const Claim* const> fresh, Duration skew_margin, For whom = For::Around)
-        : skew_margin_(skew_margin), for_alone_(whom == For::Alone) {
+    Surroundings(std::span<const Claim* const> fresh, For whom) : for_alone_(whom == For::Alone) {
         for (const Claim* claim : fresh) add(*claim);
         // SQLite wants one at least: nothing is between an address and itself.
         const Bytes some = to_bytes(fresh.front()->lease.address.bytes());
@@ -32,21 +38,19 @@ class Surroundings {
 
     /// They look into this object.
     std::vector<Argument> arguments() const {
-        std::vector<Argument> all(3, Argument::list({}));
+        std::vector<Argument> all(for_alone_ ? 6 : 3, Argument::list({}));
         for (const auto& [after, before] : ranges_) {
             all[0].values.emplace_back(ByteView(after));
             all[1].values.emplace_back(ByteView(before));
         }
         for (const auto& [first, longest] : larger_) all[2].values.emplace_back(first.bytes());
-        all.push_back(Argument::scalar(skew_margin_.us));
         if (!for_alone_) return all;
-        all.resize(7, Argument::list({}));
         for (const auto& [first, longest] : larger_) {
-            all[4].values.emplace_back(std::int64_t{longest});
+            all[3].values.emplace_back(std::int64_t{longest});
         }
         for (const auto& [first, last] : networks_) {
-            all[5].values.emplace_back(first.bytes());
-            all[6].values.emplace_back(last.bytes());
+            all[4].values.emplace_back(first.bytes());
+            all[5].values.emplace_back(last.bytes());
         }
         return all;
     }
@@ -90,7 +94,6 @@ class Surroundings {
     /// Longer prefixes than this are so rare that they have an index.
     static constexpr std::uint8_t kNetworkLength = 64;
 
-    const Duration skew_margin_;
     const bool for_alone_;
     std::vector<std::pair<Bytes, Bytes>> ranges_;
     std::map<Ip, Ip> networks_;          ///< first and last addresses
@@ -104,13 +107,13 @@ std::int64_t number_of_block(std::uint64_t bits, unsigned length) {
     return std::bit_cast<std::int64_t>(bits >> rest << rest << 1 | std::uint64_t{1} << rest);
 }
 
-/// Nothing in PostgreSQL shows a row that is not committed. So a transaction holds the blocks that
-/// its new leases lie in: as others do where it has a part of the block, alone where it has the
+/// Nothing in PostgreSQL shows a row that is not committed. So a transaction locks the blocks that
+/// its new leases lie in: shared where it has a part of the block, exclusively where it has the
 /// whole. Blocks have 8, 16, … 64 bits, and a prefix of a length between counts as the larger one.
-BoundStatement hold_blocks(std::span<const Claim* const> fresh) {
+BoundStatement hold_blocks(std::span<const Claim* const> claims) {
     constexpr unsigned kStep = 8, kLongest = 64;
     std::map<std::int64_t, bool> alone;
-    for (const Claim* claim : fresh) {
+    for (const Claim* claim : claims) {
         const std::uint64_t bits = Reader(claim->lease.address.bytes()).u64();
         const unsigned length = claim->lease.prefix_length;
         const unsigned whole = std::clamp(length / kStep * kStep, kStep, kLongest);
@@ -119,6 +122,10 @@ BoundStatement hold_blocks(std::span<const Claim* const> fresh) {
         }
         // Two addresses are apart by their keys.
         alone[number_of_block(bits, whole)] |= length < 128;
+        const std::uint64_t blocks = length < kStep ? 1U << (kStep - length) : 1;
+        for (std::uint64_t next = 1; next < blocks; ++next) {
+            alone[number_of_block(bits + (next << (kLongest - kStep)), kStep)] = true;
+        }
     }
     std::vector<Argument> arguments(2, Argument::list({}));
     for (const auto& [number, is_alone] : alone) {
@@ -128,7 +135,8 @@ BoundStatement hold_blocks(std::span<const Claim* const> fresh) {
     return {&statements::kHold, std::move(arguments)};
 }
 
-/// Calls `found` with each lease of the rows that is in the way of a claim, and the claim.
+/// Calls `found` with each row of kAround or kAnnounced that is in the way of a claim, the row's
+/// address, and the claim's.
 template <class Found>
 void each_in_way(const Answer& answer, std::span<const Claim* const> fresh, Found found) {
     for (const Row& row : answer.rows) {
@@ -136,82 +144,52 @@ void each_in_way(const Answer& answer, std::span<const Claim* const> fresh, Foun
         if (!address) continue;
         const Prefix taken{*address, static_cast<std::uint8_t>(number_of(row.at(1)))};
         for (const Claim* claim : fresh) {
-            // Of one address the primary key decides.
+            // The primary key decides between leases that begin at one address.
             if (taken.address != claim->lease.address && is_in_way(taken, *claim)) {
-                found(taken, *claim);
+                found(row, taken.address, claim->lease.address);
             }
         }
     }
 }
 
-/// Of two that see each other's announcement the one that begins first stays: it comes again when
-/// the other has given way.
-SessionResult<std::set<Ip>> find_announced(Session& session, std::span<const Claim* const> fresh,
-                                           Duration skew_margin) {
-    const std::vector<Argument> age = {Argument::scalar((kChangesOverlap + skew_margin).us)};
-    const auto announced = session.run(statements::kAnnounced, age);
-    if (!announced) return tl::unexpected(announced.error());
-    std::set<Ip> overlapping;
-    bool waits = false;
-    each_in_way(*announced, fresh, [&](const Prefix& taken, const Claim& claim) {
-        if (taken.address < claim.lease.address) {
-            overlapping.insert(claim.lease.address);
-        } else {
-            waits = true;
-        }
-    });
-    if (!waits || !overlapping.empty()) return overlapping;
-    return tl::unexpected(SessionError{SessionError::Kind::Retry,
-                                       "another node was about to lease a part of the same"});
-}
-
 }  // namespace
 
-SessionResult<std::set<Ip>> find_overlapping(Session& session, std::span<const Claim* const> fresh,
-                                             Duration skew_margin) {
-    if (session.dialect() == Dialect::Postgres) {
-        const BoundStatement hold = hold_blocks(fresh);
-        auto held = session.run(*hold.statement, hold.arguments);
-        if (!held) return tl::unexpected(held.error());
-    }
-    if (!session.sees_all_locks()) {
-        // Before the leases, among which stands what is withdrawn in between.
-        auto announced = find_announced(session, fresh, skew_margin);
-        if (!announced || !announced->empty()) return announced;
-    }
-    std::set<Ip> overlapping;
-    for (std::size_t at = 0; at < fresh.size(); at += kClaimsAtOnce) {
-        const auto some = fresh.subspan(at, std::min(kClaimsAtOnce, fresh.size() - at));
-        const Surroundings surroundings(some, skew_margin);
-        const auto answer = session.run(statements::kAround, surroundings.arguments());
-        if (!answer) return tl::unexpected(answer.error());
-        each_in_way(*answer, some, [&](const Prefix&, const Claim& claim) {
-            overlapping.insert(claim.lease.address);
-        });
-    }
-    return overlapping;
+SessionResult<Answer> claim_apart(Session& session, std::vector<Argument> arguments,
+                                  std::span<const Claim* const> claims, bool stays_open) {
+    const Surroundings surroundings(claims, Surroundings::For::Alone);
+    std::ranges::move(surroundings.arguments(), std::back_inserter(arguments));
+    const BoundStatement steps[] = {hold_blocks(claims),
+                                    {&statements::kClaimApart, std::move(arguments)}};
+    return stays_open ? session.begin_with(steps) : session.run_together(steps);
 }
 
-SessionResult<Answer> claim_apart(Session& session, BoundStatement claim,
-                                  std::span<const Claim* const> fresh, Duration skew_margin) {
-    const Surroundings surroundings(fresh, skew_margin, Surroundings::For::Alone);
-    const std::array steps = {std::move(claim), hold_blocks(fresh),
-                              BoundStatement{&statements::kAlone, surroundings.arguments()}};
-    return session.run_together(steps);
-}
-
-Announcement::Announcement(Session& session, std::uint64_t key) : session_(session) {
+OverlapGuard::OverlapGuard(Session& session, Duration skew_margin, std::uint64_t id,
+                           std::optional<std::string> recorded_as)
+    : session_(session), skew_margin_(skew_margin), id_(id), recorded_as_(std::move(recorded_as)) {
     Writer octets;
     octets.u8(0);
-    octets.u64(key);
+    octets.u64(id);
     key_ = octets.take();
 }
 
-Announcement::~Announcement() {
-    if (!told_.empty()) (void)withdraw();
+OverlapGuard::~OverlapGuard() {
+    if (!told_.empty()) (void)withdraw(key_);
 }
 
-bool Announcement::covers(std::span<const Claim* const> fresh) {
+SessionResult<void> OverlapGuard::begin(std::span<const Claim* const> expected) {
+    if (auto told = announce(); !told) return told;
+    held_.clear();
+    if (session_.dialect() != Dialect::Postgres || expected.empty()) return session_.begin();
+    const BoundStatement hold = hold_blocks(expected);
+    if (auto begun = session_.begin_with({&hold, 1}); !begun) {
+        session_.rollback();
+        return tl::unexpected(std::move(begun.error()));
+    }
+    for (const Claim* claim : expected) held_.insert(claim->lease.address);
+    return {};
+}
+
+bool OverlapGuard::is_announced(std::span<const Claim* const> fresh) {
     if (session_.sees_all_locks()) return true;
     for (const Claim* claim : fresh) {
         if (!told_.contains(claim->lease.address)) coming_.push_back(claim->lease);
@@ -219,7 +197,97 @@ bool Announcement::covers(std::span<const Claim* const> fresh) {
     return coming_.empty();
 }
 
-SessionResult<void> Announcement::make() {
+SessionResult<std::set<Ip>> OverlapGuard::find_overlapping(std::span<const Claim* const> fresh,
+                                                           const AllowedOverlaps& allowed) {
+    const auto is_held = [&](const Claim* claim) { return held_.contains(claim->lease.address); };
+    if (session_.dialect() == Dialect::Postgres && !std::ranges::all_of(fresh, is_held)) {
+        const BoundStatement hold = hold_blocks(fresh);
+        auto held = session_.run(*hold.statement, hold.arguments);
+        if (!held) return tl::unexpected(held.error());
+    }
+    // Announcements are read before leases: one that is withdrawn in between is a lease by then.
+    auto overlapping = session_.sees_all_locks() ? std::set<Ip>() : find_announced(fresh);
+    if (!overlapping || !overlapping->empty()) return overlapping;
+    for (std::size_t at = 0; at < fresh.size(); at += kClaimsAtOnce) {
+        auto some =
+            find_leased(fresh.subspan(at, std::min(kClaimsAtOnce, fresh.size() - at)), allowed);
+        if (!some) return some;
+        overlapping->merge(*some);
+    }
+    return overlapping;
+}
+
+/// If two transactions see each other's announcement, the one whose lease begins first stays: it
+/// comes again when the other has given way.
+SessionResult<std::set<Ip>> OverlapGuard::find_announced(std::span<const Claim* const> fresh) {
+    const std::vector<Argument> age = {Argument::scalar((kChangesOverlap + skew_margin_).us)};
+    const auto announced = session_.run(statements::kAnnounced, age);
+    if (!announced) return tl::unexpected(announced.error());
+    std::set<Ip> overlapping;
+    std::set<Bytes> outdated;
+    bool waits = false;
+    each_in_way(*announced, fresh, [&](const Row& row, const Ip& taken, const Ip& claimed) {
+        const Bytes& key = bytes_of(row.at(3));
+        if (key == key_) return;
+        if (number_of(row.at(2)) == 0) {
+            outdated.insert(key);
+        } else if (taken < claimed) {
+            overlapping.insert(claimed);
+        } else {
+            waits = true;
+        }
+    });
+    if (!overlapping.empty()) return overlapping;
+    if (waits) {
+        return tl::unexpected(SessionError{SessionError::Kind::Retry,
+                                           "another node was about to lease a part of the same"});
+    }
+    for (const Bytes& key : outdated) {
+        if (auto gone = withdraw(key); !gone) return tl::unexpected(gone.error());
+    }
+    return overlapping;
+}
+
+/// Looks until no expired lease is left in the way, or none of them can be revoked.
+SessionResult<std::set<Ip>> OverlapGuard::find_leased(std::span<const Claim* const> fresh,
+                                                      const AllowedOverlaps& allowed) {
+    const Surroundings surroundings(fresh, Surroundings::For::Around);
+    std::vector<Argument> arguments = surroundings.arguments();
+    arguments.push_back(Argument::scalar(skew_margin_.us));
+    for (unsigned revocations_left = kRevocationsMax;;) {
+        const auto answer = session_.run(statements::kAround, arguments);
+        if (!answer) return tl::unexpected(answer.error());
+        std::set<Ip> overlapping, expired;
+        each_in_way(*answer, fresh, [&](const Row& row, const Ip& taken, const Ip& claimed) {
+            if (allowed.contains({claimed, taken})) return;
+            if (number_of(row.at(2)) != 0 || revocations_left == 0) {
+                overlapping.insert(claimed);
+            } else if (expired.size() < kRevokedAtOnce) {
+                expired.insert(taken);
+            }
+        });
+        if (!overlapping.empty() || expired.empty()) return overlapping;
+        const auto revoked = revoke(expired);
+        if (!revoked) return tl::unexpected(revoked.error());
+        revocations_left = *revoked == 0 ? 0 : revocations_left - 1;
+    }
+}
+
+/// Marks those rows as reclaimed that have expired and are not locked. Returns how many.
+SessionResult<std::size_t> OverlapGuard::revoke(const std::set<Ip>& expired) {
+    std::vector<Argument> arguments = {Argument::list({}), Argument::scalar(skew_margin_.us),
+                                       Argument::scalar(std::bit_cast<std::int64_t>(id_))};
+    for (const Ip& address : expired) arguments[0].values.emplace_back(address.bytes());
+    const auto marked = session_.run(statements::kReclaimMark, arguments);
+    if (!marked) return tl::unexpected(marked.error());
+    if (!recorded_as_ || marked->affected == 0) return marked->affected;
+    Records records;
+    for (const Ip& address : expired) records.add(address, id_);
+    return session_.run(statements::kRecord, records.arguments(LeaseEvent::Expired, *recorded_as_))
+        .map([&](const Answer&) { return marked->affected; });
+}
+
+SessionResult<void> OverlapGuard::announce() {
     if (coming_.empty()) return {};
     std::vector<Argument> arguments(4, Argument::list({}));
     for (const Lease& lease : coming_) {
@@ -236,16 +304,26 @@ SessionResult<void> Announcement::make() {
     return {};
 }
 
-SessionResult<void> Announcement::withdraw() {
-    const std::vector<Argument> key = {Argument::scalar(ByteView(key_))};
-    return session_.run(statements::kWithdraw, key).map([](const Answer&) {});
+SessionResult<std::size_t> OverlapGuard::withdraw(ByteView key) {
+    const std::vector<Argument> arguments = {Argument::scalar(key)};
+    return session_.run(statements::kWithdraw, arguments).map([](const Answer& gone) {
+        return gone.affected;
+    });
 }
 
-SessionResult<void> Announcement::commit() {
+SessionResult<void> OverlapGuard::commit() {
     if (!told_.empty()) {
-        if (auto withdrawn = withdraw(); !withdrawn) {
+        const auto withdrawn = withdraw(key_);
+        if (!withdrawn) {
             session_.rollback();
-            return withdrawn;
+            return tl::unexpected(withdrawn.error());
+        }
+        if (*withdrawn < told_.size()) {
+            session_.rollback();
+            told_.clear();
+            (void)withdraw(key_);
+            return tl::unexpected(SessionError{
+                SessionError::Kind::Retry, "another node has withdrawn this one's announcement"});
         }
     }
     auto done = session_.commit();

@@ -111,16 +111,32 @@ std::string ended(const std::string& row, const std::string& now) {
            "valid_lifetime * 1000000)";
 }
 
-/// Of the row that a claim found.
-std::string ended(Dialect dialect) {
-    return dialect == Dialect::MySql ? ended("", "VALUES(changed_at)")
-                                     : ended("l.", "EXCLUDED.changed_at");
+/// The conditions of a claim on the row that it found.
+std::string takeable(Dialect dialect) {
+    const bool mysql = dialect == Dialect::MySql;
+    const auto found = [&](const std::string& name) { return mysql ? name : "l." + name; };
+    const auto brought = [&](const std::string& name) {
+        return mysql ? "VALUES(" + name + ")" : "EXCLUDED." + name;
+    };
+    const auto same = [&](const std::string& name) { return found(name) + " = " + brought(name); };
+    const std::string number = dialect == Dialect::Postgres ? "::bigint" : "";
+    const std::string expired = found("expires_at") + " <= " + brought("changed_at");
+    std::string text = mysql ? same("address") + " AND CASE" : "CASE";
+    text += " WHEN " + ended(found(""), brought("changed_at")) + " THEN TRUE";
+    text += " WHEN " + same("owner") + " THEN $21" + number + " = 0 AND " + same("prefix_length") +
+            " OR " + expired + " OR " + same("write_id");
+    return text + " ELSE " + expired + " - $20" + number + " END";
 }
 
-std::string live(Dialect dialect) {
+/// `margin`: the parameter that has the skew margin.
+std::string live(Dialect dialect, std::string margin) {
     const std::string now(now_of(dialect));
-    const std::string margin = dialect == Dialect::Postgres ? "$4::bigint" : "$4";
+    if (dialect == Dialect::Postgres) margin += "::bigint";
     return "l.expires_at > " + now + " - " + margin + " AND NOT " + ended("l.", now);
+}
+
+std::string in_way(Dialect dialect, const std::string& margin) {
+    return "(l.state NOT IN (2, 3) OR " + live(dialect, margin) + ")";
 }
 
 std::string host_columns(std::span<const std::string_view> columns, Dialect dialect) {
@@ -207,16 +223,7 @@ std::string fragment(std::string_view name, Dialect dialect) {
         return joined(0, kLeaseColumns.size(), [](std::size_t) { return std::string("NULL"); });
     if (name == "names") return joined(0, kClaimColumns, name_of);
     if (name == "take") return take(dialect);
-    if (name == "claim") return statements::kClaim.text(dialect);
-    if (name == "takeable") {
-        return "address = VALUES(address) AND CASE WHEN " + ended(dialect) + R"( THEN TRUE
-                              WHEN owner = VALUES(owner)
-                              THEN $21 = 0 AND prefix_length = VALUES(prefix_length)
-                                   OR expires_at <= VALUES(changed_at)
-                                   OR write_id = VALUES(write_id)
-                              ELSE expires_at <= VALUES(changed_at) - $20 END)";
-    }
-    if (name == "ended") return ended(dialect);
+    if (name == "takeable") return takeable(dialect);
     if (name == "alike") return alike(dialect);
     if (name == "hostsnamed") return hosts_named(dialect);
     if (name == "hostsbehind") return hosts_behind(dialect);
@@ -230,7 +237,9 @@ std::string fragment(std::string_view name, Dialect dialect) {
         return "kind, subnet_id, pool_id, assigned, declined, given, reclaimed, "
                "reclaimed_declined, version";
     }
-    if (name == "live") return live(dialect);
+    if (name == "live") return live(dialect, "$4");
+    if (name == "inway") return in_way(dialect, "$4");
+    if (name == "inwayofclaim") return in_way(dialect, "$20");
     if (name == "values") {
         std::string text = "expires_at = VALUES(expires_at)";
         for (std::size_t column = 1; column + 1 < kClaimColumns; ++column) {

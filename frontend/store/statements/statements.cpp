@@ -18,15 +18,15 @@
 //   @columns  now and all lease columns  @names  those that a claim brings
 //   @all      all lease columns          @nulls  as many NULLs
 //   @take     the assignments that let a claim take over the row it found
-//   @takeable MySQL: may a claim have the row it found?
-//   @ended    has the lease that a claim found ended (lease.h)?
+//   @takeable may a claim have the row it found?
 //   @live     is the lease l somebody's at $4 microseconds before now?
+//   @inway    is it that, or expired but not reclaimed yet (sql_overlap.h)?
+//   @inwayofclaim  the same, with the margin in $20
 //   @brought  those of a renewal
 //   @alike    is the lease found and counted as before?
 //   @keyed    has it the key that is searched?
 //   @values   those of a claim that takes all of its rows, or none
 //   @arrays   PostgreSQL: the parameters of @names as typed arrays
-//   @claim    kClaim
 // 4294967295 seconds is for ever. expires_at + margin could overflow, so margins are subtracted
 // from now. A write_id of one's own in kChange: the change was made already, and the answer was
 // lost (In doubt).
@@ -55,12 +55,7 @@ const Statement kClaim = {
        WHERE coalesce((SELECT o.address FROM lease o WHERE o.owner = v.owner), v.address)
              = v.address
        ON CONFLICT (address) DO UPDATE SET @take
-       WHERE CASE WHEN @ended THEN TRUE
-                  WHEN l.owner = EXCLUDED.owner
-                  THEN $21::bigint = 0 AND l.prefix_length = EXCLUDED.prefix_length
-                       OR l.expires_at <= EXCLUDED.changed_at
-                       OR l.write_id = EXCLUDED.write_id
-                  ELSE l.expires_at <= EXCLUDED.changed_at - $20::bigint END
+       WHERE @takeable
        RETURNING l.address, l.expires_at, l.changed_at)",
     // column1 is the address, column7 the owner, column11 the lifetime.
     R"(INSERT INTO lease AS l (@names, expires_at, changed_at)
@@ -71,12 +66,7 @@ const Statement kClaim = {
        WHERE coalesce((SELECT o.address FROM lease o WHERE o.owner = v.column7), v.column1)
              = v.column1
        ON CONFLICT (address) DO UPDATE SET @take
-       WHERE CASE WHEN @ended THEN TRUE
-                  WHEN l.owner = EXCLUDED.owner
-                  THEN $21 = 0 AND l.prefix_length = EXCLUDED.prefix_length
-                       OR l.expires_at <= EXCLUDED.changed_at
-                       OR l.write_id = EXCLUDED.write_id
-                  ELSE l.expires_at <= EXCLUDED.changed_at - $20 END
+       WHERE @takeable
        RETURNING address, expires_at, changed_at)",
     // write_id first: MySQL evaluates assignments left to right, and those of @take follow it.
     R"(INSERT IGNORE INTO lease (@names, expires_at, changed_at) VALUES
@@ -94,18 +84,14 @@ const Statement kClaim = {
 // (overlap.h), and so a transaction, whose BEGIN and COMMIT are two more round trips.
 const Statement kRenew = {"renew",
                           true,
-                          R"(WITH renewed AS (
-         UPDATE lease AS l SET @brought,
+                          R"(UPDATE lease AS l SET @brought,
          changed_at = CASE WHEN @alike THEN l.changed_at ELSE t.now - 1 END,
          expires_at = CASE WHEN v.valid_lifetime = 4294967295 THEN 9223372036854775807
                       ELSE t.now + v.valid_lifetime * 1000000 END
          FROM unnest(@arrays) AS v(@names), (SELECT @now AS now) t
          WHERE l.address = v.address AND l.owner = v.owner AND l.state = v.state
          AND l.prefix_length = v.prefix_length AND l.expires_at > t.now
-         RETURNING l.address, l.expires_at, l.changed_at)
-       SELECT address, expires_at, changed_at,
-              1 / (count(*) OVER () = cardinality($1::bytea[]))::integer AS all_of_them
-       FROM renewed)",
+         RETURNING l.address, l.expires_at, l.changed_at)",
                           {},
                           {}};
 
@@ -186,55 +172,58 @@ const Statement kChange = {
 // SQLite must be given two addresses at least. What others have written and not committed yet is
 // waited for: in PostgreSQL by kHold, in SQLite by being the only writer, in MySQL here.
 const Statement kAround = {"around", false,
-                           R"(SELECT f.address, f.prefix_length
+                           R"(SELECT f.address, f.prefix_length, f.live
        FROM unnest($1::bytea[], $2::bytea[]) AS v(after, before)
-       CROSS JOIN LATERAL (SELECT l.address, l.prefix_length FROM lease l
+       CROSS JOIN LATERAL (SELECT l.address, l.prefix_length, (@live)::integer AS live FROM lease l
                            WHERE l.address > v.after AND l.address < v.before AND l.kind <> 4
-                           AND @live ORDER BY l.address LIMIT 1) f
-       UNION ALL SELECT l.address, l.prefix_length FROM lease l
-       WHERE l.address = ANY($3::bytea[]) AND l.kind = 7 AND @live)",
-                           R"(SELECT (SELECT l.address FROM lease l
-               WHERE l.address > v.column1 AND l.address < v.column2 AND l.kind <> 4
-               AND @live ORDER BY l.address LIMIT 1), 128
+                           AND @inway ORDER BY l.address LIMIT 64) f
+       UNION ALL SELECT l.address, l.prefix_length, (@live)::integer FROM lease l
+       WHERE l.address = ANY($3::bytea[]) AND l.kind = 7 AND @inway)",
+                           R"(SELECT l.address, l.prefix_length, @live
        FROM (VALUES {($1,$2)}) v
-       UNION ALL SELECT l.address, l.prefix_length FROM lease l
-       WHERE l.address IN ($3*) AND l.kind = 7 AND @live)",
-                           R"((SELECT l.address, l.prefix_length FROM lease l FORCE INDEX (PRIMARY)
-        WHERE (FALSE {+ OR l.address > $1 AND l.address < $2}) AND l.kind <> 4 AND @live
+       CROSS JOIN lease l ON l.address IN (SELECT l.address FROM lease l
+               WHERE l.address > v.column1 AND l.address < v.column2 AND l.kind <> 4
+               AND @inway ORDER BY l.address LIMIT 64)
+       UNION ALL SELECT l.address, l.prefix_length, @live FROM lease l
+       WHERE l.address IN ($3*) AND l.kind = 7 AND @inway)",
+                           R"((SELECT l.address, l.prefix_length, @live
+        FROM lease l FORCE INDEX (PRIMARY)
+        WHERE (FALSE {+ OR l.address > $1 AND l.address < $2}) AND l.kind <> 4 AND @inway
         LIMIT 1000 LOCK IN SHARE MODE)
        UNION ALL
-       (SELECT l.address, l.prefix_length FROM lease l FORCE INDEX (PRIMARY)
-        WHERE l.address IN ($3*) AND l.kind = 7 AND @live LOCK IN SHARE MODE))"};
+       (SELECT l.address, l.prefix_length, @live FROM lease l FORCE INDEX (PRIMARY)
+        WHERE l.address IN ($3*) AND l.kind = 7 AND @inway LOCK IN SHARE MODE))"};
 
-const Statement kClaimTogether = {"claim_together",
-                                  true,
-                                  R"(WITH taken AS (@claim)
-       SELECT address, expires_at, changed_at,
-              1 / (count(*) OVER () = cardinality($1::bytea[]))::integer AS all_of_them
-       FROM taken)",
-                                  {},
-                                  {}};
-
-const Statement kAlone = {"alone",
-                          false,
-                          R"(SELECT 1 / (count(*) = 0)::integer FROM (
+// count(*), not EXISTS: the planner would expect an early hit, and might scan the whole table.
+const Statement kClaimApart = {"claim_apart",
+                               true,
+                               R"(INSERT INTO lease AS l (@names, expires_at, changed_at)
+       SELECT v.*, CASE WHEN v.valid_lifetime = 4294967295 THEN 9223372036854775807
+                   ELSE t.now + v.valid_lifetime * 1000000 END, t.now
+       FROM unnest(@arrays) AS v(@names), (SELECT @now AS now) t
+       WHERE coalesce((SELECT o.address FROM lease o WHERE o.owner = v.owner), v.address)
+             = v.address
+       AND (SELECT count(*) = 0 FROM (
          SELECT f.address
-         FROM unnest($1::bytea[], $2::bytea[]) AS v(after, before)
+         FROM unnest($22::bytea[], $23::bytea[]) AS r(after, before)
          CROSS JOIN LATERAL (SELECT l.address FROM lease l
-                             WHERE l.address > v.after AND l.address < v.before AND l.kind <> 4
-                             AND @live ORDER BY l.address LIMIT 1) f
+                             WHERE l.address > r.after AND l.address < r.before AND l.kind <> 4
+                             AND @inwayofclaim ORDER BY l.address LIMIT 1) f
          UNION ALL SELECT l.address
-         FROM unnest($3::bytea[], $5::smallint[]) AS v(first, longest)
-         JOIN lease l ON l.address = v.first
-         WHERE l.kind = 7 AND l.prefix_length <= v.longest AND @live
+         FROM unnest($24::bytea[], $25::smallint[]) AS r(first, longest)
+         JOIN lease l ON l.address = r.first
+         WHERE l.kind = 7 AND l.prefix_length <= r.longest AND @inwayofclaim
          UNION ALL SELECT f.address
-         FROM unnest($6::bytea[], $7::bytea[]) AS v(first, last)
+         FROM unnest($26::bytea[], $27::bytea[]) AS r(first, last)
          CROSS JOIN LATERAL (SELECT l.address FROM lease l
                              WHERE l.kind = 7 AND l.prefix_length > 64
-                             AND l.address >= v.first AND l.address <= v.last
-                             AND @live LIMIT 1) f) AS found)",
-                          {},
-                          {}};
+                             AND l.address >= r.first AND l.address <= r.last
+                             AND @inwayofclaim LIMIT 1) f) AS found)
+       ON CONFLICT (address) DO UPDATE SET @take
+       WHERE @takeable
+       RETURNING l.address, l.expires_at, l.changed_at)",
+                               {},
+                               {}};
 
 const Statement kHold = {"hold",
                          false,
@@ -261,9 +250,9 @@ const Statement kAnnounced = {"announced",
                               false,
                               {},
                               {},
-                              R"(SELECT first_address, prefix_length
-       FROM configured_pool FORCE INDEX (PRIMARY)
-       WHERE frontend < x'01' AND configured_at BETWEEN @now - $1 AND @now + $1)"};
+                              R"(SELECT first_address, prefix_length,
+       configured_at BETWEEN @now - $1 AND @now + $1, frontend
+       FROM configured_pool FORCE INDEX (PRIMARY) WHERE frontend < x'01')"};
 
 const Statement kWithdraw = {
     "withdraw", true, {}, {}, "DELETE FROM configured_pool WHERE frontend = $1"};
@@ -398,12 +387,12 @@ std::span<const Statement* const> all() {
         &kPoolsClear,    &kPoolsWrite,   &kPoolsForget,   &kGossipKeys,     &kMakeGossipKey,
         &kLoad,          &kRecord,       &kRecordChange,  &kReclaimChoose,  &kReclaimChosen,
         &kForgetChanges, &kSchemaWanted, &kClaimAll,      &kClaimedAt,      &kClaimed,
-        &kReservations,  &kReserve,      &kFrontendFirst, &kAround,         &kClaimTogether,
-        &kAlone,         &kHold,         &kServerDuids,   &kAddServerDuid,  &kRenew,
-        &kAnnounce,      &kAnnounced,    &kWithdraw,      &kReservations6,  &kReserve6,
-        &kHostSearch,    &kHostSearch6,  &kHostForget,    &kHostForget6,    &kIndexState,
-        &kIndexRows,     &kIndexTurn,    &kIndexWrite,    &kIndexDelete,    &kCountAdd,
-        &kFind,          &kIndexBound,   &kHostList,      &kHostList6};
+        &kReservations,  &kReserve,      &kFrontendFirst, &kAround,         &kClaimApart,
+        &kHold,          &kServerDuids,  &kAddServerDuid, &kRenew,          &kAnnounce,
+        &kAnnounced,     &kWithdraw,     &kReservations6, &kReserve6,       &kHostSearch,
+        &kHostSearch6,   &kHostForget,   &kHostForget6,   &kIndexState,     &kIndexRows,
+        &kIndexTurn,     &kIndexWrite,   &kIndexDelete,   &kCountAdd,       &kFind,
+        &kIndexBound,    &kHostList,     &kHostList6};
     return kAll;
 }
 

@@ -88,24 +88,21 @@ extern const Statement kClaimAll;
 extern const Statement kClaimedAt;
 /// $1 addresses, $2 write_ids. Rows as of kClaim, of those that nobody has written to since.
 extern const Statement kClaimed;
-/// PostgreSQL only. $1…$19 as of kClaim: renews all of these leases, or none, which is Refused or
-/// no row. Rows as of kClaim.
+/// PostgreSQL only. $1…$19 as of kClaim: renews those of these leases that go on as they are. Rows
+/// as of kClaim.
 extern const Statement kRenew;
 /// Lists, sorted by address: $1 address, $2 write_id seen, $3 state, $4 keep owner, $5 hold
 /// seconds, $6 new write_id. Returns the addresses changed.
 extern const Statement kChange;
 /// What may be in the way of new leases of IPv6 (overlap.h). Lists: $1 after and $2 before which
-/// address, $3 addresses; $4 the skew margin. Rows, each with its prefix length: the first lease
-/// between two addresses, or NULL, and the prefixes that begin at one of the others; none that has
-/// ended.
+/// address, $3 addresses; $4 the skew margin. Rows: address, prefix length, and 1 if the lease is
+/// live, 0 if it has expired and is not reclaimed yet. They are the first leases between two
+/// addresses, and the prefixes that begin at one of the others.
 extern const Statement kAround;
-/// PostgreSQL only. $1…$21 as of kClaim: takes all of these rows, or none, which is Refused or no
-/// row. Rows as of kClaim.
-extern const Statement kClaimTogether;
-/// PostgreSQL only. $1…$4 as of kAround; $5 the longest prefixes that count of those which begin at
-/// $3; $6 first and $7 last addresses of networks. Refused if there is any of them, or a prefix
-/// longer than 64 in one of the networks.
-extern const Statement kAlone;
+/// PostgreSQL only. As kClaim, but takes nothing if a lease may be in the way of any claim. Further
+/// lists: $22…$24 as $1…$3 of kAround; $25 the longest prefixes that count of those which begin at
+/// $24; $26 first and $27 last addresses of networks, in which every prefix longer than 64 counts.
+extern const Statement kClaimApart;
 /// PostgreSQL only. Lists: $1 numbers, ascending; $2 1, or 0 for those that others may hold, too.
 /// Waits for them, and holds them until the transaction ends.
 extern const Statement kHold;
@@ -113,7 +110,8 @@ extern const Statement kHold;
 /// address, $4 prefix length of leases that come; $5 by what they are withdrawn, in octets, of
 /// which the first is 0.
 extern const Statement kAnnounce;
-/// $1 how long an announcement holds, in microseconds. Rows: address and prefix length.
+/// $1 how long an announcement holds, in microseconds. Rows: address, prefix length, 1 if it still
+/// holds or else 0, and by what it is withdrawn.
 extern const Statement kAnnounced;
 /// $1 as $5 of kAnnounce.
 extern const Statement kWithdraw;
