@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/escape.h"
+
 namespace leasehold {
 namespace {
 
@@ -31,18 +33,10 @@ std::string counted(std::uint64_t count, std::string_view noun) {
 std::string printable(std::string_view text) {
     std::string shown;
     shown.reserve(text.size());
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        auto octet = static_cast<unsigned char>(text[i]);
-        const bool stays = octet >= 0x20 || text[i] == '\n' || text[i] == '\t';
-        // U+0080 to U+009F, in UTF-8.
-        const bool high =
-            octet == 0xc2 && i + 1 < text.size() && static_cast<unsigned char>(text[i + 1]) < 0xa0;
-        if (stays && octet != 0x7f && !high) {
-            shown += text[i];
-            continue;
-        }
-        if (high) octet = static_cast<unsigned char>(text[++i]);
-        shown += {'\\', 'x', kHex[octet >> 4U], kHex[octet & 15U]};
+    while (!text.empty()) {
+        const bool stays = text.front() == '\n' || text.front() == '\t';
+        if (stays) shown += text.front();
+        text.remove_prefix(stays ? 1 : append_escaped(text, shown));
     }
     return shown;
 }

@@ -11,6 +11,7 @@
 #include <mutex>
 #include <utility>
 
+#include "base/escape.h"
 #include "server/observer/log_ids.h"
 #include "server/observer/log_output.h"
 #include "server/observer/observer_pattern.h"
@@ -39,6 +40,15 @@ const Loggers& loggers_of(Family family) { return family == Family::V4 ? kLogger
 
 /// Kea's for syslog, which adds the time itself.
 constexpr std::string_view kSyslogPattern = "%-5p [%c.%t] %m\n";
+
+/// The longest text of a message. It leaves room for the pattern in syslog's 8 KiB.
+constexpr std::size_t kTextMax = 4096;
+
+/// True for nearly all messages, which are then written without a copy.
+bool is_plain_line(std::string_view text) {
+    return text.size() <= kTextMax &&
+           std::ranges::all_of(text, [](char c) { return c >= ' ' && c <= '~'; });
+}
 
 spdlog::level::level_enum level_of(LogSeverity severity) {
     switch (severity) {
@@ -213,6 +223,7 @@ Log::~Log() {
 
 Result<Log> Log::open(const std::vector<LoggerConfig>& loggers, bool everything, Family family,
                       std::string frontend) {
+    frontend = escaped_line(frontend, kTextMax);
     Log log(std::unique_ptr<State>(new State{everything, family, std::move(frontend), {}, {}}));
     if (auto opened = log.reopen(loggers); !opened) return tl::unexpected(opened.error());
     return log;
@@ -288,6 +299,10 @@ void Log::write(LogTopic topic, LogSeverity severity, std::string_view id, std::
 
 void Log::write_anyway(LogTopic topic, LogSeverity severity, std::string_view id,
                        std::string_view text) const {
+    // Every message passes here, so callers may quote clients, commands and databases as they are.
+    if (text.ends_with('\n')) text.remove_suffix(1);
+    std::string escaped;
+    if (!is_plain_line(text)) text = escaped = escaped_line(text, kTextMax);
     outputs()->topics[static_cast<std::size_t>(topic)].logger->log(
         level_of(severity), "{} {}", log_id(state_->family, id), text);
 }

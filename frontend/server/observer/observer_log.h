@@ -54,7 +54,8 @@ class Log {
 
     /// While no topic is logged at DEBUG, to ask about that costs a relaxed load.
     bool wants(LogTopic topic, LogSeverity severity, unsigned debug_level = 0) const;
-    /// One line: `id`, a blank, `text`; nothing if the topic does not want it.
+    /// One line: `id`, a blank, `text`; nothing if the topic does not want it. `text` may hold
+    /// anything: it is escaped and limited here (base/escape.h).
     void write(LogTopic topic, LogSeverity severity, std::string_view id, std::string_view text,
                unsigned debug_level = 0) const;
 

@@ -65,7 +65,6 @@ class JsonLines : public spdlog::formatter {
             {"frontend", frontend_}};
         std::string line;
         for (const auto& [key, value] : members) {
-            // Octets that are no UTF-8 are replaced: clients say what they like.
             line += (line.empty() ? "{" : ",") + json_text(key) + ":" + to_text(Json(value));
         }
         line += "}\n";

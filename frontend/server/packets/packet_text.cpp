@@ -1,9 +1,7 @@
 #include "server/packets/packet_text.h"
 
-#include <algorithm>
 #include <cstdio>
 
-#include "base/text.h"
 #include "cluster/member.h"
 #include "codec/ia.h"
 #include "codec/option_defs.h"
@@ -13,9 +11,6 @@
 namespace leasehold {
 
 namespace {
-
-/// Of syslog's 8 KiB a line.
-constexpr std::size_t kContentMax = 2000;
 
 std::string text_of(const Option& option, const OptionSchema& schema) {
     const auto def = schema.find(schema.family() == Family::V4 ? "dhcp4" : "dhcp6", option.code);
@@ -33,12 +28,6 @@ std::string text_of(const Ia& ia) {
     }
     if (const auto status = read_status(ia.options)) text += name_of(status->code);
     return text + "]";
-}
-
-std::string one_line(std::string text) {
-    if (text.size() > kContentMax) text.replace(kContentMax, text.npos, " ...");
-    std::ranges::replace_if(text, [](char c) { return c == '\n' || c == '\t'; }, ' ');
-    return printable(text);
 }
 
 }  // namespace
@@ -84,7 +73,7 @@ std::string content_of(const Packet4& packet, const OptionSchema& schema) {
             option.code == option4::kMessageType || option.code == option4::kClientIdentifier;
         if (!told) text += text_of(option, schema);
     }
-    return one_line(std::move(text));
+    return text;
 }
 
 std::string content_of(const Packet6& packet, const OptionSchema& schema) {
@@ -96,7 +85,7 @@ std::string content_of(const Packet6& packet, const OptionSchema& schema) {
                           option.code == option6::kIaPd;
         if (!told) text += text_of(option, schema);
     }
-    return one_line(std::move(text));
+    return text;
 }
 
 }  // namespace leasehold

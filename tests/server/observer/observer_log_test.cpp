@@ -66,14 +66,36 @@ TEST(Log, WritesAnObjectOfJsonForEachLine) {
     std::string line, date = R"(\{"time":"20\d\d-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z",)";
     std::getline(lines, line);
     EXPECT_TRUE(std::regex_search(line, std::regex("^" + date))) << line;
-    EXPECT_EQ(line.substr(line.find(',') + 1),
-              R"("severity":"WARN","logger":"kea-dhcp4.leases","id":"DHCP4_X",)"
-              R"("text":"a \"quote\", a line\nend, \u001b, é and �","frontend":"host \"1\""})");
+    EXPECT_EQ(
+        line.substr(line.find(',') + 1),
+        R"("severity":"WARN","logger":"kea-dhcp4.leases","id":"DHCP4_X",)"
+        R"("text":"a \"quote\", a line\\x0aend, \\x1b, é and \\xff","frontend":"host \"1\""})");
     std::getline(lines, line);
     EXPECT_EQ(line.substr(line.find(',') + 1),
               R"("severity":"INFO","logger":"kea-dhcp4.dhcp4","id":"DHCP4_Y",)"
               R"("text":"","frontend":"host \"1\""})");
     EXPECT_FALSE(std::getline(lines, line));
+}
+
+TEST(Log, EscapesAndLimitsEveryMessage) {
+    const test::ScratchFolder folder;
+    LoggerConfig all;
+    all.name = "kea-dhcp4";
+    all.outputs = {{folder.path() + "/all", "%m"}};
+    const auto log = Log::open({all}, false);
+    ASSERT_TRUE(log);
+    log->info(LogTopic::Server, "A", "x\r\nINFO FORGED \x1b[31m\x7f\xc2\x9b\xc3\xbc\n");
+    log->write_anyway(LogTopic::Server, LogSeverity::Debug, "B",
+                      "\xe2\x80\xa8 \xe2\x80\xae \xe2\x80\xac \xc0\x8a \xed\xa0\x80 \xe2\x80");
+    log->info(LogTopic::Server, "C", std::string(4096, 'c'));
+    log->info(LogTopic::Server, "D", std::string(4095, 'd') + "\xc3\xbc" + std::string(98, 'd'));
+    ASSERT_TRUE(log->settle(kPatience));
+    EXPECT_EQ(test::text_of(folder.path() + "/all"),
+              "A x\\x0d\\x0aINFO FORGED \\x1b[31m\\x7f\\x9b\xc3\xbc\n"
+              "B \\u2028 \\u202e \\u202c \\xc0\\x8a \\xed\\xa0\\x80 \\xe2\\x80\n"
+              "C " +
+                  std::string(4096, 'c') + "\nD " + std::string(4095, 'd') +
+                  "... (cut at 4096 bytes; 100 more)\n");
 }
 
 TEST(Log, SaysWhichOutputItCannotOpen) {
