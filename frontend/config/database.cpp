@@ -85,20 +85,11 @@ void refuse_what_belongs_elsewhere(const Section& section, std::string_view kind
         {"write-timeout", "mysql", "; for postgresql there is 'tcp-user-timeout'"},
         {"cipher-list", "mysql", "; for postgresql the server chooses, by its ssl_ciphers"},
         {"tcp-user-timeout", "postgresql", "; for mysql there are 'read-timeout', 'write-timeout'"},
-        {"lfc-interval", "memfile", ": remove it"},
     };
     for (const Misplaced& row : kRows) {
         if (row.kind == kind || !section.has(row.key)) continue;
         section.error(row.key, "is for a " + std::string(row.kind) + " database, not a " +
                                    std::string(kind) + " one" + std::string(row.advice));
-    }
-    if (!section.boolean("persist").value_or(true)) {
-        section.error("persist", "is for a memfile database: a " + std::string(kind) +
-                                     " one always keeps its leases");
-    }
-    if (section.integer("max-row-errors").value_or(0) != 0) {
-        section.error("max-row-errors", "is for a memfile database: a " + std::string(kind) +
-                                            " one has no file of lines");
     }
 }
 
@@ -136,6 +127,11 @@ void read_server(const Section& section, std::string_view kind, const ReadFile& 
         }
     }
     refuse_what_belongs_elsewhere(section, kind);
+    // Kea ignores the keywords of a memfile here. The table of keywords notes the other ones.
+    if (!section.boolean("persist").value_or(true)) {
+        section.note("persist",
+                     "has no effect: a " + std::string(kind) + " database always keeps its data");
+    }
     database.name = section.text("name").value_or("");
     database.user = section.text("user").value_or("");
     read_hosts(section, database);

@@ -201,21 +201,25 @@ TEST(ConfigDatabase, RefusesWhatBelongsToAnotherType) {
     EXPECT_EQ(refused(kMySql, "tcp-user-timeout: 4"),
               "lease-database/tcp-user-timeout: is for a postgresql database, not a mysql one; "
               "for mysql there are 'read-timeout', 'write-timeout'\n");
-    EXPECT_EQ(refused(kMySql, "persist: false"),
-              "lease-database/persist: is for a memfile database: a mysql one always keeps its "
-              "leases\n");
-    EXPECT_EQ(refused(kMySql, "lfc-interval: 3600"),
-              "lease-database/lfc-interval: is for a memfile database, not a mysql one: remove "
-              "it\n");
-    EXPECT_EQ(refused(kPostgres, "max-row-errors: 3"),
-              "lease-database/max-row-errors: is for a memfile database: a postgresql one has no "
-              "file of lines\n");
     EXPECT_EQ(refused(kPostgres, "readonly: true"),
               "lease-database/readonly: is for hosts-databases: leases are written\n");
     EXPECT_EQ(refused("type: memfile", "readonly: true"),
               "lease-database/readonly: is for hosts-databases: leases are written\n");
     // What asks for nothing is no mistake.
     loaded(database(kMySql + std::string(", persist: true, readonly: false, max-row-errors: 0")));
+}
+
+// People change the type of their database, and leave these behind. Kea ignores them.
+TEST(ConfigDatabase, NotesTheKeywordsOfAMemfileBesideAServer) {
+    for (const std::string server : {kPostgres, kMySql}) {
+        const std::string text =
+            database(server + ", persist: false, lfc-interval: 3600, max-row-errors: 3");
+        EXPECT_NE(loaded(text).lease_database.type, DatabaseType::Memory);
+        const std::string said = config_test::notes(text);
+        for (const std::string key : {"persist", "lfc-interval", "max-row-errors"}) {
+            EXPECT_NE(said.find("lease-database/" + key + ": "), std::string::npos) << said;
+        }
+    }
 }
 
 TEST(ConfigDatabase, RemarksWhatAnEmbeddedDatabaseHasNoUseFor) {
