@@ -154,8 +154,10 @@ class PartsReader {
         for (Part& part : parts_) read_clients(part);
         share_sockets();
         std::vector<Config> configs;
+        LogsFound logs;
+        for (Part& part : parts_) place_logs(part.dhcp, environment_, host_, part.config, logs);
         for (Part& part : parts_) {
-            place_files(part.dhcp, environment_, part.config);
+            place_sockets(part.dhcp, environment_, host_, logs, part.config);
             configs.push_back(std::move(part.config));
         }
         return configs;

@@ -37,6 +37,13 @@ enum class FileKind : std::uint8_t {
     Other,
 };
 
+/// What is at the path of a log or control socket, and whether this user could put one there.
+struct OutputPlace {
+    enum class Kind : std::uint8_t { Missing, File, Socket, Other };
+    Kind kind = Kind::Missing;
+    bool writable = true;
+};
+
 /// What only the host can tell on which the configuration is to serve. Without it nothing is there,
 /// and every address is this host's.
 struct HostFacts {
@@ -54,6 +61,17 @@ struct HostFacts {
     std::function<std::vector<Ip>()> own_addresses = [] { return std::vector<Ip>{}; };
     /// Is there a lease in this file of ours?
     std::function<bool(const std::string& file)> has_leases = [](const std::string&) {
+        return true;
+    };
+    std::function<OutputPlace(const std::string& path)> output_place = [](const std::string&) {
+        return OutputPlace{};
+    };
+    /// Does a program accept connections at this unix socket?
+    std::function<bool(const std::string& path)> listens_at = [](const std::string&) {
+        return false;
+    };
+    /// May a log or socket be at this path in the start folder? See config/files.cpp.
+    std::function<bool(const std::string& path)> allows_in_start_folder = [](const std::string&) {
         return true;
     };
 };

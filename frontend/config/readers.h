@@ -166,8 +166,17 @@ enum class FileUse : std::uint8_t { Data, Log, ControlSocket };
 std::string full_name(const std::string& name, FileUse use, const Environment& environment);
 /// Of a unix socket (sockaddr_un).
 constexpr std::size_t kSocketPathMax = 107;
-/// The same for all log files and control sockets of the configuration.
-void place_files(const Section& dhcp, const Environment& environment, Config& config);
+/// Where logs without a folder already exist, which shows where the last run had its sockets.
+struct LogsFound {
+    bool in_start_folder = false;
+    bool in_standard_folder = false;
+};
+/// Gives each log file its full name, and adds to `found`.
+void place_logs(const Section& dhcp, const Environment& environment, const HostFacts& host,
+                Config& config, LogsFound& found);
+/// Gives each unix control socket its full name. Comes after place_logs() for all sections.
+void place_sockets(const Section& dhcp, const Environment& environment, const HostFacts& host,
+                   const LogsFound& logs, Config& config);
 
 /// cluster.
 ClusterConfig read_cluster(const Section& dhcp);

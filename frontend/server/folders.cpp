@@ -2,13 +2,18 @@
 
 #include <fcntl.h>
 #include <linux/magic.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/un.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <filesystem>
+#include <set>
 #include <system_error>
+
+#include "server/runtime/descriptor.h"
 
 namespace leasehold {
 
@@ -90,6 +95,19 @@ bool takes_no_folder(const fs::path& folder) {
     return found.f_type == PROC_SUPER_MAGIC || found.f_type == SYSFS_MAGIC;
 }
 
+/// The folder itself if it exists, else the innermost one around it that does.
+fs::path nearest_existing(fs::path folder) {
+    std::error_code ignored;
+    while (!folder.empty() && !fs::exists(folder, ignored) && folder != folder.root_path()) {
+        folder = folder.parent_path();
+    }
+    return folder;
+}
+
+bool is_permitted(const fs::path& path, int mode) {
+    return faccessat(AT_FDCWD, path.c_str(), mode, AT_EACCESS) == 0;
+}
+
 }  // namespace
 
 Result<void> make_log_folders(const Config& config) { return make_all(log_needs(config)); }
@@ -101,8 +119,8 @@ Result<void> make_folders(const Config& config) {
         std::error_code ignored;
         // SQLite makes files beside its own, whether that is there or not.
         if (need.keyword != kLeases && fs::exists(need.file, ignored)) continue;
-        const std::string folder = need.folder();
-        if (faccessat(AT_FDCWD, folder.c_str(), W_OK | X_OK, AT_EACCESS) == 0) continue;
+        const fs::path folder = need.folder();
+        if (is_permitted(folder, W_OK | X_OK)) continue;
         return fail(refusal(need, "written", errno));
     }
     return {};
@@ -111,11 +129,8 @@ Result<void> make_folders(const Config& config) {
 std::vector<std::string> impossible_folders(const Config& config) {
     std::vector<std::string> impossible;
     for (const Need& need : all_needs(config)) {
-        fs::path there = need.folder();
+        const fs::path there = nearest_existing(need.folder());
         std::error_code ignored;
-        while (!there.empty() && !fs::exists(there, ignored) && there != there.root_path()) {
-            there = there.parent_path();
-        }
         const bool missing = there != need.folder();
         if (fs::exists(there, ignored) && !fs::is_directory(there, ignored)) {
             impossible.push_back(refusal(need, "made", ENOTDIR));
@@ -124,6 +139,42 @@ std::vector<std::string> impossible_folders(const Config& config) {
         }
     }
     return impossible;
+}
+
+OutputPlace output_place_at(const std::string& path) {
+    using Kind = OutputPlace::Kind;
+    std::error_code ignored;
+    const fs::file_status status = fs::status(path, ignored);
+    if (fs::is_directory(status)) return {Kind::Other, false};
+    if (fs::exists(status) && !fs::is_socket(status)) return {Kind::File, is_permitted(path, W_OK)};
+    // A socket is made anew at each start, so its folder decides.
+    const fs::path folder = nearest_existing(fs::path(path).parent_path());
+    return {fs::is_socket(status) ? Kind::Socket : Kind::Missing,
+            fs::is_directory(folder, ignored) && is_permitted(folder, W_OK | X_OK) &&
+                !takes_no_folder(folder)};
+}
+
+bool is_listened_at(const std::string& path) {
+    sockaddr_un address{};
+    address.sun_family = AF_UNIX;
+    path.copy(address.sun_path, sizeof address.sun_path - 1);
+    const Descriptor probe(::socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+    const auto* target = reinterpret_cast<const sockaddr*>(&address);
+    // EAGAIN: its backlog is full.
+    return connect(probe.number(), target, sizeof address) == 0 || errno == EAGAIN;
+}
+
+HostFacts facts_for_command(HostFacts host, const Configs& running) {
+    std::set<std::string> in_use;
+    for (const Family family : running.families()) {
+        for (const Need& need : all_needs(*running.of(family))) {
+            if (need.keyword != kLeases) in_use.insert(need.file);
+        }
+    }
+    host.allows_in_start_folder = [in_use](const std::string& path) {
+        return in_use.contains(path);
+    };
+    return host;
 }
 
 }  // namespace leasehold

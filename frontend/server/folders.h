@@ -6,7 +6,9 @@
 #include <vector>
 
 #include "base/result.h"
+#include "config/load.h"
 #include "domain/config.h"
+#include "domain/configs.h"
 
 namespace leasehold {
 
@@ -20,5 +22,13 @@ Result<void> make_folders(const Config& config);
 /// Those that nobody could make, each with the reason. Changes nothing; of what depends on the user
 /// it says nothing, since the frontend may run as another one.
 std::vector<std::string> impossible_folders(const Config& config);
+
+/// For HostFacts. Both change nothing.
+OutputPlace output_place_at(const std::string& path);
+bool is_listened_at(const std::string& path);
+
+/// `host` for a configuration that came by a command. That keeps the logs and sockets which
+/// `running` has in the start folder, but gets no new ones there: it could name any file.
+HostFacts facts_for_command(HostFacts host, const Configs& running);
 
 }  // namespace leasehold

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <memory>
 
+#include "server/folders.h"
 #include "server/sockets/socket_address.h"
 #include "store/frontend_registry.h"
 #include "store/sql/session_factory.h"
@@ -95,7 +96,9 @@ HostFacts host_facts() {
             is_own_address,
             is_in_file,
             [] { return read_own_addresses().value_or(std::vector<Ip>{}); },
-            has_leases};
+            has_leases,
+            output_place_at,
+            is_listened_at};
 }
 
 }  // namespace leasehold

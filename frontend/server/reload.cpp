@@ -92,7 +92,7 @@ Result<Configs> read_again(const ConfigSource& source, const Configs& running,
 
 Result<std::string> check_document(const std::string& document, const ConfigSource& source,
                                    const Configs& running) {
-    const LoadedConfig loaded = load_text(document, source);
+    const LoadedConfig loaded = load_text(document, source, running);
     std::vector<std::string> errors = errors_of_document(loaded);
     const Configs wanted = configs_of(loaded);
     for (const Family family : wanted.families()) {
@@ -110,7 +110,7 @@ Result<Configs> read_document(const std::string& document, const ConfigSource& s
                               const Log& log) {
     log.info(LogTopic::Server, "DHCP4_DYNAMIC_RECONFIGURATION",
              "takes a configuration from a command; " + source.file + " stays as it is");
-    const LoadedConfig loaded = load_text(document, source);
+    const LoadedConfig loaded = load_text(document, source, running);
     return fit(loaded, errors_of_document(loaded), "", running, given_name, log);
 }
 

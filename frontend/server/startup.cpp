@@ -76,9 +76,10 @@ LoadedConfig load(const ConfigSource& source) {
         source);
 }
 
-LoadedConfig load_text(const std::string& text, const ConfigSource& source) {
+LoadedConfig load_text(const std::string& text, const ConfigSource& source,
+                       const Configs& running) {
     return placed(parse_config(text, source.file, read_file, environment_of(source), source.others,
-                               host_facts()),
+                               facts_for_command(host_facts(), running)),
                   source);
 }
 

@@ -34,7 +34,7 @@ Configs configs_of(const LoadedConfig& loaded);
 
 LoadedConfig load(const ConfigSource& source);
 /// The same for a text that came by a command.
-LoadedConfig load_text(const std::string& text, const ConfigSource& source);
+LoadedConfig load_text(const std::string& text, const ConfigSource& source, const Configs& running);
 /// As load(); every error is a line on stderr.
 LoadedConfig load_and_report(const ConfigSource& source);
 

@@ -50,6 +50,27 @@ TEST(Folders, ThatNobodyCanMakeAreNamedWithWhatToDo) {
     EXPECT_EQ(impossible_folders(with_lease_file("/proc/leasehold/leases.sqlite")).size(), 1U);
 }
 
+TEST(Folders, TellWhereALogIsOrCouldBe) {
+    const test::ScratchFolder folder;
+    const std::string log = folder.path() + "/log";
+    EXPECT_EQ(output_place_at(log).kind, OutputPlace::Kind::Missing);
+    EXPECT_TRUE(output_place_at(log + "/in/new/folders").writable);
+    std::ofstream(log) << "a line\n";
+    EXPECT_EQ(output_place_at(log).kind, OutputPlace::Kind::File);
+    EXPECT_FALSE(output_place_at(log + "/below/a/file").writable);
+    EXPECT_FALSE(output_place_at("/proc/leasehold/log").writable);
+    EXPECT_FALSE(is_listened_at(log));
+}
+
+TEST(Folders, LetACommandKeepOnlyItsOwnFilesInTheStartFolder) {
+    Config config = with_lease_file("/srv/leases");
+    config.loggers.emplace_back().outputs = {{"/srv/log"}};
+    const HostFacts host = facts_for_command({}, {std::make_shared<Config>(config), nullptr});
+    EXPECT_TRUE(host.allows_in_start_folder("/srv/log"));
+    EXPECT_FALSE(host.allows_in_start_folder("/srv/leases"));
+    EXPECT_FALSE(host.allows_in_start_folder("/srv/.profile"));
+}
+
 TEST(Folders, DoNotMatterToADatabaseThatIsNoFile) {
     Config config = with_lease_file("/proc/leasehold");
     config.lease_database.type = DatabaseType::Postgres;
