@@ -50,14 +50,27 @@ bool write_domain_name(std::string_view text, Writer& out) {
 
 namespace {
 
+/// `message` holds well-formed names; `name` is not compressed.
+bool is_name_at(ByteView message, std::size_t at, ByteView name) {
+    for (const std::uint8_t* wanted = name.data();;) {
+        const std::uint8_t length = message[at];
+        if (length >= kPointerBits) {
+            at = static_cast<std::size_t>(length & ~kPointerBits) << 8 | message[at + 1];
+            continue;
+        }
+        if (length != *wanted) return false;
+        if (length == 0) return true;
+        if (!std::equal(wanted, wanted + 1 + length, &message[at])) return false;
+        wanted += 1 + length;
+        at += 1U + length;
+    }
+}
+
 /// Where in `message` the name stands, or begins to stand within another one.
 std::optional<std::size_t> position_of(ByteView message, ByteView name) {
     static constexpr std::size_t kPointerMax = 0x3fff;
-    std::size_t end = 0;
-    const auto wanted = read_domain_name(name, end);
     for (std::size_t at = 0; at < message.size() && at <= kPointerMax;) {
-        std::size_t behind = at;
-        if (read_domain_name(message, behind) == wanted) return at;
+        if (is_name_at(message, at, name)) return at;
         at += message[at] >= kPointerBits ? 2U : 1U + message[at];
     }
     return std::nullopt;

@@ -261,7 +261,8 @@ bool skip_rest(ByteView data, std::size_t& offset) {
 using enum OptionType;
 using enum Commas;
 constexpr bool kList = true, kSingle = false;
-constexpr auto kName = "a domain name such as www.example.com";
+constexpr auto kName =
+    "a domain name such as www.example.com (at most 253 characters, and 63 between dots)";
 constexpr auto kShortText = "a text of 1 to 255 bytes";
 
 // In the order of OptionType.

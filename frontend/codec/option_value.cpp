@@ -150,6 +150,10 @@ Result<Bytes> option_from_text(const OptionDef& def, std::string_view text) {
     }
     Writer out;
     for (std::size_t place = 0; place < values.size(); ++place) {
+        if (out.size() > kOptionSizeMax) {
+            return fail(title(def) + " takes at most " + std::to_string(kOptionSizeMax) +
+                        " octets, but its first " + std::to_string(place) + " values have more");
+        }
         const OptionTypeRule& rule = rule_of(type_at(def, place));
         // No value of a type that commas separate has one, not even a domain name.
         const bool semicolon =

@@ -12,6 +12,10 @@
 
 namespace leasehold {
 
+/// An option with its sub-options. DHCPv6 has two octets for the length; in DHCPv4 no message has
+/// room for more.
+inline constexpr std::size_t kOptionSizeMax = 0xffff;
+
 /// Kea's csv-format: values separated by commas ("\," is a comma inside a value), blanks around
 /// them ignored. Errors name the value and what its type expects.
 Result<Bytes> option_from_text(const OptionDef& def, std::string_view text);

@@ -42,7 +42,7 @@ class ClassReader {
         if (made.name.empty()) {
             return entry.error("name", "a client class needs a 'name'");
         }
-        if (find(made.name) != nullptr) {
+        if (classes_.contains(made.name)) {
             return entry.error("name", "the class '" + made.name + "' stands at " +
                                            places_[made.name] + " already");
         }
@@ -51,17 +51,12 @@ class ClassReader {
         read_test(entry, made);
         check_special(entry, made);
         read_values(entry, made);
-        classes_.push_back(std::move(made));
+        classes_.add(std::move(made));
     }
 
-    std::vector<ClientClass> take() { return std::move(classes_); }
+    NamedList<ClientClass> take() { return std::move(classes_); }
 
   private:
-    const ClientClass* find(std::string_view name) const {
-        const auto found = std::ranges::find(classes_, name, &ClientClass::name);
-        return found == classes_.end() ? nullptr : &*found;
-    }
-
     void read_test(const Section& entry, ClientClass& made) {
         const std::string test = entry.text("test").value_or("");
         const std::string template_test = entry.text("template-test").value_or("");
@@ -87,7 +82,7 @@ class ClassReader {
         // Also where the two are defined, to carry options.
         if (name == "KNOWN" || name == "UNKNOWN") {
             made.asks_if_known = true;
-        } else if (const ClientClass* other = find(name)) {
+        } else if (const ClientClass* other = classes_.find(name)) {
             if (other->asks_if_known) made.asks_if_known = true;
         } else if (!is_built_in(name)) {
             const std::string column = "column " + std::to_string(reference.column) + ": ";
@@ -134,7 +129,7 @@ class ClassReader {
 
     const OptionSchema& schema_;
     std::map<std::string, std::string> places_;
-    std::vector<ClientClass> classes_;
+    NamedList<ClientClass> classes_;
 };
 
 /// The list under `key`, or the single name or list under its old spelling.
@@ -229,7 +224,7 @@ void name_server_classes(const Config& config, ClassNames& guard) {
 
 }  // namespace
 
-std::vector<ClientClass> read_client_classes(const Section& dhcp, const OptionSchema& schema) {
+NamedList<ClientClass> read_client_classes(const Section& dhcp, const OptionSchema& schema) {
     ClassReader reader(dhcp, schema);
     for (const Section& entry : dhcp.list("client-classes")) reader.read(entry);
     return reader.take();

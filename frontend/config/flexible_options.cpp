@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <set>
 #include <tuple>
 
 #include "config/readers.h"
@@ -132,11 +133,8 @@ class FlexibleOptionReader {
     }
 
     void keep(const Section& entry, FlexibleOption option) {
-        const auto is_same = [&](const FlexibleOption& other) {
-            return option.sub_code && other.sub_code == option.sub_code &&
-                   other.code == option.code && other.enterprise == option.enterprise;
-        };
-        if (std::ranges::any_of(options_, is_same)) {
+        if (option.sub_code &&
+            !sub_options_.emplace(option.code, option.enterprise, *option.sub_code).second) {
             return entry.error("", "sub-option " + std::to_string(*option.sub_code) +
                                        " of option " + std::to_string(option.code) +
                                        " has an entry already");
@@ -146,6 +144,8 @@ class FlexibleOptionReader {
 
     const OptionSchema& schema_;
     std::vector<FlexibleOption> options_;
+    /// Option, enterprise and code of each sub-option that has an entry.
+    std::set<std::tuple<std::uint16_t, std::uint32_t, std::uint16_t>> sub_options_;
 };
 
 }  // namespace

@@ -1,7 +1,7 @@
 // option-def: what the configuration adds to the table of options.
 
 #include <algorithm>
-#include <set>
+#include <map>
 
 #include "base/text.h"
 #include "codec/option_type.h"
@@ -228,50 +228,92 @@ std::optional<CustomOption> read_def(const Section& entry, bool in_class) {
     return good ? std::optional(option) : std::nullopt;
 }
 
-/// A space that holds itself by way of others would never end.
-bool holds_itself(const OptionSchema& schema, const std::string& space,
-                  std::set<std::string>& seen) {
-    if (!seen.insert(space).second) return true;
-    for (const CustomOption& option : schema.ours()) {
-        if (option.space != space || option.encapsulates.empty()) continue;
-        std::set<std::string> way = seen;
-        if (holds_itself(schema, option.encapsulates, way)) return true;
+/// Checks that no space holds itself, and that spaces are not nested too deeply. Visits each once.
+class NestingCheck {
+  public:
+    /// `sections`: where each of the options is defined.
+    NestingCheck(const std::vector<CustomOption>& options, const std::vector<Section>& sections)
+        : options_(options), sections_(sections) {
+        for (std::size_t i = 0; i < options.size(); ++i) {
+            if (!options[i].encapsulates.empty()) spaces_[options[i].space].carriers.push_back(i);
+        }
     }
-    return false;
-}
+
+    /// False: an error has been reported.
+    bool passes() {
+        return std::ranges::all_of(
+            options_, [&](const CustomOption& option) { return visit(spaces_[option.space], 0); });
+    }
+
+  private:
+    static constexpr std::size_t kNestingMax = 32;
+
+    struct Space {
+        std::vector<std::size_t> carriers;     ///< its options that encapsulate a space
+        std::optional<std::size_t> following;  ///< the carrier that is being visited
+        std::optional<std::size_t> depth;      ///< levels of spaces below it, once visited
+    };
+
+    bool visit(Space& space, std::size_t level) {
+        if (space.depth) return true;
+        if (space.following) {
+            const CustomOption& option = options_[*space.following];
+            return refuse(*space.following, "the space '" + option.space +
+                                                "' would hold itself, by way of '" +
+                                                option.encapsulates + "'");
+        }
+        std::size_t depth = 0;
+        for (const std::size_t carrier : space.carriers) {
+            space.following = carrier;
+            Space& inner = spaces_[options_[carrier].encapsulates];
+            if (level < kNestingMax && !visit(inner, level + 1)) return false;
+            depth = std::max(depth, inner.depth.value_or(0) + 1);
+            if (level + depth <= kNestingMax) continue;
+            return refuse(carrier, "expected at most " + std::to_string(kNestingMax) +
+                                       " levels of sub-options inside each other");
+        }
+        space.depth = depth;
+        return true;
+    }
+
+    bool refuse(std::size_t carrier, const std::string& why) const {
+        sections_[carrier].error("encapsulate", why);
+        return false;
+    }
+
+    const std::vector<CustomOption>& options_;
+    const std::vector<Section>& sections_;
+    std::map<std::string_view, Space> spaces_;
+};
 
 }  // namespace
 
 OptionSchema read_option_defs(const Section& section, const OptionSchema* outer) {
     std::vector<CustomOption> options;
     std::vector<Section> sections;
+    // Places in both, by space and code, and by space and name.
+    std::map<std::pair<std::string, std::uint16_t>, std::size_t> codes;
+    std::map<std::pair<std::string, std::string>, std::size_t> names;
     for (const Section& entry : section.list("option-def")) {
         const auto option = read_def(entry, outer != nullptr);
         if (!option) continue;
-        const auto same = std::ranges::find_if(options, [&](const CustomOption& other) {
-            return other.space == option->space &&
-                   (other.code == option->code || other.name == option->name);
-        });
-        if (same != options.end()) {
-            const Section& first = sections[static_cast<std::size_t>(same - options.begin())];
-            entry.error("", "the option '" + same->name + "' (" + std::to_string(same->code) +
-                                ") is defined already, at " + first.problems().place(first.line()));
+        const auto same_code = codes.find({option->space, option->code});
+        const auto same_name = names.find({option->space, option->name});
+        if (same_code != codes.end() || same_name != names.end()) {
+            const std::size_t same =
+                same_code != codes.end() ? same_code->second : same_name->second;
+            entry.error("", "the option '" + options[same].name + "' (" +
+                                std::to_string(options[same].code) + ") is defined already, at " +
+                                entry.problems().place(sections[same].line()));
             continue;
         }
+        codes[{option->space, option->code}] = options.size();
+        names[{option->space, option->name}] = options.size();
         options.push_back(*option);
         sections.push_back(entry);
     }
-    OptionSchema schema(std::move(options), outer, section.family());
-    for (std::size_t i = 0; i < schema.ours().size(); ++i) {
-        std::set<std::string> seen;
-        const CustomOption& option = schema.ours()[i];
-        if (option.encapsulates.empty() || !holds_itself(schema, option.space, seen)) continue;
-        sections[i].error("encapsulate", "the space '" + option.space +
-                                             "' would hold itself, by way of '" +
-                                             option.encapsulates + "'");
-        return OptionSchema({}, outer, section.family());
-    }
-    return schema;
+    if (!NestingCheck(options, sections).passes()) options.clear();
+    return OptionSchema(std::move(options), outer, section.family());
 }
 
 }  // namespace leasehold

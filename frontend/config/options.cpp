@@ -2,6 +2,8 @@
 
 #include <algorithm>
 #include <charconv>
+#include <map>
+#include <tuple>
 
 #include "codec/option_defs6.h"
 #include "codec/option_value.h"
@@ -24,9 +26,6 @@ CodeRange codes_of(Family family, bool whole) {
     // 0 and 255 are pad and end (RFC 2132 §3); in other spaces they are codes like any other.
     return whole ? CodeRange{1, 254} : CodeRange{0, 255};
 }
-
-/// Of a DHCPv6 option, whose length has two octets.
-constexpr std::size_t kDataMax6 = 0xffff;
 
 /// One entry of option-data, read.
 struct Entry {
@@ -178,62 +177,72 @@ void note_if_never_sent(const Entry& entry) {
 
 bool is_sub_option(const Entry& entry) { return !entry.whole && entry.value.enterprise == 0; }
 
+/// Space, code and enterprise: entries that agree in these are the same option.
+using EntryKey = std::tuple<std::string, std::uint16_t, std::uint32_t>;
+
 /// Options 124 and 125 may stand once for each enterprise (RFC 3925 §3, §4), as 16 and 17 of
 /// DHCPv6.
-bool is_of_other_enterprise(const Entry& left, const Entry& right) {
-    const std::uint16_t code = left.value.code;
+EntryKey key_of(const Entry& entry) {
+    const std::uint16_t code = entry.value.code;
     const bool by_enterprise =
-        left.section.family() == Family::V4
+        entry.section.family() == Family::V4
             ? code == option4::kVivco || code == option4::kVivso
-            : left.whole && (code == option6::kVendorClass || code == option6::kVendorOptions);
-    return by_enterprise && Reader(left.value.data).u32() != Reader(right.value.data).u32();
+            : entry.whole && (code == option6::kVendorClass || code == option6::kVendorOptions);
+    return {entry.space, code, by_enterprise ? Reader(entry.value.data).u32() : 0};
 }
 
-/// Can only one of the two ever be sent? Classes tell options apart, but not sub-options.
-bool excludes(const Entry& first, const Entry& second) {
-    const bool for_everybody = first.value.classes.empty() && second.value.classes.empty();
-    return first.space == second.space && first.value.code == second.value.code &&
-           (for_everybody || is_sub_option(first)) && !is_of_other_enterprise(first, second);
-}
-
-/// Has the data, with its sub-options, a length that can be written? If not, it is told.
-bool check_length(const Entry& entry, const Bytes& data) {
-    if (entry.section.family() == Family::V4 || data.size() <= kDataMax6) return true;
-    entry.section.error("data", "expected at most " + std::to_string(kDataMax6) + " octets, got " +
-                                    std::to_string(data.size()));
-    return false;
-}
-
-/// The entry's own data and the options of the space that it carries, ascending by code.
-Bytes with_sub_options(const Entry& entry, const std::vector<Entry>& entries,
-                       std::vector<std::string_view>& carried) {
-    if (!entry.def || entry.def->encapsulates.empty()) return entry.value.data;
-    const std::string_view space = entry.def->encapsulates;
-    carried.push_back(space);
-    std::vector<const Entry*> parts;
-    for (const Entry& other : entries) {
-        if (other.space == space && !other.value.never_send) parts.push_back(&other);
-    }
-    std::ranges::stable_sort(parts, {}, [](const Entry* part) { return part->value.code; });
-    Writer out;
-    out.bytes(entry.value.data);
-    for (const Entry* part : parts) {
-        const Bytes data = with_sub_options(*part, entries, carried);
-        if (entry.section.family() == Family::V4) {
-            write_sub_option(part->value.code, data, out);
-        } else if (check_length(*part, data)) {
-            write_option6(part->value.code, data, out);
+/// Puts the sub-options of one scope into the options that carry them. Each space is encoded once,
+/// however many options carry it.
+class SubOptionPacker {
+  public:
+    explicit SubOptionPacker(const std::vector<Entry>& entries) {
+        for (const Entry& entry : entries) {
+            if (!entry.whole && !entry.value.never_send) parts_[entry.space].push_back(&entry);
         }
     }
-    return out.take();
-}
+
+    /// The entry's own data, then the options of the space that it carries. If that is too long, it
+    /// reports an error and returns nothing.
+    Bytes data_of(const Entry& entry) {
+        Writer out;
+        out.bytes(entry.value.data);
+        if (entry.def && !entry.def->encapsulates.empty()) out.bytes(pack(entry.def->encapsulates));
+        if (out.size() <= kOptionSizeMax) return out.take();
+        entry.section.error("data", "expected at most " + std::to_string(kOptionSizeMax) +
+                                        " octets, got " + std::to_string(out.size()));
+        return {};
+    }
+
+    bool is_carried(std::string_view space) const { return packed_.contains(space); }
+
+  private:
+    /// Ascending by code.
+    const Bytes& pack(std::string_view space) {
+        const auto [packed, is_new] = packed_.try_emplace(space);
+        if (!is_new) return packed->second;
+        std::vector<const Entry*>& parts = parts_[space];
+        std::ranges::stable_sort(parts, {}, [](const Entry* part) { return part->value.code; });
+        Writer out;
+        for (const Entry* part : parts) {
+            if (out.size() > kOptionSizeMax) break;  // data_of() reports it
+            if (part->section.family() == Family::V4) {
+                write_sub_option(part->value.code, data_of(*part), out);
+            } else {
+                write_option6(part->value.code, data_of(*part), out);
+            }
+        }
+        return packed->second = out.take();
+    }
+
+    std::map<std::string_view, std::vector<const Entry*>> parts_;
+    std::map<std::string_view, Bytes> packed_;
+};
 
 /// Sub-options that nothing of this scope carries are not sent, as in Kea.
-void note_homeless(const std::vector<Entry>& entries,
-                   const std::vector<std::string_view>& carried) {
+void note_homeless(const std::vector<Entry>& entries, const SubOptionPacker& packer) {
     for (const Entry& entry : entries) {
         if (!is_sub_option(entry)) continue;
-        if (std::ranges::find(carried, std::string_view(entry.space)) == carried.end()) {
+        if (!packer.is_carried(entry.space)) {
             std::string message =
                 "is not sent: no option beside it carries the space '" + entry.space + "'";
             // Kea knows the options of CableLabs by this space, too.
@@ -294,13 +303,17 @@ std::optional<Ip> configured_identifier(const OptionSet& options, Family family)
 
 OptionSet read_options(const Section& section, const OptionSchema& schema) {
     std::vector<Entry> entries;
+    std::map<EntryKey, std::size_t> places;  // in `entries`
     for (const Section& item : section.list("option-data")) {
         auto entry = read_entry(item, schema);
         if (!entry) continue;
         note_if_never_sent(*entry);
-        const auto twin =
-            std::ranges::find_if(entries, [&](const Entry& e) { return excludes(e, *entry); });
-        if (twin == entries.end()) {
+        // Classes tell options apart, but not sub-options.
+        const bool excludes_others = entry->value.classes.empty() || is_sub_option(*entry);
+        const std::size_t place = excludes_others
+                                      ? places.emplace(key_of(*entry), entries.size()).first->second
+                                      : entries.size();
+        if (place == entries.size()) {
             entries.push_back(std::move(*entry));
             continue;
         }
@@ -309,17 +322,16 @@ OptionSet read_options(const Section& section, const OptionSchema& schema) {
         item.note("", "option " + std::to_string(entry->value.code) +
                           " stands here a second time: the " + (last_counts ? "last" : "first") +
                           " counts");
-        if (last_counts) *twin = std::move(*entry);
+        if (last_counts) entries[place] = std::move(*entry);
     }
     OptionSet options;
-    std::vector<std::string_view> carried;
+    SubOptionPacker packer(entries);
     for (const Entry& entry : entries) {
         if (is_sub_option(entry)) continue;
         options.push_back(entry.value);
-        options.back().data = with_sub_options(entry, entries, carried);
-        check_length(entry, options.back().data);
+        options.back().data = packer.data_of(entry);
     }
-    note_homeless(entries, carried);
+    note_homeless(entries, packer);
     // As Kea: an option for everybody is the default for clients in none of the classes that the
     // others are for, wherever it stands.
     std::ranges::stable_sort(options, {}, [](const OptionValue& option) {

@@ -22,7 +22,7 @@ inline bool is_of(const Ip& address, Family family) {
 inline constexpr std::uint8_t kAddressLength6 = 128;
 
 /// client-classes, in the order of the file.
-std::vector<ClientClass> read_client_classes(const Section& dhcp, const OptionSchema& schema);
+NamedList<ClientClass> read_client_classes(const Section& dhcp, const OptionSchema& schema);
 /// client-classes of a subnet, a pool or an option; or Kea 2.x's client-class.
 ClassNames read_guard(const Section& section);
 /// evaluate-additional-classes, or Kea 2.x's require-client-classes.

@@ -65,8 +65,7 @@ const SharedNetwork* Config::network_of(const Subnet& subnet) const {
 }
 
 const ClientClass* Config::client_class(std::string_view name) const {
-    const auto found = std::ranges::find(client_classes, name, &ClientClass::name);
-    return found == client_classes.end() ? nullptr : &*found;
+    return client_classes.find(name);
 }
 
 }  // namespace leasehold

@@ -417,9 +417,9 @@ struct Config {
     Family family = Family::V4;
     std::vector<Subnet> subnets;  ///< ascending by id
     std::vector<SharedNetwork> shared_networks;
-    OptionSet options;                        ///< of the whole server
-    std::vector<ClientClass> client_classes;  ///< in the order of the file, which counts
-    Reservations reservations;                ///< of the file
+    OptionSet options;                      ///< of the whole server
+    NamedList<ClientClass> client_classes;  ///< in the order of the file, which counts
+    Reservations reservations;              ///< of the file
     /// host-reservation-identifiers: by what clients are found, in this order.
     std::vector<IdentifierType> host_identifiers = {IdentifierType::HwAddress, IdentifierType::Duid,
                                                     IdentifierType::CircuitId,

@@ -80,7 +80,7 @@ struct Request {
     unsigned options_ignored = 0;
     /// The classes that the client is in, in the order it came to them, which counts. Empty if
     /// nothing depends on classes.
-    ClassNames classes;
+    ClassSet classes;
     /// By what the client's reservation is found, in the order of host-reservation-identifiers;
     /// empty where nothing is reserved.
     std::vector<HostIdentifier> identifiers;

@@ -22,6 +22,7 @@
 
 #include "base/result.h"
 #include "codec/family.h"
+#include "domain/named_list.h"
 
 namespace leasehold {
 
@@ -128,6 +129,9 @@ class Expression {
     }
 
     static constexpr std::size_t kSizeMax = 65535;
+    /// A longer value of concat() or hexstring() is an evaluation error: nested calls would
+    /// otherwise need exponential memory.
+    static constexpr std::size_t kValueMax = 256U << 10U;
     /// Of parentheses and functions inside each other.
     static constexpr unsigned kDepthMax = 64;
 
@@ -159,7 +163,7 @@ class AnyPacket {
 struct ExpressionInput {
     AnyPacket packet;
     const Arrival& arrival;
-    std::span<const std::string> classes;  ///< those that the client is in already
+    const ClassSet& classes;  ///< those that the client is in already
 };
 
 /// Nothing: an evaluation error, as in Kea (addrtotext of three bytes): the client is not in the

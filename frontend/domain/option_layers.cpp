@@ -14,8 +14,8 @@ static std::span<const OptionValue> same_in(const OptionSet& set, std::uint16_t 
     return {first, end};
 }
 
-OptionLayers::OptionLayers(const Request& request, const PoolPlace& place,
-                           const ClassNames& classes, std::vector<const OptionSet*> of_classes)
+OptionLayers::OptionLayers(const Request& request, const PoolPlace& place, const ClassSet& classes,
+                           std::vector<const OptionSet*> of_classes)
     : classes_(classes), of_classes_(std::move(of_classes)) {
     if (request.config != nullptr) of_server_ = &request.config->options;
     if (request.host != nullptr) inner_[0] = &request.host->options;
@@ -23,17 +23,37 @@ OptionLayers::OptionLayers(const Request& request, const PoolPlace& place,
     if (place.other_pool != nullptr) inner_[2] = &place.other_pool->options;
     if (place.subnet != nullptr) inner_[3] = &place.subnet->options;
     if (request.network != nullptr) inner_[4] = &request.network->options;
+    constexpr std::size_t kUnindexedMax = 16;
+    if (of_classes_.size() > kUnindexedMax) make_index();
+}
+
+void OptionLayers::make_index() {
+    for_each_set([&](const OptionSet& set) {
+        for (const OptionValue& value : set) {
+            Settled& entry = index_[order_of(value)];
+            if (entry.value == nullptr && is_for_client(value)) entry.value = &value;
+            if (value.never_send) entry.never_sent = true;
+            if (value.always_send) always_sent_[value.enterprise].push_back(value.code);
+        }
+        return false;
+    });
+}
+
+OptionLayers::Settled OptionLayers::settled(std::uint16_t code, std::uint32_t enterprise) const {
+    const auto found = index_.find({enterprise, code});
+    return found == index_.end() ? Settled{} : found->second;
 }
 
 bool OptionLayers::is_for_client(const OptionValue& value) const {
     // Everybody is in ALL.
     const auto is_in = [&](const std::string& name) {
-        return name == "ALL" || std::ranges::find(classes_, name) != classes_.end();
+        return name == "ALL" || classes_.contains(name);
     };
     return value.classes.empty() || std::ranges::any_of(value.classes, is_in);
 }
 
 const OptionValue* OptionLayers::find(std::uint16_t code, std::uint32_t enterprise) const {
+    if (!index_.empty()) return settled(code, enterprise).value;
     const OptionValue* found = nullptr;
     for_each_set([&](const OptionSet& set) {
         for (const OptionValue& value : same_in(set, code, enterprise)) {
@@ -45,6 +65,7 @@ const OptionValue* OptionLayers::find(std::uint16_t code, std::uint32_t enterpri
 }
 
 bool OptionLayers::is_never_sent(std::uint16_t code, std::uint32_t enterprise) const {
+    if (!index_.empty()) return settled(code, enterprise).never_sent;
     return for_each_set([&](const OptionSet& set) {
         return std::ranges::any_of(same_in(set, code, enterprise), &OptionValue::never_send);
     });

@@ -1,10 +1,14 @@
 #pragma once
 // The option sets that an answer draws from, by precedence as in Kea: the host's reservation, pool,
 // subnet, shared network, the classes of the client in the order of evaluation, the whole server.
-// Looks, copies nothing.
+// It copies no option. Where many classes have options, it indexes them once, so that a look-up
+// does not visit every class.
 
 #include <algorithm>
 #include <array>
+#include <map>
+#include <utility>
+#include <vector>
 
 #include "domain/exchange.h"
 
@@ -14,7 +18,7 @@ class OptionLayers {
   public:
     /// `classes`: the client's, and `of_classes` the options of those that have some, in the order
     /// of evaluation. All must outlive this.
-    OptionLayers(const Request& request, const PoolPlace& place, const ClassNames& classes,
+    OptionLayers(const Request& request, const PoolPlace& place, const ClassSet& classes,
                  std::vector<const OptionSet*> of_classes = {});
 
     /// The value for this client in the innermost set that has one; nullptr: none has.
@@ -24,7 +28,7 @@ class OptionLayers {
     bool is_never_sent(std::uint16_t code, std::uint32_t enterprise = 0) const;
 
     /// The client's, as far as anything here depends on classes.
-    const ClassNames& classes() const { return classes_; }
+    const ClassSet& classes() const { return classes_; }
 
     /// `use` hears of each value for this client, the innermost set first.
     template <class Use>
@@ -37,18 +41,33 @@ class OptionLayers {
         });
     }
 
-    /// `use` hears of each option that is always sent, by that rule.
+    /// Calls `use` with the code of each of the enterprise's options that is always sent, the
+    /// innermost set first. A code may come more than once.
     template <class Use>
-    void for_each_always_sent(Use use) const {
+    void for_each_always_sent(std::uint32_t enterprise, Use use) const {
+        if (!index_.empty()) {
+            const auto found = always_sent_.find(enterprise);
+            if (found != always_sent_.end()) std::ranges::for_each(found->second, use);
+            return;
+        }
         for_each_set([&](const OptionSet& set) {
-            for (const OptionValue& value : set) {
-                if (value.always_send) use(value);
+            auto value = std::ranges::lower_bound(set, enterprise, {}, &OptionValue::enterprise);
+            for (; value != set.end() && value->enterprise == enterprise; ++value) {
+                if (value->always_send) use(value->code);
             }
             return false;
         });
     }
 
   private:
+    /// What all sets together say of one option.
+    struct Settled {
+        const OptionValue* value = nullptr;
+        bool never_sent = false;
+    };
+
+    void make_index();
+    Settled settled(std::uint16_t code, std::uint32_t enterprise) const;
     /// May the client have it? The classes that an option names are alternatives.
     bool is_for_client(const OptionValue& value) const;
 
@@ -60,10 +79,13 @@ class OptionLayers {
                used(of_server_);
     }
 
-    const ClassNames& classes_;
+    const ClassSet& classes_;
     std::array<const OptionSet*, 5> inner_{};
     std::vector<const OptionSet*> of_classes_;
     const OptionSet* of_server_ = nullptr;
+    // Both are empty unless many classes have options.
+    std::map<std::pair<std::uint32_t, std::uint16_t>, Settled> index_;
+    std::map<std::uint32_t, std::vector<std::uint16_t>> always_sent_;
 };
 
 }  // namespace leasehold

@@ -32,8 +32,7 @@ class OptionSchema {
     OptionSchema() = default;
     /// `outer` is of the same family.
     explicit OptionSchema(std::vector<CustomOption> ours, const OptionSchema* outer = nullptr,
-                          Family family = Family::V4)
-        : family_(family), ours_(std::move(ours)), outer_(outer) {}
+                          Family family = Family::V4);
 
     Family family() const { return family_; }
 
@@ -47,11 +46,12 @@ class OptionSchema {
     bool operator==(const OptionSchema&) const = default;
 
   private:
-    template <class Matches, class Key>
-    std::optional<OptionDef> find_if(std::string_view space, Matches matches, Key key) const;
+    template <class Key>
+    std::optional<OptionDef> find_own(std::string_view space, Key key) const;
 
     Family family_ = Family::V4;
     std::vector<CustomOption> ours_;
+    std::vector<std::size_t> by_code_, by_name_;  ///< places in `ours_`, sorted by space and that
     const OptionSchema* outer_ = nullptr;
 };
 

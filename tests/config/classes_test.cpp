@@ -38,7 +38,7 @@ TEST(ConfigClasses, ReadsEveryKeywordOfAClass) {
           "user-context": { "limits": { "rate-limit": "60 packets per day" } } },
         { "name": "b", "template-test": "option[61].hex" })"));
     ASSERT_EQ(config.client_classes.size(), 2U);
-    const ClientClass& a = config.client_classes[0];
+    const ClientClass& a = config.client_classes.at(0);
     EXPECT_EQ(a.name, "a");
     EXPECT_EQ(a.test.value().source(), "option[60].exists");
     EXPECT_TRUE(a.additional);
@@ -47,7 +47,7 @@ TEST(ConfigClasses, ReadsEveryKeywordOfAClass) {
     EXPECT_EQ(a.boot_file_name, "f");
     EXPECT_EQ(a.lifetimes, (Lifetimes{120, 60, 180}));
     EXPECT_EQ(a.options.at(0).classes, ClassNames{"b"});
-    EXPECT_TRUE(config.client_classes[1].is_template);
+    EXPECT_TRUE(config.client_classes.at(1).is_template);
     EXPECT_TRUE(config.classifies);
 }
 

@@ -38,7 +38,7 @@ Packet4 cable_modem() {
 struct Asked {
     Packet4 packet = cable_modem();
     Arrival arrival{ip("198.51.100.1"), 67, ip("192.0.2.1"), "eth0", kServer};
-    std::vector<std::string> classes{"ALL", "cable", "KNOWN"};
+    ClassSet classes{"ALL", "cable", "KNOWN"};
     ExpressionInput input() const { return {packet, arrival, classes}; }
 };
 
@@ -318,7 +318,9 @@ constexpr Case kRefusals[] = {
     {"match('(', 'a')",
      "column 7: '(' is no regular expression: Mismatched '(' and ')' in regular expression"},
     {"match('(a)\\1', 'aa')", "column 7: back references are not taken: they can cost any time"},
-    {"match('((a{99}){99}){99}', 'a')", "column 7: the regular expression is too large"},
+    {"match('((a{99}){99}){99}', 'a')",
+     "column 7: expected a regular expression of at most 2000 characters and groups, with its "
+     "repetitions written out"},
     {"substring('a', 'b', 1) == ''",
      "column 16: expected a start from -2147483647 to 2147483647, got the text 'b'"},
     {"substring('a', 0, some) == ''",

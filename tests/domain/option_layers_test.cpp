@@ -22,7 +22,7 @@ struct Scopes {
     /// The first byte of what counts, 0 if nothing does.
     int found(std::uint16_t code) const {
         const Request4 request = world.read(discover());
-        const ClassNames classes{"a", "b"};
+        const ClassSet classes{"a", "b"};
         const OptionLayers layers(request, {request.subnet, &request.subnet->pools.front()},
                                   classes, {&of_a, &of_b});
         const OptionValue* found = layers.find(code);
@@ -65,6 +65,30 @@ TEST(OptionLayers, NeverSendCountsWhereverItStands) {
     EXPECT_TRUE(layers.is_never_sent(42));
     EXPECT_FALSE(layers.is_never_sent(42, 4491));
     EXPECT_EQ(layers.find(42)->data, Bytes{2});
+}
+
+TEST(OptionLayers, KeepTheirOrderWhereManyClassesHaveOptions) {
+    World world;
+    world.config.options = {value(42, 5), value(43, 5)};
+    world.config.options.back().never_send = true;
+    world.subnet().options = {value(42, 2)};
+    world.subnet().options.front().classes = {"strangers"};
+    std::vector<OptionSet> sets;
+    for (std::uint8_t i = 0; i < 40; ++i) {
+        sets.push_back({value(42, i), {i, Bytes{i}, /*always_send=*/true, false, {}, 4491}});
+    }
+    std::vector<const OptionSet*> of_classes;
+    for (const OptionSet& set : sets) of_classes.push_back(&set);
+    const Request4 request = world.read(discover());
+    const OptionLayers layers(request, {request.subnet, nullptr}, request.classes, of_classes);
+    EXPECT_EQ(layers.find(42)->data, Bytes{0});
+    EXPECT_EQ(layers.find(44), nullptr);
+    EXPECT_TRUE(layers.is_never_sent(43));
+    EXPECT_FALSE(layers.is_never_sent(42));
+    std::vector<std::uint16_t> always;
+    layers.for_each_always_sent(4491, [&](std::uint16_t code) { always.push_back(code); });
+    EXPECT_EQ(always.size(), 40U);
+    EXPECT_TRUE(std::ranges::is_sorted(always));
 }
 
 TEST(OptionLayers, AnEnterpriseHasNumbersOfItsOwn) {

@@ -52,7 +52,7 @@ extern "C" int LLVMFuzzerTestOneInput(  // NOLINT(readability-identifier-naming)
         packet.options.set(code, to_bytes(options.bytes(length)));
     }
     const Arrival arrival;
-    const std::vector<std::string> classes{"ALL", "a"};
+    const ClassSet classes{"ALL", "a"};
     const ExpressionInput input{packet, arrival, classes};
     for (const Family family : {Family::V4, Family::V6}) {
         read_and_ask(text, ExpressionType::Condition, family, input);

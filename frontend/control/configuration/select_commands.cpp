@@ -39,14 +39,14 @@ class Place {
         if (arguments.has(key)) return arguments.address(key, family_);
         return family_ == Family::V4 ? Ip() : kUnspecified6;
     }
-    ClassNames classes() {
-        ClassNames names{"ALL"};
+    ClassSet classes() {
+        ClassSet names{"ALL"};
         for (const Json& name : arguments.list("classes")) {
             if (!name.is_string()) {
                 arguments.complain("'classes' entry must be a list of strings");
                 break;
             }
-            names.push_back(name.get<std::string>());
+            names.add(name.get<std::string>());
         }
         return names;
     }
@@ -95,7 +95,7 @@ CommandAnswer select4(const Json& given, ControlledFrontend& frontend) {
     // A client that has an address sends from it, to ours; others can only broadcast.
     const bool unicast = !packet.ciaddr.is_unspecified() || !arrival.source.is_unspecified();
     arrival.destination = unicast ? Ip::v4(0x7f000001) : Ip::v4(0xffffffff);
-    const ClassNames classes = place.classes();
+    const ClassSet classes = place.classes();
     if (place.arguments.wrong()) return *place.arguments.wrong();
     return selected(select_subnet4(packet, arrival, *config, classes), *config);
 }
@@ -111,7 +111,7 @@ CommandAnswer select6(const Json& given, ControlledFrontend& frontend) {
     Packet6 packet;
     if (!id.empty() || !relay.link.is_unspecified()) packet.relays.push_back(std::move(relay));
     const Arrival arrival = place.arrival(frontend);
-    const ClassNames classes = place.classes();
+    const ClassSet classes = place.classes();
     if (place.arguments.wrong()) return *place.arguments.wrong();
     return selected(select_subnet6(packet, arrival, *config, classes), *config);
 }

@@ -13,7 +13,7 @@ namespace {
 /// Puts the client into the class if its test says so. Of a template the spawned class comes first,
 /// so that its options are before those of the template.
 void evaluate(const ClientClass& tested, AnyPacket packet, const Arrival& arrival,
-              ClassNames& classes) {
+              ClassSet& classes) {
     if (!tested.test) return;
     const ExpressionInput input{packet, arrival, classes};
     if (tested.is_template) {
@@ -27,7 +27,7 @@ void evaluate(const ClientClass& tested, AnyPacket packet, const Arrival& arriva
 }
 
 void evaluate_all(const Config& config, bool asks_if_known, AnyPacket packet,
-                  const Arrival& arrival, ClassNames& classes) {
+                  const Arrival& arrival, ClassSet& classes) {
     for (const ClientClass& tested : config.client_classes) {
         if (tested.additional || tested.asks_if_known != asks_if_known) continue;
         evaluate(tested, packet, arrival, classes);
@@ -41,16 +41,16 @@ std::string vendor_class_name(const Bytes& vendor_class) {
     return "VENDOR_CLASS_" + to_string(binary_of(option));
 }
 
-void add_classes_of_options(const Packet4& packet, const Config& config, ClassNames& classes) {
-    if (config.bootp && is_bootp(packet)) classes.emplace_back("BOOTP");
+void add_classes_of_options(const Packet4& packet, const Config& config, ClassSet& classes) {
+    if (config.bootp && is_bootp(packet)) classes.add("BOOTP");
     if (const Bytes* vendor_class = packet.options.find(option4::kVendorClass)) {
-        classes.push_back(vendor_class_name(*vendor_class));
+        classes.add(vendor_class_name(*vendor_class));
     }
 }
 
 /// RFC 9915 §21.16: of the texts in a vendor class the first counts, but CableLabs' devices are
 /// known by theirs wherever it stands (as Kea).
-void add_classes_of_options(const Packet6& packet, ClassNames& classes) {
+void add_classes_of_options(const Packet6& packet, ClassSet& classes) {
     const Bytes* option = packet.options.find(option6::kVendorClass);
     if (option == nullptr) return;
     std::vector<std::string> texts;
@@ -68,12 +68,12 @@ void add_classes_of_options(const Packet6& packet, ClassNames& classes) {
             break;
         }
     }
-    classes.push_back("VENDOR_CLASS_" + name);
+    classes.add("VENDOR_CLASS_" + name);
 }
 
 /// Kea's class of the server whose client this is: of the file alone, whoever lives, so that pools
 /// that are split by it are the same for every frontend.
-void add_server_class(const HaRelationship& relationship, AnyPacket packet, ClassNames& classes) {
+void add_server_class(const HaRelationship& relationship, AnyPacket packet, ClassSet& classes) {
     const std::size_t scope = relationship.scope_of(
         packet.v4() != nullptr ? bucket_of(*packet.v4()) : bucket_of(*packet.v6()));
     add_class(classes, server_class(relationship.peers.at(scope)));
@@ -94,18 +94,16 @@ void leave_closed_subnet(Request& request) {
 
 }  // namespace
 
-void add_class(ClassNames& classes, std::string name) {
-    if (!is_in(classes, name)) classes.push_back(std::move(name));
-}
+void add_class(ClassSet& classes, std::string name) { classes.add(std::move(name)); }
 
-ClassNames classify(AnyPacket packet, const Arrival& arrival, const Config& config, bool recalled) {
-    ClassNames classes;
+ClassSet classify(AnyPacket packet, const Arrival& arrival, const Config& config, bool recalled) {
+    ClassSet classes;
     if (!config.classifies) return classes;
     if (config.high_availability.size() == 1) {
         add_server_class(config.high_availability.front(), packet, classes);
     }
-    classes.emplace_back("ALL");
-    if (recalled) classes.emplace_back("STASH_AGENT_OPTIONS");
+    classes.add("ALL");
+    if (recalled) classes.add("STASH_AGENT_OPTIONS");
     if (packet.v4() != nullptr) {
         add_classes_of_options(*packet.v4(), config, classes);
     } else {
@@ -117,7 +115,7 @@ ClassNames classify(AnyPacket packet, const Arrival& arrival, const Config& conf
 
 void classify_again(Request& request, const ClassNames& reserved) {
     if (!request.config->classifies || reserved.empty()) return;
-    std::erase_if(request.classes, [&](const std::string& name) {
+    request.classes.erase_if([&](const std::string& name) {
         const ClientClass* found = request.config->client_class(name);
         return name.starts_with("SPAWN_") || (found != nullptr && found->test);
     });
@@ -144,8 +142,8 @@ void classify_known(Request& request, bool known) {
     }
 }
 
-ClassNames classes_of_answer(const Request& request, const PoolPlace& place) {
-    ClassNames classes = request.classes;
+ClassSet classes_of_answer(const Request& request, const PoolPlace& place) {
+    ClassSet classes = request.classes;
     const auto evaluate_list = [&](const ClassNames& names) {
         for (const std::string& name : names) {
             const ClientClass* wanted = request.config->client_class(name);
@@ -162,17 +160,15 @@ ClassNames classes_of_answer(const Request& request, const PoolPlace& place) {
     return classes;
 }
 
-bool is_in(const ClassNames& classes, std::string_view name) {
-    return std::ranges::find(classes, name) != classes.end();
-}
+bool is_in(const ClassSet& classes, std::string_view name) { return classes.contains(name); }
 
-bool admits(const ClassNames& guard, const ClassNames& classes) {
+bool admits(const ClassNames& guard, const ClassSet& classes) {
     return guard.empty() || std::ranges::any_of(guard, [&](const std::string& name) {
                return is_in(classes, name);
            });
 }
 
-bool lets_in(const Subnet& subnet, const ClassNames& classes) {
+bool lets_in(const Subnet& subnet, const ClassSet& classes) {
     return admits(subnet.classes, classes) && admits(subnet.network_classes, classes);
 }
 

@@ -10,8 +10,8 @@
 namespace leasehold {
 
 /// Before the subnet is chosen. `recalled`: option 82 is the lease's (stashed_information.h).
-ClassNames classify(AnyPacket packet, const Arrival& arrival, const Config& config,
-                    bool recalled = false);
+ClassSet classify(AnyPacket packet, const Arrival& arrival, const Config& config,
+                  bool recalled = false);
 /// The client's reservation puts it into these: what its tests said before is said again, since
 /// they may ask about them.
 void classify_again(Request& request, const ClassNames& reserved);
@@ -19,15 +19,15 @@ void classify_again(Request& request, const ClassNames& reserved);
 void classify_known(Request& request, bool known);
 /// The classes that pool, subnet and shared network want evaluated for the answer, behind those
 /// that the client is in.
-ClassNames classes_of_answer(const Request& request, const PoolPlace& place);
+ClassSet classes_of_answer(const Request& request, const PoolPlace& place);
 
 /// At the end, if it is not there.
-void add_class(ClassNames& classes, std::string name);
-bool is_in(const ClassNames& classes, std::string_view name);
+void add_class(ClassSet& classes, std::string name);
+bool is_in(const ClassSet& classes, std::string_view name);
 /// Does the guard let a client of these classes in?
-bool admits(const ClassNames& guard, const ClassNames& classes);
+bool admits(const ClassNames& guard, const ClassSet& classes);
 /// Do the guards of the subnet and of its network?
-bool lets_in(const Subnet& subnet, const ClassNames& classes);
+bool lets_in(const Subnet& subnet, const ClassSet& classes);
 
 /// The pool that holds the address, if the client may have addresses from it; else nullptr.
 const Pool* allowed_pool(const Request& request, const Ip& address);

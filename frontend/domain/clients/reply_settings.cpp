@@ -44,7 +44,7 @@ ReplySettings::ReplySettings(const Request& request, const PoolPlace& place)
     for (const std::string& name : classes_) {
         const ClientClass* found = request.config->client_class(name);
         if (found == nullptr) continue;
-        of_classes_.push_back(&found->options);
+        if (!found->options.empty()) of_classes_.push_back(&found->options);
         read_fields(*found);
     }
 }

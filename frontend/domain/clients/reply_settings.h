@@ -25,7 +25,7 @@ class ReplySettings {
 
     const Request& request_;
     PoolPlace place_;
-    ClassNames classes_;
+    ClassSet classes_;
     std::vector<const OptionSet*> of_classes_;
     const Ip* next_server_;
     const std::string* server_hostname_;

@@ -31,11 +31,13 @@ class Evaluator {
     const ExpressionNode& child(const ExpressionNode& node, std::size_t index) const {
         return expression_.nodes()[node.children[index]];
     }
+    /// Fails the evaluation if `value` is too long. True: it has failed, now or before.
+    bool gives_up_at(const std::string& value) {
+        if (value.size() > Expression::kValueMax) failed_ = true;
+        return failed_;
+    }
     bool any(const ExpressionNode& node, bool wanted);
     bool equal(const ExpressionNode& node);
-    bool is_member(std::string_view name) const {
-        return std::ranges::find(input_.classes, name) != input_.classes.end();
-    }
     std::optional<FoundOption> find(const ExpressionNode& node) const;
     std::string_view option(const ExpressionNode& node, std::string& scratch);
     std::string_view field(const ExpressionNode& node, std::string& scratch);
@@ -86,7 +88,7 @@ bool Evaluator::condition(const ExpressionNode& node) {
         case ExpressionOp::Match:
             return expression_.pattern(node).matches(text(child(node, 0), scratch));
         case ExpressionOp::Member:
-            return is_member(node.text);
+            return input_.classes.contains(node.text);
         case ExpressionOp::Vendor:
             return vendor(node.first).has_value();
         case ExpressionOp::VendorClass:
@@ -300,6 +302,7 @@ std::string_view Evaluator::concat(const ExpressionNode& node, std::string& scra
     std::string whole;
     for (const std::uint32_t index : node.children) {
         whole += text(expression_.nodes()[index], scratch);
+        if (gives_up_at(whole)) return "";
     }
     scratch = std::move(whole);
     return scratch;
@@ -320,6 +323,7 @@ std::string_view Evaluator::hex(const ExpressionNode& node, std::string& scratch
     for (const char byte : bytes) {
         if (!scratch.empty()) scratch += separator;
         scratch += to_hex(as_bytes({&byte, 1}));
+        if (gives_up_at(scratch)) return "";
     }
     return scratch;
 }

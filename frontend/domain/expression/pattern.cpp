@@ -63,8 +63,13 @@ std::uint64_t weight_of(std::string_view text) {
 }  // namespace
 
 Result<std::shared_ptr<const ExpressionPattern>> ExpressionPattern::parse(const std::string& text) {
-    if (text.size() > kPatternSizeMax || weight_of(text) > kWeightMax) {
-        return fail("the regular expression is too large");
+    if (text.size() > kPatternSizeMax) {
+        return fail("expected a regular expression of at most " + std::to_string(kPatternSizeMax) +
+                    " bytes, got " + std::to_string(text.size()));
+    }
+    if (weight_of(text) > kWeightMax) {
+        return fail("expected a regular expression of at most " + std::to_string(kWeightMax) +
+                    " characters and groups, with its repetitions written out");
     }
     auto pattern = std::make_shared<ExpressionPattern>();
     try {

@@ -93,7 +93,7 @@ void put_relay_information_last(OptionMap& options) {
 void change_flexible_options(const Request4& request, const OptionLayers& layers, Packet4& reply) {
     const Config& config = *request.config;
     if (config.flexible_options.empty()) return;
-    const ClassNames& classes = layers.classes();
+    const ClassSet& classes = layers.classes();
     for (const FlexibleOption& option : config.flexible_options) {
         const auto is_in_class = [&](const std::string& name) { return is_in(classes, name); };
         if (!std::ranges::all_of(option.classes, is_in_class)) continue;

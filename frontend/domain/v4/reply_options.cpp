@@ -1,6 +1,8 @@
 #include "domain/v4/reply_options.h"
 
 #include <algorithm>
+#include <bitset>
+#include <set>
 
 #include "codec/option_value.h"
 #include "domain/clients/client_name.h"
@@ -43,6 +45,9 @@ class Filler {
     void add(std::uint16_t code) {
         if (code == option4::kVivso) vivso_wanted_ = true;
         if (code == option4::kVivso || why_never_sent(code)) return;
+        // Many classes may name one option, and a client may repeat it.
+        if (tried_.test(code)) return;
+        tried_.set(code);
         // RFC 8925 §3.3: never to a client that did not ask.
         if (code == option4::kV6OnlyPreferred && !asks_for(asked_, code)) return;
         if (reply_.options.contains(code) || add_name(code)) return;
@@ -80,10 +85,9 @@ class Filler {
         if (layers_.is_never_sent(option4::kVivso)) return;
         const auto named = enterprises_named();
         Writer out;
-        std::vector<std::uint32_t> done;
+        std::set<std::uint32_t> done;
         const auto add_block = [&](std::uint32_t enterprise, ByteView configured, bool always) {
-            if (std::ranges::find(done, enterprise) != done.end()) return;
-            done.push_back(enterprise);
+            if (!done.insert(enterprise).second) return;
             const Bytes block = block_for(enterprise, configured);
             if (block.empty() && !always) return;
             out.u32(enterprise);
@@ -108,12 +112,11 @@ class Filler {
     /// Option 124: what is configured for each enterprise, the innermost counts.
     void add_vendor_classes() {
         Writer out;
-        std::vector<std::uint32_t> done;
+        std::set<std::uint32_t> done;
         layers_.for_each([&](const OptionValue& value) {
             if (value.enterprise != 0 || value.code != option4::kVivco) return;
             const std::uint32_t enterprise = Reader(value.data).u32();
-            if (std::ranges::find(done, enterprise) != done.end()) return;
-            done.push_back(enterprise);
+            if (!done.insert(enterprise).second) return;
             out.bytes(value.data);
         });
         if (out.size() > 0) reply_.options.set(option4::kVivco, out.take());
@@ -150,9 +153,7 @@ class Filler {
             out.bytes(value->data);
         };
         for (const std::uint8_t code : cable_labs_wishes(enterprise)) add(code);
-        layers_.for_each_always_sent([&](const OptionValue& value) {
-            if (value.enterprise == enterprise) add(value.code);
-        });
+        layers_.for_each_always_sent(enterprise, add);
         return out.take();
     }
 
@@ -174,6 +175,7 @@ class Filler {
     const Lease* lease_;
     Packet4& reply_;
     bool vivso_wanted_ = false;
+    std::bitset<option4::kEnd> tried_;
 };
 
 }  // namespace
@@ -210,9 +212,7 @@ void add_configured_options(const Request4& request, const OptionLayers& layers,
     if (const Bytes* wanted = request.packet.options.find(option4::kParameterRequestList)) {
         for (const std::uint8_t code : *wanted) filler.add(code);
     }
-    layers.for_each_always_sent([&](const OptionValue& option) {
-        if (option.enterprise == 0) filler.add(option.code);
-    });
+    layers.for_each_always_sent(0, [&](std::uint16_t code) { filler.add(code); });
     // Kea sends these unasked: clients of old expect them.
     for (const std::uint16_t code :
          {option4::kRouters, option4::kDomainNameServers, option4::kDomainName}) {

@@ -11,7 +11,7 @@ namespace {
 /// The subnets that the client's classes let it into; of several that would do the first counts.
 class OpenSubnets {
   public:
-    OpenSubnets(const Config& config, const ClassNames& classes)
+    OpenSubnets(const Config& config, const ClassSet& classes)
         : subnets_(config.subnets), classes_(classes) {}
 
     const Subnet* holding(const Ip& address) const {
@@ -42,7 +42,7 @@ class OpenSubnets {
     }
 
     const std::vector<Subnet>& subnets_;
-    const ClassNames& classes_;
+    const ClassSet& classes_;
 };
 
 /// 0.0.0.0 names nothing.
@@ -68,7 +68,7 @@ bool is_unicast(const Arrival& arrival) {
 }  // namespace
 
 const Subnet* select_subnet4(const Packet4& packet, const Arrival& arrival, const Config& config,
-                             const ClassNames& classes) {
+                             const ClassSet& classes) {
     const OpenSubnets open(config, classes);
     // RFC 3527 §3: the link named by the relay is the client's, whatever giaddr says.
     const bool by_link = !config.compatibility.ignore_link_selection;

@@ -13,6 +13,6 @@ namespace leasehold {
 /// interface, else the one that holds the interface's address. nullptr: no subnet is configured
 /// there. The result points into `config`.
 const Subnet* select_subnet4(const Packet4& packet, const Arrival& arrival, const Config& config,
-                             const ClassNames& classes);
+                             const ClassSet& classes);
 
 }  // namespace leasehold

@@ -1,6 +1,9 @@
 #include "domain/v6/reply6.h"
 
 #include <algorithm>
+#include <bitset>
+#include <map>
+#include <set>
 
 #include "codec/option_defs.h"
 #include "codec/option_defs6.h"
@@ -96,7 +99,9 @@ class OptionFiller6 {
             return;
         }
         const bool made = why_never_sent6(code).has_value();
-        if (made || code == option6::kVendorOptions || out_.contains(code)) return;
+        // Many classes may name one option, and a client may repeat it.
+        if (made || code == option6::kVendorOptions || tried_.test(code)) return;
+        tried_.set(code);
         const OptionValue* value = layers_.find(code);
         if (value == nullptr || layers_.is_never_sent(code)) return;
         if (code == option6::kVendorClass) return add_vendor_classes();
@@ -108,21 +113,21 @@ class OptionFiller6 {
     /// sent.
     void add_vendor_options() {
         if (layers_.is_never_sent(option6::kVendorOptions)) return;
-        std::vector<std::uint32_t> done;
+        std::map<std::uint32_t, ByteView> wishes = vendor_wishes();
+        std::set<std::uint32_t> done;
         if (vendor_options_wanted_) {
             for_each_enterprise(option6::kVendorOptions,
                                 [&](std::uint32_t enterprise, const Bytes& configured) {
-                                    done.push_back(enterprise);
-                                    add_block(enterprise, wishes_for(enterprise), configured);
+                                    done.insert(enterprise);
+                                    add_block(enterprise, wishes[enterprise], configured);
                                 });
         }
         for (const std::uint16_t code : {option6::kVendorOptions, option6::kVendorClass}) {
             for (const Bytes* data : asked_.options.all(code)) {
                 Reader reader(*data);
                 const std::uint32_t enterprise = reader.u32();
-                if (!reader.ok() || std::ranges::find(done, enterprise) != done.end()) continue;
-                done.push_back(enterprise);
-                add_block(enterprise, wishes_for(enterprise), {});
+                if (!reader.ok() || !done.insert(enterprise).second) continue;
+                add_block(enterprise, wishes[enterprise], {});
             }
         }
     }
@@ -131,12 +136,11 @@ class OptionFiller6 {
     /// What is configured for each enterprise: the innermost counts.
     template <class Use>
     void for_each_enterprise(std::uint16_t code, Use use) const {
-        std::vector<std::uint32_t> done;
+        std::set<std::uint32_t> done;
         layers_.for_each([&](const OptionValue& value) {
             if (value.enterprise != 0 || value.code != code) return;
             const std::uint32_t enterprise = Reader(value.data).u32();
-            if (std::ranges::find(done, enterprise) != done.end()) return;
-            done.push_back(enterprise);
+            if (!done.insert(enterprise).second) return;
             use(enterprise, value.data);
         });
     }
@@ -148,13 +152,15 @@ class OptionFiller6 {
         });
     }
 
-    /// What the client says in its own option 17 of this enterprise.
-    ByteView wishes_for(std::uint32_t enterprise) const {
+    /// The sub-options of the client's first option 17 for each enterprise.
+    std::map<std::uint32_t, ByteView> vendor_wishes() const {
+        std::map<std::uint32_t, ByteView> wishes;
         for (const Bytes* data : asked_.options.all(option6::kVendorOptions)) {
             Reader reader(*data);
-            if (reader.u32() == enterprise && reader.ok()) return reader.rest();
+            const std::uint32_t enterprise = reader.u32();
+            if (reader.ok()) wishes.emplace(enterprise, reader.rest());
         }
-        return {};
+        return wishes;
     }
 
     /// `configured`: the option as it is in the configuration, with its enterprise; or nothing, and
@@ -164,10 +170,9 @@ class OptionFiller6 {
         out.u32(enterprise);
         const std::size_t empty = configured.empty() ? out.size() : 0;
         if (!configured.empty()) out.bytes(configured.subspan(sizeof(enterprise)));
-        std::vector<std::uint16_t> done;
+        std::set<std::uint16_t> done;
         const auto add_part = [&](std::uint16_t code) {
-            if (std::ranges::find(done, code) != done.end()) return;
-            done.push_back(code);
+            if (!done.insert(code).second) return;
             const OptionValue* value = layers_.find(code, enterprise);
             if (value == nullptr || layers_.is_never_sent(code, enterprise)) return;
             out.u16(code);
@@ -182,9 +187,7 @@ class OptionFiller6 {
             if (!parts.ok() || code != kRequestList) continue;
             for (const std::uint16_t wish : codes_in(data)) add_part(wish);
         }
-        layers_.for_each_always_sent([&](const OptionValue& value) {
-            if (value.enterprise == enterprise) add_part(value.code);
-        });
+        layers_.for_each_always_sent(enterprise, add_part);
         if (out.size() > empty) out_.append(option6::kVendorOptions, out.take());
     }
 
@@ -192,6 +195,7 @@ class OptionFiller6 {
     const OptionLayers& layers_;
     OptionMap& out_;
     bool vendor_options_wanted_ = false;
+    std::bitset<0x10000> tried_;
 };
 
 /// RFC 6422 §6: what relays supply for the client, unless the server has it itself.
@@ -233,9 +237,7 @@ void add_configured_options(const Request6& request, const PoolPlace& place,
     const OptionLayers layers = settings.layers();
     OptionFiller6 filler(request, layers, out);
     for (const std::uint16_t code : wishes_of(request.packet)) filler.add(code);
-    layers.for_each_always_sent([&](const OptionValue& option) {
-        if (option.enterprise == 0) filler.add(option.code);
-    });
+    layers.for_each_always_sent(0, [&](std::uint16_t code) { filler.add(code); });
     filler.add_vendor_options();
     add_name(request, leases, out);
     add_supplied_options(request, out);

@@ -17,7 +17,7 @@ bool is_link_local(const Ip& address) {
 }  // namespace
 
 const Subnet* select_subnet6(const Packet6& packet, const Arrival& arrival, const Config& config,
-                             const ClassNames& classes) {
+                             const ClassSet& classes) {
     const auto first = [&](auto is) -> const Subnet* {
         const auto found = std::ranges::find_if(config.subnets, [&](const Subnet& subnet) {
             return is(subnet) && lets_in(subnet, classes);

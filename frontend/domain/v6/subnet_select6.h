@@ -8,6 +8,6 @@ namespace leasehold {
 
 /// nullptr: no subnet is configured for there, or none that lets these classes in.
 const Subnet* select_subnet6(const Packet6& packet, const Arrival& arrival, const Config& config,
-                             const ClassNames& classes);
+                             const ClassSet& classes);
 
 }  // namespace leasehold

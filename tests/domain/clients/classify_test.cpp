@@ -17,7 +17,7 @@ ClientClass with_test(std::string name, std::string_view test,
     return made;
 }
 
-World classifying(std::vector<ClientClass> classes) {
+World classifying(NamedList<ClientClass> classes) {
     World world;
     world.config.client_classes = std::move(classes);
     world.config.classifies = true;
@@ -27,7 +27,7 @@ World classifying(std::vector<ClientClass> classes) {
 TEST(Classify, CostsNothingWithoutClasses) {
     const World world;
     const Request4 request = world.read(with(discover(), 60, text("docsis3.0")));
-    EXPECT_EQ(request.classes.capacity(), 0U);
+    EXPECT_TRUE(request.classes.empty());
     EXPECT_EQ(request.guarded_pools.capacity(), 0U);
     EXPECT_EQ(allowed_pools(request).data(), request.subnet->pools.data());
 }
@@ -42,7 +42,7 @@ TEST(Classify, PutsClientsIntoClassesInKeasOrder) {
                      with_test("no", "'a' == 'b'"), with_test("t", "'x'", ExpressionType::Text)});
     const Request4 request = world.read(with(discover(), 60, text("v")));
     EXPECT_EQ(request.classes,
-              (ClassNames{"ALL", "VENDOR_CLASS_v", "b", "a", "SPAWN_t_x", "t", "UNKNOWN", "late"}));
+              (ClassSet{"ALL", "VENDOR_CLASS_v", "b", "a", "SPAWN_t_x", "t", "UNKNOWN", "late"}));
 }
 
 TEST(Classify, EvaluatesAdditionalClassesOnceForTheAnswer) {
@@ -54,11 +54,11 @@ TEST(Classify, EvaluatesAdditionalClassesOnceForTheAnswer) {
     world.subnet().pools[0].additional_classes = {"untested", "ALL", "undefined"};
     world.subnet().additional_classes = {"no", "extra", "untested"};
     const Request4 request = world.read(discover());
-    EXPECT_EQ(request.classes, (ClassNames{"ALL", "UNKNOWN"}));
+    EXPECT_EQ(request.classes, (ClassSet{"ALL", "UNKNOWN"}));
     EXPECT_EQ(classes_of_answer(request, {request.subnet, &world.subnet().pools[0]}),
-              (ClassNames{"ALL", "UNKNOWN", "untested", "extra"}));
+              (ClassSet{"ALL", "UNKNOWN", "untested", "extra"}));
     EXPECT_EQ(classes_of_answer(request, {request.subnet, nullptr}),
-              (ClassNames{"ALL", "UNKNOWN", "extra", "untested"}));
+              (ClassSet{"ALL", "UNKNOWN", "extra", "untested"}));
 }
 
 TEST(Classify, OpensAGuardToAnyOfItsClasses) {
