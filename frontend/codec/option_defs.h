@@ -109,6 +109,9 @@ inline const OptionDef* find_option4(std::uint16_t code) { return find_option(Fa
 inline const OptionDef* find_option4(std::string_view name) {
     return find_option(Family::V4, name);
 }
+/// Does Kea 3.0 have a definition of this option of whole messages? The table of DHCPv6 has more
+/// than that, which a configuration may define in its own way.
+bool is_defined_by_kea(Family family, std::uint16_t code);
 /// The enterprise number of the space "vendor-4491"; nothing for any other name.
 std::optional<std::uint32_t> enterprise_of(std::string_view space);
 

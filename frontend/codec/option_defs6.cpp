@@ -2,6 +2,7 @@
 #include "codec/option_defs6.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "codec/option_defs.h"
 
@@ -182,6 +183,12 @@ constexpr OptionDef kOptionDefs6[] = {
     {150, "ialocator", Binary},
 };
 
+// The first and last codes of the rows above that Kea 3.0 lacks.
+constexpr std::pair<std::uint16_t, std::uint16_t> kBeyondKea[] = {
+    {49, 50}, {54, 55},  {63, 63},   {68, 73},   {75, 78},   {81, 81},   {84, 86},
+    {90, 90}, {97, 102}, {104, 134}, {137, 142}, {145, 147}, {149, 150},
+};
+
 // RFC 7598: which options stand in which container.
 constexpr OptionType kMappingRule[] = {Uint8, Uint8, Uint8, Ipv4Address, Ipv6Prefix};
 constexpr OptionType kBinding46[] = {Ipv4Address, Ipv6Prefix};
@@ -247,5 +254,12 @@ static_assert(std::ranges::all_of(kSpaces6, [](const OptionSpace& space) {
 }  // namespace
 
 std::span<const OptionSpace> option_spaces6() { return kSpaces6; }
+
+bool is_defined_by_kea(Family family, std::uint16_t code) {
+    if (find_option(family, code) == nullptr) return false;
+    return family == Family::V4 || std::ranges::none_of(kBeyondKea, [&](const auto& range) {
+               return code >= range.first && code <= range.second;
+           });
+}
 
 }  // namespace leasehold

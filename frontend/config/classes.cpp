@@ -73,7 +73,6 @@ class ClassReader {
         for (const ClassReference& reference : made.test->classes()) {
             read_reference(entry, key, reference, made);
         }
-        show_sub_options(*made.test, schema_, /*early=*/!made.asks_if_known);
     }
 
     void read_reference(const Section& entry, std::string_view key, const ClassReference& reference,

@@ -43,19 +43,7 @@ std::optional<Expression> read_expression(const Section& section, std::string_vi
         section.error(key, expression.error().message);
         return std::nullopt;
     }
-    show_sub_options(*expression, schema, /*early=*/false);
     return std::move(*expression);
-}
-
-void show_sub_options(Expression& expression, const OptionSchema& schema, bool early) {
-    constexpr std::uint16_t kUnpackedLate = 224;
-    const Family family = expression.family();
-    expression.show_sub_options([&](std::uint16_t code) {
-        const bool late = code == option4::kVendorOptions || code >= kUnpackedLate;
-        if (family == Family::V4 && early && late) return false;
-        const auto def = schema.find(numbered("dhcp", family), code);
-        return def && !def->encapsulates.empty();
-    });
 }
 
 void read_hooks(const Section& dhcp, bool json, const OptionSchema& schema,

@@ -145,7 +145,8 @@ bool is_same(const OptionDef& left, const OptionDef& right) {
            left.encapsulates == right.encapsulates && std::ranges::equal(left.fields, right.fields);
 }
 
-/// What may not be defined anew, or here.
+/// Refuses what Kea refuses. Its users had to define the standard options that it lacks, so their
+/// definitions of those count before ours.
 bool check_place(const Section& entry, const CustomOption& option, bool in_class) {
     const auto refuse = [&](std::string_view key, const std::string& why) {
         entry.error(key, why);
@@ -166,12 +167,13 @@ bool check_place(const Section& entry, const CustomOption& option, bool in_class
         return refuse("code", "a class defines option 43 and the private ones, 224 to 254, only");
     }
     const OptionDef* same_code = find_option(family, option.code);
-    if (same_code != nullptr && !is_same(option.def(), *same_code)) {
+    if (is_defined_by_kea(family, option.code) && !is_same(option.def(), *same_code)) {
         return refuse("code",
                       "option " + std::to_string(option.code) + " " + standard_remedy(*same_code));
     }
     const OptionDef* same_name = find_option(family, option.name);
-    if (same_name != nullptr && same_name != same_code) {
+    if (same_name != nullptr && same_name != same_code &&
+        is_defined_by_kea(family, same_name->code)) {
         return refuse("name", "'" + option.name + "' " + standard_remedy(*same_name));
     }
     return true;

@@ -203,9 +203,6 @@ HistoryConfig read_history(const Section& dhcp, const DatabaseConfig& database);
 /// why not.
 std::optional<Expression> read_expression(const Section& section, std::string_view key,
                                           ExpressionType type, const OptionSchema& schema);
-/// Lets the expression see the sub-options of those options that Kea has unpacked by then:
-/// `early`, before the reservations are known, not yet option 43, nor those above 223.
-void show_sub_options(Expression& expression, const OptionSchema& schema, bool early);
 /// The parameters of flex_option.
 std::vector<FlexibleOption> read_flexible_options(const Section& parameters,
                                                   const OptionSchema& schema);

@@ -30,6 +30,7 @@ struct Packet4;
 struct Packet6;
 struct Arrival;
 class ExpressionPattern;
+class OptionSchema;
 
 enum class ExpressionType : std::uint8_t { Condition, Text };
 
@@ -93,8 +94,6 @@ struct ExpressionNode {
     bool may_fail = false;
     /// and, or and ifelse: what is not needed is not computed, and so cannot fail.
     bool short_circuit = false;
-    /// Of SubOption: the outer option is defined to hold others.
-    bool holds_options = false;
     /// Codes, levels, enterprise numbers, widths; what they are is up to `op`.
     std::int64_t first = 0, second = 0;
     std::string text = {};  ///< of a literal; the class of Member
@@ -122,8 +121,6 @@ class Expression {
     const ExpressionNode& root() const { return nodes_.back(); }
     const std::vector<ClassReference>& classes() const { return classes_; }
     const ExpressionPattern& pattern(const ExpressionNode& match) const;
-    /// Which options hold others, besides 82 and 125: only those have sub-options here.
-    void show_sub_options(const std::function<bool(std::uint16_t code)>& holds);
     bool operator==(const Expression& other) const {
         return source_ == other.source_ && family_ == other.family_;
     }
@@ -163,7 +160,10 @@ class AnyPacket {
 struct ExpressionInput {
     AnyPacket packet;
     const Arrival& arrival;
-    const ClassSet& classes;  ///< those that the client is in already
+    const ClassSet& classes;               ///< those that the client is in already
+    const OptionSchema* schema = nullptr;  ///< nullptr: only the standard options have types
+    /// The first round of class tests: Kea has not yet decoded the options 43 and 224 to 254.
+    bool early = false;
 };
 
 /// Nothing: an evaluation error, as in Kea (addrtotext of three bytes): the client is not in the

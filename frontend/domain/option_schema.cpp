@@ -41,6 +41,11 @@ std::optional<OptionDef> OptionSchema::find_own(std::string_view space, Key key)
     return outer_ == nullptr ? std::nullopt : outer_->find_own(space, key);
 }
 
+std::optional<OptionDef> OptionSchema::find_defined(std::string_view space,
+                                                    std::uint16_t code) const {
+    return find_own(space, code);
+}
+
 std::optional<OptionDef> OptionSchema::find(std::string_view space, std::uint16_t code) const {
     if (auto own = find_own(space, code)) return own;
     const OptionDef* standard = find_option(family_, space, code);

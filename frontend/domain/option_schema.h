@@ -40,6 +40,8 @@ class OptionSchema {
     /// schema, or an outer one.
     std::optional<OptionDef> find(std::string_view space, std::uint16_t code) const;
     std::optional<OptionDef> find(std::string_view space, std::string_view name) const;
+    /// Only what the configuration defines.
+    std::optional<OptionDef> find_defined(std::string_view space, std::uint16_t code) const;
     /// The names of a space, for whoever misspelt one.
     std::vector<std::string_view> names_of(std::string_view space) const;
     const std::vector<CustomOption>& ours() const { return ours_; }

@@ -39,7 +39,7 @@ struct Asked {
     Packet4 packet = cable_modem();
     Arrival arrival{ip("198.51.100.1"), 67, ip("192.0.2.1"), "eth0", kServer};
     ClassSet classes{"ALL", "cable", "KNOWN"};
-    ExpressionInput input() const { return {packet, arrival, classes}; }
+    ExpressionInput input() const { return {packet, arrival, classes, nullptr, /*early=*/true}; }
 };
 
 /// "true", "false", "nothing" for an evaluation error, else the parser's words.
@@ -94,7 +94,7 @@ constexpr Case kTexts[] = {
     {"option[50].text", "type=050, len=004: 192.0.2.9 (ipv4-address)"},
     {"option[57].text", "type=057, len=002: 1500 (uint16)"},
     {"option[6].text", "type=006, len=008: 192.0.2.1 192.0.2.2"},
-    {"option[80].text", "type=080, len=000: "},
+    {"option[80].text", "type=080, len=000: ''"},
     {"relay4[1].text", "type=001, len=004: c0:a8:00:01"},
     {"option[82].option[1].text", "type=001, len=004: c0:a8:00:01"},
     {"option[77].hex", ""},
@@ -376,10 +376,10 @@ TEST(Expression, WantsATextForATemplate) {
 }
 
 TEST(Expression, IsBoundedInLengthAndDepth) {
-    const std::string open(64, '('), close(64, ')');
-    EXPECT_EQ(refusal(std::string(63, '(') + "known" + std::string(63, ')')), "taken");
+    const std::string open(65, '('), close(65, ')');
+    EXPECT_EQ(refusal(std::string(64, '(') + "known" + std::string(64, ')')), "taken");
     EXPECT_EQ(refusal(open + "known" + close),
-              "column 65: expected at most 64 parentheses inside each other");
+              "column 66: expected at most 64 parentheses inside each other");
     std::string many = "known";
     while (many.size() < 60000) many += " or known";
     EXPECT_EQ(condition(many), "true");
@@ -424,7 +424,7 @@ TEST(Expression, ReadsWhatClientsSendAsKeaDoes) {
     EXPECT_EQ(condition("substring(option[43].hex, 2, 2) == 'AB'", asked), "true");
 }
 
-/// Read off Kea 2.2's log.
+/// As Kea 3.0 gives them.
 TEST(Expression, TextsOfOptionsAreThoseOfKea) {
     Asked asked;
     OptionMap& options = asked.packet.options;
@@ -449,13 +449,15 @@ TEST(Expression, TextsOfOptionsAreThoseOfKea) {
     EXPECT_EQ(text_of_option(124),
               "type=124, len=15,  enterprise id=0x118b, data-len0=3, vendor-class-data0='abc', "
               "enterprise id=0x118b, data-len1=2, vendor-class-data1='de'");
-    // What does not fit its type is told byte by byte.
-    options.set(125, hex("0000118b0701020304050607"));
-    EXPECT_EQ(text_of_option(125), "type=125, len=012: 00:00:11:8b:07:01:02:03:04:05:06:07");
+    options.set(125, hex("0000118b0701020304050178"));
+    EXPECT_EQ(text_of_option(125),
+              "type=125, len=012: 4491 (uint32) 7 (uint8),\noptions:\n"
+              "  type=001, len=002: 3(uint8) 4(uint8)\n  type=005, len=001: 78 'x'");
+    // Data that does not fit its type is shown byte by byte.
     options.set(81, hex("0500"));
-    options.set(94, hex("01031004"));
+    options.set(94, hex("0103"));
     EXPECT_EQ(text_of_option(81), "type=081, len=002: 05:00");
-    EXPECT_EQ(text_of_option(94), "type=094, len=004: 01:03:10:04");
+    EXPECT_EQ(text_of_option(94), "type=094, len=002: 01:03");
 }
 
 }  // namespace

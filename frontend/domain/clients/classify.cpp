@@ -12,10 +12,8 @@ namespace {
 
 /// Puts the client into the class if its test says so. Of a template the spawned class comes first,
 /// so that its options are before those of the template.
-void evaluate(const ClientClass& tested, AnyPacket packet, const Arrival& arrival,
-              ClassSet& classes) {
+void evaluate(const ClientClass& tested, const ExpressionInput& input, ClassSet& classes) {
     if (!tested.test) return;
-    const ExpressionInput input{packet, arrival, classes};
     if (tested.is_template) {
         const auto value = evaluate_text(*tested.test, input);
         if (!value || value->empty()) return;
@@ -28,17 +26,17 @@ void evaluate(const ClientClass& tested, AnyPacket packet, const Arrival& arriva
 
 void evaluate_all(const Config& config, bool asks_if_known, AnyPacket packet,
                   const Arrival& arrival, ClassSet& classes) {
+    const ExpressionInput input{packet, arrival, classes, &config.option_schema,
+                                /*early=*/!asks_if_known};
     for (const ClientClass& tested : config.client_classes) {
         if (tested.additional || tested.asks_if_known != asks_if_known) continue;
-        evaluate(tested, packet, arrival, classes);
+        evaluate(tested, input, classes);
     }
 }
 
 /// RFC 2132 §9.13, without the NULs at its end.
 std::string vendor_class_name(const Bytes& vendor_class) {
-    const FoundOption option{find_option4(option4::kVendorClass), option4::kVendorClass,
-                             vendor_class};
-    return "VENDOR_CLASS_" + to_string(binary_of(option));
+    return "VENDOR_CLASS_" + to_string(without_final_nuls(vendor_class));
 }
 
 void add_classes_of_options(const Packet4& packet, const Config& config, ClassSet& classes) {
@@ -144,13 +142,15 @@ void classify_known(Request& request, bool known) {
 
 ClassSet classes_of_answer(const Request& request, const PoolPlace& place) {
     ClassSet classes = request.classes;
+    const ExpressionInput input{request.message(), request.arrival, classes,
+                                &request.config->option_schema};
     const auto evaluate_list = [&](const ClassNames& names) {
         for (const std::string& name : names) {
             const ClientClass* wanted = request.config->client_class(name);
             if (wanted == nullptr) continue;
             // Kea: who lists a class without a test wants it for everybody here.
             if (!wanted->test) add_class(classes, name);
-            evaluate(*wanted, request.message(), request.arrival, classes);
+            evaluate(*wanted, input, classes);
         }
     };
     if (place.pool != nullptr) evaluate_list(place.pool->additional_classes);

@@ -102,8 +102,9 @@ bool keeps_others_off(const Request& request, std::uint32_t subnet_id, const Ip&
 
 std::optional<Bytes> flex_id_of(const Request& request) {
     if (!request.config->flex_id) return std::nullopt;
-    const auto value = evaluate_text(*request.config->flex_id,
-                                     {request.message(), request.arrival, request.classes});
+    const auto value = evaluate_text(
+        *request.config->flex_id,
+        {request.message(), request.arrival, request.classes, &request.config->option_schema});
     if (!value || value->empty()) return std::nullopt;
     return to_bytes(as_bytes(*value));
 }

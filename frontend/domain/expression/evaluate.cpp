@@ -18,7 +18,11 @@ namespace {
 class Evaluator {
   public:
     Evaluator(const Expression& expression, const ExpressionInput& input)
-        : expression_(expression), input_(input), v4_(input.packet.v4()), v6_(input.packet.v6()) {
+        : expression_(expression),
+          input_(input),
+          v4_(input.packet.v4()),
+          v6_(input.packet.v6()),
+          finder_(expression.family(), input.schema, input.early) {
         check((expression.family() == Family::V4) == (v4_ != nullptr),
               "an expression is evaluated for messages of its family");
     }
@@ -49,7 +53,6 @@ class Evaluator {
     std::optional<VendorClassChunks> chunks(std::int64_t enterprise) const {
         return v4_ != nullptr ? vendor_class(*v4_, enterprise) : vendor_class(*v6_, enterprise);
     }
-    std::optional<FoundOption> find6(const ExpressionNode& node) const;
     std::string_view address(const Ip& ip, std::string& scratch);
     std::string_view number(std::uint32_t value, std::string& scratch);
     std::string_view substring(const ExpressionNode& node, std::string& scratch);
@@ -66,6 +69,7 @@ class Evaluator {
     // One of the two.
     const Packet4* v4_;
     const Packet6* v6_;
+    const OptionFinder finder_;
     bool failed_ = false;
 };
 
@@ -151,37 +155,25 @@ std::string_view Evaluator::text(const ExpressionNode& node, std::string& scratc
 std::optional<FoundOption> Evaluator::find(const ExpressionNode& node) const {
     if (node.op == ExpressionOp::VendorOption) {
         const auto options = vendor(node.first);
-        if (!options) return std::nullopt;
-        return v4_ != nullptr ? sub_option_in(options->data, node.second)
-                              : option_in(options->data, node.second);
+        return options ? finder_.find(options->field(), node.second) : std::nullopt;
     }
-    if (v6_ != nullptr) return find6(node);
-    const auto code = static_cast<std::uint16_t>(node.first);
-    if (node.op == ExpressionOp::SubOption) {
-        return sub_option_of(*v4_, code, node.second, node.holds_options);
-    }
-    const Bytes* data = v4_->options.find(code);
-    if (data == nullptr) return std::nullopt;
-    return FoundOption{find_option4(code), code, *data};
-}
-
-std::optional<FoundOption> Evaluator::find6(const ExpressionNode& node) const {
     if (node.op == ExpressionOp::Relay6Option) {
         const Relay6* relay = relay_at(*v6_, node.first);
         const auto code = static_cast<std::uint16_t>(node.second);
-        return relay == nullptr ? std::nullopt : option_of(relay->options, code);
+        return relay == nullptr ? std::nullopt : finder_.find(relay->options, code);
     }
-    const auto code = static_cast<std::uint16_t>(node.first);
-    return node.op == ExpressionOp::SubOption
-               ? sub_option_of(v6_->options, code, node.second, node.holds_options)
-               : option_of(v6_->options, code);
+    const auto found = finder_.find(v4_ != nullptr ? v4_->options : v6_->options,
+                                    static_cast<std::uint16_t>(node.first));
+    if (!found || node.op != ExpressionOp::SubOption) return found;
+    const auto inside = finder_.sub_options_of(*found);
+    return inside ? finder_.find(*inside, node.second) : std::nullopt;
 }
 
 std::string_view Evaluator::option(const ExpressionNode& node, std::string& scratch) {
     const auto found = find(node);
     if (!found) return "";
     if (node.form == OptionForm::Hex) return view(binary_of(*found));
-    scratch = text_of(*found);
+    scratch = text_of(*found, finder_);
     return scratch;
 }
 

@@ -4,31 +4,62 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/bytes.h"
 #include "codec/option_defs.h"
 #include "codec/packet4.h"
+#include "domain/option_schema.h"
 
 namespace leasehold {
 
+inline constexpr std::string_view kCableLabsSpace = "vendor-4491";
+
 struct FoundOption {
-    const OptionDef* def = nullptr;  ///< nullptr: nobody knows its type
+    std::optional<OptionDef> def;  ///< nothing: its type is not known
     std::uint16_t code = 0;
     ByteView data;
+    bool whole = false;  ///< it is numbered as the options of whole messages are
 };
 
-/// option[code].option[sub]. `holds_options`: the option is defined to hold others, as 82 and 125
-/// do anyway.
-std::optional<FoundOption> sub_option_of(const Packet4& packet, std::uint16_t code,
-                                         std::int64_t sub, bool holds_options);
-/// The first sub-option of this code among code-length-data; one that runs over the end ends them.
-std::optional<FoundOption> sub_option_in(ByteView data, std::int64_t code);
+/// Encoded sub-options, and the space that gives them their types; empty: none does.
+struct SubOptionField {
+    std::string_view space;
+    ByteView data;
+    bool padded = false;  ///< it may have pad and end options (RFC 2132 §8.4)
+};
 
+/// Finds received options, and gives them the types that Kea would.
+class OptionFinder {
+  public:
+    /// `schema` and `early` are those of ExpressionInput. The schema must outlive this.
+    OptionFinder(Family family, const OptionSchema* schema, bool early)
+        : family_(family), schema_(schema), early_(early) {}
+
+    Family family() const { return family_; }
+    /// The first option with this code.
+    std::optional<FoundOption> find(const OptionMap& options, std::uint16_t code) const;
+    /// The first sub-option with this code. One that runs over the end ends the search.
+    std::optional<FoundOption> find(SubOptionField field, std::int64_t code) const;
+    /// Takes the first sub-option off the field. Nothing: there is none, or it runs over the end.
+    std::optional<FoundOption> take(SubOptionField& field) const;
+    /// Nothing: the option holds no others, or is too short.
+    std::optional<SubOptionField> sub_options_of(const FoundOption& option) const;
+
+  private:
+    FoundOption typed(std::string_view space, std::uint16_t code, ByteView data) const;
+
+    Family family_;
+    const OptionSchema* schema_;
+    bool early_;
+};
+
+ByteView without_final_nuls(ByteView text);
 /// .hex: texts are without the NULs at their end.
 ByteView binary_of(const FoundOption& option);
 /// .text: as Kea's logs have it, "type=057, len=002: 1500 (uint16)", but a text is itself.
-std::string text_of(const FoundOption& option);
+std::string text_of(const FoundOption& option, const OptionFinder& finder);
 
 /// pkt.len: the fixed fields without the magic cookie, and the options with their headers.
 std::uint32_t length_of(const Packet4& packet);
@@ -37,6 +68,11 @@ std::uint32_t length_of(const Packet4& packet);
 struct VendorOptions {
     std::uint32_t enterprise = 0;
     ByteView data;
+
+    /// Kea knows the types of CableLabs' sub-options, and ignores an option-def for others.
+    SubOptionField field() const {
+        return {enterprise == option4::kCableLabs ? kCableLabsSpace : "", data};
+    }
 };
 std::optional<VendorOptions> vendor_options(const Packet4& packet, std::int64_t enterprise);
 

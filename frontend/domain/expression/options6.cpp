@@ -1,13 +1,9 @@
 #include "domain/expression/options6.h"
 
-#include "codec/family.h"
-#include "codec/option_defs.h"
 #include "codec/option_defs6.h"
 
 namespace leasehold {
 namespace {
-
-constexpr std::size_t kEnterpriseSize = 4;
 
 /// The enterprise's data in the first option of this code that is its; 0: anybody's.
 std::optional<VendorOptions> enterprise_part(const Packet6& packet, std::uint16_t code,
@@ -23,35 +19,6 @@ std::optional<VendorOptions> enterprise_part(const Packet6& packet, std::uint16_
 }
 
 }  // namespace
-
-std::optional<FoundOption> option_of(const OptionMap& options, std::uint16_t code) {
-    const Bytes* data = options.find(code);
-    if (data == nullptr) return std::nullopt;
-    return FoundOption{find_option(Family::V6, code), code, *data};
-}
-
-std::optional<FoundOption> option_in(ByteView data, std::int64_t code) {
-    Reader reader(data);
-    while (reader.remaining() > 0) {
-        const std::uint16_t found = reader.u16();
-        const ByteView value = reader.bytes(reader.u16());
-        if (!reader.ok()) break;
-        if (found == code) return FoundOption{nullptr, found, value};
-    }
-    return std::nullopt;
-}
-
-std::optional<FoundOption> sub_option_of(const OptionMap& options, std::uint16_t code,
-                                         std::int64_t sub, bool holds_options) {
-    const Bytes* data = options.find(code);
-    if (data == nullptr) return std::nullopt;
-    if (code == option6::kVendorOptions) {
-        return data->size() < kEnterpriseSize
-                   ? std::nullopt
-                   : option_in(ByteView(*data).subspan(kEnterpriseSize), sub);
-    }
-    return holds_options ? option_in(*data, sub) : std::nullopt;
-}
 
 const Relay6* relay_at(const Packet6& packet, std::int64_t level) {
     const auto count = static_cast<std::int64_t>(packet.relays.size());

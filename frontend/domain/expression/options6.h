@@ -7,13 +7,6 @@
 
 namespace leasehold {
 
-/// The first option with this code.
-std::optional<FoundOption> option_of(const OptionMap& options, std::uint16_t code);
-/// option[code].option[sub]. `holds_options`: the option is defined to hold others.
-std::optional<FoundOption> sub_option_of(const OptionMap& options, std::uint16_t code,
-                                         std::int64_t sub, bool holds_options);
-/// The first with this code among options of 16-bit codes and lengths.
-std::optional<FoundOption> option_in(ByteView data, std::int64_t code);
 /// relay6[level]: 0 is the relay next to the server, -1 the one next to the client. nullptr: the
 /// message passed none there.
 const Relay6* relay_at(const Packet6& packet, std::int64_t level);

@@ -28,13 +28,6 @@ const ExpressionPattern& Expression::pattern(const ExpressionNode& match) const 
     return *patterns_[static_cast<std::size_t>(match.first)];
 }
 
-void Expression::show_sub_options(const std::function<bool(std::uint16_t code)>& holds) {
-    for (ExpressionNode& node : nodes_) {
-        if (node.op != ExpressionOp::SubOption) continue;
-        node.holds_options = holds(static_cast<std::uint16_t>(node.first));
-    }
-}
-
 ExpressionParser::ExpressionParser(std::string_view text, Family family, const OptionNames& options)
     : options_(options), lexer_(text), token_(lexer_.next()) {
     made_.source_ = std::string(text);
@@ -52,7 +45,7 @@ Result<Expression> ExpressionParser::parse(ExpressionType wanted) {
 
 ExpressionParser::Part ExpressionParser::condition() {
     // Each level of parentheses and functions comes through here.
-    if (++depth_ > Expression::kDepthMax) {
+    if (depth_++ > Expression::kDepthMax) {
         error(token_.column, "expected at most " + std::to_string(Expression::kDepthMax) +
                                  " parentheses inside each other");
     }

@@ -98,7 +98,7 @@ void change_flexible_options(const Request4& request, const OptionLayers& layers
         const auto is_in_class = [&](const std::string& name) { return is_in(classes, name); };
         if (!std::ranges::all_of(option.classes, is_in_class)) continue;
         const ExpressionInput input{option.reads_answer ? reply : request.packet, request.arrival,
-                                    classes};
+                                    classes, &config.option_schema};
         std::optional<Bytes> value;
         if (option.action == Action::Remove) {
             if (!evaluate_condition(option.expression, input).value_or(false)) continue;
