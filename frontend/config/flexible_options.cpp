@@ -5,6 +5,7 @@
 #include <set>
 #include <tuple>
 
+#include "codec/option_defs6.h"
 #include "config/readers.h"
 
 namespace leasehold {
@@ -15,6 +16,21 @@ namespace {
 constexpr std::array kUntouchable{option4::kLeaseTime,   option4::kOverload,
                                   option4::kMessageType, option4::kServerIdentifier,
                                   option4::kRapidCommit, option4::kRelayAgentInformation};
+
+constexpr std::array kUntouchable6{
+    option6::kClientId,    option6::kServerId,     option6::kIaNa,
+    option6::kIaAddress,   option6::kRelayMessage, option6::kStatusCode,
+    option6::kRapidCommit, option6::kIaPd,         option6::kIaPrefix};
+
+bool is_untouchable(std::uint16_t code, Family family) {
+    return family == Family::V4 ? std::ranges::count(kUntouchable, code) > 0
+                                : std::ranges::count(kUntouchable6, code) > 0;
+}
+
+/// Does the option hold the sub-options of an enterprise?
+bool is_by_enterprise(std::uint16_t code, Family family) {
+    return code == (family == Family::V4 ? option4::kVivso : option6::kVendorOptions);
+}
 
 /// The one action of an entry, with its expression; false: it has been told why not.
 bool read_action(const Section& entry, const OptionSchema& schema, FlexibleOption& option) {
@@ -46,15 +62,15 @@ class FlexibleOptionReader {
     explicit FlexibleOptionReader(const OptionSchema& schema) : schema_(schema) {}
 
     void read(const Section& entry) {
-        const std::string space = entry.text("space").value_or(std::string(kOptionSpace4));
+        const std::string space = entry.text("space").value_or(numbered("dhcp", entry.family()));
         const auto named = read_option_name(entry, space, schema_);
         if (!named) return;
-        if (std::ranges::find(kUntouchable, named->code) != kUntouchable.end()) {
+        if (is_untouchable(named->code, entry.family())) {
             return entry.error("", "option " + std::to_string(named->code) +
                                        " follows from the lease and the message: no expression "
                                        "can change it");
         }
-        if (named->code >= option4::kEnd) {
+        if (named->code == 0 || (entry.family() == Family::V4 && named->code >= option4::kEnd)) {
             return entry.error("code",
                                "no message has room for an option " + std::to_string(named->code));
         }
@@ -98,7 +114,7 @@ class FlexibleOptionReader {
             if (!entry.has(action)) continue;
             return entry.error(action, "an option with 'sub-options' has no action of its own");
         }
-        const bool by_enterprise = named.code == option4::kVivso;
+        const bool by_enterprise = is_by_enterprise(named.code, entry.family());
         if (!by_enterprise && named.def && named.def->type != OptionType::Empty) {
             return entry.error("sub-options", "option " + std::to_string(named.code) +
                                                   " is of type " +
@@ -112,18 +128,18 @@ class FlexibleOptionReader {
     }
 
     void read_sub_option(const Section& entry, const std::string& space, FlexibleOption option) {
-        const bool by_enterprise = option.code == option4::kVivso;
+        const bool by_enterprise = is_by_enterprise(option.code, entry.family());
         option.enterprise = by_enterprise ? enterprise_of(space).value_or(0) : 0;
         if (space.empty() || (by_enterprise && option.enterprise == 0)) {
             return entry.error(
-                "space", by_enterprise ? "a sub-option of option 125 needs the 'space' of "
-                                         "its enterprise, as vendor-4491"
+                "space", by_enterprise ? "a sub-option of option " + std::to_string(option.code) +
+                                             " needs the 'space' of its enterprise, as vendor-4491"
                                        : "the sub-option needs a 'space': what option " +
                                              std::to_string(option.code) + " holds is not known");
         }
         const auto named = read_option_name(entry, space, schema_);
         if (!named || !read_format(entry, space, *named, option)) return;
-        option.sub_code = static_cast<std::uint8_t>(named->code);
+        option.sub_code = named->code;
         add_class(entry, option);
         if (!read_action(entry, schema_, option)) return;
         const bool removes = option.action == FlexibleOption::Action::Remove;

@@ -9,12 +9,16 @@ namespace {
 /// flex_id: a host is found by what an expression says of its packet.
 void read_flexible_identifier(const Section& parameters, const OptionSchema& schema,
                               Config& config) {
-    for (const std::string_view key : {"replace-client-id", "ignore-iaid"}) {
-        if (config.family == Family::V4 || !parameters.boolean(key).value_or(false)) continue;
-        parameters.error(key, "is not built yet for DHCPv6: remove it, or set it to false");
+    config.ignores_iaid = parameters.boolean("ignore-iaid").value_or(false);
+    if (config.ignores_iaid && config.family == Family::V4) {
+        parameters.note("ignore-iaid", "has no effect: only DHCPv6 has IAIDs");
     }
     config.replaces_client_id = parameters.boolean("replace-client-id").value_or(false);
-    if (parameters.text("identifier-expression").value_or("").empty()) return;
+    if (parameters.text("identifier-expression").value_or("").empty()) {
+        if (!config.replaces_client_id) return;
+        return parameters.note("replace-client-id",
+                               "has no effect without 'identifier-expression'");
+    }
     config.flex_id =
         read_expression(parameters, "identifier-expression", ExpressionType::Text, schema);
 }

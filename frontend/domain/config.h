@@ -386,8 +386,8 @@ struct FlexibleOption {
     enum class Action : std::uint8_t { Add, Supersede, Remove };
     std::uint16_t code = 0;
     /// Nothing: the option itself is meant, else this sub-option in it.
-    std::optional<std::uint8_t> sub_code;
-    std::uint32_t enterprise = 0;  ///< whose sub-option, in option 125; else 0
+    std::optional<std::uint16_t> sub_code;
+    std::uint32_t enterprise = 0;  ///< whose sub-option, in option 125 or 17; else 0
     Action action = Action::Add;
     Expression expression;
     bool reads_answer = false;  ///< source response: the expression looks at the answer
@@ -433,6 +433,7 @@ struct Config {
     /// identifier-expression of flex_id: what IdentifierType::FlexId is.
     std::optional<Expression> flex_id;
     bool replaces_client_id = false;  ///< replace-client-id: that is who the client is, too
+    bool ignores_iaid = false;        ///< ignore-iaid, of DHCPv6
     std::vector<FlexibleOption> flexible_options;  ///< of flex_option, in the order they act in
 
     /// Could anybody have a reservation?

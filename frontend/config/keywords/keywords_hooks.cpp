@@ -61,7 +61,7 @@ constexpr Keyword kHookKeywords[] = {
     // Every other library: what its manual names. Their effect is the library's, told with its entry.
     {Scope::HookParameters, "identifier-expression", Text, Built, "reserved_by_flex_id.talk"},
     {Scope::HookParameters, "replace-client-id", Boolean, Built, "flex_id_is_identity.talk"},
-    {Scope::HookParameters, "ignore-iaid", Boolean, NoEffect, kLibrary},
+    {Scope::HookParameters, "ignore-iaid", Boolean, Built, "talks/v6/flex_id_ignores_iaid.talk"},
     {Scope::HookParameters, "cid-as-rfc4361-duid", Boolean, NoEffect, kLibrary},
     {Scope::HookParameters, "name", Text, NoEffect, kLibrary},
     {Scope::HookParameters, "sync", Boolean, NoEffect, kLibrary},
@@ -101,7 +101,7 @@ constexpr Keyword kHookKeywords[] = {
     {Scope::HookParameters, "stats-mgr-reporting", Boolean, NoEffect, kLibrary},
     {Scope::HookParameters, "alarm-report-secs", Integer, NoEffect, kLibrary},
     {Scope::HookParameters, "options", MapList, Built, "flex_option.talk", "", Scope::FlexOption},
-    {kFlex, "code", Integer, Built, "flex_option.talk", "", Scope::Free, 0, 255},
+    {kFlex, "code", Integer, Built, "flex_option.talk", "", Scope::Free, 0, 65535},
     {kFlex, "name", Text, Built, "flex_option_actions.talk"},
     {kFlex, "space", Text, Built, "flex_option_sub_options.talk"},
     {kFlex, "add", Text, Built, "flex_option_actions.talk"},
@@ -184,7 +184,6 @@ constexpr HookLibrary kLibraries[] = {
 // Those that do something else in Dhcp6.
 constexpr HookLibrary kLibraries6[] = {
     {"bootp", NoEffect, "BOOTP is of IPv4 alone"},
-    {"flex_option", NotYet, kRefused},
     {"ping_check", NoEffect, "DHCPv6 clients look for others at their address by themselves"},
 };
 // clang-format on

@@ -9,6 +9,7 @@
 #include "domain/clients/hosts.h"
 #include "domain/clients/network.h"
 #include "domain/v6/engine6_rules.h"
+#include "domain/v6/flex_id6.h"
 #include "domain/v6/subnet_select6.h"
 
 namespace leasehold {
@@ -156,10 +157,10 @@ std::vector<Ia> ias_of(const Packet6& packet) {
 
 std::optional<Bytes> identifier_of(const Request6& request, IdentifierType type) {
     switch (type) {
-        case IdentifierType::Duid: {
-            const Bytes* duid = request.packet.options.find(option6::kClientId);
-            return duid == nullptr ? std::nullopt : std::optional(*duid);
-        }
+        case IdentifierType::Duid:
+            // With replace-client-id this is the substitute, as in Kea.
+            if (!request.packet.options.contains(option6::kClientId)) return std::nullopt;
+            return request.client.value;
         case IdentifierType::HwAddress:
             return hwaddr_of(request);
         case IdentifierType::FlexId:
@@ -198,6 +199,7 @@ Result<Request6> read_request6(Packet6 packet, Arrival arrival, const Config& co
     request.packet = std::move(packet);
     request.arrival = std::move(arrival);
     request.classes = classify(request.packet, request.arrival, config);
+    apply_flex_id(request);
     select_subnet(request);
     read_server_identifier(request, identifiers);
     request.host_question = first_host_question(request);

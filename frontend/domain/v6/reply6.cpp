@@ -8,10 +8,12 @@
 #include "codec/option_defs.h"
 #include "codec/option_defs6.h"
 #include "domain/clients/client_name.h"
+#include "domain/clients/flexible_options.h"
 #include "domain/clients/made_by_rules.h"
 #include "domain/clients/reply_settings.h"
 #include "domain/renewal_delays.h"
 #include "domain/v6/engine6_rules.h"
+#include "domain/v6/flex_id6.h"
 
 namespace leasehold {
 namespace {
@@ -232,7 +234,8 @@ void add_name(const Request6& request, std::span<const Lease> leases, OptionMap&
 }
 
 void add_configured_options(const Request6& request, const PoolPlace& place,
-                            std::span<const Lease> leases, OptionMap& out) {
+                            std::span<const Lease> leases, Packet6& reply) {
+    OptionMap& out = reply.options;
     const ReplySettings settings(request, place);
     const OptionLayers layers = settings.layers();
     OptionFiller6 filler(request, layers, out);
@@ -241,6 +244,19 @@ void add_configured_options(const Request6& request, const PoolPlace& place,
     filler.add_vendor_options();
     add_name(request, leases, out);
     add_supplied_options(request, out);
+    change_flexible_options(request, layers, reply);
+}
+
+/// Kea applies flex_option to answers without configured options, too.
+void add_only_flexible_options(const Request6& request, Packet6& reply) {
+    if (request.config->flexible_options.empty()) return;
+    const ReplySettings settings(request, {request.subnet});
+    change_flexible_options(request, settings.layers(), reply);
+}
+
+void write_association(const Request6& request, Ia ia, OptionMap& out) {
+    ia.iaid = iaid_of_client(request, ia);
+    write_ia(ia, out);
 }
 
 /// RFC 9915 §21.4: one T1 and one T2 for all associations, by the shortest preferred lifetime. What
@@ -314,14 +330,14 @@ Reply6 lease_reply(const Request6& request, std::span<const Lease> leases,
             ia.t1 = t1;
             ia.t2 = t2;
         }
-        write_ia(ia, options);
+        write_association(request, std::move(ia), options);
     }
     PoolPlace place{request.subnet};
     if (!leases.empty()) place = place_of(request, leases.front());
     const auto other = std::ranges::find_if(
         leases, [&](const Lease& lease) { return lease.kind != leases.front().kind; });
     if (other != leases.end()) place.other_pool = place_of(request, *other).pool;
-    add_configured_options(request, place, leases, options);
+    add_configured_options(request, place, leases, reply.packet);
     return reply;
 }
 
@@ -329,13 +345,14 @@ Reply6 status_reply(const Request6& request, StatusCode6 code, std::string_view 
                     const std::vector<Ia>& answers) {
     Reply6 reply = answer(request, MessageType6::Reply);
     write_status({code, std::string(message)}, reply.packet.options);
-    for (const Ia& ia : answers) write_ia(ia, reply.packet.options);
+    for (const Ia& ia : answers) write_association(request, ia, reply.packet.options);
+    add_only_flexible_options(request, reply.packet);
     return reply;
 }
 
 Reply6 information_reply(const Request6& request) {
     Reply6 reply = answer(request, MessageType6::Reply);
-    add_configured_options(request, {request.subnet, nullptr}, {}, reply.packet.options);
+    add_configured_options(request, {request.subnet, nullptr}, {}, reply.packet);
     return reply;
 }
 
@@ -343,6 +360,7 @@ Reply6 registration_reply(const Request6& request) {
     Reply6 reply = answer(request, MessageType6::AddrRegReply);
     reply.packet.options.append(option6::kIaAddress,
                                 *request.packet.options.find(option6::kIaAddress));
+    add_only_flexible_options(request, reply.packet);
     return reply;
 }
 

@@ -27,6 +27,8 @@ struct Request6 final : Request {
     Bytes server_identifier;  ///< what the answer carries as option 2
     /// How many more leases the client may get. Nothing: it is far from its limit, or has none.
     std::optional<std::uint32_t> leases_left;
+    /// ignore-iaid: what the client calls its only IA_NA and its only IA_PD, which are 0 in `ias`.
+    std::optional<std::uint32_t> ignored_iaid_na, ignored_iaid_pd;
 };
 
 /// RFC 9915 §18.3.1: a SOLICIT that asks for its REPLY at once, where that is allowed.

@@ -1,6 +1,10 @@
-#include "domain/v4/flexible_options.h"
+#include "domain/clients/flexible_options.h"
+
+#include <algorithm>
+#include <utility>
 
 #include "codec/option_value.h"
+#include "codec/wire6.h"
 #include "domain/clients/classify.h"
 
 namespace leasehold {
@@ -56,21 +60,54 @@ void put_parts(const FlexibleOption& option, const std::optional<Bytes>& parts,
     options.set(option.code, out.take());
 }
 
+/// Applies the entry to the sub-options of one container. False: it changes nothing.
+bool change_parts(const FlexibleOption& option, const std::optional<Bytes>& value,
+                  OptionMap& parts) {
+    const bool was_there = parts.contains(*option.sub_code);
+    if (option.action == Action::Add ? was_there : !value && !was_there) return false;
+    parts.erase(*option.sub_code);
+    if (value) parts.append(*option.sub_code, *value);
+    return true;
+}
+
 void change_sub_option(const FlexibleOption& option, const std::optional<Bytes>& value,
-                       OptionMap& options) {
-    const auto place = place_of_parts(options, option);
+                       Packet4& reply) {
+    const auto place = place_of_parts(reply.options, option);
     if (!place && !option.changes_container) return;
-    bool was_there = false;
-    Writer out;
-    for (const SubOption& part : sub_options(place.value_or(Bytes()))) {
-        const bool same = part.code == option.sub_code;
-        was_there = was_there || same;
-        if (!same) write_sub_option(part.code, part.data, out);
+    OptionMap parts;
+    for (SubOption& part : sub_options(place.value_or(Bytes()))) {
+        parts.append(part.code, std::move(part.data));
     }
-    if (option.action == Action::Add ? was_there : !value && !was_there) return;
-    if (value) write_sub_option(*option.sub_code, *value, out);
+    if (!change_parts(option, value, parts)) return;
+    Writer out;
+    for (const Option& part : parts) write_sub_option(part.code, part.data, out);
     const bool goes = out.size() == 0 && option.changes_container;
-    put_parts(option, goes ? std::nullopt : std::optional(out.take()), options);
+    put_parts(option, goes ? std::nullopt : std::optional(out.take()), reply.options);
+}
+
+/// Option 17 stands once for each enterprise, whose number precedes the sub-options (RFC 9915
+/// §21.17).
+void change_sub_option(const FlexibleOption& option, const std::optional<Bytes>& value,
+                       Packet6& reply) {
+    if (value && value->size() > kMessageSizeMax6) return;
+    Writer out;
+    if (option.enterprise != 0) out.u32(option.enterprise);
+    const auto container = std::ranges::find_if(reply.options, [&](const Option& one) {
+        return one.code == option.code &&
+               (option.enterprise == 0 || Reader(one.data).u32() == option.enterprise);
+    });
+    const bool is_new = container == reply.options.end();
+    if (is_new && !option.changes_container) return;
+    OptionMap parts;
+    if (!is_new) parts = sub_options6(ByteView(container->data).subspan(out.size()));
+    if (!change_parts(option, value, parts)) return;
+    write_options6(parts, out);
+    OptionMap changed;
+    for (auto one = reply.options.begin(); one != reply.options.end(); ++one) {
+        if (one != container) changed.append(one->code, one->data);
+    }
+    if (!parts.empty() || !option.changes_container) changed.append(option.code, out.take());
+    reply.options = std::move(changed);
 }
 
 void change_option(const FlexibleOption& option, std::optional<Bytes> value, OptionMap& options) {
@@ -88,17 +125,15 @@ void put_relay_information_last(OptionMap& options) {
     options.set(option4::kRelayAgentInformation, std::move(data));
 }
 
-}  // namespace
-
-void change_flexible_options(const Request4& request, const OptionLayers& layers, Packet4& reply) {
+template <class Packet>
+void apply_flexible_options(const Request& request, const OptionLayers& layers, Packet& reply) {
     const Config& config = *request.config;
-    if (config.flexible_options.empty()) return;
     const ClassSet& classes = layers.classes();
     for (const FlexibleOption& option : config.flexible_options) {
         const auto is_in_class = [&](const std::string& name) { return is_in(classes, name); };
         if (!std::ranges::all_of(option.classes, is_in_class)) continue;
-        const ExpressionInput input{option.reads_answer ? reply : request.packet, request.arrival,
-                                    classes, &config.option_schema};
+        const ExpressionInput input{option.reads_answer ? reply : request.message(),
+                                    request.arrival, classes, &config.option_schema};
         std::optional<Bytes> value;
         if (option.action == Action::Remove) {
             if (!evaluate_condition(option.expression, input).value_or(false)) continue;
@@ -107,12 +142,23 @@ void change_flexible_options(const Request4& request, const OptionLayers& layers
             if (!value || layers.is_never_sent(option.code)) continue;
         }
         if (option.sub_code) {
-            change_sub_option(option, value, reply.options);
+            change_sub_option(option, value, reply);
         } else {
             change_option(option, std::move(value), reply.options);
         }
     }
+}
+
+}  // namespace
+
+void change_flexible_options(const Request& request, const OptionLayers& layers, Packet4& reply) {
+    if (request.config->flexible_options.empty()) return;
+    apply_flexible_options(request, layers, reply);
     put_relay_information_last(reply.options);
+}
+
+void change_flexible_options(const Request& request, const OptionLayers& layers, Packet6& reply) {
+    apply_flexible_options(request, layers, reply);
 }
 
 }  // namespace leasehold
