@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "config/document/value.h"
 #include "config/readers.h"
+#include "domain/overlap.h"
 
 namespace leasehold {
 namespace {
@@ -92,16 +93,6 @@ std::string units_of(std::uint8_t length) {
 }
 
 }  // namespace
-
-Prefix excluded_around(const Ip& address, std::uint8_t length, const Prefix& excluded) {
-    Bytes bytes = to_bytes(excluded.address.bytes());
-    for (std::size_t bit = 0; bit < length; ++bit) {
-        const auto mask = static_cast<std::uint8_t>(0x80U >> (bit % 8));
-        bytes[bit / 8] =
-            static_cast<std::uint8_t>((bytes[bit / 8] & ~mask) | (address.bytes()[bit / 8] & mask));
-    }
-    return {*Ip::from_bytes(bytes), excluded.length};
-}
 
 bool PoolReader::Units::leaves_out(const Units& addresses) const {
     if (!excluded || addresses.length != kAddressLength6) return false;

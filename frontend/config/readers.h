@@ -67,10 +67,6 @@ class ReservationReader {
 /// are read.
 void keep_reserved(Config& config);
 
-/// Routers leave a part of their prefix to the link to them (RFC 6603). Of the prefix of this
-/// length that has the address, it is where `excluded` is in another one.
-Prefix excluded_around(const Ip& address, std::uint8_t length, const Prefix& excluded);
-
 /// pools and pd-pools of subnets.
 class PoolReader {
   public:

@@ -6,6 +6,7 @@
 
 #include "config/document/value.h"
 #include "config/readers.h"
+#include "domain/overlap.h"
 
 namespace leasehold {
 namespace {
@@ -89,9 +90,51 @@ void add_touched(const Pool& pool, const std::vector<IpRange>& reserved,
     }
 }
 
+/// Tells each subnet which of its addresses lie in a part that a router leaves out of its prefix.
+void find_excluded_links(Config& config) {
+    std::vector<ExcludedLink> reserved;
+    for (const Reservation& host : config.reservations.all()) {
+        for (std::size_t i = 0; i < host.excluded.size(); ++i) {
+            if (host.excluded[i]) reserved.push_back({host.prefixes[i], *host.excluded[i]});
+        }
+    }
+    sort_links(reserved);
+    std::vector<const Pool*> delegating;
+    for (const Subnet& subnet : config.subnets) {
+        for (const Pool& pool : subnet.pd_pools) {
+            if (pool.excluded) delegating.push_back(&pool);
+        }
+    }
+    const auto last_of_pool = [](const Pool* pool) { return pool->range.last; };
+    std::ranges::sort(delegating, {}, last_of_pool);
+    for (Subnet& subnet : config.subnets) {
+        std::vector<ExcludedLink>& links = subnet.excluded_links;
+        const Prefix& prefix = subnet.prefix;
+        if (const ExcludedLink* around = link_near(reserved, prefix.address)) {
+            links.push_back(*around);
+        }
+        auto inside = std::ranges::lower_bound(
+            reserved, prefix.address, {},
+            [](const ExcludedLink& each) { return each.delegated.address; });
+        for (; inside != reserved.end() && prefix.contains(inside->delegated.address); ++inside) {
+            links.push_back(*inside);
+        }
+        for (const Pool& pool : subnet.pools) {
+            const Ip& first = pool.range.first;
+            const auto over = std::ranges::lower_bound(delegating, first, {}, last_of_pool);
+            if (over == delegating.end() || !(*over)->range.contains(first)) continue;
+            const std::uint8_t length = (*over)->length();
+            links.push_back({network_around(first, length),
+                             excluded_around(first, length, *(*over)->excluded)});
+        }
+        sort_links(links);
+    }
+}
+
 }  // namespace
 
 void keep_reserved(Config& config) {
+    if (config.family == Family::V6) find_excluded_links(config);
     const auto addresses = addresses_in(config.reservations);
     const auto delegated = delegated_in(config.reservations);
     const auto everything = all_in(config.reservations);

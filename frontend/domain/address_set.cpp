@@ -32,11 +32,13 @@ void AddressSet::add(const IpRange& range) {
     ranges_.erase(std::next(first), end);
 }
 
+const IpRange* AddressSet::range_at(const Ip& address) const {
+    const auto found = std::ranges::lower_bound(ranges_, address, {}, &IpRange::last);
+    return found != ranges_.end() && found->first <= address ? &*found : nullptr;
+}
+
 bool AddressSet::contains(const Ip& address) const {
-    if (!address.is_v4()) {
-        const auto found = std::ranges::lower_bound(ranges_, address, {}, &IpRange::last);
-        return found != ranges_.end() && found->first <= address;
-    }
+    if (!address.is_v4()) return range_at(address) != nullptr;
     if (blocks_.empty()) return false;
     const std::uint32_t index = address.number() % kBlockSize;
     const Words* words = block(address.number() / kBlockSize);

@@ -21,6 +21,8 @@ class AddressSet {
     /// Of IPv6 (checked). In ascending order it is quick.
     void add(const IpRange& range);
     bool contains(const Ip& address) const;
+    /// The range of the set that contains this IPv6 address, or nullptr.
+    const IpRange* range_at(const Ip& address) const;
     bool empty() const { return blocks_.empty() && ranges_.empty(); }
     /// The bits of the block of an address (its number / kBlockSize); nullptr: none of it is in the
     /// set.

@@ -90,6 +90,13 @@ inline Pool without_options(const Pool& pool) {
     return bare;
 }
 
+/// RFC 6603: a link that a router leaves out of its delegated prefix. Other clients may lease
+/// addresses there.
+struct ExcludedLink {
+    Prefix delegated, link;
+    bool operator==(const ExcludedLink&) const = default;
+};
+
 /// Is an address pinged before it is offered (ping_check.h)?
 struct PingCheck {
     bool enabled = false;
@@ -141,6 +148,9 @@ struct Subnet {
     AddressSet reserved;
     /// What a router or this host has, and is in a pool all the same: only for whom it is reserved.
     AddressSet used;
+    /// The links in this subnet that reservations of the file or pd-pools exclude, in the order of
+    /// their delegated prefixes.
+    std::vector<ExcludedLink> excluded_links = {};
     /// Index of the relationship (Config::high_availability) whose servers share its clients.
     /// Nothing: without `high-availability` all frontends do; with several relationships, and no
     /// ha-server-name in its user-context, this frontend answers for itself.

@@ -1,5 +1,8 @@
 #include "domain/overlap.h"
 
+#include <array>
+#include <iterator>
+
 namespace leasehold {
 
 bool is_in_way(const Prefix& taken, const Claim& claim) {
@@ -23,6 +26,40 @@ std::vector<Prefix> prefixes_around(const Prefix& inner) {
         larger.push_back({*Ip::from_bytes(bytes), static_cast<std::uint8_t>(bit)});
     }
     return larger;
+}
+
+Prefix network_around(const Ip& address, std::uint8_t length) {
+    std::array<std::uint8_t, 16> bytes{};
+    const ByteView given = address.bytes();
+    std::ranges::copy(given.first(length / 8U), bytes.begin());
+    if (const unsigned bits = length % 8U; bits != 0) {
+        bytes[length / 8U] = static_cast<std::uint8_t>(given[length / 8U] & (0xff00U >> bits));
+    }
+    return {*Ip::from_bytes(bytes), length};
+}
+
+Prefix excluded_around(const Ip& address, std::uint8_t length, const Prefix& excluded) {
+    Bytes bytes = to_bytes(excluded.address.bytes());
+    for (std::size_t bit = 0; bit < length; ++bit) {
+        const auto mask = static_cast<std::uint8_t>(0x80U >> (bit % 8));
+        bytes[bit / 8] =
+            static_cast<std::uint8_t>((bytes[bit / 8] & ~mask) | (address.bytes()[bit / 8] & mask));
+    }
+    return {*Ip::from_bytes(bytes), excluded.length};
+}
+
+static const Ip& first_delegated(const ExcludedLink& each) { return each.delegated.address; }
+
+void sort_links(std::vector<ExcludedLink>& links) {
+    std::ranges::stable_sort(links, {}, first_delegated);
+    links.erase(std::unique(links.begin(), links.end()), links.end());
+}
+
+const ExcludedLink* link_near(std::span<const ExcludedLink> links, const Ip& address) {
+    const auto behind = std::ranges::upper_bound(links, address, {}, first_delegated);
+    if (behind == links.begin()) return nullptr;
+    const ExcludedLink& found = *std::prev(behind);
+    return found.delegated.contains(address) ? &found : nullptr;
 }
 
 }  // namespace leasehold

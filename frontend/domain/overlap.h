@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <map>
+#include <span>
 #include <vector>
 
 #include "domain/exchange.h"
@@ -21,6 +22,18 @@ bool is_in_way(const Prefix& taken, const Claim& claim);
 /// The larger prefixes that this one lies in, unless they begin where it does: the longest of those
 /// that begin at one address.
 std::vector<Prefix> prefixes_around(const Prefix& inner);
+
+/// The prefix of this length that contains the IPv6 address.
+Prefix network_around(const Ip& address, std::uint8_t length);
+
+/// RFC 6603: the excluded part of the prefix of this length that contains the address. `excluded`
+/// is the same part of any other such prefix.
+Prefix excluded_around(const Ip& address, std::uint8_t length, const Prefix& excluded);
+
+/// Puts links into the order that link_near() needs.
+void sort_links(std::vector<ExcludedLink>& links);
+/// The link whose delegated prefix contains the address, or nullptr.
+const ExcludedLink* link_near(std::span<const ExcludedLink> links, const Ip& address);
 
 /// Can two clients, or two associations of one, not have both?
 inline bool are_in_each_others_way(const Claim& one, const Claim& other) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/hash.h"
+#include "domain/overlap.h"
 
 namespace leasehold {
 namespace {
@@ -39,7 +40,7 @@ Share first_searched(const ProbeWish& wish) {
 std::uint64_t PoolView::size_of(std::span<const Pool> pools) const {
     std::uint64_t total = 0;
     for (const Pool& pool : pools) {
-        if (numbers_.first_of(pool)) total += pool.size();
+        if (counts(pool)) total += pool.size();
     }
     return total;
 }
@@ -49,7 +50,7 @@ std::optional<std::uint64_t> PoolView::position_of(std::span<const Pool> pools,
                                                    const Ip& address) const {
     std::uint64_t base = 0;
     for (const Pool& pool : pools) {
-        if (!numbers_.first_of(pool)) continue;
+        if (!counts(pool)) continue;
         if (const auto index = pool.index_of(address)) return base + *index;
         base += pool.size();
     }
@@ -81,22 +82,31 @@ void PoolView::set_back(DatabaseTime now) {
 
 bool PoolView::serve(std::span<const Subnet> subnets) {
     const bool changed = numbers_.serve(subnets);
-    if (changed) taken_ = {};
+    if (changed) {
+        taken_ = {};
+        misfits_ = {};
+    }
     return changed;
 }
 
 void PoolView::learn(const Lease& row) {
     leases_seen_.learn(row);
     declines_.learn(row, now_);
-    const auto known = numbers_.of(row.address);
-    if (!known) return;
-    const std::uint32_t number = *known;
+    const DatabaseTime free_at = free_from(row, now_, kSkewMargin);
+    const Prefix space = space_of(row);
+    const bool is_misfit = !row.address.is_v4() && free_at > now_ && numbers_.is_misfit(space);
+    if (!is_misfit || misfits_.at(row.address) != space) forget_misfit(row.address);
+    numbers_.for_each_at(row.address,
+                         [&](std::uint32_t number) { learn_unit(number, row, free_at); });
+    if (is_misfit && misfits_.add(space)) mark_misfit(space, true);
+}
+
+void PoolView::learn_unit(std::uint32_t number, const Lease& row, DatabaseTime free_at) {
     if (taken_.freed_after(number, row.changed_at)) return;
     if (row.address.is_v4()) {
         leases_.learn(row);
         written_offers_.learn(row);
     }
-    const DatabaseTime free_at = free_from(row, now_, kSkewMargin);
     if (free_at <= now_) {
         // From the future: the clock was set back since.
         taken_.note_freed(number, std::min(row.changed_at, now_));
@@ -106,92 +116,154 @@ void PoolView::learn(const Lease& row) {
     if (taken_.take(number, free_at)) held_offers_.let_go(row.address, row.owner, now_);
 }
 
+void PoolView::mark_misfit(const Prefix& lease, bool taken) {
+    for (const UnitNumbers::Run& run : numbers_.prefixes_taken_by(lease)) {
+        // A search passes a larger lease in one step, and a pool has room for few of them.
+        if (run.size > TakenAddresses::kBlockSize) continue;
+        for (std::uint32_t i = 0; i < run.size; ++i) {
+            if (taken) {
+                taken_.take(run.first + i, DatabaseTime::never());
+            } else {
+                taken_.free(run.first + i);
+            }
+        }
+    }
+}
+
+void PoolView::forget_misfit(const Ip& address) {
+    const auto known = misfits_.at(address);
+    if (!known) return;
+    misfits_.remove(address);
+    mark_misfit(*known, false);
+}
+
 void PoolView::mark_free(const Ip& address) {
     if (address.is_v4()) {
         leases_.forget(address);
         written_offers_.settle(address);
     }
-    if (const auto number = numbers_.of(address)) taken_.free(*number);
+    forget_misfit(address);
+    numbers_.for_each_at(address, [&](std::uint32_t number) { taken_.free(number); });
 }
 
 bool PoolView::believed_taken(const Ip& address) const {
-    const auto number = numbers_.of(address);
-    return number && taken_.contains(*number, now_);
+    bool taken = false;
+    numbers_.for_each_at(
+        address, [&](std::uint32_t number) { taken = taken || taken_.contains(number, now_); });
+    return taken;
+}
+
+std::optional<Ip> PoolView::behind_obstacle(const Prefix& unit, const Probing& probing) const {
+    if (const IpRange* kept = probing.reserved.range_at(unit.address)) {
+        return network_around(kept->last, unit.length).address.plus_prefixes(1, unit.length);
+    }
+    return misfits_.next_unit_behind(unit, probing.links);
+}
+
+void PoolView::search_pool(const Pool& pool, std::uint32_t first, std::uint64_t from,
+                           std::uint64_t to, Probing& probing) const {
+    // The bitmaps of reserved addresses are of IPv4.
+    const bool is_v4 = pool.range.first.is_v4();
+    for (std::uint64_t index = from; index < to && !probing.done();) {
+        const auto number = taken_.next_free(static_cast<std::uint32_t>(first + index),
+                                             static_cast<std::uint32_t>(first + (to - 1)),
+                                             is_v4 ? probing.reserved : kNone, now_);
+        if (!number) return;
+        const Ip address = is_v4 ? Ip::v4(*number) : pool.at(*number - first);
+        const auto next = is_v4 ? std::nullopt : behind_obstacle({address, pool.length()}, probing);
+        if (next) {
+            if (*next <= address) return;  // the end of the address space
+            index = next->prefixes_from(pool.range.first, pool.length());
+            continue;
+        }
+        if (!held_offers_.held_for_other(address, probing.owner_hash, now_)) {
+            probing.found.push_back(address);
+        }
+        index = std::uint64_t{*number} - first + 1;
+    }
 }
 
 void PoolView::search(std::span<const Pool> pools, std::uint64_t from, std::uint64_t to,
-                      std::uint64_t owner_hash, std::size_t count, const AddressSet& reserved,
-                      std::vector<Ip>& found) const {
+                      Probing& probing) const {
     std::uint64_t base = 0;
     for (const Pool& pool : pools) {
-        const auto numbered = numbers_.first_of(pool);
-        if (!numbered) continue;
-        const std::uint64_t size = pool.size(), first = *numbered;
-        const std::uint64_t begin = std::max(from, base), end = std::min(to, base + size);
-        // The bitmaps of reserved addresses are of IPv4.
-        const bool is_v4 = pool.range.first.is_v4();
-        std::uint64_t position = begin;
-        while (position < end && found.size() < count) {
-            const auto number =
-                taken_.next_free(static_cast<std::uint32_t>(first + (position - base)),
-                                 static_cast<std::uint32_t>(first + (end - 1 - base)),
-                                 is_v4 ? reserved : kNone, now_);
-            if (!number) break;
-            const Ip address = is_v4 ? Ip::v4(*number) : pool.at(*number - first);
-            const bool kept = !is_v4 && reserved.contains(address);
-            if (!kept && !held_offers_.held_for_other(address, owner_hash, now_)) {
-                found.push_back(address);
-            }
-            position = base + (*number - first) + 1;
-        }
-        base += size;
+        if (probing.done() || to <= base) return;
+        const UnitNumbers::Run run = numbers_.of(pool);
+        if (run.size != pool.size()) continue;
+        search_pool(pool, run.first, std::max(from, base) - base, std::min(to - base, run.size),
+                    probing);
+        base += run.size;
     }
 }
 
 std::vector<Ip> PoolView::probes(std::span<const Pool> pools, const Bytes& owner,
                                  const ProbeWish& wish, const AddressSet& reserved) const {
-    std::vector<Ip> found;
+    Probing probing{hash64(owner, HashSeed::Probe), wish.count, reserved, wish.links};
     const Share share = first_searched(wish);
     const std::uint64_t total = size_of(pools);
-    const std::uint64_t owner_hash = hash64(owner, HashSeed::Probe);
     // 2^64 divided by the golden ratio: later turns start far from the earlier ones, so that those
     // who lost one race do not meet in the next.
-    const std::uint64_t start = owner_hash + wish.turn * 0x9e3779b97f4a7c15ULL;
+    const std::uint64_t start = probing.owner_hash + wish.turn * 0x9e3779b97f4a7c15ULL;
     const auto search_around = [&](std::uint64_t from, std::uint64_t to) {
         if (from == to) return;
         const std::uint64_t middle = from + start % (to - from);
-        search(pools, middle, to, owner_hash, wish.count, reserved, found);
-        search(pools, from, middle, owner_hash, wish.count, reserved, found);
+        search(pools, middle, to, probing);
+        search(pools, from, middle, probing);
     };
     const Slice own(total, share);
     search_around(own.begin, own.reserve);
     search_around(own.reserve, own.end);
     for (const bool reserves : {true, false}) {
-        for (std::uint32_t i = 1; i < share.parts && found.size() < wish.count; ++i) {
+        for (std::uint32_t i = 1; i < share.parts && !probing.done(); ++i) {
             const Slice other(total, {(share.part + i) % share.parts, share.parts});
             search_around(reserves ? other.reserve : other.begin,
                           reserves ? other.end : other.reserve);
         }
     }
-    try_sparse(pools, start, owner_hash, wish.count, reserved, found);
-    return found;
+    try_sparse(pools, start, probing);
+    return std::move(probing.found);
 }
 
 void PoolView::try_sparse(std::span<const Pool> pools, std::uint64_t start,
-                          std::uint64_t owner_hash, std::size_t count, const AddressSet& reserved,
-                          std::vector<Ip>& found) const {
+                          Probing& probing) const {
+    std::vector<Ip>& found = probing.found;
     for (const Pool& pool : pools) {
-        if (found.size() >= count) return;
-        if (pool.range.first.is_v4() || numbers_.first_of(pool)) continue;
+        if (probing.done()) return;
+        if (counts(pool)) continue;
         // Next to nothing of it is taken: as many tries as addresses are wanted will do.
-        for (std::uint64_t i = found.size(); i < count; ++i) {
+        for (std::uint64_t i = found.size(); i < probing.count; ++i) {
             const std::array<std::uint64_t, 2> seed{start, i};
             const auto* bytes = reinterpret_cast<const std::uint8_t*>(seed.data());
-            const Ip address = pool.at(hash64({bytes, sizeof seed}, HashSeed::Probe) % pool.size());
-            if (reserved.contains(address)) continue;
-            if (!held_offers_.held_for_other(address, owner_hash, now_)) found.push_back(address);
+            const auto unit =
+                random_unit(pool, hash64({bytes, sizeof seed}, HashSeed::Probe), probing);
+            if (!unit) break;
+            if (held_offers_.held_for_other(*unit, probing.owner_hash, now_)) continue;
+            if (std::ranges::find(found, *unit) == found.end()) found.push_back(*unit);
         }
     }
+}
+
+std::optional<Ip> PoolView::random_unit(const Pool& pool, std::uint64_t random,
+                                        const Probing& probing) const {
+    constexpr unsigned kObstaclesMax = 4096;
+    const std::uint8_t length = pool.length();
+    Ip unit = pool.at(random % pool.size());
+    unsigned passed = 0;
+    bool wrapped = false;
+    while (const auto next = behind_obstacle({unit, length}, probing)) {
+        const bool at_end = *next <= unit || pool.range.last < *next;
+        if (++passed > kObstaclesMax || (at_end && wrapped)) return std::nullopt;
+        wrapped = wrapped || at_end;
+        unit = at_end ? pool.range.first : *next;
+    }
+    if (passed == 0) return unit;
+    // Many clients arrive at the unit behind a large obstacle. Spread them over the gap there.
+    for (const unsigned bits : {32U, 24U, 16U, 12U, 8U, 4U}) {
+        const Ip further = unit.plus_prefixes(random >> (64 - bits), length);
+        const bool in_pool = unit <= further && further <= pool.range.last;
+        if (in_pool && !behind_obstacle({further, length}, probing)) return further;
+    }
+    return unit;
 }
 
 bool PoolView::contested(std::span<const Pool> pools, const Ip& address, Share share,
@@ -203,15 +275,20 @@ bool PoolView::contested(std::span<const Pool> pools, const Ip& address, Share s
     // What others have taken of it lately is not known yet.
     const auto enough = static_cast<std::size_t>(
         std::clamp<std::uint64_t>((own.end - own.reserve) / 2, 1, kReserveEnough));
-    std::vector<Ip> left;
-    search(pools, own.reserve, own.end, 0, enough, reserved, left);
-    return left.size() < enough;
+    Probing left{0, enough, reserved, {}};
+    search(pools, own.reserve, own.end, left);
+    return !left.done();
 }
 
 std::optional<Ip> PoolView::take_over_hold(std::span<const Pool> pools, const Bytes& owner,
-                                           Duration length, const AddressSet& reserved) {
+                                           Duration length, const AddressSet& reserved,
+                                           std::span<const ExcludedLink> links) {
     const auto oldest = held_offers_.oldest([&](const Ip& address) {
-        return position_of(pools, address) && !believed_taken(address) &&
+        const auto gives = [&](const Pool& pool) {
+            return pool.index_of(address) && counts(pool) &&
+                   !misfits_.next_unit_behind({address, pool.length()}, links);
+        };
+        return std::ranges::any_of(pools, gives) && !believed_taken(address) &&
                !reserved.contains(address);
     });
     if (oldest) held_offers_.hold(*oldest, owner, now_ + length);

@@ -22,6 +22,7 @@
 #include "domain/pools/held_offers.h"
 #include "domain/pools/known_leases.h"
 #include "domain/pools/leases_seen.h"
+#include "domain/pools/misfit_leases.h"
 #include "domain/pools/recent_declines.h"
 #include "domain/pools/search_times.h"
 #include "domain/pools/taken_addresses.h"
@@ -32,9 +33,10 @@ namespace leasehold {
 
 /// Which probes are wanted.
 struct ProbeWish {
-    std::size_t count = 1;  ///< at most
-    std::size_t turn = 0;   ///< each starts elsewhere
-    Share share = {};       ///< of the pools, what this frontend tries first
+    std::size_t count = 1;                     ///< at most
+    std::size_t turn = 0;                      ///< each starts elsewhere
+    Share share = {};                          ///< of the pools, what this frontend tries first
+    std::span<const ExcludedLink> links = {};  ///< free although a delegated prefix covers them
 };
 
 class PoolView {
@@ -55,13 +57,19 @@ class PoolView {
 
     /// Learns a row of the store: taken until it may be claimed by others, or free. What was read
     /// before the address was freed may be told after it: that row is passed over, since nothing
-    /// but a search of the whole pool would mend it.
+    /// but a search of the whole pool would mend it. An IPv6 row takes every unit that it overlaps.
     void learn(const Lease& row);
     /// The address stands free: there is no row, or one that anybody may claim.
     void mark_free(const Ip& address);
     bool believed_taken(const Ip& address) const;
-    /// Is what it knows of the pool's addresses complete? Not of sparse ones (unit_numbers.h).
-    bool counts(const Pool& pool) const { return numbers_.first_of(pool).has_value(); }
+    /// How many of the pool's units, from the first on, the view keeps track of: all of them,
+    /// unless the pool is sparse (unit_numbers.h).
+    std::uint64_t counted_in(const Pool& pool) const { return numbers_.of(pool).size; }
+    /// Where the IPv6 rows of this kind begin that the view needs to learn; nullopt: it needs none.
+    std::optional<IpRange> range_of_leases(LeaseKind kind) const {
+        return numbers_.range_of_leases(kind);
+    }
+    const MisfitLeases& misfits() const { return misfits_; }
 
     HeldOffers& held_offers() { return held_offers_; }
     const HeldOffers& held_offers() const { return held_offers_; }
@@ -90,7 +98,8 @@ class PoolView {
     /// and not believed taken is from now on held for `owner`, and so among its probes. nullopt:
     /// there is none. Not one of `reserved`.
     std::optional<Ip> take_over_hold(std::span<const Pool> pools, const Bytes& owner,
-                                     Duration length, const AddressSet& reserved = {});
+                                     Duration length, const AddressSet& reserved = {},
+                                     std::span<const ExcludedLink> links = {});
     /// After that: WrittenOffers::share(). The address is held for `owner` from now on, but not
     /// among its probes.
     std::optional<Ip> share_written_offer(std::span<const Pool> pools, const Bytes& owner,
@@ -101,14 +110,35 @@ class PoolView {
     static constexpr Duration kSetbackMin = kSkewMargin;
 
   private:
-    /// Appends what [from, to) of the pools has, laid end to end, until `found` has `count`.
-    void search(std::span<const Pool> pools, std::uint64_t from, std::uint64_t to,
-                std::uint64_t owner_hash, std::size_t count, const AddressSet& reserved,
-                std::vector<Ip>& found) const;
+    /// One search for free units, and what it has found so far.
+    struct Probing {
+        std::uint64_t owner_hash;
+        std::size_t count;
+        const AddressSet& reserved;
+        std::span<const ExcludedLink> links;
+        std::vector<Ip> found = {};
 
-    /// Appends addresses of those pools that are too large to be counted.
-    void try_sparse(std::span<const Pool> pools, std::uint64_t start, std::uint64_t owner_hash,
-                    std::size_t count, const AddressSet& reserved, std::vector<Ip>& found) const;
+        bool done() const { return found.size() >= count; }
+    };
+
+    void learn_unit(std::uint32_t number, const Lease& row, DatabaseTime free_at);
+    /// Marks the prefixes that a misfit overlaps, so that searches pass them 64 at a time.
+    void mark_misfit(const Prefix& lease, bool taken);
+    void forget_misfit(const Ip& address);
+
+    /// If the IPv6 unit is reserved, or a misfit overlaps it: the next unit that may be free.
+    std::optional<Ip> behind_obstacle(const Prefix& unit, const Probing& probing) const;
+    /// Searches the positions [from, to) of the counted pools, laid end to end.
+    void search(std::span<const Pool> pools, std::uint64_t from, std::uint64_t to,
+                Probing& probing) const;
+    /// Searches the units [from, to) of one pool, whose numbers begin with `first`.
+    void search_pool(const Pool& pool, std::uint32_t first, std::uint64_t from, std::uint64_t to,
+                     Probing& probing) const;
+    /// Tries units at random in those pools that are too large to be counted.
+    void try_sparse(std::span<const Pool> pools, std::uint64_t start, Probing& probing) const;
+    std::optional<Ip> random_unit(const Pool& pool, std::uint64_t random,
+                                  const Probing& probing) const;
+    bool counts(const Pool& pool) const { return counted_in(pool) == pool.size(); }
     std::uint64_t size_of(std::span<const Pool> pools) const;
     std::optional<std::uint64_t> position_of(std::span<const Pool> pools, const Ip& address) const;
 
@@ -117,6 +147,7 @@ class PoolView {
     unsigned setbacks_ = 0;
     std::optional<ClockOffset> offset_min_;  ///< of the database's clock, at least
     TakenAddresses taken_;
+    MisfitLeases misfits_;
     HeldOffers held_offers_;
     WrittenOffers written_offers_;
     KnownLeases leases_;

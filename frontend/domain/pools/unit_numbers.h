@@ -1,8 +1,8 @@
 #pragma once
-// Numbers for what pools give away, so that the pools of both families are searched by the same
-// bitmaps. An IPv4 address is its own number. The IPv6 pools that give up to kCountedMax addresses
-// or prefixes are numbered when they are served. Larger ones are sparse: they have no numbers, cost
-// no memory, and whoever needs an address there tries one at random.
+// Numbers the units of pools (their addresses, or their prefixes), so that one kind of bitmap
+// serves both families. An IPv4 address is its own number. IPv6 pools of up to kCountedMax units
+// are numbered when they are served, and pools that overlap share their numbers. Larger pools are
+// sparse: they have no numbers and cost no memory, and a frontend tries their units at random.
 
 #include <cstdint>
 #include <optional>
@@ -17,24 +17,57 @@ class UnitNumbers {
   public:
     static constexpr std::uint64_t kCountedMax = std::uint64_t{1} << 24U;
 
-    /// The pools of these subnets are served from now on. True: numbers have changed.
-    bool serve(std::span<const Subnet> subnets);
-    /// Nothing: it has no number.
-    std::optional<std::uint32_t> of(const Ip& address) const;
-    /// The number of the first that the pool gives; nothing: it is sparse.
-    std::optional<std::uint32_t> first_of(const Pool& pool) const;
-
-  private:
-    struct Numbered {
-        IpRange range;
-        std::uint8_t length = 128;
+    /// Consecutive numbers.
+    struct Run {
         std::uint32_t first = 0;
-        bool operator==(const Numbered&) const = default;
+        std::uint64_t size = 0;
     };
 
-    const Numbered* holding(const Ip& address) const;
+    /// Serves the pools of these subnets from now on. Returns true if they have changed.
+    bool serve(std::span<const Subnet> subnets);
+    /// The numbers of the pool's units, from its first unit on. A sparse pool has none, or fewer
+    /// than it has units.
+    Run of(const Pool& pool) const;
+    /// Calls `use` with the number of each unit that begins at the address.
+    template <class Use>
+    void for_each_at(const Ip& address, Use use) const {
+        if (address.is_v4()) return use(address.number());
+        for (const Layer& layer : layers_) {
+            if (const auto number = layer.number_at(address)) use(*number);
+        }
+    }
 
-    std::vector<Numbered> pools_;  ///< ascending
+    /// Does the lease overlap a unit of some pool without being that unit?
+    bool is_misfit(const Prefix& lease) const;
+    /// The numbers of the prefixes that such a lease overlaps.
+    std::vector<Run> prefixes_taken_by(const Prefix& lease) const;
+    /// The range in which IPv6 leases of this kind may begin if they take a numbered unit or are
+    /// misfits; nullopt if there can be none.
+    std::optional<IpRange> range_of_leases(LeaseKind kind) const;
+
+  private:
+    /// One pool, or several that overlap.
+    struct Stretch {
+        IpRange range;
+        std::optional<Prefix> excluded;  ///< as in Pool
+        std::uint32_t first = 0;         ///< its first number, if it is numbered
+        bool operator==(const Stretch&) const = default;
+    };
+    /// The pools whose units have one length. Both lists ascend, without overlaps.
+    struct Layer {
+        std::uint8_t length = 128;
+        std::vector<Stretch> all, numbered;
+
+        std::optional<std::uint32_t> number_at(const Ip& address) const;
+        bool is_misfit(const Prefix& lease) const;
+        bool operator==(const Layer&) const = default;
+    };
+
+    static void merge(std::vector<Stretch>& stretches);
+    /// The first stretch that ends at or after the address, and those that follow it.
+    static std::span<const Stretch> from(const std::vector<Stretch>& stretches, const Ip& address);
+
+    std::vector<Layer> layers_;
 };
 
 }  // namespace leasehold

@@ -21,6 +21,11 @@ void order_by_length(std::vector<Pool>& pools, std::uint8_t wish) {
     });
 }
 
+bool is_reserved_for(const Request6& request, std::size_t index, const Ip& address) {
+    const std::vector<Prefix> reserved = reserved_for(request, index);
+    return std::ranges::find(reserved, address, &Prefix::address) != reserved.end();
+}
+
 }  // namespace
 
 std::vector<Ip> candidates6(const Request6& request, std::size_t index, const PoolView& view,
@@ -64,7 +69,10 @@ std::vector<Ip> candidates6(const Request6& request, std::size_t index, const Po
             std::ranges::adjacent_find(pools, std::ranges::not_equal_to{}, &Pool::length);
         const bool apart = other_length != pools.end();
         for (std::size_t i = 0; i < pools.size() && found < count; i += apart ? 1 : pools.size()) {
-            const ProbeWish probe{.count = count - found, .turn = attempt, .share = share};
+            const ProbeWish probe{.count = count - found,
+                                  .turn = attempt,
+                                  .share = share,
+                                  .links = request.links_in(*open.subnet)};
             const auto some = pools.subspan(i, apart ? 1 : pools.size());
             for (const Ip& address : view.probes(some, owner, probe, open.subnet->reserved)) {
                 add(address);
@@ -73,6 +81,23 @@ std::vector<Ip> candidates6(const Request6& request, std::size_t index, const Po
         }
     }
     return candidates;
+}
+
+std::vector<Ip> overlapped_candidates(const Request6& request, std::size_t index,
+                                      const Grant& grant, const PoolView& view) {
+    if (view.misfits().empty() || !asks_for_leases(request)) return {};
+    std::vector<Ip> overlapped = grant.question.candidates;
+    const Lease* own = own_row(request, index, grant.facts);
+    if (own != nullptr) overlapped.push_back(own->address);
+    std::erase_if(overlapped, [&](const Ip& address) {
+        // The lease in the way may be the client's own, which goes on or makes room.
+        if (own != nullptr && own->address == address && is_live(*own, grant.facts)) return true;
+        const PoolPlace place = place_of(request, grant.question.kind, address);
+        return place.pool == nullptr || is_reserved_for(request, index, address) ||
+               !view.misfits().next_unit_behind({address, place.pool->length()},
+                                                request.links_in(*place.subnet));
+    });
+    return overlapped;
 }
 
 }  // namespace leasehold

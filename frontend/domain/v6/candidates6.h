@@ -10,4 +10,9 @@ namespace leasehold {
 std::vector<Ip> candidates6(const Request6& request, std::size_t index, const PoolView& view,
                             unsigned attempt, Share share);
 
+/// The candidates, and the client's former address, that overlap a lease which the view knows.
+/// The facts do not show such a lease, because it begins at another address.
+std::vector<Ip> overlapped_candidates(const Request6& request, std::size_t index,
+                                      const Grant& grant, const PoolView& view);
+
 }  // namespace leasehold

@@ -135,6 +135,9 @@ std::optional<Prefix> prefix_around(const Request6& request, const Ip& address) 
         }
     }
     for (const std::uint32_t id : ids_of_network(*request.subnet, *request.config)) {
+        const ExcludedLink* near =
+            link_near(request.links_in(*request.config->subnet(id)), address);
+        if (near != nullptr && near->link.contains(address)) return near->delegated;
         for (const Pool& pool : request.config->subnet(id)->pd_pools) {
             if (!pool.excluded || !pool.range.contains(address)) continue;
             const Ip first = pool.at(address.prefixes_from(pool.range.first, pool.length()));

@@ -2,6 +2,7 @@
 // A client's DHCPv6 message, read once: Request with what only this family has.
 
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "codec/ia.h"
@@ -29,6 +30,14 @@ struct Request6 final : Request {
     std::optional<std::uint32_t> leases_left;
     /// ignore-iaid: what the client calls its only IA_NA and its only IA_PD, which are 0 in `ias`.
     std::optional<std::uint32_t> ignored_iaid_na, ignored_iaid_pd;
+    /// Once hosts databases have told of excluded links: those, and the ones of the subnets.
+    std::vector<ExcludedLink> excluded_links;
+
+    /// The links in a subnet of its network where the client may lease addresses, although a
+    /// delegated prefix covers them.
+    std::span<const ExcludedLink> links_in(const Subnet& open) const {
+        return excluded_links.empty() ? open.excluded_links : excluded_links;
+    }
 };
 
 /// RFC 9915 §18.3.1: a SOLICIT that asks for its REPLY at once, where that is allowed.

@@ -35,7 +35,7 @@ Housekeeping::Housekeeping(ReconnectingStore store, std::vector<ServedFamily> se
     for (const ServedFamily& each : served_) {
         views_.push_back(&each.view);
         for (const LeaseKind kind : kinds_of(each.view.family())) {
-            kept_.push_back({kind, &each.config, &each.view});
+            kept_.push_back({kind, &each.view});
         }
     }
 }
@@ -45,18 +45,8 @@ Housekeeping::Housekeeping(ReconnectingStore store, std::vector<ServedFamily> se
 /// which the database takes long to pass over.
 std::optional<LeaseFilter> Housekeeping::Kept::filter() const {
     if (kind == LeaseKind::V4) return LeaseFilter{kind, {}, {}};
-    std::optional<IpRange> range;
-    const auto served = config->current();
-    view->with([&](const PoolView& known) {
-        for (const Subnet& subnet : served->subnets) {
-            for (const Pool& pool : subnet.pools_of(kind)) {
-                if (!known.counts(pool)) continue;
-                if (!range) range = pool.range;
-                range->first = std::min(range->first, pool.range.first);
-                range->last = std::max(range->last, pool.range.last);
-            }
-        }
-    });
+    const auto range =
+        view->with([&](const PoolView& known) { return known.range_of_leases(kind); });
     if (!range) return std::nullopt;
     return LeaseFilter{kind, {}, range};
 }

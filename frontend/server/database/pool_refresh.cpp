@@ -1,7 +1,10 @@
 #include "server/database/pool_refresh.h"
 
 #include <algorithm>
+#include <limits>
+#include <utility>
 
+#include "domain/overlap.h"
 #include "server/runtime/family_names.h"
 
 namespace leasehold {
@@ -18,32 +21,19 @@ Lease after(Lease row, const Change& change, DatabaseTime now) {
     return row;
 }
 
-/// Tells the view of one page; `next` is the first that the pool gives and that is not yet
-/// accounted for. Returns how many stand free.
-std::size_t learn_page(PoolView& view, const Page<Lease>& page, const Pool& pool, Ip& next) {
-    std::size_t free = 0;
-    const std::uint8_t length = pool.length();
-    const Ip last = pool.at(pool.size() - 1);
-    const auto mark_free_before = [&](const Ip& end) {
-        for (; next < end && free < kRefreshFreeEnough; next = next.plus_prefixes(1, length)) {
-            view.mark_free(next);
-            ++free;
-        }
-    };
-    for (const Lease& row : page.rows) {
-        mark_free_before(row.address);
-        view.learn(row);
-        if (may_claim(row, {}, view.now(), kSkewMargin)) ++free;
-        next = pool.at(row.address.prefixes_from(pool.range.first, length) + 1);
-    }
-    if (page.last) {
-        mark_free_before(last);
-        if (next == last && free < kRefreshFreeEnough) {
-            view.mark_free(next);
-            ++free;
-        }
-    }
-    return free;
+/// Asks for the rows at these IPv6 addresses, on behalf of no client.
+Question question_about(std::vector<Ip> addresses) {
+    Question question;
+    question.kind = LeaseKind::Pd;
+    question.client = {ClientId::Kind::HardwareAddress, {0}};
+    question.candidates = std::move(addresses);
+    return question;
+}
+
+/// In IPv6, addresses and prefixes take room from each other.
+LeaseFilter rows_in(const IpRange& range) {
+    if (range.first.is_v4()) return {LeaseKind::V4, std::nullopt, range};
+    return {LeaseKind::Na, std::nullopt, range, std::nullopt, std::nullopt, /*with_prefixes=*/true};
 }
 
 }  // namespace
@@ -77,28 +67,73 @@ namespace {
 
 /// One search, as far as it has come.
 struct Search {
+    std::span<const ExcludedLink> links;
     std::size_t free = 0, rows = 0;
-    Ip next;  ///< the first address not yet accounted for
+    Ip next = {};  ///< the first unit not yet accounted for
 
     bool over() const { return free >= kRefreshFreeEnough || rows >= kRefreshRowsMax; }
 };
 
-/// From `first` on.
-Result<void> search_pool(LeaseStore& store, const Pool& pool, LeaseKind kind, const Ip& first,
+/// Tells the view of `rows`, which are all that the store has in `range`, and of the pool's units
+/// there that have no row.
+void learn_page(PoolView& view, std::span<const Lease> rows, const IpRange& range, const Pool& pool,
+                Search& search) {
+    const auto row_at = [&](const Ip& address) -> const Lease* {
+        const auto found = std::ranges::lower_bound(rows, address, {}, &Lease::address);
+        return found != rows.end() && found->address == address ? &*found : nullptr;
+    };
+    constexpr std::size_t kAll = std::numeric_limits<std::size_t>::max();
+    for (const Ip& known : view.misfits().overlapping(range, kAll)) {
+        if (range.contains(known) && row_at(known) == nullptr) view.mark_free(known);
+    }
+    for (const Lease& row : rows) view.learn(row);
+    const std::uint8_t length = pool.length();
+    while (search.next <= range.last && search.free < kRefreshFreeEnough) {
+        const Ip unit = search.next;
+        const auto behind = view.misfits().next_unit_behind({unit, length}, search.links);
+        if (!behind) {
+            const Lease* row = row_at(unit);
+            if (row == nullptr) view.mark_free(unit);
+            if (row == nullptr || may_claim(*row, {}, view.now(), kSkewMargin)) ++search.free;
+        }
+        search.next = behind.value_or(unit.plus_prefixes(1, length));
+        if (search.next <= unit) return;  // the end of the address space
+    }
+    if (!rows.empty() && search.next <= rows.back().address) {
+        search.next = pool.at(rows.back().address.prefixes_from(pool.range.first, length) + 1);
+    }
+}
+
+/// Reads the rows in `range`, which begins with a unit of the pool.
+Result<void> search_pool(LeaseStore& store, const Pool& pool, const IpRange& range,
                          SharedPoolView& view, Search& search) {
-    const LeaseFilter filter{kind, std::nullopt, IpRange{first, pool.range.last}};
     Cursor cursor;
-    search.next = first;
+    search.next = range.first;
     for (bool last = false; !last && !search.over();) {
-        const Result<Page<Lease>> page = store.list(filter, cursor);
+        const Result<Page<Lease>> page = store.list(rows_in(range), cursor);
         if (!page) return tl::unexpected(page.error());
-        search.free += view.with(
-            [&](PoolView& shared) { return learn_page(shared, *page, pool, search.next); });
-        search.rows += page->rows.size();
         last = page->last || page->rows.empty();
-        if (!last) cursor.after = page->rows.back().address;
+        const IpRange read{cursor.after ? cursor.after->plus(1) : range.first,
+                           last ? range.last : page->rows.back().address};
+        view.with([&](PoolView& shared) { learn_page(shared, page->rows, read, pool, search); });
+        search.rows += page->rows.size();
+        cursor.after = read.last;
     }
     return {};
+}
+
+/// Reads again the misfits that reading the counted units of `range` would not show: those that
+/// begin before it, and in a sparse pool those inside it.
+Result<void> recheck_misfits(LeaseStore& store, const IpRange& range, bool sparse,
+                             SharedPoolView& view) {
+    std::vector<Ip> known = view.with(
+        [&](const PoolView& v) { return v.misfits().overlapping(range, kRefreshFreeEnough); });
+    if (!sparse) std::erase_if(known, [&](const Ip& address) { return range.contains(address); });
+    if (known.empty()) return {};
+    const Question question = question_about(std::move(known));
+    return store.look_up({&question, 1}).map([&](const std::vector<Facts>& facts) {
+        view.with([&](PoolView& v) { learn(v, question, facts.front()); });
+    });
 }
 
 }  // namespace
@@ -132,21 +167,68 @@ Result<void> look_at_changes(LeaseStore& store, SharedPoolView& view) {
     return learn_changes(store, views, {seen, kOverlap}).map([](const Mark&) {});
 }
 
+Result<bool> learn_overlaps(LeaseStore& store, std::span<const Prefix> refused,
+                            SharedPoolView& view) {
+    std::vector<Question> questions;
+    for (const Prefix& wanted : refused) {
+        Question& question = questions.emplace_back(question_about({wanted.address}));
+        for (const Prefix& larger : prefixes_around(wanted)) {
+            question.candidates.push_back(larger.address);
+        }
+    }
+    const auto answers = store.look_up(questions);
+    if (!answers) return tl::unexpected(answers.error());
+    bool found = false;
+    for (std::size_t i = 0; i < refused.size(); ++i) {
+        const Prefix& wanted = refused[i];
+        const Facts& facts = (*answers)[i];
+        view.with([&](PoolView& v) { learn(v, questions[i], facts); });
+        const auto is_taken = [&](const Lease& row) {
+            return !may_claim(row, {}, facts.now, kSkewMargin);
+        };
+        const auto around = std::ranges::find_if(facts.at_candidates, [&](const Lease& row) {
+            return is_taken(row) && row.prefix_length <= wanted.length &&
+                   space_of(row).contains(wanted.address);
+        });
+        if (around != facts.at_candidates.end()) {
+            found = found || around->prefix_length != wanted.length;
+        } else if (wanted.length < 128) {
+            const auto inside = store.list(rows_in({wanted.first(), wanted.last()}), {});
+            if (!inside) return tl::unexpected(inside.error());
+            view.with([&](PoolView& v) {
+                for (const Lease& row : inside->rows) v.learn(row);
+            });
+            found = found || std::ranges::any_of(inside->rows, is_taken);
+        }
+    }
+    return found;
+}
+
 Result<void> refresh_pools(LeaseStore& store, const Subnet& subnet, SharedPoolView& view,
                            LeaseKind kind) {
     const Ip start =
         view.with([&](PoolView& v) { return v.search_times().refresh_start(subnet.id, kind); });
-    Search search;
+    Search search{subnet.excluded_links};
     // From where the last search ended, then around; the pool that holds `start` is whole again.
     for (const bool around : {false, true}) {
         for (const Pool& pool : subnet.pools_of(kind)) {
             if (search.over() || (around ? start <= pool.range.first : pool.range.last < start)) {
                 continue;
             }
-            // Of what is not counted nothing is remembered.
-            if (!view.with([&](PoolView& v) { return v.counts(pool); })) continue;
-            const Ip first = around ? pool.range.first : std::max(pool.range.first, start);
-            const auto read = search_pool(store, pool, kind, first, view, search);
+            IpRange range = pool.range;
+            // The last search may have been one of a pool with another delegated-len.
+            if (!around && range.first < start) {
+                range.first = start.is_v4() ? start : network_around(start, pool.length()).address;
+            }
+            const std::uint64_t counted =
+                view.with([&](PoolView& v) { return v.counted_in(pool); });
+            const bool sparse = counted < pool.size();
+            auto read = recheck_misfits(store, range, sparse, view);
+            if (sparse && counted > 0)
+                range.last = Prefix{pool.at(counted - 1), pool.length()}.last();
+            if (read && counted > 0 && range.first <= range.last) {
+                read = search_pool(store, pool, range, view, search);
+            }
             if (!read) return read;
         }
     }

@@ -21,13 +21,18 @@ Result<Mark> learn_changes(LeaseStore& store, std::span<SharedPoolView* const> v
 /// Reads a little further back than what is known, for writes that committed meanwhile.
 Result<void> look_at_changes(LeaseStore& store, SharedPoolView& view);
 
+/// Tells the view of the IPv6 leases around and inside those that the store has refused. Returns
+/// true if a lease of another length is in the way of one of them.
+Result<bool> learn_overlaps(LeaseStore& store, std::span<const Prefix> refused,
+                            SharedPoolView& view);
+
 /// Free addresses after which refresh_pools() stops: enough for a batch.
 inline constexpr std::size_t kRefreshFreeEnough = 4 * kBatchMax;
 /// And rows, roughly: the known clients behind it wait for so many, not for a whole /8.
 inline constexpr std::size_t kRefreshRowsMax = 4000;
 
-/// Reads rows of the subnet's pools of this kind, ascending, and tells the view of them and of the
-/// addresses without one, until it has seen kRefreshFreeEnough that anybody may claim, or
+/// Reads the rows in the subnet's pools of this kind, ascending, and tells the view of them and of
+/// the addresses without one, until it has seen kRefreshFreeEnough that anybody may claim, or
 /// kRefreshRowsMax rows; the next search of the subnet goes on there. A larger pool that is full is
 /// searched in parts.
 Result<void> refresh_pools(LeaseStore& store, const Subnet& subnet, SharedPoolView& view,

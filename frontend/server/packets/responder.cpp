@@ -50,7 +50,8 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
     flush(send);
     const auto is_done = [](const Exchange& e) { return e.stage == Exchange::Stage::Done; };
     for (std::erase_if(open, is_done); !open.empty(); std::erase_if(open, is_done)) {
-        Result<void> round = look_up(open);
+        Result<void> round = learn_from_conflicts(open);
+        if (round) round = look_up(open);
         if (round && recall(open, *cluster)) {
             find_hosts(open, *cluster);
             round = look_up(open);
@@ -217,22 +218,6 @@ bool ResponderBy<Rules>::is_known_newcomer(const Place& place, const PoolView& v
                           *address, place.exchange->owner(place.index), view.now());
 }
 
-/// Of IPv6 an address may be taken by a prefix around it, and a prefix by what is leased in it. No
-/// row says so where they begin, or one that could be claimed: then a second try has failed as
-/// well. What another frontend has given the client since is its own.
-static void keep_off(const std::vector<Ip>& lost, Facts& facts) {
-    for (const Ip& address : lost) {
-        const auto own = std::ranges::find(facts.mine, address, &Lease::address);
-        if (own != facts.mine.end() && facts.claimed_since_arrival(*own)) continue;
-        if (facts.at(address) != nullptr && std::ranges::count(lost, address) == 1) continue;
-        Lease row;
-        row.address = address;
-        row.owner = {0};  // nobody's
-        row.expires_at = DatabaseTime::never();
-        facts.at_candidates.insert(facts.at_candidates.begin(), row);
-    }
-}
-
 template <class Rules>
 Result<void> ResponderBy<Rules>::look_up(Exchanges& open) {
     std::vector<Place> asking;
@@ -272,14 +257,15 @@ Result<void> ResponderBy<Rules>::look_up(Exchanges& open) {
     view_.with([&](PoolView& view) {
         view.observe(answers->front().now, asked_, now_);
         for (std::size_t i = 0; i < asking.size(); ++i) learn(view, questions[i], (*answers)[i]);
+        for (std::size_t i = 0; i < asking.size(); ++i) {
+            Facts& facts = asking[i].grant().facts;
+            // The facts of the last round are freed after the lock.
+            std::swap(facts, (*answers)[i]);
+            facts.waited = now_ - asking[i].exchange->received;
+            facts.reservations = asking[i].exchange->hosts_found;
+            block_overlapped(asking[i], view);
+        }
     });
-    for (std::size_t i = 0; i < asking.size(); ++i) {
-        Facts& facts = asking[i].grant().facts;
-        facts = std::move((*answers)[i]);
-        facts.waited = now_ - asking[i].exchange->received;
-        facts.reservations = asking[i].exchange->hosts_found;
-        keep_off(asking[i].exchange->lost, facts);
-    }
     return hosts_ == nullptr ? Result<void>() : find_reserved(asking);
 }
 
@@ -383,19 +369,7 @@ Result<void> ResponderBy<Rules>::commit(Exchanges& open) {
                 break;
             case Outcome::Kind::Conflict:
                 observer_.conflict(exchange.request);
-                if (Rules::kFamily == Family::V6 && outcome.lost) {
-                    exchange.lost.push_back(*outcome.lost);
-                }
-                view_.with([&](PoolView& view) {
-                    for (const Grant& grant : exchange.grants) {
-                        view.written_offers().settle(grant.event.address);
-                    }
-                });
-                exchange.go_round_again();
-                if (exchange.rounds_left > 0) break;
-                exchange.reply = Rules::give_up(exchange.request, exchange.grants);
-                exchange.writes = {};
-                queue_reply(exchange);
+                after_conflict(exchange, outcome);
                 break;
         }
     }

@@ -132,9 +132,20 @@ class ResponderBy {
     void decide_all(Exchanges& open);
     void choose_stage(Exchange& exchange);
     Result<void> commit(Exchanges& open);
+    /// Decides how the exchange goes on after the store has reported a conflict.
+    void after_conflict(Exchange& exchange, const Outcome& outcome);
+    /// Tells the view what was in the way of the claims that the last round lost.
+    Result<void> learn_from_conflicts(Exchanges& open);
+    /// Adds to the facts of an IPv6 grant that certain candidates overlap other leases.
+    static void block_overlapped(const Place& place, const PoolView& view);
     Result<void> search_full_pools(Exchanges& open);
     /// Has it an address for each of its grants, or is something left for those without?
     Result<bool> search_for(Exchange& exchange, Searched& searched);
+    /// Reads the grant's pools from the store, unless that was done in the last second.
+    Result<void> refresh(const Place& place, Searched& searched);
+    /// Asks the hosts databases whether the prefixes that cover the grant's pools of addresses
+    /// exclude the link. Returns true if one does.
+    Result<bool> find_excluded_links(const Place& place);
     Result<void> look_at_changes(const Place& place);
     /// Is there an address that the view believes free?
     static bool believes_left(const Place& place, const PoolView& view);

@@ -24,8 +24,11 @@ struct ResponderBy<Rules>::Exchange {
     bool durable = false;                  ///< the writes are Applied
     std::vector<Reservation> hosts_found;  ///< the answer to request.host_question
     std::vector<Grant> grants;             ///< one at least
-    /// Of IPv6: what the database refused, though no row stands there. It overlaps with a lease.
+    /// The IPv6 addresses and prefixes whose claims the database has refused.
     std::vector<Ip> lost;
+    /// The claim that it refused last, until the view has learnt which lease is in the way.
+    std::optional<Prefix> refused;
+    bool asked_for_links = false;  ///< find_excluded_links() has asked the hosts databases
     std::optional<typename Rules::Reply> reply;
     Writes writes;
 
@@ -87,6 +90,10 @@ struct ResponderBy<Rules>::Exchange {
         return std::ranges::any_of(grants, [](const Grant& grant) {
             return lacks_address(grant) && !grant.question.candidates.empty();
         });
+    }
+    std::span<const ExcludedLink> links_in(const Subnet& subnet) const {
+        if constexpr (Rules::kFamily == Family::V6) return request.links_in(subnet);
+        return subnet.excluded_links;
     }
     Bytes owner(std::size_t index) const { return Rules::owner_of(request, index); }
 };

@@ -2,16 +2,94 @@
 // that nobody uses, and, where the pools seem full, one that is left after all.
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "domain/clients/classify.h"
+#include "domain/clients/hosts.h"
 #include "domain/clients/network.h"
+#include "domain/overlap.h"
 #include "domain/v4/ping_check.h"
 #include "domain/v4/reserved.h"
+#include "domain/v6/candidates6.h"
 #include "server/database/pool_refresh.h"
 #include "server/packets/responder_exchange.h"
 
 namespace leasehold {
+
+template <class Rules>
+void ResponderBy<Rules>::after_conflict(Exchange& exchange, const Outcome& outcome) {
+    view_.with([&](PoolView& view) {
+        for (const Grant& grant : exchange.grants)
+            view.written_offers().settle(grant.event.address);
+    });
+    if (Rules::kFamily == Family::V6 && outcome.lost) {
+        exchange.lost.push_back(*outcome.lost);
+        for (const Claim& claim : exchange.writes.claims) {
+            if (claim.lease.address == outcome.lost) exchange.refused = space_of(claim.lease);
+        }
+    }
+    exchange.go_round_again();
+    if (exchange.rounds_left > 0) return;
+    exchange.reply = Rules::give_up(exchange.request, exchange.grants);
+    exchange.writes = {};
+    queue_reply(exchange);
+}
+
+template <class Rules>
+Result<void> ResponderBy<Rules>::learn_from_conflicts(Exchanges& open) {
+    std::vector<Prefix> refused;
+    std::vector<Place> places;
+    for (Exchange& exchange : open) {
+        const auto wanted = std::exchange(exchange.refused, std::nullopt);
+        if (!wanted) continue;
+        refused.push_back(*wanted);
+        for (std::size_t i = 0; i < exchange.grants.size(); ++i) {
+            if (exchange.grants[i].event.address == wanted->address)
+                places.push_back({&exchange, i});
+        }
+    }
+    if (refused.empty()) return {};
+    const auto overlaps = learn_overlaps(store_, refused, view_);
+    if (!overlaps) return tl::unexpected(overlaps.error());
+    if (!*overlaps) return {};
+    // Leases of another length seldom come alone.
+    Searched searched;
+    for (const Place& place : places) {
+        if (auto read = refresh(place, searched); !read) return read;
+    }
+    return {};
+}
+
+/// An address may be taken by a prefix around it, and a prefix by a lease inside it. No row at the
+/// candidate shows that, so this puts one into the facts.
+template <class Rules>
+void ResponderBy<Rules>::block_overlapped(const Place& place, const PoolView& view) {
+    if constexpr (Rules::kFamily == Family::V6) {
+        const Exchange& exchange = *place.exchange;
+        const std::vector<Ip>& lost = exchange.lost;
+        // The database judges the first claim. It never sees an ADVERTISE.
+        if (lost.empty() && !Rules::begins(exchange.request)) return;
+        Facts& facts = place.grant().facts;
+        std::vector<Ip> blocked =
+            overlapped_candidates(exchange.request, place.index, place.grant(), view);
+        for (const Ip& address : lost) {
+            // Another frontend may have given it to this client since.
+            const auto own = std::ranges::find(facts.mine, address, &Lease::address);
+            if (own != facts.mine.end() && facts.claimed_since_arrival(*own)) continue;
+            // A row at the address explains one failure, but not two.
+            if (facts.at(address) != nullptr && std::ranges::count(lost, address) == 1) continue;
+            blocked.push_back(address);
+        }
+        for (const Ip& address : blocked) {
+            Lease row;
+            row.address = address;
+            row.owner = {0};  // nobody's
+            row.expires_at = DatabaseTime::never();
+            facts.at_candidates.insert(facts.at_candidates.begin(), row);
+        }
+    }
+}
 
 template <class Rules>
 Result<void> ResponderBy<Rules>::search_full_pools(Exchanges& open) {
@@ -42,25 +120,70 @@ Result<bool> ResponderBy<Rules>::search_for(Exchange& exchange, Searched& search
     for (std::size_t i = 0; i < exchange.grants.size(); ++i) {
         const Place place{&exchange, i};
         if (!Exchange::lacks_address(place.grant())) continue;
-        if (auto looked = look_at_changes(place); !looked) return tl::unexpected(looked.error());
-        const LeaseKind kind = place.grant().question.kind;
-        for (const OpenSubnet& each : Rules::open_subnets(exchange.request, i)) {
-            const Subnet& subnet = *each.subnet;
-            const auto may_refresh = [&](PoolView& view) {
-                return view.search_times().may_refresh(subnet.id, view.now(), kind);
-            };
-            if (searched.contains({subnet.id, kind}) || !view_.with(may_refresh)) continue;
-            if (auto read = refresh_pools(store_, subnet, view_, kind); !read) {
-                return tl::unexpected(read.error());
-            }
-            searched.emplace(subnet.id, kind);
-            // It took long: what was free before it may be taken now, and the other way round.
-            if (auto looked = look_at_changes(place); !looked)
-                return tl::unexpected(looked.error());
-        }
+        const auto links = find_excluded_links(place);
+        if (!links) return links;
+        if (*links) return true;
+        const auto read = look_at_changes(place).and_then([&] { return refresh(place, searched); });
+        if (!read) return tl::unexpected(read.error());
         found = something_left(place) || found;
     }
     return found;
+}
+
+template <class Rules>
+Result<void> ResponderBy<Rules>::refresh(const Place& place, Searched& searched) {
+    const LeaseKind kind = place.grant().question.kind;
+    for (const OpenSubnet& each : Rules::open_subnets(place.exchange->request, place.index)) {
+        const Subnet& subnet = *each.subnet;
+        const auto may_refresh = [&](PoolView& view) {
+            return view.search_times().may_refresh(subnet.id, view.now(), kind);
+        };
+        if (searched.contains({subnet.id, kind}) || !view_.with(may_refresh)) continue;
+        if (auto read = refresh_pools(store_, subnet, view_, kind); !read) return read;
+        searched.emplace(subnet.id, kind);
+        // It took long: what was free before it may be taken now, and the other way round.
+        if (auto looked = look_at_changes(place); !looked) return looked;
+    }
+    return {};
+}
+
+template <class Rules>
+Result<bool> ResponderBy<Rules>::find_excluded_links(const Place& place) {
+    if constexpr (Rules::kFamily == Family::V6) {
+        constexpr std::size_t kPrefixesMax = 8;  // for each pool
+        Exchange& exchange = *place.exchange;
+        if (hosts_ == nullptr || place.grant().question.kind != LeaseKind::Na ||
+            std::exchange(exchange.asked_for_links, true)) {
+            return false;
+        }
+        HostQuestion question{{}, ids_with_stored_hosts(exchange.request), {}};
+        std::vector<ExcludedLink> links;
+        for (const OpenSubnet& each : Rules::open_subnets(exchange.request, place.index)) {
+            const std::vector<ExcludedLink>& configured = each.subnet->excluded_links;
+            links.insert(links.end(), configured.begin(), configured.end());
+            view_.with([&](const PoolView& view) {
+                for (const Pool& pool : each.pools) {
+                    std::ranges::copy(view.misfits().overlapping(pool.range, kPrefixesMax),
+                                      std::back_inserter(question.addresses));
+                }
+            });
+        }
+        if (question.empty()) return false;
+        const auto answers = hosts_->look_up(Family::V6, {&question, 1});
+        if (!answers) return tl::unexpected(answers.error());
+        const std::size_t configured_count = links.size();
+        for (const Reservation& host : answers->front()) {
+            for (std::size_t i = 0; i < host.excluded.size(); ++i) {
+                if (host.excluded[i]) links.push_back({host.prefixes[i], *host.excluded[i]});
+            }
+        }
+        if (links.size() == configured_count) return false;
+        sort_links(links);
+        exchange.request.excluded_links = std::move(links);
+        exchange.lost.clear();
+        return true;
+    }
+    return false;
 }
 
 /// Of two frontends one may hear every RELEASE.
@@ -82,7 +205,9 @@ bool ResponderBy<Rules>::believes_left(const Place& place, const PoolView& view)
     const auto subnets = Rules::open_subnets(place.exchange->request, place.index);
     const Bytes owner = place.exchange->owner(place.index);
     return std::ranges::any_of(subnets, [&](const OpenSubnet& each) {
-        const ProbeWish one{.count = 1, .turn = place.grant().attempt};
+        const ProbeWish one{.count = 1,
+                            .turn = place.grant().attempt,
+                            .links = place.exchange->links_in(*each.subnet)};
         AddressSet scratch;
         const AddressSet& not_left =
             place.exchange->not_left_for(place.index, each.subnet->reserved, scratch);
@@ -94,23 +219,23 @@ template <class Rules>
 bool ResponderBy<Rules>::something_left(const Place& place) {
     const auto subnets = Rules::open_subnets(place.exchange->request, place.index);
     const Bytes owner = place.exchange->owner(place.index);
-    const auto take_over = [&](auto way, PoolView& view) {
+    return view_.with([&](PoolView& view) {
+        if constexpr (Rules::kFamily == Family::V4) place.exchange->request.last_resort.reset();
+        if (believes_left(place, view)) return true;
         for (const OpenSubnet& each : subnets) {
             AddressSet scratch;
             const AddressSet& not_left =
                 place.exchange->not_left_for(place.index, each.subnet->reserved, scratch);
-            const auto address = (view.*way)(each.pools, owner, kOfferHold, not_left);
-            if (address) return address;
+            const auto links = place.exchange->links_in(*each.subnet);
+            if (view.take_over_hold(each.pools, owner, kOfferHold, not_left, links)) return true;
         }
-        return std::optional<Ip>();
-    };
-    return view_.with([&](PoolView& view) {
-        if constexpr (Rules::kFamily == Family::V4) place.exchange->request.last_resort.reset();
-        if (believes_left(place, view) || take_over(&PoolView::take_over_hold, view)) return true;
         if constexpr (Rules::kFamily == Family::V4) {
             auto& last_resort = place.exchange->request.last_resort;
-            last_resort = take_over(&PoolView::share_written_offer, view);
-            return last_resort.has_value();
+            for (const OpenSubnet& each : subnets) {
+                last_resort =
+                    view.share_written_offer(each.pools, owner, kOfferHold, each.subnet->reserved);
+                if (last_resort) return true;
+            }
         }
         return false;
     });

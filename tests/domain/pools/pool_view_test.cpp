@@ -23,6 +23,7 @@ std::vector<Pool> pools(std::initializer_list<IpRange> ranges) {
 Lease taken(const Ip& address, Duration left = seconds(600)) {
     Lease lease = ending_in(row("192.0.2.1", 9), left);
     lease.address = address;
+    if (!address.is_v4()) lease.prefix_length = 128;
     return lease;
 }
 

@@ -185,6 +185,18 @@ struct ListeningStore : DirectedStore {
     std::vector<LeaseFilter>& filters;
 };
 
+TEST(Housekeeping, LearnsOfLeasesThatAreNoUnitsOfThePoolsThatTheyOverlap) {
+    House house;
+    house.leased_elsewhere6(LeaseKind::Pd, "2001:db8:1::");         // over the pool of addresses
+    house.leased_elsewhere6(LeaseKind::Na, "2001:db8:100:105::1");  // under a prefix
+    house.work.tick(house.now);
+    const Subnet subnet = house.config6.current()->subnets.front();
+    house.view6.with([&](const PoolView& view) {
+        EXPECT_EQ(view.probes(subnet.pools, {1}, {.count = 16}).size(), 0U);
+        EXPECT_EQ(view.probes(subnet.pd_pools, {1}, {.count = 16}).size(), 15U);
+    });
+}
+
 // A site may have millions of leases of IPv4, and few of IPv6.
 TEST(Housekeeping, PassesOverNoRowsOfTheOtherFamily) {
     House house;
@@ -201,8 +213,9 @@ TEST(Housekeeping, PassesOverNoRowsOfTheOtherFamily) {
         ASSERT_EQ(asked.size(), 2U);
         for (const LeaseFilter& filter : asked) {
             const Subnet& subnet = house.config6.current()->subnets.front();
-            const auto& pools = subnet.pools_of(filter.kind);
-            EXPECT_EQ(filter.range, (IpRange{pools.front().range.first, pools.back().range.last}));
+            // A prefix may begin before the pools that it covers.
+            const Ip first = filter.kind == LeaseKind::Pd ? ip("2001::") : ip("2001:db8:1::10");
+            EXPECT_EQ(filter.range, (IpRange{first, subnet.pd_pools.back().range.last}));
         }
         asked.clear();
     }

@@ -238,6 +238,20 @@ TEST(ResponderHosts6, GivesWhatADatabaseReservesToItsClientAlone) {
     EXPECT_EQ(lab.say(MessageType6::Request, 9, reserved), reserved);
 }
 
+// RFC 6603 §3.
+TEST(ResponderHosts6, GivesAddressesOnTheLinkThatAStoredReservationExcludes) {
+    HostsLab6 lab;
+    Reservation& host = lab.hosts.hosts.front();
+    host.prefixes = {Prefix::from_text("2001:db8:1::/56").value()};
+    host.excluded = {Prefix::from_text("2001:db8:1::/64").value()};
+    ASSERT_EQ(lab.say(MessageType6::Request, 9, {"2001:db8:1::10", "::"}),
+              (Texts{"2001:db8:1::10", "2001:db8:1::"}));
+    const Texts offered = lab.say(MessageType6::Solicit, 1);
+    ASSERT_EQ(offered.size(), 2U);
+    EXPECT_EQ(offered.front(), "2001:db8:1::11");
+    EXPECT_EQ(lab.say(MessageType6::Request, 1, offered), offered);
+}
+
 TEST(ResponderHosts6, AsksOnceForARenewal) {
     HostsLab6 lab;
     const Texts mine = {"2001:db8:1::11", "2001:db8:100:100::"};
