@@ -299,6 +299,10 @@ struct Grant {
     bool wants_more_candidates = false;
     unsigned attempt = 0;    ///< as ask() counts: each asks about further addresses
     std::optional<Ip> held;  ///< in this round, before its facts are known
+    unsigned losses = 0;     ///< DHCPv6: how many of its claims the store has refused
+    /// DHCPv6: its claims failed too often, and it makes no more. A lease that the client extends
+    /// is confirmed for the time that it has left; otherwise the association gets a status.
+    bool gave_up = false;
 };
 
 /// A message and where it goes (RFC 2131 §4.1): address, port, and by which interface.

@@ -52,6 +52,9 @@ struct Lease {
 /// or state of its row last changed.
 DatabaseTime begun_at(const Lease& lease);
 
+/// The whole seconds that are left of the lease at `now`; kInfiniteLifetime if it never ends.
+std::uint32_t seconds_to_end(const Lease& lease, DatabaseTime now);
+
 /// The unique key that makes promise P4 (one client, one address per subnet): kind ‖ subnet (4
 /// bytes) ‖ iaid (4 bytes) ‖ kind of identity ‖ identity. At most 266 bytes for the longest client
 /// identifier.

@@ -72,7 +72,16 @@ Decision4 give_up(const Request4& request, const Facts& facts, const Config&) {
     if (request.type == MessageType4::Request && !is_claimable(request, address, facts)) {
         return refuse_others(request, address, facts);
     }
-    return silence({EventKind::LostRace, address, "every round was lost"});
+    Decision4 decision = silence({EventKind::LostRace, address, "every round was lost"});
+    // RFC 2131 §3.1: a server that cannot satisfy the client that chose it SHOULD answer NAK. A
+    // client that has the lease already would lose it, so that one asks again instead.
+    const Lease* own = own_row(request, facts);
+    const bool has_it = own != nullptr && own->address == address && is_live(*own, facts) &&
+                        !is_written_offer(*own, request);
+    if (chosen_offer(request) && !has_it) {
+        decision.reply = nak_of(request, "the address could not be leased");
+    }
+    return decision;
 }
 
 Decision4 decide_discover(const Request4& request, const Question& question, const Facts& facts) {

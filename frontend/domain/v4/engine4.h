@@ -64,9 +64,9 @@ std::optional<Ip> extended_address(const Request4& request);
 /// nothing new.
 Decision4 decide_in_outage(const Request4& request, std::uint32_t seconds_left);
 
-/// The decision when the store refused or lost every round: no answer (RFC 2131 §4.3.2 allows
-/// silence), except that a client which insists on an address that another one holds hears NAK: it
-/// starts anew at once.
+/// The decision when every claim has failed: NAK if the client selects an address that it does not
+/// have, or insists on another client's, so that it starts anew at once. Otherwise silence (RFC
+/// 2131 §4.3.2), which leaves the client its lease.
 Decision4 give_up(const Request4& request, const Facts& facts, const Config& config);
 
 }  // namespace leasehold

@@ -83,6 +83,17 @@ std::vector<Ip> candidates6(const Request6& request, std::size_t index, const Po
     return candidates;
 }
 
+std::optional<Ip> first_probe(const Request6& request, std::size_t index,
+                              const Question& question) {
+    if (!asks_for_leases(request)) return std::nullopt;
+    for (const Ip& address : question.candidates) {
+        const std::vector<IaAddress>& named = request.ias[index].addresses;
+        if (std::ranges::find(named, address, &IaAddress::address) != named.end()) continue;
+        if (!is_reserved_for(request, index, address)) return address;
+    }
+    return std::nullopt;
+}
+
 std::vector<Ip> overlapped_candidates(const Request6& request, std::size_t index,
                                       const Grant& grant, const PoolView& view) {
     if (view.misfits().empty() || !asks_for_leases(request)) return {};

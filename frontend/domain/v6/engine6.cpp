@@ -105,7 +105,8 @@ class Granting {
                             own->prefix_length == lease.prefix_length && is_live(*own, grant.facts);
         const Claim claim = claim_of(request_, lease);
         given_.push_back(claim);
-        const auto left = renews ? seconds_left(*own, lease, grant.facts) : std::nullopt;
+        auto left = renews ? seconds_left(*own, lease, grant.facts) : std::nullopt;
+        if (grant.gave_up) left = seconds_to_end(*own, grant.facts.now);
         if (!commits(request_)) {
             grant.event = {EventKind::Offered, lease.address, {}};
         } else if (left) {

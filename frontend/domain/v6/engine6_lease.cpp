@@ -162,6 +162,7 @@ class Choosing {
     /// RFC 9915 §18.3.4: what is reserved for the client, then its binding, if it is still ours to
     /// give, then what it asks for, then anything.
     std::optional<Lease> choose() const {
+        if (grant_.gave_up) return unchanged();
         if (auto lease = reserved()) return lease;
         if (own_ != nullptr) {
             if (auto lease = own()) return lease;
@@ -176,6 +177,16 @@ class Choosing {
     }
 
   private:
+    /// The lease that the client extends, if it may keep it. A client that starts anew may have
+    /// released its lease just before, and only a write would outdate that message.
+    std::optional<Lease> unchanged() const {
+        const MessageType6 type = request_.packet.type;
+        const bool extends = type == MessageType6::Renew || type == MessageType6::Rebind;
+        if (!extends || own_ == nullptr || !is_live(*own_, grant_.facts)) return std::nullopt;
+        auto lease = reserved();
+        return lease && space_of(*lease) == space_of(*own_) ? lease : own();
+    }
+
     std::optional<Lease> reserved() const {
         std::vector<Prefix> all = reserved_for(request_, index_);
         // What it has already it keeps.

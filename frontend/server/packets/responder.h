@@ -74,6 +74,10 @@ inline constexpr Duration kOfferHold = seconds(10);
 /// Rounds of look_up → decide → commit before an exchange is given up.
 inline constexpr unsigned kAttemptsMax = 4;
 
+/// Claims of one DHCPv6 association that the store may refuse before the association gives up. Each
+/// refusal teaches the frontend of a lease, so these rounds do not count among the above.
+inline constexpr unsigned kLossesOfGrantMax = 8;
+
 /// Times that an exchange is led to addresses found free in a pool that seemed full, each time for
 /// so many rounds: others may take them first.
 inline constexpr unsigned kSearchesMax = 4;

@@ -29,6 +29,10 @@ void ResponderBy<Rules>::after_conflict(Exchange& exchange, const Outcome& outco
             if (claim.lease.address == outcome.lost) exchange.refused = space_of(claim.lease);
         }
     }
+    if (Rules::kFamily == Family::V6 && std::ranges::any_of(exchange.grants, Exchange::claims)) {
+        exchange.count_conflict(outcome.lost);
+        return exchange.ask_again();
+    }
     exchange.go_round_again();
     if (exchange.rounds_left > 0) return;
     exchange.reply = Rules::give_up(exchange.request, exchange.grants);

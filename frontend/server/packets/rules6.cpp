@@ -39,7 +39,8 @@ std::optional<Reply6> Rules6::decide(const Request6& request, std::span<Grant> g
     return std::move(decision.reply);
 }
 
-/// RFC 9915 §18.3 allows silence; the client asks again.
+/// For RELEASE, DECLINE and registrations. Any reply would end the exchange (RFC 9915 §18.2.10.2);
+/// without one the client asks again.
 std::optional<Reply6> Rules6::give_up(const Request6&, std::span<Grant> grants) {
     for (Grant& grant : grants) {
         grant.event = {EventKind::LostRace, grant.event.address, "every round was lost"};

@@ -124,12 +124,11 @@ TEST(Engine4, WantsMoreCandidatesWhenNoneIsFree) {
     EXPECT_TRUE(decision.wants_more_candidates);
 }
 
-TEST(Engine4, GivesUpWithNakOnlyToAClientThatInsistsOnAnothersAddress) {
+TEST(Engine4, GivesUpWithNakToAClientThatSelectsAnAddress) {
     World world;
     const Request4 request = world.read(selecting("192.0.2.15"));
     const Question question = ask(request, world.config, world.view, 0);
-    EXPECT_TRUE(
-        is_silent(give_up(request, world.answer(question), world.config), EventKind::LostRace));
+    EXPECT_EQ(type_of(give_up(request, world.answer(question), world.config)), MessageType4::Nak);
     world.has(row("192.0.2.15", 2));
     EXPECT_TRUE(is_nak(give_up(request, world.answer(question), world.config)));
 }

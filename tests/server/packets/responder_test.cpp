@@ -100,14 +100,23 @@ TEST(Responder, OfTwoClientsThatWantOneAddressInABatchOneGetsIt) {
     EXPECT_EQ(lab.rows(), 1U);
 }
 
-TEST(Responder, GivesUpSilentlyAfterItsRounds) {
+TEST(Responder, AnswersNakToASelectingClientAfterItsRounds) {
     Lab lab;
     lab.store.always_conflict = true;
     ASSERT_TRUE(lab.hear({request_of(1, "192.0.2.10")}));
     EXPECT_EQ(lab.store.commits, kAttemptsMax);
     EXPECT_EQ(lab.observer.conflicts, kAttemptsMax);
-    EXPECT_TRUE(lab.sent.empty());
+    EXPECT_EQ(types_of(lab.sent), Types{MessageType4::Nak});
     EXPECT_EQ(lab.observer.events, std::vector{EventKind::LostRace});
+}
+
+TEST(Responder, GivesUpSilentlyOnAClientThatHasTheLease) {
+    Lab lab;
+    ASSERT_TRUE(lab.hear({request_of(1, "192.0.2.10")}));
+    lab.store.always_conflict = true;
+    ASSERT_TRUE(lab.hear({request_of(1, "192.0.2.10")}));
+    EXPECT_EQ(types_of(lab.sent), Types{MessageType4::Ack});
+    EXPECT_EQ(lab.observer.events.back(), EventKind::LostRace);
 }
 
 TEST(Responder, OffersADifferentAddressToEveryClientOfABatch) {
