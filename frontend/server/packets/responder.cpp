@@ -83,6 +83,16 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
     return {};
 }
 
+/// Such a message touches no lease, so it may share a batch with others of its client. An
+/// INFORMATION-REQUEST need not even say who its client is (RFC 9915 §18.2.6).
+static bool only_asks_for_options(const Request6& request) {
+    return request.packet.type == MessageType6::InformationRequest;
+}
+
+static bool only_asks_for_options(const Request4& request) {
+    return request.type == MessageType4::Inform;
+}
+
 template <class Rules>
 auto ResponderBy<Rules>::read(std::span<const Datagram> batch, const Config& config,
                               const ClusterView& cluster) -> Exchanges {
@@ -98,7 +108,7 @@ auto ResponderBy<Rules>::read(std::span<const Datagram> batch, const Config& con
         }
         // The lanes let no two of a client into a batch. What they miss is dropped: nothing that a
         // client sends may stop the process.
-        if (!clients.insert(request->client).second) {
+        if (!only_asks_for_options(*request) && !clients.insert(request->client).second) {
             observer_.malformed(datagram, {"another message of this client is in its batch"});
             continue;
         }

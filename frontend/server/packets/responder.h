@@ -95,10 +95,10 @@ class ResponderBy {
                 const ClusterHolder& cluster, Observer& observer, Clock clock,
                 HostStore* hosts = nullptr, WaitForPing wait_for_ping = {});
 
-    /// Answers a batch of at most kBatchMax datagrams; a second one of a client is dropped. Replies
-    /// go to `send` as soon as they may: those that write nothing right after they are decided, the
-    /// others once their lease is durable. Returns an error if the store failed; then the exchanges
-    /// that needed it got no answer.
+    /// Answers a batch of at most kBatchMax datagrams; a second one about the leases of a client is
+    /// dropped. Replies go to `send` as soon as they may: those that write nothing right after they
+    /// are decided, the others once their lease is durable. Returns an error if the store failed;
+    /// then the exchanges that needed it got no answer.
     Result<void> respond(std::span<const Datagram> batch, const Send& send);
     /// Was there no address left for anybody in the last batch?
     bool in_vain() const { return in_vain_; }

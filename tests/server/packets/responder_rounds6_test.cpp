@@ -128,5 +128,15 @@ TEST(ResponderRounds6, ClientsOfOneBatchDoNotCompeteForAnAddress) {
     EXPECT_EQ(lab.observer.conflicts, 0U);
 }
 
+TEST(ResponderRounds6, AnswersEveryAnonymousInformationRequestOfABatch) {
+    RoundsLab lab;
+    Packet6 first;
+    first.type = MessageType6::InformationRequest;
+    Packet6 second = first;
+    second.transaction = 2;
+    EXPECT_EQ(lab.hear({datagram(first), datagram(second)}).size(), 2U);
+    EXPECT_EQ(lab.observer.malformed_count, 0U);
+}
+
 }  // namespace
 }  // namespace leasehold
