@@ -5,6 +5,7 @@
 
 #include <map>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -48,11 +49,14 @@ class ReservationReader {
         Prefix prefix;
         std::optional<Prefix> excluded;
         Section entry;
+        std::size_t host = 0, index = 0;  ///< in hosts_, and in its prefixes
     };
 
     void read_host(const Section& entry, const Subnet* subnet);
     bool is_new(const Section& entry, const Reservation& host);
+    void exclude_own_links(const Config& config);
     void check_overlaps();
+    void note_covered_pools(const Config& config) const;
 
     bool unique_;
     const OptionSchema& schema_;
@@ -60,7 +64,7 @@ class ReservationReader {
     std::vector<Kept> kept_;  ///< of DHCPv6
     // Where in the files.
     std::map<std::pair<HostIdentifier, std::uint32_t>, std::string> identifiers_;
-    std::map<std::pair<Ip, std::uint32_t>, std::string> addresses_;
+    std::map<std::tuple<Ip, std::uint32_t, bool>, std::string> addresses_;  ///< true: a prefix
 };
 
 /// Keeps from others what the file reserves, wherever pools have it: the subnets and reservations

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <span>
 
 #include "base/text.h"
@@ -263,7 +264,7 @@ bool ReservationReader::is_new(const Section& entry, const Reservation& host) {
     }
     const auto is_free = [&](const Ip& address, std::string_view key, const std::string& text) {
         const auto [holder, is_alone] =
-            addresses_.emplace(std::pair(address, host.subnet_id), here);
+            addresses_.emplace(std::tuple(address, host.subnet_id, key == "prefixes"), here);
         if (is_alone || !unique_) return true;
         entry.error(key, text + " is reserved " + where + " already, at " + holder->second +
                              " (for several hosts: ip-reservations-unique false)");
@@ -277,18 +278,43 @@ bool ReservationReader::is_new(const Section& entry, const Reservation& host) {
                      is_address ? prefix.address.text() : prefix.text())) {
             return false;
         }
-        kept_.push_back(
-            {prefix, i < host.excluded.size() ? host.excluded[i] : std::nullopt, entry});
+        kept_.push_back({prefix, i < host.excluded.size() ? host.excluded[i] : std::nullopt, entry,
+                         hosts_.size(), i});
     }
     return true;
 }
 
-/// Tells of prefixes that have a part in common. One that begins where another does is the same
-/// lease, but those two are not.
+/// A prefix that contains the host's own link would take every address of the link's pools. RFC
+/// 6603 is made for this case, so the link is excluded as if the file said so. That is not done if
+/// the prefix contains another host's reservation, which is more likely a mistake.
+void ReservationReader::exclude_own_links(const Config& config) {
+    for (auto kept = kept_.begin(); kept != kept_.end(); ++kept) {
+        // A host with an error is not among hosts_.
+        if (kept->excluded || !kept->entry.problems().ok()) continue;
+        Reservation& host = hosts_[kept->host];
+        const Subnet* subnet = config.subnet(host.subnet_id);
+        if (subnet == nullptr || subnet->pools.empty()) continue;
+        const Prefix& link = subnet->prefix;
+        if (link.length <= kept->prefix.length || !kept->prefix.contains(link.address)) continue;
+        const auto is_inside = [&](const Kept& other) {
+            return kept->prefix.contains(other.prefix.address);
+        };
+        const auto other = std::find_if(std::next(kept), kept_.end(), [&](const Kept& next) {
+            return !is_inside(next) || (next.host != kept->host && next.prefix != kept->prefix);
+        });
+        if (other != kept_.end() && is_inside(*other)) continue;
+        host.excluded.resize(host.prefixes.size());
+        host.excluded[kept->index] = kept->excluded = link;
+        kept->entry.note("prefixes", kept->prefix.text() + " contains the host's own subnet " +
+                                         link.text() +
+                                         ", which is excluded from it so that clients get "
+                                         "addresses there. Say so in 'excluded-prefixes'");
+    }
+}
+
+/// Tells of reservations that lie in another host's prefix. Equal prefixes are one lease, which
+/// is_new() has checked.
 void ReservationReader::check_overlaps() {
-    std::ranges::stable_sort(kept_, {}, [](const Kept& kept) {
-        return std::pair(kept.prefix.address, kept.prefix.length);
-    });
     const Kept* outer = nullptr;
     for (const Kept& kept : kept_) {
         if (outer == nullptr || !outer->prefix.contains(kept.prefix.address)) {
@@ -297,18 +323,58 @@ void ReservationReader::check_overlaps() {
         }
         const bool on_link = outer->excluded && outer->excluded->contains(kept.prefix.address) &&
                              kept.prefix.length >= outer->excluded->length;
-        if (kept.prefix != outer->prefix && kept.entry.path() != outer->entry.path() && !on_link) {
-            const bool is_address = kept.prefix.length == kAddressLength6;
-            kept.entry.error(is_address ? "ip-addresses" : "prefixes",
-                             kept.prefix.text() + " is a part of " + outer->prefix.text() +
-                                 ", which is reserved at " +
-                                 kept.entry.problems().place(outer->entry.line()));
+        if (kept.prefix == outer->prefix || kept.entry.path() == outer->entry.path() || on_link) {
+            continue;
+        }
+        const std::string inside = " is a part of " + outer->prefix.text() +
+                                   ", which is reserved at " +
+                                   kept.entry.problems().place(outer->entry.line());
+        if (kept.prefix.length == kAddressLength6) {
+            kept.entry.note("ip-addresses",
+                            kept.prefix.address.text() + inside +
+                                ": leases never overlap, so only the host that asks first gets "
+                                "its reservation. Move the address, or name its link in "
+                                "'excluded-prefixes' there");
+        } else {
+            kept.entry.error("prefixes", kept.prefix.text() + inside);
+        }
+    }
+}
+
+/// Tells of pools of addresses that a reserved prefix takes entirely.
+void ReservationReader::note_covered_pools(const Config& config) const {
+    std::vector<const Kept*> outermost;
+    for (const Kept& kept : kept_) {
+        if (kept.prefix.length == kAddressLength6) continue;
+        if (outermost.empty() || !outermost.back()->prefix.contains(kept.prefix.address)) {
+            outermost.push_back(&kept);
+        }
+    }
+    for (const Subnet& subnet : config.subnets) {
+        for (const Pool& pool : subnet.pools) {
+            const auto behind =
+                std::ranges::upper_bound(outermost, pool.range.first, {},
+                                         [](const Kept* kept) { return kept->prefix.address; });
+            if (behind == outermost.begin()) continue;
+            const Kept& kept = **std::prev(behind);
+            const bool is_open = kept.excluded && kept.excluded->first() <= pool.range.last &&
+                                 pool.range.first <= kept.excluded->last();
+            if (is_open || !kept.prefix.contains(pool.range.last)) continue;
+            kept.entry.note("prefixes", kept.prefix.text() + " contains a whole pool of subnet " +
+                                            std::to_string(subnet.id) +
+                                            ", so no client gets an address from that pool. Move "
+                                            "one of them, or name the link in 'excluded-prefixes'");
         }
     }
 }
 
 void ReservationReader::finish(const Section& dhcp, Config& config) {
+    std::ranges::stable_sort(kept_, {}, [](const Kept& kept) {
+        return std::pair(kept.prefix.address, kept.prefix.length);
+    });
+    exclude_own_links(config);
     check_overlaps();
+    note_covered_pools(config);
     config.host_identifiers = read_types(dhcp);
     config.early_global_reservations =
         dhcp.boolean("early-global-reservations-lookup").value_or(false);

@@ -100,6 +100,35 @@ TEST(ConfigReservations6, RefusesWhatIsReservedTwiceAndNamesBothPlaces) {
                    "['2001:db8:1::/64']}"));
 }
 
+TEST(ConfigReservations6, NotesPrefixesThatContainAddressesOfOthers) {
+    const auto noted = [](const std::string& hosts) {
+        const std::string text =
+            "Dhcp6: {subnet6: [{id: 1, subnet: '2001:db8:1::/64', pools: [{pool: "
+            "'2001:db8:1:0:1::/80'}], reservations: [\n" +
+            hosts + "]}]}\n";
+        loaded6(text);
+        return notes(text);
+    };
+    const auto says = [](const std::string& all, const std::string& part) {
+        return all.find(part) != std::string::npos;
+    };
+    EXPECT_PRED2(says, noted("{duid: 0a0b01, prefixes: ['2001:db8:1::/56']}"),
+                 "2001:db8:1::/56 contains the host's own subnet 2001:db8:1::/64");
+    EXPECT_PRED2(says, noted("{duid: 0a0b01, prefixes: ['2001:db8:1::/64']}"),
+                 "2001:db8:1::/64 contains a whole pool of subnet 1");
+    for (const std::string address : {"2001:db8:1:0:2::", "2001:db8:1:0:2::5"}) {
+        EXPECT_PRED2(
+            says,
+            noted("{duid: 0a0b01, prefixes: ['2001:db8:1:0:2::/80']},\n"
+                  "{duid: 0a0b02, ip-addresses: ['" +
+                  address + "']}"),
+            address + " is a part of 2001:db8:1:0:2::/80, which is reserved at test.conf:2");
+    }
+    EXPECT_FALSE(says(noted("{duid: 0a0b01, prefixes: ['2001:db8:1::/56'], excluded-prefixes: "
+                            "['2001:db8:1::/64']}"),
+                      "contains"));
+}
+
 TEST(ConfigReservations6, KeepsFromOthersWhatTheyTouch) {
     const Config config = loaded6(
         "Dhcp6: {subnet6: [\n"
