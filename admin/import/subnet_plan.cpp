@@ -210,7 +210,15 @@ const PlannedSubnet* SubnetPlan::narrowest(const Networks& networks, const Ip& a
     if (behind == networks.begin()) return nullptr;
     auto at = static_cast<std::size_t>(behind - networks.begin()) - 1;
     while (at != kNone && !networks[at].prefix.contains(address)) at = networks[at].outer;
-    return at == kNone ? nullptr : &subnets_[networks[at].subnet];
+    if (at == kNone) return nullptr;
+    // Of subnets with one prefix, the one whose pool has the address comes first.
+    for (std::size_t same = at; same != kNone && networks[same].prefix == networks[at].prefix;
+         same = networks[same].outer) {
+        const PlannedSubnet& subnet = subnets_[networks[same].subnet];
+        const auto has_it = [&](const IpRange& pool) { return pool.contains(address); };
+        if (std::ranges::any_of(subnet.pools, has_it)) return &subnet;
+    }
+    return &subnets_[networks[at].subnet];
 }
 
 const PlannedSubnet* SubnetPlan::by_id(LeaseKind kind, std::uint32_t id) const {

@@ -144,10 +144,7 @@ std::vector<Pool> PoolReader::in_order(std::vector<Placed> pools, std::string_vi
             const Section& other = pools[sorted.size() - 1].entry;
             entry.error(key, "overlaps the pool at " + other.problems().place(other.line(key)));
         }
-        if (entry.family() == Family::V6) {
-            units_.push_back(
-                {placed.pool.range, placed.pool.length(), placed.pool.excluded, entry});
-        }
+        units_.push_back({placed.pool.range, placed.pool.length(), placed.pool.excluded, entry});
         sorted.push_back(std::move(placed.pool));
     }
     return sorted;
@@ -159,14 +156,24 @@ void PoolReader::check_units() {
     for (const Units& units : units_) {
         const std::string_view key = units.entry.has("prefix") ? "prefix" : "pool";
         for (const auto& [length, other] : furthest) {
-            if (length == units.length || other->range.last < units.range.first) continue;
+            if (other->range.last < units.range.first) continue;
             if (other->leaves_out(units) || units.leaves_out(*other)) continue;
             const std::string_view other_key = other->entry.has("prefix") ? "prefix" : "pool";
-            units.entry.error(key, "overlaps the pool at " +
-                                       other->entry.problems().place(other->entry.line(other_key)) +
-                                       ", which gives " + units_of(length) +
-                                       " where this one gives " + units_of(units.length) +
-                                       ": two clients could have the same addresses");
+            ConfigProblems& problems = units.entry.problems();
+            const std::string overlaps =
+                "overlaps the pool at " + problems.place(other->entry.line(other_key));
+            if (length != units.length) {
+                units.entry.error(key, overlaps + ", which gives " + units_of(length) +
+                                           " where this one gives " + units_of(units.length) +
+                                           ": two clients could have the same addresses");
+            } else if (!problems.has_error_at(units.entry.line(key), units.entry.path(key))) {
+                problems.note_once("overlapping pools", units.entry.line(key),
+                                   units.entry.path(key),
+                                   overlaps +
+                                       ": an address has one client in the whole database, so "
+                                       "the clients of both subnets share what the pools have in "
+                                       "common");
+            }
         }
         const Units*& last = furthest[units.length];
         if (last == nullptr || last->range.last < units.range.last) last = &units;

@@ -79,7 +79,7 @@ class PoolReader {
 
     /// `known`: the subnet's prefix could be read.
     void read(const Section& section, bool known, Subnet& subnet);
-    /// Tells of pools of different subnets that cannot stand together. Comes last.
+    /// Tells of pools of different subnets that overlap. Comes last.
     void check_units();
 
   private:
@@ -87,7 +87,7 @@ class PoolReader {
         Pool pool;
         Section entry;
     };
-    /// What a pool of DHCPv6 gives away, and where it stands.
+    /// What a pool gives away, and where it stands.
     struct Units {
         IpRange range;
         std::uint8_t length = 0;

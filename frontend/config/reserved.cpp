@@ -90,6 +90,24 @@ void add_touched(const Pool& pool, const std::vector<IpRange>& reserved,
     }
 }
 
+/// The subnets of a shared network are one link: a pool does not offer what another of them has
+/// reserved.
+void keep_for_siblings(const Subnet& subnet, const Config& config,
+                       const std::vector<std::pair<Ip, std::uint32_t>>& reserved,
+                       std::vector<IpRange>& kept) {
+    if (!subnet.network) return;
+    for (const Pool& pool : subnet.pools) {
+        auto next = std::ranges::lower_bound(reserved, std::pair(pool.range.first, 0U));
+        for (; next != reserved.end() && next->first <= pool.range.last; ++next) {
+            const Subnet* other = config.subnet(next->second);
+            if (other == nullptr || other == &subnet || other->network != subnet.network) continue;
+            const ReservationModes& modes = other->reservation_modes;
+            const bool is_ignored = modes.out_of_pool && other->pool_of(next->first) != nullptr;
+            if (modes.in_subnet && !is_ignored) kept.push_back({next->first, next->first});
+        }
+    }
+}
+
 /// Tells each subnet which of its addresses lie in a part that a router leaves out of its prefix.
 void find_excluded_links(Config& config) {
     std::vector<ExcludedLink> reserved;
@@ -136,6 +154,9 @@ void find_excluded_links(Config& config) {
 void keep_reserved(Config& config) {
     if (config.family == Family::V6) find_excluded_links(config);
     const auto addresses = addresses_in(config.reservations);
+    std::vector<std::pair<Ip, std::uint32_t>> by_address;
+    for (const auto& [subnet_id, address] : addresses) by_address.emplace_back(address, subnet_id);
+    std::ranges::sort(by_address);
     const auto delegated = delegated_in(config.reservations);
     const auto everything = all_in(config.reservations);
     for (Subnet& subnet : config.subnets) {
@@ -156,6 +177,7 @@ void keep_reserved(Config& config) {
         if (modes.global) keep(kGlobalReservations);
         // For RFC 9686: nobody registers them.
         if (modes.in_subnet && (!modes.out_of_pool || config.family == Family::V6)) keep(subnet.id);
+        keep_for_siblings(subnet, config, by_address, kept);
         // A prefix may be a part of any subnet's pools.
         for (const Pool& pool : subnet.pools) add_touched(pool, delegated, kept);
         for (const Pool& pool : subnet.pd_pools) add_touched(pool, everything, kept);

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <map>
+#include <tuple>
 
 #include "base/text.h"
 #include "codec/option_value.h"
@@ -138,6 +139,7 @@ class SubnetReader {
             section.error("subnet", "expected " + numbered("an IPv", section.family()) + " prefix");
         }
         subnet.prefix = prefix.value_or(Prefix{});
+        subnet.written_address = written_address_of(text.value_or("")).value_or(Ip());
         subnet.interface = section.text("interface").value_or("");
         subnet.relay_addresses = read_relays(section);
         subnet.options = read_options(section, schema_);
@@ -236,10 +238,12 @@ void check_ids(const std::vector<Placed>& subnets) {
     }
 }
 
-/// A prefix is one subnet's, but subnets may hold each other, as in Kea: a wide one as a fallback.
+/// As in Kea, subnets may hold each other (a wide one as a fallback), and several may have one
+/// prefix if each is written with another address.
 void check_prefixes(std::vector<Placed>& subnets) {
     const auto key = [](const Placed& placed) {
-        return std::pair(placed.subnet.prefix.first(), placed.subnet.prefix.length);
+        const Subnet& subnet = placed.subnet;
+        return std::tuple(subnet.prefix.first(), subnet.prefix.length, subnet.written_address);
     };
     std::ranges::stable_sort(subnets, {}, key);
     std::size_t widest = 0;  // of those that might hold the next
@@ -251,9 +255,16 @@ void check_prefixes(std::vector<Placed>& subnets) {
             return other.problems().place(other.line("subnet"));
         };
         const Prefix& outer = subnets[widest].subnet.prefix;
+        const std::string written = subnets[i].subnet.written_text();
         if (key(subnets[i]) == key(subnets[i - 1])) {
-            section.error("subnet",
-                          prefix.text() + " is the subnet at " + place(i - 1) + " already");
+            section.error("subnet", written + " is the subnet at " + place(i - 1) + " already");
+        } else if (prefix == subnets[i - 1].subnet.prefix) {
+            subnets[i].subnet.shares_prefix = subnets[i - 1].subnet.shares_prefix = true;
+            section.problems().note_once(
+                "equal subnets", section.line("subnet"), section.path("subnet"),
+                written + " is the same network as the subnet at " + place(i - 1) +
+                    ": 'relay', 'interface' or 'client-classes' must tell their clients apart, or "
+                    "else the lower id serves them, as in Kea");
         } else if (outer.last() < prefix.first()) {
             widest = i;
         } else {

@@ -173,7 +173,7 @@ class Completion {
         const Subnet* subnet = config_.subnet(json["id"].get<std::uint32_t>());
         if (subnet != nullptr) {
             fill(json, values_of(*subnet));
-            json["subnet"] = subnet->prefix.text();
+            json["subnet"] = subnet->text();
         }
         options(json);
         hosts(json);

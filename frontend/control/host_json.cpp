@@ -77,9 +77,8 @@ Result<Reservation> read_as_file(Json reservation, const Config& config, Json ar
     } else {
         const Subnet* subnet = config.subnet(id);
         if (subnet == nullptr) return fail(no_subnet(id, config.family));
-        around[numbered("subnet", config.family)] = {{{"id", id},
-                                                      {"subnet", subnet->prefix.text()},
-                                                      {"reservations", std::move(reservations)}}};
+        around[numbered("subnet", config.family)] = {
+            {{"id", id}, {"subnet", subnet->text()}, {"reservations", std::move(reservations)}}};
     }
     const ReadFile no_file = [](const std::string&) -> Result<std::string> {
         return fail("a command includes no files");

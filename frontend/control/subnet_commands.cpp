@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "config/document/section.h"
+#include "config/document/value.h"
 #include "control/command_table.h"
 #include "control/effective_document.h"
 
@@ -28,7 +29,7 @@ CommandAnswer subnet_list(const Json&, ControlledFrontend& frontend) {
     for (const Subnet& subnet : config->subnets) {
         const SharedNetwork* network = config->network_of(subnet);
         all.push_back({{"id", subnet.id},
-                       {"subnet", subnet.prefix.text()},
+                       {"subnet", subnet.text()},
                        {"shared-network-name", network == nullptr ? Json() : Json(network->name)}});
     }
     return found(std::move(all), family, "subnets", "subnet");
@@ -47,7 +48,12 @@ Result<const Subnet*> named_subnet(const Json& arguments, const Config& config,
     if (const auto text = arguments.find("subnet"); text != arguments.end()) {
         if (!text->is_string()) return fail("'subnet' parameter must be a string");
         wanted = text->get<std::string>() + " subnet";
-        const auto prefix = Prefix::from_text(text->get<std::string>());
+        const auto prefix = network_of(text->get<std::string>());
+        const auto address = written_address_of(text->get<std::string>());
+        const Subnet* written = of([&](const Subnet& subnet) {
+            return prefix && subnet.prefix == *prefix && subnet.written_address == *address;
+        });
+        if (written != nullptr || (prefix && prefix->address != *address)) return written;
         return of([&](const Subnet& subnet) { return prefix && subnet.prefix == *prefix; });
     }
     const auto id = arguments.find("id");
@@ -66,7 +72,7 @@ CommandAnswer subnet_get(const Json& arguments, ControlledFrontend& frontend) {
     if (!subnet) return failed(subnet.error().message);
     if (*subnet == nullptr) return {CommandResult::Empty, "No " + wanted + " found", nullptr};
     return {CommandResult::Done,
-            "Info about " + std::string(name_of(family)) + " subnet " + (*subnet)->prefix.text() +
+            "Info about " + std::string(name_of(family)) + " subnet " + (*subnet)->text() +
                 " (id " + std::to_string((*subnet)->id) + ") returned",
             {{numbered("subnet", family), Json::array({effective_subnet(**subnet, *config)})}}};
 }

@@ -57,7 +57,12 @@ const Subnet* Config::subnet(std::uint32_t id) const {
 const Subnet* Config::subnet_of(const Ip& address) const {
     const auto found = std::ranges::find_if(
         subnets, [&](const Subnet& subnet) { return subnet.prefix.contains(address); });
-    return found == subnets.end() ? nullptr : &*found;
+    if (found == subnets.end()) return nullptr;
+    if (!found->shares_prefix) return &*found;
+    const auto giving = std::find_if(found, subnets.end(), [&](const Subnet& subnet) {
+        return subnet.prefix == found->prefix && subnet.gives(address);
+    });
+    return giving == subnets.end() ? &*found : &*giving;
 }
 
 const SharedNetwork* Config::network_of(const Subnet& subnet) const {

@@ -109,6 +109,10 @@ struct PingCheck {
 struct Subnet {
     std::uint32_t id = 0;
     Prefix prefix;
+    /// The address by which the file names it, which may be any address of the prefix.
+    Ip written_address = {};
+    /// Another subnet has the same prefix. Their written addresses tell them apart, as in Kea.
+    bool shares_prefix = false;
     std::string interface;            ///< empty: by address only
     std::vector<Ip> relay_addresses;  ///< relay.ip-addresses
     std::vector<Pool> pools;          ///< ascending, not overlapping
@@ -159,6 +163,10 @@ struct Subnet {
     std::optional<std::size_t> network = std::nullopt;
     ClassNames network_classes = {};  ///< the guard of its network, which must let in as well
 
+    /// "198.51.100.1/24": the written address, with the length.
+    std::string written_text() const { return Prefix{written_address, prefix.length}.text(); }
+    /// Its name in messages and answers, which no other subnet has.
+    std::string text() const { return shares_prefix ? written_text() : prefix.text(); }
     const std::vector<Pool>& pools_of(LeaseKind kind) const {
         return kind == LeaseKind::Pd ? pd_pools : pools;
     }
@@ -495,7 +503,8 @@ struct Config {
     DocumentParts parts;  ///< of `document`
 
     const Subnet* subnet(std::uint32_t id) const;
-    /// nullptr: the address is of no subnet.
+    /// The first subnet that contains the address, or one with the same prefix whose pools or
+    /// reservations have it. nullptr: the address is of no subnet.
     const Subnet* subnet_of(const Ip& address) const;
     /// nullptr: the subnet stands alone.
     const SharedNetwork* network_of(const Subnet& subnet) const;

@@ -122,6 +122,9 @@ struct Request4 final : Request {
     const Subnet* recalls_from = nullptr;
     /// That was done: option 82 is the lease's, and not echoed.
     bool recalled = false;
+    /// Not nullptr: the message was read again for this subnet, which has the lease that it renews
+    /// (subnet_of_renewed_lease).
+    const Subnet* leased_in = nullptr;
     /// Of the pings that it waited for, in their order.
     std::vector<PingAnswer> pings;
     /// Of a DISCOVER for which no address is free: one whose row only keeps an offer to another

@@ -159,6 +159,22 @@ TEST(ConfigLoad, RefusesSubnetsThatCannotStandTogether) {
               "test.conf:8: Dhcp4/subnet4[5]: a subnet needs 'subnet'\n");
 }
 
+TEST(ConfigLoad, TakesOnePrefixThatIsWrittenWithTwoAddresses) {
+    const std::string text =
+        "Dhcp4:\n"
+        "  subnet4:\n"
+        "    - {id: 1, subnet: 10.1.0.0/16, pools: [{pool: 10.1.1.1-10.1.1.9}]}\n"
+        "    - {id: 2, subnet: 10.1.0.1/16, pools: [{pool: 10.1.1.5-10.1.1.20}]}\n";
+    const Config config = loaded(text);
+    ASSERT_EQ(config.subnets.size(), 2U);
+    EXPECT_EQ(config.subnets[1].text(), "10.1.0.1/16");
+    EXPECT_EQ(config.subnet_of(Ip::from_text("10.1.1.20").value())->id, 2U);
+    EXPECT_NE(notes(text).find("10.1.0.1/16 is the same network as the subnet at test.conf:3"),
+              std::string::npos);
+    EXPECT_NE(notes(text).find("overlaps the pool at test.conf:3: an address has one client"),
+              std::string::npos);
+}
+
 TEST(ConfigLoad, TakesSubnetsThatHoldEachOtherAndSaysWhichCounts) {
     const std::string text =
         "Dhcp4:\n"

@@ -84,6 +84,11 @@ Result<Prefix> network_of(std::string text) {
     return Prefix{first_of_network(*address, length->length), length->length};
 }
 
+Result<Ip> written_address_of(std::string text) {
+    std::erase_if(text, [](char c) { return c == ' ' || c == '\t'; });
+    return Ip::from_text(text.substr(0, text.find('/')));
+}
+
 Result<IpRange> pool_range(std::string text) {
     std::erase_if(text, [](char c) { return c == ' ' || c == '\t'; });
     const std::size_t dash = text.find('-');

@@ -28,6 +28,8 @@ Ip first_of_network(const Ip& address, std::uint8_t length);
 /// network = address "/" length, with blanks anywhere. As in Kea, any address of a network names
 /// it.
 Result<Prefix> network_of(std::string text);
+/// The address that such a text names its network by.
+Result<Ip> written_address_of(std::string text);
 /// pool = address "-" address | prefix, with blanks anywhere. As in Kea, a prefix begins with its
 /// first address: 192.0.2.100/24 may be meant as one address or as all of the network.
 Result<IpRange> pool_range(std::string text);

@@ -48,11 +48,15 @@ bool has_id(const Json& subnet) {
     return !id.is_null() && id != 0;
 }
 
-std::string prefix_of(const Json& subnet) {
+/// `as_written`: with the address that tells subnets of one prefix apart.
+std::string prefix_of(const Json& subnet, bool as_written = false) {
     const auto text = subnet.find("subnet");
     if (text == subnet.end() || !text->is_string()) return "";
     const auto prefix = network_of(text->get<std::string>());
-    return prefix ? prefix->text() : "";
+    if (!prefix) return "";
+    return Prefix{as_written ? *written_address_of(text->get<std::string>()) : prefix->address,
+                  prefix->length}
+        .text();
 }
 
 void keep_setting(const Kept& kept, const Json& sent, const Json& in_use, Json& document) {
@@ -109,6 +113,7 @@ Json with_kept_settings(const Json& sent, const Json& in_use) {
 void keep_ids(Json& dhcp, const Config& in_use) {
     std::map<std::string, std::uint64_t> known;
     std::set<std::uint64_t> taken;
+    for (const Subnet& subnet : in_use.subnets) known.emplace(subnet.written_text(), subnet.id);
     for (const Subnet& subnet : in_use.subnets) known.emplace(subnet.prefix.text(), subnet.id);
     std::vector<Json*> nameless;
     for (Json* subnet : subnets_of(dhcp, in_use.family)) {
@@ -120,6 +125,12 @@ void keep_ids(Json& dhcp, const Config& in_use) {
     }
     const auto is_known = [&](Json* subnet) { return known.contains(prefix_of(*subnet)); };
     if (taken.empty() && std::ranges::none_of(nameless, is_known)) return;
+    std::erase_if(nameless, [&](Json* subnet) {
+        const auto own = known.find(prefix_of(*subnet, /*as_written=*/true));
+        if (own == known.end() || !taken.insert(own->second).second) return false;
+        (*subnet)["id"] = own->second;
+        return true;
+    });
     std::vector<Json*> others;
     for (Json* subnet : nameless) {
         const auto own = known.find(prefix_of(*subnet));

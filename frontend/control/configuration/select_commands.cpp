@@ -18,8 +18,8 @@ CommandAnswer selected(const Subnet* subnet, const Config& config) {
     const std::string what = network == nullptr ? "selected subnet '"
                                                 : "selected shared network '" + network->name +
                                                       "' starting with subnet '";
-    return {CommandResult::Done,
-            what + subnet->prefix.text() + "' id " + std::to_string(subnet->id), nullptr};
+    return {CommandResult::Done, what + subnet->text() + "' id " + std::to_string(subnet->id),
+            nullptr};
 }
 
 /// What the commands of both families say.

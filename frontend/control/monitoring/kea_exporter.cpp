@@ -175,7 +175,7 @@ void add_subnets(Exposition& page, const ControlledFrontend& frontend) {
     const Configs configs = frontend.configs();
     for (const Family family : configs.families()) {
         for (const Subnet& subnet : configs.of(family)->subnets) {
-            prefixes[{family, subnet.id}] = subnet.prefix.text();
+            prefixes[{family, subnet.id}] = subnet.text();
         }
     }
     for (const SubnetMetric& metric : kSubnets) {

@@ -35,13 +35,12 @@ void add_levels(std::vector<PoolLevel>& all, const Subnet& subnet, LeaseKind kin
             continue;
         }
         const auto counted = counts.find(key);
-        all.push_back({key, subnet.prefix.text(), kea_text(pool.range),
-                       static_cast<double>(pool.size()),
+        all.push_back({key, subnet.text(), kea_text(pool.range), static_cast<double>(pool.size()),
                        counted == counts.end() ? LeaseCount{} : counted->second});
     }
     const auto outside = counts.find({kind, subnet.id, kOutsidePools});
     if (outside == counts.end()) return;
-    all.push_back({outside->first, subnet.prefix.text(), "", 0, outside->second});
+    all.push_back({outside->first, subnet.text(), "", 0, outside->second});
 }
 
 }  // namespace

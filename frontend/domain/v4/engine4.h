@@ -14,7 +14,8 @@ namespace leasehold {
 /// answer (op, message type, no identity); the text says which rule. `recalled`: option 82 is the
 /// lease's (stashed_information.h).
 Result<Request4> read_request4(Packet4 packet, Arrival arrival, const Config& config,
-                               const ServerIdentifiers& identifiers, bool recalled = false);
+                               const ServerIdentifiers& identifiers, bool recalled = false,
+                               const Subnet* leased_in = nullptr);
 
 /// Settles who the client is, once: its reservation (of the file, or among `found`, the answer to
 /// request.host_question), the classes that follow from it, and the pools that those open.

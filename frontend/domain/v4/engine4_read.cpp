@@ -208,7 +208,7 @@ void read_server_identifier(Request4& request, const ServerIdentifiers& identifi
 
 Result<void> select_subnet(Request4& request, const ServerIdentifiers& identifiers) {
     const Config& config = *request.config;
-    request.subnet = subnet_of_lease(request);
+    request.subnet = request.leased_in != nullptr ? request.leased_in : subnet_of_lease(request);
     if (request.subnet == nullptr) {
         request.subnet = select_subnet4(request.packet, request.arrival, config, request.classes);
     }
@@ -230,7 +230,8 @@ Result<void> select_subnet(Request4& request, const ServerIdentifiers& identifie
 }
 
 Result<Request4> read_request4(Packet4 packet, Arrival arrival, const Config& config,
-                               const ServerIdentifiers& identifiers, bool recalled) {
+                               const ServerIdentifiers& identifiers, bool recalled,
+                               const Subnet* leased_in) {
     const auto type = type_of(packet, config);
     if (!type) return tl::unexpected(type.error());
     Request4 request;
@@ -241,6 +242,7 @@ Result<Request4> read_request4(Packet4 packet, Arrival arrival, const Config& co
     request.options_ignored = count_ignored(packet.options);
     request.recalls_from = subnet_to_recall(packet, request.type, config);
     request.recalled = recalled;
+    request.leased_in = leased_in;
     request.packet = std::move(packet);
     request.arrival = std::move(arrival);
     request.classes = classify(request.packet, request.arrival, config, recalled);

@@ -7,6 +7,7 @@
 #include "domain/v4/owner.h"
 #include "domain/v4/reply4.h"
 #include "domain/v4/reserved.h"
+#include "domain/v4/subnet_select.h"
 
 namespace leasehold {
 namespace {
@@ -113,8 +114,10 @@ bool is_of_other_subnet(const Request4& request, const Lease& own, const Facts& 
     const Subnet* subnet = config.subnet(own.subnet_id);
     if (subnet == nullptr || !subnet->prefix.contains(own.address)) return false;
     const std::vector<std::uint32_t> ids = ids_of_network(*request.subnet, config);
-    return std::ranges::find(ids, subnet->id) == ids.end() &&
-           !may_be_given(request, own.address, facts);
+    if (std::ranges::find(ids, subnet->id) != ids.end()) return false;
+    // If both subnets give the address, only a relay or the link may move the lease to this one.
+    return !may_be_given(request, own.address, facts) ||
+           (is_selected_by_ciaddr(request) && subnet->gives(own.address));
 }
 
 }  // namespace

@@ -4,6 +4,7 @@
 
 #include "codec/option_value.h"
 #include "domain/clients/classify.h"
+#include "domain/lease_reuse.h"
 
 namespace leasehold {
 namespace {
@@ -92,6 +93,31 @@ const Subnet* select_subnet4(const Packet4& packet, const Arrival& arrival, cons
     if (const Subnet* subnet = open.on_interface(arrival.interface)) return subnet;
     return arrival.interface_address.is_unspecified() ? nullptr
                                                       : open.holding(arrival.interface_address);
+}
+
+bool is_selected_by_ciaddr(const Request4& request) {
+    const Packet4& packet = request.packet;
+    return packet.giaddr.is_unspecified() && !packet.ciaddr.is_unspecified() &&
+           is_unicast(request.arrival) && !packet.options.contains(option4::kSubnetSelection);
+}
+
+const Subnet* subnet_of_renewed_lease(const Request4& request, const Facts& facts) {
+    if (request.type != MessageType4::Request || request.subnet == nullptr ||
+        request.leased_in != nullptr) {
+        return nullptr;
+    }
+    const Lease* row = facts.at(request.packet.ciaddr);
+    if (row == nullptr || row->subnet_id == request.subnet->id || !is_live(*row, facts) ||
+        !is_selected_by_ciaddr(request)) {
+        return nullptr;
+    }
+    const Subnet* leased = request.config->subnet(row->subnet_id);
+    if (leased == nullptr || !lets_in(*leased, request.classes)) return nullptr;
+    // The subnets of a shared network are all asked anyway.
+    if (leased->network && leased->network == request.subnet->network) return nullptr;
+    const bool has_address =
+        leased->prefix == request.subnet->prefix || leased->gives(row->address);
+    return has_address ? leased : nullptr;
 }
 
 }  // namespace leasehold

@@ -15,4 +15,11 @@ namespace leasehold {
 const Subnet* select_subnet4(const Packet4& packet, const Arrival& arrival, const Config& config,
                              const ClassSet& classes);
 
+/// Is the client's own address all that tells its subnet? That is so for a renewal by unicast.
+bool is_selected_by_ciaddr(const Request4& request);
+
+/// Several subnets may have the address that such a renewal names. Returns the subnet of the lease
+/// if it is open to the client and another one was selected; otherwise nullptr.
+const Subnet* subnet_of_renewed_lease(const Request4& request, const Facts& facts);
+
 }  // namespace leasehold

@@ -6,6 +6,7 @@
 #include "base/check.h"
 #include "domain/clients/hosts.h"
 #include "domain/v4/stashed_information.h"
+#include "domain/v4/subnet_select.h"
 #include "server/database/pool_refresh.h"
 #include "server/packets/client_usage.h"
 #include "server/packets/responder_exchange.h"
@@ -52,7 +53,7 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
     for (std::erase_if(open, is_done); !open.empty(); std::erase_if(open, is_done)) {
         Result<void> round = learn_from_conflicts(open);
         if (round) round = look_up(open);
-        if (round && recall(open, *cluster)) {
+        while (round && recall(open, *cluster)) {
             find_hosts(open, *cluster);
             round = look_up(open);
         }
@@ -284,10 +285,19 @@ bool ResponderBy<Rules>::recall(Exchanges& open, const ClusterView& cluster) {
     bool any = false;
     if constexpr (Rules::kFamily == Family::V4) {
         for (Exchange& exchange : open) {
-            if (exchange.request.recalls_from == nullptr) continue;
-            exchange.request =
-                recalled(exchange.request, exchange.grants.front().facts, cluster.identifiers);
-            any = true;
+            Request4& request = exchange.request;
+            const Facts& facts = exchange.grants.front().facts;
+            if (request.recalls_from != nullptr) {
+                request = recalled(request, facts, cluster.identifiers);
+                any = true;
+            } else if (const Subnet* leased = subnet_of_renewed_lease(request, facts)) {
+                auto again = read_request4(request.packet, request.arrival, *request.config,
+                                           cluster.identifiers, request.recalled, leased);
+                if (!again) continue;
+                request = std::move(*again);
+                request.recalls_from = nullptr;
+                any = true;
+            }
         }
     }
     return any;

@@ -130,7 +130,8 @@ class ResponderBy {
     Result<void> find_reserved(std::span<const Place> asking);
     void answer_without_store(Exchanges& open);
     Result<void> look_up(Exchanges& open);
-    /// Reads again what its lease knows more of (stash-agent-options); true: something was.
+    /// Reads a renewal again if its lease knows more about it: the stashed option 82, or the
+    /// subnet. Returns true if there was such a message.
     static bool recall(Exchanges& open, const ClusterView& cluster);
     static bool is_known_newcomer(const Place& place, const PoolView& view);
     void decide_all(Exchanges& open);
