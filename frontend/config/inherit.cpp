@@ -168,6 +168,8 @@ void read_switches(const Chain& chain, Subnet& subnet) {
     if (const auto number = offers.integer("offer-lifetime"))
         subnet.offer_lifetime = {false, *number};
     subnet.lease_cache = read_lease_cache(chain);
+    subnet.fills_in_order = equal_ignoring_case(
+        chain.setter("allocation-order").text("allocation-order").value_or(""), "ascending");
     const std::string sends_to =
         chain.setter("relay-sends-to").text("relay-sends-to").value_or("all");
     subnet.reservation_modes = read_reservation_modes(chain);

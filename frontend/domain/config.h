@@ -145,7 +145,9 @@ struct Subnet {
     bool relay_sends_to_all = true;
     ClassNames classes;             ///< client-classes: the guard
     ClassNames additional_classes;  ///< evaluate-additional-classes
-    bool guards_pools = false;      ///< a pool of it has a guard
+    /// allocation-order is `ascending`: new clients get the lowest free address or prefix.
+    bool fills_in_order = false;
+    bool guards_pools = false;  ///< a pool of it has a guard
     ReservationModes reservation_modes;
     /// What nobody is offered who does not ask for it: what the file reserves here for hosts, and
     /// what exclude-first-last-24 leaves out.

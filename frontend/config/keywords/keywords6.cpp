@@ -29,7 +29,7 @@ constexpr Keyword kKeywords6[] = {
     {kTimes6, "preferred-lifetime", Integer, Built, "ConfigDhcp6.ReadsPreferredLifetimes"},
     {kTimes6, "min-preferred-lifetime", Integer, Built, "ConfigDhcp6.ReadsPreferredLifetimes"},
     {kTimes6, "max-preferred-lifetime", Integer, Built, "ConfigDhcp6.ReadsPreferredLifetimes"},
-    {kInherited6, "pd-allocator", Word, NoEffect, "prefixes are chosen by hashing the client, which needs no agreement between frontends", "iterative", Scope::Free, 0, 0, "iterative|random|flq|shared-flq"},
+    {kInherited6, "pd-allocator", Word, NoEffect, "prefixes are chosen by hashing the client; 'allocation-order: ascending' fills pools in order", "iterative", Scope::Free, 0, 0, "iterative|random|flq|shared-flq"},
 
     {Scope::Dhcp6, "client-classes", MapList, Built, "ConfigDhcp6.ReadsClassesThatTestDhcpv6", "", Scope::ClientClass6},
     {Scope::Dhcp6 | Scope::Subnet6, "reservations", MapList, Built, "ConfigReservations6.ReadsWhatIsKeptForAHost", "", Scope::Reservation6},

@@ -13,6 +13,9 @@ namespace {
 /// Free addresses of the reserve of one's share from which on nobody need look beyond the reserves.
 constexpr std::uint64_t kReserveEnough = 64;
 
+/// After so many turns in vain a client gets any free address instead of the lowest.
+constexpr std::size_t kTurnsInOrder = 8;
+
 const AddressSet kNone;
 
 /// A frontend's part of so many positions; from `reserve` on it is the last resort of all.
@@ -204,6 +207,10 @@ std::vector<Ip> PoolView::probes(std::span<const Pool> pools, const Bytes& owner
     // 2^64 divided by the golden ratio: later turns start far from the earlier ones, so that those
     // who lost one race do not meet in the next.
     const std::uint64_t start = probing.owner_hash + wish.turn * 0x9e3779b97f4a7c15ULL;
+    if (wish.in_order && wish.turn < kTurnsInOrder) {
+        search_in_order(pools, wish, start, probing);
+        return std::move(probing.found);
+    }
     const auto search_around = [&](std::uint64_t from, std::uint64_t to) {
         if (from == to) return;
         const std::uint64_t middle = from + start % (to - from);
@@ -222,6 +229,24 @@ std::vector<Ip> PoolView::probes(std::span<const Pool> pools, const Bytes& owner
     }
     try_sparse(pools, start, probing);
     return std::move(probing.found);
+}
+
+void PoolView::search_in_order(std::span<const Pool> pools, const ProbeWish& wish,
+                               std::uint64_t start, Probing& probing) const {
+    // After two turns in vain other frontends are taking the lowest addresses at this moment. Each
+    // frontend then leaves another number of them to the others; later clients fill the gap.
+    constexpr std::size_t kGap = 128;
+    if (wish.turn >= 2 && wish.share.parts > 1) probing.count += kGap * (wish.share.part + 1U);
+    for (const Pool& pool : pools) {
+        if (probing.done()) break;
+        const UnitNumbers::Run run = numbers_.of(pool);
+        search_pool(pool, run.first, 0, run.size, probing);
+        try_sparse({&pool, 1}, start, probing);
+    }
+    std::vector<Ip>& found = probing.found;
+    if (found.size() > wish.count) {
+        found.erase(found.begin(), found.end() - static_cast<std::ptrdiff_t>(wish.count));
+    }
 }
 
 void PoolView::try_sparse(std::span<const Pool> pools, std::uint64_t start,

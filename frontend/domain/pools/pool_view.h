@@ -37,6 +37,7 @@ struct ProbeWish {
     std::size_t turn = 0;                      ///< each starts elsewhere
     Share share = {};                          ///< of the pools, what this frontend tries first
     std::span<const ExcludedLink> links = {};  ///< free although a delegated prefix covers them
+    bool in_order = false;                     ///< the lowest first, whoever the owner is
 };
 
 class PoolView {
@@ -134,6 +135,9 @@ class PoolView {
     /// Searches the units [from, to) of one pool, whose numbers begin with `first`.
     void search_pool(const Pool& pool, std::uint32_t first, std::uint64_t from, std::uint64_t to,
                      Probing& probing) const;
+    /// Finds the lowest free units, one pool after the other.
+    void search_in_order(std::span<const Pool> pools, const ProbeWish& wish, std::uint64_t start,
+                         Probing& probing) const;
     /// Tries units at random in those pools that are too large to be counted.
     void try_sparse(std::span<const Pool> pools, std::uint64_t start, Probing& probing) const;
     std::optional<Ip> random_unit(const Pool& pool, std::uint64_t random,

@@ -30,15 +30,25 @@ auto UnitNumbers::from(const std::vector<Stretch>& stretches, const Ip& address)
 
 bool UnitNumbers::serve(std::span<const Subnet> subnets) {
     std::map<std::uint8_t, Layer> by_length;
+    std::vector<const Pool*> in_order;
     for (const Subnet& subnet : subnets) {
         for (const LeaseKind kind : {LeaseKind::Na, LeaseKind::Pd}) {
             for (const Pool& pool : subnet.pools_of(kind)) {
                 if (pool.range.first.is_v4()) continue;
                 Layer& layer = by_length[pool.length()];
                 layer.all.push_back({pool.range, pool.excluded});
-                if (pool.size() <= kCountedMax) layer.numbered.push_back({pool.range, {}});
+                if (pool.size() <= kCountedMax) {
+                    layer.numbered.push_back({pool.range, {}});
+                } else if (subnet.fills_in_order) {
+                    in_order.push_back(&pool);
+                }
             }
         }
+    }
+    for (const Pool* pool : in_order) {
+        const auto size = std::clamp<std::uint64_t>(kInOrderMax / in_order.size(), 1, kCountedMax);
+        const Prefix last{pool->at(size - 1), pool->length()};
+        by_length[last.length].numbered.push_back({{pool->range.first, last.last()}, {}});
     }
     std::vector<Layer> layers;
     std::uint64_t next = 0;

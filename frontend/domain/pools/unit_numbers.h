@@ -3,6 +3,7 @@
 // serves both families. An IPv4 address is its own number. IPv6 pools of up to kCountedMax units
 // are numbered when they are served, and pools that overlap share their numbers. Larger pools are
 // sparse: they have no numbers and cost no memory, and a frontend tries their units at random.
+// Of a sparse pool that is filled in order, the first units are numbered.
 
 #include <cstdint>
 #include <optional>
@@ -16,6 +17,8 @@ namespace leasehold {
 class UnitNumbers {
   public:
     static constexpr std::uint64_t kCountedMax = std::uint64_t{1} << 24U;
+    /// Numbers that all sparse pools which are filled in order share, in equal parts.
+    static constexpr std::uint64_t kInOrderMax = 2 * kCountedMax;
 
     /// Consecutive numbers.
     struct Run {

@@ -51,7 +51,10 @@ std::vector<Ip> candidates4(const Request4& request, const PoolView& view, unsig
     const std::size_t count = probes_in(attempt, request.config->asks_hosts_databases);
     std::size_t found = 0;
     const auto probe = [&](const Subnet& subnet, std::span<const Pool> pools) {
-        const ProbeWish wish{.count = count - found, .turn = attempt, .share = share};
+        const ProbeWish wish{.count = count - found,
+                             .turn = attempt,
+                             .share = share,
+                             .in_order = subnet.fills_in_order};
         for (const Ip& address : view.probes(pools, owner, wish, subnet.reserved)) {
             ++found;
             if (std::ranges::find(candidates, address) == candidates.end()) {

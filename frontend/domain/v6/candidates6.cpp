@@ -72,7 +72,8 @@ std::vector<Ip> candidates6(const Request6& request, std::size_t index, const Po
             const ProbeWish probe{.count = count - found,
                                   .turn = attempt,
                                   .share = share,
-                                  .links = request.links_in(*open.subnet)};
+                                  .links = request.links_in(*open.subnet),
+                                  .in_order = open.subnet->fills_in_order};
             const auto some = pools.subspan(i, apart ? 1 : pools.size());
             for (const Ip& address : view.probes(some, owner, probe, open.subnet->reserved)) {
                 add(address);

@@ -52,6 +52,7 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
     const auto is_done = [](const Exchange& e) { return e.stage == Exchange::Stage::Done; };
     for (std::erase_if(open, is_done); !open.empty(); std::erase_if(open, is_done)) {
         Result<void> round = learn_from_conflicts(open);
+        if (round) round = catch_up_with_others(open);
         if (round) round = look_up(open);
         while (round && recall(open, *cluster)) {
             find_hosts(open, *cluster);

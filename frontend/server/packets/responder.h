@@ -139,6 +139,9 @@ class ResponderBy {
     Result<void> commit(Exchanges& open);
     /// Decides how the exchange goes on after the store has reported a conflict.
     void after_conflict(Exchange& exchange, const Outcome& outcome);
+    /// Where pools are filled in order, a second round means that other frontends have taken the
+    /// lowest addresses. Reads which ones.
+    Result<void> catch_up_with_others(const Exchanges& open);
     /// Tells the view what was in the way of the claims that the last round lost.
     Result<void> learn_from_conflicts(Exchanges& open);
     /// Adds to the facts of an IPv6 grant that certain candidates overlap other leases.

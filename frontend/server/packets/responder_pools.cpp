@@ -41,6 +41,22 @@ void ResponderBy<Rules>::after_conflict(Exchange& exchange, const Outcome& outco
 }
 
 template <class Rules>
+Result<void> ResponderBy<Rules>::catch_up_with_others(const Exchanges& open) {
+    const auto missed_lowest = [](const Exchange& exchange) {
+        if (exchange.grants.front().attempt == 0 || exchange.request.subnet == nullptr)
+            return false;
+        return std::ranges::any_of(open_subnets(exchange.request), [](const OpenSubnet& each) {
+            return each.subnet->fills_in_order;
+        });
+    };
+    const auto may_look = [](PoolView& view) {
+        return view.search_times().may_look_at_changes(view.now());
+    };
+    if (std::ranges::none_of(open, missed_lowest) || !view_.with(may_look)) return {};
+    return leasehold::look_at_changes(store_, view_);
+}
+
+template <class Rules>
 Result<void> ResponderBy<Rules>::learn_from_conflicts(Exchanges& open) {
     std::vector<Prefix> refused;
     std::vector<Place> places;
@@ -304,9 +320,12 @@ bool ResponderBy<Rules>::needs_written_offer(Exchange& exchange) {
             if (!lifetime.automatic) return true;
             // Nobody else offers what is reserved for the client.
             if (reserved_address(request) == address) return false;
-            if (!view.contested(subnet.pools, address, exchange.pool_share, subnet.reserved)) {
-                return false;
-            }
+            // Where pools are filled in order, all frontends offer the same addresses.
+            const bool contested =
+                subnet.fills_in_order
+                    ? exchange.pool_share.parts > 1
+                    : view.contested(subnet.pools, address, exchange.pool_share, subnet.reserved);
+            if (!contested) return false;
             const std::string place = came_by(request);
             if (!view.written_offers().has_room(place, view.now())) {
                 grant.event.not_kept = true;
