@@ -30,6 +30,27 @@ std::optional<IpRange> read_range(const Section& entry, const Prefix* subnet) {
     return std::nullopt;
 }
 
+/// The prefix that `key` and `key`-len spell together. Nothing: the error has been told.
+std::optional<Prefix> read_prefix(const Section& entry, const std::string& key,
+                                  std::uint32_t length) {
+    const std::string text = entry.text(key).value_or("");
+    const auto address = Ip::from_text(trimmed(text));
+    if (!address) {
+        const bool has_length = text.find('/') != std::string::npos;
+        entry.error(key, "expected an IPv6 address, got '" + text + "'" +
+                             (has_length ? "; the length goes into '" + key + "-len'" : ""));
+    } else if (address->is_v4()) {
+        entry.error(key, "expected an IPv6 prefix, got '" + text + "'");
+    } else if (length <= kAddressLength6) {  // the keyword's range refuses a longer one
+        const Prefix prefix = network_around(*address, static_cast<std::uint8_t>(length));
+        if (prefix.address == *address) return prefix;
+        entry.error(key, "'" + text + "' has bits set beyond " + key + "-len, which is " +
+                             std::to_string(length) + "; did you mean " + prefix.address.text() +
+                             "?");
+    }
+    return std::nullopt;
+}
+
 /// What clients leave out of each prefix (RFC 6603).
 std::optional<Prefix> read_excluded(const Section& entry, const Prefix& pool,
                                     std::uint32_t delegated_length) {
@@ -37,17 +58,18 @@ std::optional<Prefix> read_excluded(const Section& entry, const Prefix& pool,
     const std::uint32_t length = entry.integer("excluded-prefix-len").value_or(0);
     // Kea writes "::" and 0 for none.
     if ((address.empty() || address == "::") && length == 0) return std::nullopt;
-    const auto excluded = Prefix::from_text(address + "/" + std::to_string(length));
     if (address.empty() || length == 0) {
         entry.error("", "'excluded-prefix' and 'excluded-prefix-len' go together: give both");
-    } else if (!excluded) {
-        entry.error("excluded-prefix", excluded.error().message);
-    } else if (length <= delegated_length) {
+        return std::nullopt;
+    }
+    const auto excluded = read_prefix(entry, "excluded-prefix", length);
+    if (!excluded) return std::nullopt;
+    if (length <= delegated_length) {
         entry.error("excluded-prefix-len", "expected more than delegated-len, which is " +
                                                std::to_string(delegated_length) + ", got " +
                                                std::to_string(length));
     } else if (!pool.contains(excluded->address)) {
-        entry.error("excluded-prefix", excluded->text() + " is not inside " + pool.text());
+        entry.error("excluded-prefix", "'" + address + "' is not inside the pool " + pool.text());
     } else {
         return *excluded;
     }
@@ -66,16 +88,8 @@ bool read_delegation(const Section& entry, Pool& pool) {
         *delegated > kAddressLength6) {
         return false;
     }
-    const auto prefix =
-        Prefix::from_text(std::string(trimmed(*address)) + "/" + std::to_string(*length));
-    if (!prefix) {
-        entry.error("prefix", prefix.error().message);
-        return false;
-    }
-    if (prefix->address.is_v4()) {
-        entry.error("prefix", "expected an IPv6 prefix, got '" + *address + "'");
-        return false;
-    }
+    const auto prefix = read_prefix(entry, "prefix", *length);
+    if (!prefix) return false;
     if (*delegated < *length) {
         entry.error("delegated-len", "expected at least prefix-len, which is " +
                                          std::to_string(*length) + ", got " +

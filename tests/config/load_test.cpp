@@ -123,8 +123,17 @@ TEST(ConfigLoad, ReadsEverySpellingOfANetwork) {
 TEST(ConfigLoad, RefusesAPoolThatBeginsInsideItsPrefix) {
     EXPECT_EQ(errors(subnet("pools: [{pool: 192.0.2.100 / 24}]")),
               "test.conf:3: Dhcp4/subnet4[0]/pools[0]/pool: expected a range 'first - last' or a "
-              "prefix; '192.0.2.100/24' has bits set beyond its length; did you mean "
+              "prefix; '192.0.2.100 / 24' has bits set beyond its length; did you mean "
               "192.0.2.0/24?\n");
+}
+
+TEST(ConfigLoad, QuotesAPoolAsItWasTyped) {
+    for (const std::string typed : {"192.0.2.10 to 192.0.2.20", "192.0.2.10 192.0.2.20"}) {
+        for (const std::string& pool : {typed, "192.0.2.5 - " + typed}) {
+            const std::string said = errors(subnet("pools: [{pool: " + pool + "}]"));
+            EXPECT_TRUE(said.ends_with(", got '" + typed + "'\n")) << said;
+        }
+    }
 }
 
 TEST(ConfigLoad, RefusesPoolsThatCannotBe) {

@@ -66,9 +66,13 @@ TEST(ConfigPools6, RefusesPrefixesThatCannotBeDelegated) {
               "'delegated-len'\n");
     EXPECT_EQ(refused(delegation("2001:db8:100::", 56, 48)),
               "/delegated-len: expected at least prefix-len, which is 56, got 48\n");
-    EXPECT_EQ(refused(delegation("2001:db8:100::1", 56, 64)),
-              "/prefix: '2001:db8:100::1/56' has bits set beyond its length; did you mean "
-              "2001:db8:100::/56?\n");
+    EXPECT_EQ(
+        refused(delegation("2001:db8:100::1", 56, 64)),
+        "/prefix: '2001:db8:100::1' has bits set beyond prefix-len, which is 56; did you mean "
+        "2001:db8:100::?\n");
+    EXPECT_EQ(refused(delegation("2001:db8:100::/48", 48, 56)),
+              "/prefix: expected an IPv6 address, got '2001:db8:100::/48'; the length goes into "
+              "'prefix-len'\n");
     EXPECT_EQ(refused(delegation("10.0.0.0", 8, 24)),
               "/prefix: expected an IPv6 prefix, got '10.0.0.0'\n");
     EXPECT_EQ(refused(delegation("2001:db8:100::", 56, 129)),
@@ -81,7 +85,7 @@ TEST(ConfigPools6, RefusesPrefixesThatCannotBeDelegated) {
     EXPECT_EQ(excluding("2001:db8:100::", 56),
               "/excluded-prefix-len: expected more than delegated-len, which is 56, got 56\n");
     EXPECT_EQ(excluding("2001:db8:200::", 64),
-              "/excluded-prefix: 2001:db8:200::/64 is not inside 2001:db8:100::/40\n");
+              "/excluded-prefix: '2001:db8:200::' is not inside the pool 2001:db8:100::/40\n");
     EXPECT_EQ(refused(delegation("2001:db8:100::", 40, 56, ", excluded-prefix-len: 64")),
               ": 'excluded-prefix' and 'excluded-prefix-len' go together: give both\n");
 }

@@ -6,6 +6,8 @@
 
 #include "base/signs.h"
 
+#include "base/text.h"
+
 namespace leasehold {
 namespace {
 
@@ -74,35 +76,54 @@ Ip first_of_network(const Ip& address, std::uint8_t length) {
     return *Ip::from_bytes(bytes);
 }
 
-Result<Prefix> network_of(std::string text) {
+static std::string without_blanks(std::string text) {
     std::erase_if(text, [](char c) { return c == ' ' || c == '\t'; });
+    return text;
+}
+
+/// An error about `typed` without its blanks, changed to quote what was typed.
+static Error as_typed(Error error, const std::string& typed) {
+    for (const std::string& part : {typed, typed.substr(0, typed.find('/'))}) {
+        const std::string quoted = "'" + without_blanks(part) + "'";
+        const std::size_t at = error.message.find(quoted);
+        if (at == std::string::npos) continue;
+        error.message.replace(at, quoted.size(), "'" + std::string(trimmed(part)) + "'");
+    }
+    return error;
+}
+
+Result<Prefix> network_of(const std::string& typed) {
+    const std::string text = without_blanks(typed);
     const std::size_t slash = std::min(text.find('/'), text.size());
     const auto address = Ip::from_text(text.substr(0, slash));
     const bool v4 = address && address->is_v4();
     const auto length = Prefix::from_text((v4 ? "0.0.0.0" : "::") + text.substr(slash));
-    if (!address || !length) return Prefix::from_text(text);
+    if (!address || !length) {
+        return Prefix::from_text(text).map_error(
+            [&](const Error& error) { return as_typed(error, typed); });
+    }
     return Prefix{first_of_network(*address, length->length), length->length};
 }
 
-Result<Ip> written_address_of(std::string text) {
-    std::erase_if(text, [](char c) { return c == ' ' || c == '\t'; });
-    return Ip::from_text(text.substr(0, text.find('/')));
+Result<Ip> written_address_of(const std::string& typed) {
+    return Ip::from_text(without_blanks(typed.substr(0, typed.find('/'))));
 }
 
-Result<IpRange> pool_range(std::string text) {
-    std::erase_if(text, [](char c) { return c == ' ' || c == '\t'; });
-    const std::size_t dash = text.find('-');
+Result<IpRange> pool_range(const std::string& typed) {
+    const std::size_t dash = typed.find('-');
     if (dash == std::string::npos) {
-        const auto prefix = Prefix::from_text(text);
+        const auto prefix = Prefix::from_text(without_blanks(typed));
         if (!prefix) {
-            return fail("expected a range 'first - last' or a prefix; " + prefix.error().message);
+            return fail("expected a range 'first - last' or a prefix; " +
+                        as_typed(prefix.error(), typed).message);
         }
         return IpRange{prefix->first(), prefix->last()};
     }
-    const auto first = Ip::from_text(text.substr(0, dash));
-    const auto last = Ip::from_text(text.substr(dash + 1));
-    if (!first) return fail(first.error().message);
-    if (!last) return fail(last.error().message);
+    const std::string from = typed.substr(0, dash), to = typed.substr(dash + 1);
+    const auto first = Ip::from_text(without_blanks(from));
+    const auto last = Ip::from_text(without_blanks(to));
+    if (!first) return fail(as_typed(first.error(), from).message);
+    if (!last) return fail(as_typed(last.error(), to).message);
     if (first->is_v4() != last->is_v4() || *last < *first) {
         return fail("expected the first address of the range to be the lower one");
     }

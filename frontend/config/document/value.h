@@ -27,12 +27,12 @@ std::string describe(const ConfigNode& node);
 Ip first_of_network(const Ip& address, std::uint8_t length);
 /// network = address "/" length, with blanks anywhere. As in Kea, any address of a network names
 /// it.
-Result<Prefix> network_of(std::string text);
+Result<Prefix> network_of(const std::string& typed);
 /// The address that such a text names its network by.
-Result<Ip> written_address_of(std::string text);
+Result<Ip> written_address_of(const std::string& typed);
 /// pool = address "-" address | prefix, with blanks anywhere. As in Kea, a prefix begins with its
 /// first address: 192.0.2.100/24 may be meant as one address or as all of the network.
-Result<IpRange> pool_range(std::string text);
+Result<IpRange> pool_range(const std::string& typed);
 bool equal_ignoring_case(std::string_view left, std::string_view right);
 
 }  // namespace leasehold
