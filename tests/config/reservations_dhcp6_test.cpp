@@ -107,7 +107,7 @@ TEST(ConfigReservations6, NotesPrefixesThatContainAddressesOfOthers) {
             "'2001:db8:1:0:1::/80'}], reservations: [\n" +
             hosts + "]}]}\n";
         loaded6(text);
-        return notes(text);
+        return config_test::notes(text);
     };
     const auto says = [](const std::string& all, const std::string& part) {
         return all.find(part) != std::string::npos;
