@@ -63,6 +63,7 @@ std::uint32_t decliner_of(const ClientId& client) {
 }
 
 bool may_claim(const Lease& row, const Bytes& owner, DatabaseTime now, Duration skew_margin) {
+    if (row.state == LeaseState::Registered) return true;
     if (!row.owner.empty() && row.owner == owner) return true;
     return free_from(row, now, skew_margin) <= now;
 }

@@ -74,7 +74,7 @@ bool has_ended(const Lease& row, DatabaseTime now);
 /// ended.
 DatabaseTime free_from(const Lease& row, DatabaseTime now, Duration skew_margin);
 /// Promise P1 as a condition: may a client with this key take the row at `now`? One's own row at
-/// once, another's once it is free.
+/// once, another's once it is free. A registration (RFC 9686) is no lease, and gives way at once.
 bool may_claim(const Lease& row, const Bytes& owner, DatabaseTime now, Duration skew_margin);
 
 /// Offers that a frontend writes by itself (offer-lifetime: auto) stand as leases of so many

@@ -6,6 +6,7 @@
 namespace leasehold {
 
 bool is_in_way(const Prefix& taken, const Claim& claim) {
+    if (claim.lease.state == LeaseState::Registered) return false;  // it takes no room
     const Prefix wanted = space_of(claim.lease);
     const bool around = taken.length < wanted.length;
     if (around ? !taken.contains(wanted.address) : !wanted.contains(taken.address)) return false;

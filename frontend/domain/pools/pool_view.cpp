@@ -95,6 +95,7 @@ bool PoolView::serve(std::span<const Subnet> subnets) {
 void PoolView::learn(const Lease& row) {
     leases_seen_.learn(row);
     declines_.learn(row, now_);
+    if (row.state == LeaseState::Registered) return;  // it takes no room
     const DatabaseTime free_at = free_from(row, now_, kSkewMargin);
     const Prefix space = space_of(row);
     const bool is_misfit = !row.address.is_v4() && free_at > now_ && numbers_.is_misfit(space);

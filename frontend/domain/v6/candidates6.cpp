@@ -37,7 +37,6 @@ std::vector<Ip> candidates6(const Request6& request, std::size_t index, const Po
         if (std::ranges::find(candidates, address) == candidates.end())
             candidates.push_back(address);
     };
-    if (request.packet.type == MessageType6::AddrRegInform) return {ia.addresses.front().address};
     for (const Prefix& reserved : reserved_for(request, index)) add(reserved.address);
     const LeaseKind kind = kind_of(ia);
     const Bytes owner = owner_of(request, index);

@@ -360,7 +360,9 @@ Question ask(const Request6& request, std::size_t index, const PoolView& view, u
     question.client = holder_of(request, index);
     question.iaid = ia.iaid;
     question.subnet_ids = ids_of_network(*request.subnet, *request.config);
-    question.candidates = candidates6(request, index, view, attempt, share);
+    question.candidates = request.packet.type == MessageType6::AddrRegInform
+                              ? registration_candidates(request)
+                              : candidates6(request, index, view, attempt, share);
     return question;
 }
 

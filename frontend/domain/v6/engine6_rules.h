@@ -21,6 +21,8 @@ const Ip& address_of_client(const Packet6& packet, const Arrival& arrival);
 std::vector<Ia> registered_in(const OptionMap& options);
 /// RFC 9686 §4.2.1: why an ADDR-REG-INFORM is discarded, or nothing.
 std::optional<std::string> broken_registration(const Request6& request);
+/// The address to be registered, and where a delegated prefix around it might begin.
+std::vector<Ip> registration_candidates(const Request6& request);
 /// What an ADDR-REG-INFORM, which breaks no rule, gets.
 Decision6 decide_registration(const Request6& request, Grant& grant);
 /// Puts the name that the client gives itself, and what its relays say, into the lease.

@@ -5,16 +5,33 @@
 #include "domain/v6/engine6_rules.h"
 
 namespace leasehold {
+namespace {
+
+/// Leases and registrations (RFC 9686) are counted apart, so that neither keeps a client from the
+/// other.
+LeaseState counted_state(const Request6& request) {
+    const bool registers = request.packet.type == MessageType6::AddrRegInform;
+    return registers ? LeaseState::Registered : LeaseState::Assigned;
+}
+
+}  // namespace
 
 std::uint32_t lease_limit(const Request6& request) {
-    const bool gets_leases = request.subnet != nullptr && asks_for_leases(request);
-    return gets_leases ? request.config->client_limits.leases : 0;
+    const std::uint32_t limit = request.config->client_limits.leases;
+    if (limit == 0 || request.subnet == nullptr) return 0;
+    // A host makes several addresses by itself, however few leases it may have.
+    if (counted_state(request) == LeaseState::Registered)
+        return std::max(limit, ClientLimits().leases);
+    return asks_for_leases(request) ? limit : 0;
 }
 
 bool may_reach_lease_limit(const Request6& request, std::span<const Grant> grants,
                            const LeasesSeen& seen) {
-    const auto lacks_lease = [](const Grant& grant) {
-        const auto goes_on = [&](const Lease& row) { return is_live(row, grant.facts); };
+    const LeaseState state = counted_state(request);
+    const auto lacks_lease = [&](const Grant& grant) {
+        const auto goes_on = [&](const Lease& row) {
+            return row.state == state && grant.facts.now < row.expires_at;
+        };
         return std::ranges::none_of(grant.facts.mine, goes_on);
     };
     const auto wanted = static_cast<std::size_t>(std::ranges::count_if(grants, lacks_lease));
@@ -22,7 +39,7 @@ bool may_reach_lease_limit(const Request6& request, std::span<const Grant> grant
     if (wanted == 0 || limit == 0) return false;
     constexpr std::uint32_t kFrontends = 8;
     const std::size_t uncounted = std::min<std::size_t>(LeasesSeen::kCountMax, limit / kFrontends);
-    return seen.count(request.client.value, LeaseState::Assigned) + wanted > uncounted;
+    return seen.count(request.client.value, state) + wanted > uncounted;
 }
 
 bool counts_toward_lease_limit(const Request6& request, const Lease& row, DatabaseTime now) {
@@ -30,7 +47,7 @@ bool counts_toward_lease_limit(const Request6& request, const Lease& row, Databa
     const bool is_here =
         subnet == request.subnet || (subnet != nullptr && request.network != nullptr &&
                                      request.config->network_of(*subnet) == request.network);
-    return is_here && row.state == LeaseState::Assigned && now < row.expires_at &&
+    return is_here && row.state == counted_state(request) && now < row.expires_at &&
            !is_reserved_for_client(request, row);
 }
 

@@ -1,4 +1,5 @@
-// RFC 9686: a client tells of an address that it made itself, so that people find out whose it is.
+// RFC 9686: a client registers an address that it made itself, so that people can find out whose
+// it is. A registration is only a record: it never keeps a client from a lease (may_claim).
 
 #include <algorithm>
 
@@ -6,6 +7,7 @@
 #include "codec/own_address.h"
 #include "domain/clients/hosts.h"
 #include "domain/clients/network.h"
+#include "domain/overlap.h"
 #include "domain/v6/engine6_rules.h"
 #include "domain/v6/reply6.h"
 
@@ -16,16 +18,38 @@ namespace {
 /// while their router announces the prefix, for 30 days at most as RFC 4861 has it.
 constexpr std::uint32_t kEndlessMax = 86400, kLifetimeMax = 30 * 86400;
 
-/// Why the address is none of the client's own making, or nothing.
-std::optional<std::string> why_not(const Request6& request, const Ip& address, const Lease* row,
+/// A pool with more addresses than this cannot run out, and may well cover the addresses that hosts
+/// make by SLAAC.
+constexpr std::uint64_t kLargePool = std::uint64_t{1} << 32;
+
+bool is_in_small_pool(const Request6& request, const Ip& address) {
+    const Config& config = *request.config;
+    return std::ranges::any_of(ids_of_network(*request.subnet, config), [&](std::uint32_t id) {
+        const Pool* pool = config.subnet(id)->pool_of(address, LeaseKind::Na);
+        return pool != nullptr && pool->size() <= kLargePool;
+    });
+}
+
+bool is_in_own_prefix(const Request6& request, const Ip& address, const Facts& facts) {
+    return std::ranges::any_of(facts.at_candidates, [&](const Lease& row) {
+        return row.kind == LeaseKind::Pd && is_live(row, facts) &&
+               row.client_id == request.client.value && space_of(row).contains(address);
+    });
+}
+
+/// RFC 9686 §4.2.1: why the client may not register the address, or nothing.
+std::optional<std::string> why_not(const Request6& request, const IaAddress& told, const Lease* row,
                                    const Facts& facts) {
-    if (!is_on_link(request, address)) return "the address is not of this link";
+    const Ip& address = told.address;
+    if (!is_on_link(request, address) && !is_in_own_prefix(request, address, facts)) {
+        return "the address is neither of this link nor in a prefix of the client";
+    }
     const bool is_reserved = subnet_at(request, address).reserved.contains(address) ||
                              is_kept_for_other(request, address, facts);
     if (is_reserved) return "the address is reserved";
-    if (row == nullptr || row->state == LeaseState::Registered) return std::nullopt;
+    if (told.valid != 0 && is_in_small_pool(request, address)) return "the address is in a pool";
     const Bytes nobody;
-    if (may_claim(*row, nobody, facts.now, kSkewMargin)) return std::nullopt;
+    if (row == nullptr || may_claim(*row, nobody, facts.now, kSkewMargin)) return std::nullopt;
     return row->state == LeaseState::Declined ? "the address was declined"
                                               : "the address is leased";
 }
@@ -76,32 +100,44 @@ ClientId holder_of(const Request6& request, std::size_t index) {
     return own_address(request.ias[index].addresses.front().address, request.client.value);
 }
 
+std::vector<Ip> registration_candidates(const Request6& request) {
+    const Ip& address = request.ias.front().addresses.front().address;
+    std::vector<Ip> candidates{address};
+    if (is_on_link(request, address)) return candidates;
+    for (const Prefix& around : prefixes_around({address, 128}))
+        candidates.push_back(around.address);
+    return candidates;
+}
+
 Decision6 decide_registration(const Request6& request, Grant& grant) {
     const IaAddress& told = request.ias.front().addresses.front();
     const Lease* row = grant.facts.at(told.address);
-    if (auto why = why_not(request, told.address, row, grant.facts)) {
+    if (auto why = why_not(request, told, row, grant.facts)) {
         grant.event = {EventKind::Malformed, told.address, told.address.text() + ": " + *why};
+        return {};
+    }
+    // Without a lifetime the client says that it uses the address no longer.
+    const bool ends = told.valid == 0;
+    if (!ends && request.leases_left == 0U) {
+        grant.event = {EventKind::LeaseLimit, told.address,
+                       told.address.text() + " is not registered"};
         return {};
     }
     Decision6 decision{registration_reply(request), {}, {}};
     grant.event = {EventKind::Registered, told.address, {}, told.valid};
-    const Bytes owner = owner_of(request, 0);
-    const bool is_own = row != nullptr && name_one_client(row->owner, owner);
-    // Without a lifetime the client says that it uses the address no longer.
-    const bool ends = told.valid == 0;
-    if (row != nullptr && (ends ? row->state == LeaseState::Registered
-                                : !may_claim(*row, owner, grant.facts.now, kSkewMargin))) {
-        decision.writes.changes.push_back({row->address, row->write_id, LeaseState::Released,
-                                           /*keep_owner=*/false, 0});
-    }
+    const bool is_registered = row != nullptr && row->state == LeaseState::Registered;
     if (ends) {
         grant.event.detail = "no longer";
-    } else {
-        if (row != nullptr && !is_own && row->state == LeaseState::Registered) {
-            grant.event.detail = "it was registered by duid=" + to_hex(row->client_id, ':');
+        if (is_registered) {
+            decision.writes.changes.push_back({row->address, row->write_id, LeaseState::Released,
+                                               /*keep_owner=*/false, 0});
         }
-        decision.writes.claims.push_back({.lease = lease_of(request, told)});
+        return decision;
     }
+    if (is_registered && !name_one_client(row->owner, owner_of(request, 0))) {
+        grant.event.detail = "it was registered by duid=" + to_hex(row->client_id, ':');
+    }
+    decision.writes.claims.push_back({.lease = lease_of(request, told)});
     return decision;
 }
 

@@ -26,7 +26,8 @@ struct Request6 final : Request {
     Packet6 packet;
     std::vector<Ia> ias;      ///< IA_NA and IA_PD, in the order of the message
     Bytes server_identifier;  ///< what the answer carries as option 2
-    /// How many more leases the client may get. Nothing: it is far from its limit, or has none.
+    /// How many more leases the client may get, or addresses it may register. Nothing: it is far
+    /// from its limit, or has none.
     std::optional<std::uint32_t> leases_left;
     /// ignore-iaid: what the client calls its only IA_NA and its only IA_PD, which are 0 in `ias`.
     std::optional<std::uint32_t> ignored_iaid_na, ignored_iaid_pd;

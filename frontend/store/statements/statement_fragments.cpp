@@ -102,12 +102,12 @@ std::string bring(Dialect dialect) {
     return assign(dialect, "EXCLUDED.changed_at");
 }
 
-/// has_ended() of a row.
+/// has_ended() of a row, or it is a registration, which gives way too (may_claim).
 std::string ended(const std::string& row, const std::string& now) {
     const std::string far = now + " + " + std::to_string(kSkewMargin.us);
-    return "(" + row + "state = 3 AND " + row + "expires_at <= " + row + "changed_at AND (" + row +
-           "expires_at <= " + now + " OR " + row + "expires_at > " + far + ") OR " + row +
-           "state = 2 AND " + row + "expires_at > " + far + " + " + row +
+    return "(" + row + "state = 4 OR " + row + "state = 3 AND " + row + "expires_at <= " + row +
+           "changed_at AND (" + row + "expires_at <= " + now + " OR " + row + "expires_at > " +
+           far + ") OR " + row + "state = 2 AND " + row + "expires_at > " + far + " + " + row +
            "valid_lifetime * 1000000)";
 }
 
@@ -136,7 +136,7 @@ std::string live(Dialect dialect, std::string margin) {
 }
 
 std::string in_way(Dialect dialect, const std::string& margin) {
-    return "(l.state NOT IN (2, 3) OR " + live(dialect, margin) + ")";
+    return "(l.state NOT IN (2, 3, 4) OR " + live(dialect, margin) + ")";
 }
 
 std::string host_columns(std::span<const std::string_view> columns, Dialect dialect) {
