@@ -2,14 +2,27 @@
 
 #include "base/check.h"
 #include "domain/clients/classify.h"
+#include "domain/clients/closed_link.h"
 #include "domain/v4/candidates.h"
 #include "domain/v4/engine4_rules.h"
 #include "domain/v4/owner.h"
 #include "domain/v4/ping_check.h"
 #include "domain/v4/reply4.h"
 #include "domain/v4/reserved.h"
+#include "domain/v4/subnet_select.h"
 
 namespace leasehold {
+namespace {
+
+/// For a message without a subnet: the client has chosen this server, on a link that is known here.
+bool selects_us_on_closed_link(const Request4& request) {
+    return request.type == MessageType4::Request &&
+           request_state(request) == RequestState4::Selecting &&
+           select_subnet4(request.packet, request.arrival, *request.config,
+                          classes_passing_all_guards(request)) != nullptr;
+}
+
+}  // namespace
 
 bool needs_facts(const Request4& request) {
     if (request.recalls_from != nullptr) return true;
@@ -47,7 +60,13 @@ Question ask(const Request4& request, const Config& config, const PoolView& view
 
 Decision4 decide(const Request4& request, const Question& question, const Facts& facts,
                  const Config& config) {
-    if (auto reason = reason_for_silence(request)) return silence(std::move(*reason));
+    if (auto reason = reason_for_silence(request)) {
+        // RFC 2131 §3.1: the chosen server SHOULD answer NAK if it cannot satisfy the request.
+        if (reason->kind == EventKind::NoSubnet && selects_us_on_closed_link(request)) {
+            return refuse(request, reason->address, "no subnet of this link is open to the client");
+        }
+        return silence(std::move(*reason));
+    }
     switch (request.type) {
         case MessageType4::Discover:
             return decide_discover(request, question, facts);

@@ -343,6 +343,7 @@ Decision6 decide_confirm(const Request6& request) {
 
 bool needs_facts(const Request6& request) {
     if (reason_for_silence(request)) return false;
+    if (request.subnet == nullptr && asks_for_leases(request)) return false;
     switch (request.packet.type) {
         case MessageType6::Confirm:
         case MessageType6::InformationRequest:
@@ -359,7 +360,10 @@ Question ask(const Request6& request, std::size_t index, const PoolView& view, u
     question.kind = kind_of(ia);
     question.client = holder_of(request, index);
     question.iaid = ia.iaid;
-    question.subnet_ids = ids_of_network(*request.subnet, *request.config);
+    // Without a subnet, a RELEASE or DECLINE finds its leases by the addresses that it names.
+    if (request.subnet != nullptr) {
+        question.subnet_ids = ids_of_network(*request.subnet, *request.config);
+    }
     question.candidates = request.packet.type == MessageType6::AddrRegInform
                               ? registration_candidates(request)
                               : candidates6(request, index, view, attempt, share);
@@ -381,6 +385,7 @@ Decision6 decide(const Request6& request, std::span<Grant> grants) {
         case MessageType6::AddrRegInform:
             return decide_registration(request, grants.front());
         default:
+            if (request.subnet == nullptr) return refuse_without_subnet(request);
             return Granting(request, grants).decide();
     }
 }

@@ -384,7 +384,8 @@ const Lease* own_row(const Request6& request, std::size_t index, const Facts& fa
 
 Bytes owner_of(const Request6& request, std::size_t index) {
     const Ia& ia = request.ias[index];
-    return owner_key(kind_of(ia), owner_subnet_id(request), ia.iaid, holder_of(request, index));
+    const std::uint32_t subnet_id = request.subnet == nullptr ? 0 : owner_subnet_id(request);
+    return owner_key(kind_of(ia), subnet_id, ia.iaid, holder_of(request, index));
 }
 
 std::optional<Lease> choose_lease(const Request6& request, std::size_t index, const Grant& grant,

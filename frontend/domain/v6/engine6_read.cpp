@@ -248,8 +248,7 @@ std::optional<Event> reason_for_silence(const Request6& request) {
         return Event{EventKind::NotForUs, {}, "it names another server's DUID"};
     }
     if (auto rule = broken_rule(request)) return Event{EventKind::Malformed, {}, std::move(*rule)};
-    // RFC 9915 §18.3.6: what is configured for everybody needs no subnet.
-    if (request.subnet == nullptr && request.packet.type != MessageType6::InformationRequest) {
+    if (request.subnet == nullptr && !is_answered_without_subnet(request)) {
         return Event{
             EventKind::NoSubnet,
             {},

@@ -12,8 +12,12 @@ bool asks_for_leases(const Request6& request);
 bool commits(const Request6& request);
 
 /// Why nobody may answer this, or nothing: it is for another server, breaks a rule of RFC 9915 §16,
-/// or comes from where no subnet is configured. Needs no facts.
+/// or has no subnet and needs one. Needs no facts.
 std::optional<Event> reason_for_silence(const Request6& request);
+/// Does the message get an answer although no subnet is open to its client?
+bool is_answered_without_subnet(const Request6& request);
+/// That answer, if the message asks for leases. Needs no facts.
+Decision6 refuse_without_subnet(const Request6& request);
 
 /// Where the client sent the message from, whatever relays it took.
 const Ip& address_of_client(const Packet6& packet, const Arrival& arrival);
