@@ -33,6 +33,13 @@ void read_globals(const Section& dhcp, Config& config) {
         config.compatibility.exclude_first_last_24 =
             rules->boolean("exclude-first-last-24").value_or(false);
     }
+    if (const auto checks = dhcp.map("sanity-checks")) {
+        const std::string name = checks->text("lease-checks").value_or("");
+        for (std::size_t i = 0; i < std::size(kLeaseChecksNames); ++i) {
+            if (!equal_ignoring_case(name, kLeaseChecksNames[i])) continue;
+            config.lease_checks = static_cast<LeaseChecks>(i);
+        }
+    }
     config.renewals_in_outage =
         equal_ignoring_case(dhcp.text("serve-during-outage").value_or(""), "renewals");
     if (const auto section = dhcp.map("interfaces-config")) {

@@ -19,6 +19,7 @@
 #include "domain/high_availability.h"
 #include "domain/hostname.h"
 #include "domain/lease.h"
+#include "domain/lease_checks.h"
 #include "domain/option_schema.h"
 #include "domain/option_set.h"
 #include "domain/reservation.h"
@@ -465,6 +466,7 @@ struct Config {
     std::vector<LoggerConfig> loggers;
     std::uint32_t decline_probation_s = 86400;
     ClientLimits client_limits;
+    LeaseChecks lease_checks = LeaseChecks::Warn;
     /// hold-reclaimed-time: how long a released or expired row is remembered for its client; 0:
     /// not.
     std::uint32_t hold_reclaimed_s = 3600;

@@ -30,6 +30,16 @@ Bytes owner_key(LeaseKind kind, std::uint32_t subnet_id, std::uint32_t iaid,
     return key.take();
 }
 
+std::uint32_t subnet_in_owner_key(ByteView key) { return Reader(key.subspan(1)).u32(); }
+
+Bytes owner_key_in_subnet(ByteView key, std::uint32_t subnet_id) {
+    Writer moved;
+    moved.u8(key.front());
+    moved.u32(subnet_id);
+    moved.bytes(key.subspan(moved.size()));
+    return moved.take();
+}
+
 namespace {
 
 bool was_given_back(const Lease& row) {

@@ -62,6 +62,9 @@ Bytes owner_key(LeaseKind kind, std::uint32_t subnet_id, std::uint32_t iaid,
                 const ClientId& client);
 /// The bytes of an owner key before the identity.
 inline constexpr std::size_t kOwnerKeyHeader = 10;
+/// The subnet that an owner key names, and the same client's key in another subnet.
+std::uint32_t subnet_in_owner_key(ByteView key);
+Bytes owner_key_in_subnet(ByteView key, std::uint32_t subnet_id);
 
 /// How long another client's row must have been expired before it counts as free: the clocks of a
 /// database's nodes may differ by that.

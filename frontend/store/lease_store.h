@@ -98,6 +98,14 @@ struct Changes {
 /// Rows in a page of changes.
 inline constexpr std::size_t kChangesPage = 4096;
 
+/// Puts a row into another subnet, if it is still as it was seen (same write_id).
+struct LeaseMove {
+    Ip address;
+    std::uint64_t write_id_seen = 0;
+    std::uint32_t subnet_id = 0;
+    Bytes owner;  ///< its key in that subnet; empty if it has no owner
+};
+
 class LeaseStore {
   public:
     virtual ~LeaseStore() = default;
@@ -132,6 +140,11 @@ class LeaseStore {
     /// bounded part of the table, at most once around it, and goes on from there next time.
     virtual Result<std::size_t> reclaim(Share share, std::size_t max,
                                         std::uint32_t hold_seconds) = 0;
+
+    /// Returns how many rows it moved. Their leases go on as they are. A row stays where it is if
+    /// its new owner has a row already (promise P4). `moves` are not empty, ascending by address,
+    /// and name no owner twice.
+    virtual Result<std::size_t> move_leases(std::span<const LeaseMove> /*moves*/) { return 0; }
 
     /// Deletes a bounded number of records of the history that are older than so many seconds, the
     /// oldest first; returns how many. Nothing where no history is written.

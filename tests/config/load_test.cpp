@@ -81,6 +81,9 @@ TEST(ConfigLoad, ReadsGlobalSettings) {
         "  serve-during-outage: renewals\n");
     EXPECT_TRUE(config.renewals_in_outage);
     EXPECT_FALSE(loaded("Dhcp4: {}").renewals_in_outage);
+    EXPECT_EQ(loaded("Dhcp4: {}").lease_checks, LeaseChecks::Warn);
+    EXPECT_EQ(loaded("Dhcp4: { sanity-checks: { lease-checks: fix-del } }").lease_checks,
+              LeaseChecks::FixOrDelete);
     EXPECT_FALSE(loaded("Dhcp4: { serve-during-outage: nothing }").renewals_in_outage);
     EXPECT_EQ(config.decline_probation_s, 60U);
     EXPECT_EQ(config.hold_reclaimed_s, 0U);

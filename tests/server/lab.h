@@ -88,6 +88,9 @@ class DirectedStore : public LeaseStore {
         return store_.list(filter, cursor);
     }
     Result<Changes> changed_since(const Mark& mark) override { return store_.changed_since(mark); }
+    Result<std::size_t> move_leases(std::span<const LeaseMove> moves) override {
+        return store_.move_leases(moves);
+    }
     Result<std::size_t> reclaim(Share share, std::size_t max, std::uint32_t hold) override {
         return store_.reclaim(share, max, hold);
     }

@@ -172,8 +172,8 @@ constexpr Keyword kKeywords4[] = {
     {Scope::Compatibility4, "ignore-dhcp-server-identifier", Boolean, Built, "ignore_server_identifier.talk"},
     {Scope::Compatibility4, "ignore-rai-link-selection", Boolean, Built, "ignore_link_selection.talk"},
     {Scope::Compatibility4, "exclude-first-last-24", Boolean, Built, "exclude_first_last_24.talk"},
-    {kServer, "sanity-checks", Map, NoEffect, "the database keeps leases sane by its keys", "", Scope::SanityChecks},
-    {Scope::SanityChecks, "lease-checks", Word, NoEffect, "the database keeps leases sane by its keys", "warn", Scope::Free, 0, 0, "none|warn|fix|fix-del|del"},
+    {kServer, "sanity-checks", Map, Built, "server/database/lease_checker_test.cpp", "", Scope::SanityChecks},
+    {Scope::SanityChecks, "lease-checks", Word, Built, "server/database/lease_checker_test.cpp", "warn", Scope::Free, 0, 0, "none|warn|fix|fix-del|del"},
     {Scope::SanityChecks, "extended-info-checks", Word, NoEffect, "the database keeps leases sane by its keys", "fix", Scope::Free, 0, 0, "none|fix|strict|pedantic"},
 
     // dynamic DNS

@@ -34,6 +34,7 @@ Housekeeping::Housekeeping(ReconnectingStore store, std::vector<ServedFamily> se
     : store_(std::move(store)), served_(std::move(served)), told_counts_(counts), log_(log) {
     for (const ServedFamily& each : served_) {
         views_.push_back(&each.view);
+        checkers_.emplace_back(each.config, log);
         for (const LeaseKind kind : kinds_of(each.view.family())) {
             kept_.push_back({kind, &each.view});
         }
@@ -70,6 +71,7 @@ void Housekeeping::look_after(MonotonicTime now) {
         refresh_due_ = now + kRefresh;
         if (!(filled_ ? refresh().and_then([&] { return rescan(); }) : fill(now))) return;
     }
+    for (LeaseChecker& checker : checkers_) (void)checker.step(store_);
     if (reclaim_due_ <= now) {
         reclaim_due_ = now + kReclaim;
         // The store has logged an error; if it cost the session, the next tick mends it.

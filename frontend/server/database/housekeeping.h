@@ -6,6 +6,7 @@
 #include <optional>
 #include <vector>
 
+#include "server/database/lease_checker.h"
 #include "server/database/reconnecting_store.h"
 #include "server/database/served_family.h"
 #include "server/runtime/shared_value.h"
@@ -65,6 +66,7 @@ class Housekeeping {
     const std::vector<ServedFamily> served_;
     std::vector<SharedPoolView*> views_;
     std::vector<Kept> kept_;
+    std::vector<LeaseChecker> checkers_;
     SharedValue<LeaseCounts>& told_counts_;
     LeaseCounts counts_;
     bool told_trouble_ = false;  ///< the last that the log says of counts_

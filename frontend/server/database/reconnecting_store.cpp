@@ -141,6 +141,11 @@ Result<Changes> ReconnectingStore::changed_since(const Mark& mark) {
     return checked(Call::Read, session_->changed_since(mark));
 }
 
+Result<std::size_t> ReconnectingStore::move_leases(std::span<const LeaseMove> moves) {
+    if (!session_) return fail(why_none_);
+    return checked(Call::Write, session_->move_leases(moves));
+}
+
 Result<std::size_t> ReconnectingStore::reclaim(Share share, std::size_t max,
                                                std::uint32_t hold_seconds) {
     if (!session_) return fail(why_none_);

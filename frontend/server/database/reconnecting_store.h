@@ -62,6 +62,7 @@ class ReconnectingStore : public LeaseStore {
     Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override;
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override;
     Result<Changes> changed_since(const Mark& mark) override;
+    Result<std::size_t> move_leases(std::span<const LeaseMove> moves) override;
     Result<std::size_t> reclaim(Share share, std::size_t max, std::uint32_t hold_seconds) override;
     Result<std::size_t> forget_history(std::uint32_t retention_seconds) override;
     Result<bool> count_leases(LeaseCounts& counts, const Configs& configs,

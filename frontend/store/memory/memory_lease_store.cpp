@@ -284,6 +284,26 @@ Changes MemoryDatabase::changed_since(const Mark& mark) const {
     return changes;
 }
 
+std::size_t MemoryDatabase::move_leases(std::span<const LeaseMove> moves) {
+    const std::lock_guard lock(mutex_);
+    std::size_t moved = 0;
+    for (const LeaseMove& move : moves) {
+        const auto found = rows_.find(move.address);
+        if (found == rows_.end() || found->second.write_id != move.write_id_seen) continue;
+        const auto other = owners_.find(move.owner);
+        if (other != owners_.end() && other->second != move.address) continue;
+        const Lease before = found->second;
+        Lease row = before;
+        row.subnet_id = move.subnet_id;
+        row.owner = move.owner;
+        row.changed_at = clock_();
+        put(std::move(row));
+        count(move.address, before);
+        ++moved;
+    }
+    return moved;
+}
+
 std::size_t MemoryDatabase::reclaim(Share share, std::size_t max, std::uint32_t hold_seconds,
                                     std::uint64_t write_id) {
     const std::lock_guard lock(mutex_);
@@ -327,6 +347,10 @@ Result<Page<Lease>> MemoryLeaseStore::list(const LeaseFilter& filter, const Curs
 
 Result<Changes> MemoryLeaseStore::changed_since(const Mark& mark) {
     return database_->changed_since(mark);
+}
+
+Result<std::size_t> MemoryLeaseStore::move_leases(std::span<const LeaseMove> moves) {
+    return database_->move_leases(moves);
 }
 
 Result<bool> MemoryLeaseStore::count_leases(LeaseCounts& counts, const Configs& configs,

@@ -30,6 +30,7 @@ class MemoryDatabase {
                                std::span<const std::uint64_t> write_ids);
     Page<Lease> list(const LeaseFilter& filter, const Cursor& cursor) const;
     Changes changed_since(const Mark& mark) const;
+    std::size_t move_leases(std::span<const LeaseMove> moves);
     std::size_t reclaim(Share share, std::size_t max, std::uint32_t hold_seconds,
                         std::uint64_t write_id);
 
@@ -72,6 +73,7 @@ class MemoryLeaseStore final : public LeaseStore {
     Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override;
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override;
     Result<Changes> changed_since(const Mark& mark) override;
+    Result<std::size_t> move_leases(std::span<const LeaseMove> moves) override;
     Result<std::size_t> reclaim(Share share, std::size_t max, std::uint32_t hold_seconds) override;
     Result<bool> count_leases(LeaseCounts& counts, const Configs& configs,
                               Duration patience) override;

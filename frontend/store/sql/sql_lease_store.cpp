@@ -324,6 +324,18 @@ Result<std::size_t> SqlLeaseStore::reclaim_rows(const std::vector<Ip>& addresses
         });
 }
 
+Result<std::size_t> SqlLeaseStore::move_leases(std::span<const LeaseMove> moves) {
+    std::vector<Argument> arguments(4, Argument::list({}));
+    for (const LeaseMove& move : moves) {
+        arguments[0].values.emplace_back(move.address.bytes());
+        arguments[1].values.emplace_back(static_cast<std::int64_t>(move.write_id_seen));
+        arguments[2].values.emplace_back(std::int64_t{move.subnet_id});
+        arguments[3].values.emplace_back();
+        if (!move.owner.empty()) arguments[3].values.back() = ByteView(move.owner);
+    }
+    return run(statements::kMove, arguments).map([](const Answer& done) { return done.affected; });
+}
+
 Result<std::size_t> SqlLeaseStore::forget_history(std::uint32_t retention_seconds) {
     if (!options_.recorded_as) return 0;
     const std::vector<Argument> arguments = {Argument::scalar(std::int64_t{retention_seconds})};

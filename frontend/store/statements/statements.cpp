@@ -312,6 +312,22 @@ const Statement kChangedSince = {"changed_since", false,
                   WHERE changed_at >= $1 AND (changed_at > $1 OR address > $2)
                   ORDER BY changed_at, address LIMIT $3) page ON TRUE)"};
 
+// changed_at moves, so that the lease is counted in its new subnet.
+const Statement kMove = {
+    "move", true,
+    R"(UPDATE lease AS l SET subnet_id = v.subnet_id, owner = v.owner, changed_at = @now
+       FROM unnest($1::bytea[], $2::bigint[], $3::bigint[], $4::bytea[])
+            AS v(address, seen, subnet_id, owner)
+       WHERE l.address = v.address AND l.write_id = v.seen
+       AND coalesce((SELECT o.address FROM lease o WHERE o.owner = v.owner), v.address)
+           = v.address)",
+    R"(UPDATE OR IGNORE lease AS l SET subnet_id = v.column3, owner = v.column4, changed_at = @now
+       FROM (VALUES {($1,$2,$3,$4)}) v WHERE l.address = v.column1 AND l.write_id = v.column2)",
+    R"(UPDATE IGNORE (SELECT NULL AS address, 0 AS seen, 0 AS subnet_id, NULL AS owner
+                      FROM DUAL WHERE FALSE {+ UNION ALL SELECT $1,$2,$3,$4}) v
+       STRAIGHT_JOIN lease l ON l.address = v.address AND l.write_id = v.seen
+       SET l.subnet_id = v.subnet_id, l.owner = v.owner, l.changed_at = @now)"};
+
 const Statement kReclaimPage = {
     "reclaim_page", false,
     R"(WITH page AS MATERIALIZED (SELECT address, state, expires_at, changed_at FROM lease
@@ -381,18 +397,21 @@ const Statement kHeld = {"held", false,
 
 std::span<const Statement* const> all() {
     static constexpr const Statement* kAll[] = {
-        &kLookUp,        &kClaim,        &kChange,        &kList,           &kSearch,
-        &kChangedSince,  &kReclaimPage,  &kReclaimMark,   &kReclaimDelete,  &kHeld,
-        &kFrontendRead,  &kFrontendLock, &kFrontendBeat,  &kFrontendForget, &kFrontendLeave,
-        &kPoolsClear,    &kPoolsWrite,   &kPoolsForget,   &kGossipKeys,     &kMakeGossipKey,
-        &kLoad,          &kRecord,       &kRecordChange,  &kReclaimChoose,  &kReclaimChosen,
-        &kForgetChanges, &kSchemaWanted, &kClaimAll,      &kClaimedAt,      &kClaimed,
-        &kReservations,  &kReserve,      &kFrontendFirst, &kAround,         &kClaimApart,
-        &kHold,          &kServerDuids,  &kAddServerDuid, &kRenew,          &kAnnounce,
-        &kAnnounced,     &kWithdraw,     &kReservations6, &kReserve6,       &kHostSearch,
-        &kHostSearch6,   &kHostForget,   &kHostForget6,   &kIndexState,     &kIndexRows,
-        &kIndexTurn,     &kIndexWrite,   &kIndexDelete,   &kCountAdd,       &kFind,
-        &kIndexBound,    &kHostList,     &kHostList6};
+        &kLookUp,        &kClaim,          &kChange,        &kList,
+        &kSearch,        &kChangedSince,   &kReclaimPage,   &kReclaimMark,
+        &kReclaimDelete, &kHeld,           &kFrontendRead,  &kFrontendLock,
+        &kFrontendBeat,  &kFrontendForget, &kFrontendLeave, &kPoolsClear,
+        &kPoolsWrite,    &kPoolsForget,    &kGossipKeys,    &kMakeGossipKey,
+        &kLoad,          &kRecord,         &kRecordChange,  &kReclaimChoose,
+        &kReclaimChosen, &kForgetChanges,  &kSchemaWanted,  &kClaimAll,
+        &kClaimedAt,     &kClaimed,        &kReservations,  &kReserve,
+        &kFrontendFirst, &kAround,         &kClaimApart,    &kHold,
+        &kServerDuids,   &kAddServerDuid,  &kRenew,         &kAnnounce,
+        &kAnnounced,     &kWithdraw,       &kReservations6, &kReserve6,
+        &kHostSearch,    &kHostSearch6,    &kHostForget,    &kHostForget6,
+        &kIndexState,    &kIndexRows,      &kIndexTurn,     &kIndexWrite,
+        &kIndexDelete,   &kCountAdd,       &kFind,          &kIndexBound,
+        &kHostList,      &kHostList6,      &kMove};
     return kAll;
 }
 

@@ -125,6 +125,9 @@ extern const Statement kSearch;
 /// and address: now, then the columns that Changes has; NULL but for `now` in a row that is only
 /// there for that.
 extern const Statement kChangedSince;
+/// Lists, sorted by address: $1 address, $2 write_id seen, $3 new subnet, $4 new owner or NULL.
+/// Tells how many rows it moved.
+extern const Statement kMove;
 /// Looks at the next rows after an address for those that time has something to do to: $1 after, $2
 /// how many to look at; $3 margin, $4 hold, $5 kMarkKept in microseconds. Rows: the last address
 /// looked at (NULL at the end of the table), and an address (NULL in a row that is only there for

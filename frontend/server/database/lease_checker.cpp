@@ -1,0 +1,171 @@
+#include "server/database/lease_checker.h"
+
+#include <algorithm>
+#include <set>
+#include <vector>
+
+#include "base/text.h"
+#include "domain/clients/network.h"
+#include "domain/overlap.h"
+
+namespace leasehold {
+namespace {
+
+/// Also the most that one statement moves.
+constexpr std::size_t kCheckedRows = 1000;
+/// Pages in one step. Clients wait for a fix, but nobody waits for a warning.
+constexpr int kPagesToWarn = 4, kPagesToFix = 50;
+
+bool fixes_leases(const Config& config) {
+    return config.lease_checks == LeaseChecks::Fix ||
+           config.lease_checks == LeaseChecks::FixOrDelete;
+}
+
+bool asks_to_delete(const Config& config) {
+    return config.lease_checks == LeaseChecks::Delete ||
+           config.lease_checks == LeaseChecks::FixOrDelete;
+}
+
+/// Frontends that share a database server may each know other subnets, above all during a change.
+/// Kea, too, deletes only from its own file.
+bool has_own_database(const Config& config) {
+    const DatabaseType type = config.lease_database.type;
+    return type == DatabaseType::Sqlite || type == DatabaseType::Memory;
+}
+
+/// Would a pass under one configuration find the same as under the other?
+bool check_alike(const Config& one, const Config& other) {
+    const auto same = [](const Subnet& left, const Subnet& right) {
+        return left.id == right.id && left.prefix == right.prefix &&
+               left.network == right.network &&
+               std::ranges::equal(left.pd_pools, right.pd_pools, {}, &Pool::range, &Pool::range);
+    };
+    return one.lease_checks == other.lease_checks &&
+           std::ranges::equal(one.subnets, other.subnets, same);
+}
+
+/// The move that lets the row's client find it in this subnet; nothing: it does already.
+std::optional<LeaseMove> move_into(const Subnet& subnet, const Lease& row, const Config& config) {
+    LeaseMove move{row.address, row.write_id, subnet.id, row.owner};
+    if (row.owner.size() >= kOwnerKeyHeader) {
+        // The key may name a subnet that has left the shared network, or has another id now.
+        const std::vector<std::uint32_t> ids = ids_of_network(subnet, config);
+        if (std::ranges::count(ids, subnet_in_owner_key(row.owner)) == 0) {
+            move.owner = owner_key_in_subnet(row.owner, std::ranges::min(ids));
+        }
+    }
+    if (move.subnet_id == row.subnet_id && move.owner == row.owner) return std::nullopt;
+    return move;
+}
+
+std::string describe_misplaced(const Lease& row, const Subnet* right) {
+    return (row.kind == LeaseKind::Pd ? space_of(row).text() : row.address.text()) +
+           " has subnet id " + std::to_string(row.subnet_id) + ", but belongs to " +
+           (right == nullptr ? "no subnet" : "subnet " + std::to_string(right->id));
+}
+
+}  // namespace
+
+Result<void> LeaseChecker::step(LeaseStore& store) {
+    if (auto current = configs_.current(); current != config_) {
+        const bool is_due = config_ == nullptr || pass_ || !check_alike(*config_, *current);
+        pass_.reset();
+        config_ = std::move(current);
+        if (is_due && config_->lease_checks != LeaseChecks::None) pass_.emplace(*config_);
+    }
+    LeaseFilter filter;
+    filter.kind = kinds_of(config_->family).front();
+    filter.with_prefixes = config_->family == Family::V6;
+    const int pages_max = config_->lease_checks == LeaseChecks::Warn ? kPagesToWarn : kPagesToFix;
+    for (int pages = 0; pass_ && pages < pages_max; ++pages) {
+        const auto page = store.list(filter, {pass_->after, kCheckedRows});
+        if (!page) return tl::unexpected(page.error());
+        // After a reload the page may have leases of subnets that this pass does not know.
+        if (configs_.current() != config_) break;
+        if (auto checked = check_page(store, page->rows); !checked) return checked;
+        if (page->last || page->rows.empty()) {
+            report();
+            pass_.reset();
+        } else {
+            pass_->after = page->rows.back().address;
+        }
+    }
+    return {};
+}
+
+Result<void> LeaseChecker::check_page(LeaseStore& store, std::span<const Lease> rows) {
+    std::vector<LeaseMove> moves;
+    std::set<Bytes> new_owners;
+    std::vector<const Lease*> deleted;
+    for (const Lease& row : rows) {
+        const Subnet* right = pass_->finder.subnet_of(row);
+        if (right != nullptr && fixes_leases(*config_)) {
+            auto wanted = move_into(*right, row, *config_);
+            if (wanted && (wanted->owner.empty() || new_owners.insert(wanted->owner).second)) {
+                moves.push_back(std::move(*wanted));
+            }
+            continue;
+        }
+        const bool is_over =
+            row.state == LeaseState::Released || row.state == LeaseState::ExpiredReclaimed;
+        if (is_over || (right != nullptr && right->id == row.subnet_id)) continue;
+        if (may_delete(row, right)) {
+            deleted.push_back(&row);
+        } else if (pass_->left++ == 0) {
+            pass_->example = describe_misplaced(row, right);
+        }
+    }
+    return move(store, moves).and_then([&] { return remove(store, deleted); });
+}
+
+bool LeaseChecker::may_delete(const Lease& row, const Subnet* right) const {
+    // A hosts database may have reserved a prefix in the pool of another subnet.
+    const bool may_be_reserved =
+        row.kind == LeaseKind::Pd && right != nullptr && config_->asks_hosts_databases;
+    // A declined address keeps its whole probation.
+    return asks_to_delete(*config_) && has_own_database(*config_) && !may_be_reserved &&
+           row.state != LeaseState::Declined;
+}
+
+Result<void> LeaseChecker::move(LeaseStore& store, std::span<const LeaseMove> moves) {
+    if (moves.empty()) return {};
+    return store.move_leases(moves).map([&](std::size_t moved) { pass_->moved += moved; });
+}
+
+Result<void> LeaseChecker::remove(LeaseStore& store, std::span<const Lease* const> rows) {
+    while (!rows.empty()) {
+        std::vector<Writes> batch(std::min(rows.size(), kBatchMax));
+        for (std::size_t i = 0; i < batch.size(); ++i) {
+            batch[i].changes.push_back({rows[i]->address, rows[i]->write_id, LeaseState::Released,
+                                        /*keep_owner=*/false, 0});
+        }
+        const auto outcomes = store.commit(batch);
+        if (!outcomes) return tl::unexpected(outcomes.error());
+        for (std::size_t i = 0; i < batch.size(); ++i) {
+            if ((*outcomes)[i].kind != Outcome::Kind::Applied) continue;
+            log_.info(LogTopic::Leases, "DHCPSRV_LEASE_SANITY_FAIL_DISCARD",
+                      "lease " + describe_misplaced(*rows[i], pass_->finder.subnet_of(*rows[i])) +
+                          ": it is deleted (lease-checks)");
+        }
+        rows = rows.subspan(batch.size());
+    }
+    return {};
+}
+
+void LeaseChecker::report() const {
+    if (pass_->moved > 0) {
+        log_.info(
+            LogTopic::Leases, "DHCPSRV_LEASE_SANITY_FIXED",
+            "moved " + counted(pass_->moved, "lease") + " to the right subnet (lease-checks)");
+    }
+    if (pass_->left == 0) return;
+    std::string text =
+        "found " + counted(pass_->left, "lease") + " in a wrong subnet: " + pass_->example;
+    if (!fixes_leases(*config_)) text += ". If a subnet's id has changed, set lease-checks to fix";
+    if (asks_to_delete(*config_) && !has_own_database(*config_)) {
+        text += ". lease-checks deletes nothing from a database that other frontends may share";
+    }
+    log_.warn(LogTopic::Leases, "DHCPSRV_LEASE_SANITY_FAIL", text);
+}
+
+}  // namespace leasehold
