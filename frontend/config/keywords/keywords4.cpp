@@ -76,7 +76,7 @@ constexpr Keyword kKeywords4[] = {
     {kServer, "max-declines-per-hour", Integer, Built, "decline_limit.talk"},
     {Scope::Dhcp6, "max-leases-per-client", Integer, Built, "talks/v6/lease_limit.talk"},
 
-    {Scope::Dhcp4, "serve-during-outage", Word, Built, "renewal_in_outage.talk", "nothing", Scope::Free, 0, 0, "nothing|renewals"},
+    {kServer, "serve-during-outage", Word, Built, "renewal_in_outage.talk", "nothing", Scope::Free, 0, 0, "nothing|renewals"},
 
     // subnets
     {Scope::Dhcp4 | Scope::SharedNetwork4, "subnet4", MapList, Built, "ConfigLoad.LoadsAPlainKeaConfiguration", "", Scope::Subnet4},

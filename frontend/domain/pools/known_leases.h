@@ -1,9 +1,7 @@
 #pragma once
-// The committed leases that a frontend has seen, and until when: what it may go by while no
-// database answers (serve-during-outage: renewals). Never more than was promised before: a
-// lease is reckoned to end when the database's clock reaches its end at the latest, and one that
-// was changed in any way since it was seen is only forgotten when that is seen. IPv4. Not
-// thread-safe.
+// The committed leases that a frontend has seen, and when they end: all that it knows while no
+// database answers (serve-during-outage: renewals). It never reports more time than was committed,
+// because it assumes the latest time that the database's clock may show. Not thread-safe.
 
 #include <cstdint>
 #include <unordered_map>
@@ -26,11 +24,13 @@ class KnownLeases {
     /// A row as the store has it: remembered if it is somebody's unexpired lease, else forgotten.
     void learn(const Lease& row);
     void forget(const Ip& address);
-    void forget_all() { leases_.clear(); }
+    void forget_all();
 
     /// What is left at `now` of the owner's lease of this address, in whole seconds;
     /// kInfiniteLifetime: for ever; 0: nothing that is known of.
     std::uint32_t seconds_left(const Ip& address, const Bytes& owner, MonotonicTime now) const;
+    /// The same for a lease of any length: a delegated prefix, or an address of either family.
+    std::uint32_t seconds_left(const Prefix& leased, const Bytes& owner, MonotonicTime now) const;
     std::size_t size() const { return leases_.size(); }
 
     /// Leases beyond are not remembered: some 50 MB.
@@ -42,10 +42,18 @@ class KnownLeases {
         DatabaseTime expires_at;
     };
 
+    using ChangeTimes = std::unordered_map<std::uint64_t, DatabaseTime>;
+
+    /// True if a later change of this row has been learnt: one thread may read a row before it
+    /// changes, and tell it afterwards. For IPv4, PoolView keeps such rows away.
+    bool is_outdated(const Lease& row);
+
     bool on_ = false;
     ClockOffset offset_max_;  ///< of the database's clock, at most
     DatabaseTime observed_;
-    std::unordered_map<std::uint32_t, Known> leases_;
+    std::unordered_map<std::uint64_t, Known> leases_;  ///< by a hash of the address
+    ChangeTimes changed_lately_, changed_before_;      ///< likewise, of IPv6
+    DatabaseTime turned_at_;                           ///< when the first became the second
 };
 
 }  // namespace leasehold

@@ -95,6 +95,7 @@ bool PoolView::serve(std::span<const Subnet> subnets) {
 void PoolView::learn(const Lease& row) {
     leases_seen_.learn(row);
     declines_.learn(row, now_);
+    if (!row.address.is_v4()) leases_.learn(row);     // also in pools that are not counted
     if (row.state == LeaseState::Registered) return;  // it takes no room
     const DatabaseTime free_at = free_from(row, now_, kSkewMargin);
     const Prefix space = space_of(row);
@@ -142,10 +143,8 @@ void PoolView::forget_misfit(const Ip& address) {
 }
 
 void PoolView::mark_free(const Ip& address) {
-    if (address.is_v4()) {
-        leases_.forget(address);
-        written_offers_.settle(address);
-    }
+    leases_.forget(address);
+    if (address.is_v4()) written_offers_.settle(address);
     forget_misfit(address);
     numbers_.for_each_at(address, [&](std::uint32_t number) { taken_.free(number); });
 }

@@ -35,6 +35,11 @@ Question ask(const Request6& request, std::size_t index, const PoolView& view, u
 /// candidates; the decision stands as it is if there are none.
 Decision6 decide(const Request6& request, std::span<Grant> grants);
 
+/// The REPLY to a RENEW or REBIND while no database answers: it tells the client how much is left
+/// of those leases that are `known` to be its own, and adds an event for each. Nothing: none is.
+std::optional<Reply6> renew_in_outage(const Request6& request, const KnownLeases& known,
+                                      MonotonicTime now, std::vector<Event>& events);
+
 /// The address or prefix of an ADVERTISE that the client takes for request.ias[index]; nothing for
 /// every other message.
 std::optional<Ip> chosen_offer(const Request6& request, std::size_t index);

@@ -46,6 +46,8 @@ Housekeeping::Housekeeping(ReconnectingStore store, std::vector<ServedFamily> se
 /// which the database takes long to pass over.
 std::optional<LeaseFilter> Housekeeping::Kept::filter() const {
     if (kind == LeaseKind::V4) return LeaseFilter{kind, {}, {}};
+    // Any lease may have to be told again in an outage.
+    if (config->current()->renewals_in_outage) return LeaseFilter{kind, {}, {}};
     const auto range =
         view->with([&](const PoolView& known) { return known.range_of_leases(kind); });
     if (!range) return std::nullopt;

@@ -399,25 +399,18 @@ Result<void> ResponderBy<Rules>::commit(Exchanges& open) {
 
 template <class Rules>
 void ResponderBy<Rules>::renew_in_outage(Exchanges& open, const ClusterView& cluster) {
-    if constexpr (Rules::kFamily == Family::V4) {
-        // Another frontend with a database could have heard of the lease's end since.
-        if (cluster.others_serve) return;
-        const MonotonicTime now = clock_();
-        for (Exchange& exchange : open) {
-            if (exchange.stage == Exchange::Stage::Done) continue;
-            if (!exchange.request.config->renewals_in_outage) return;
-            const auto address = extended_address(exchange.request);
-            if (!address) continue;
-            const std::uint32_t left = view_.with([&](PoolView& view) {
-                return view.leases().seconds_left(*address, exchange.owner(0), now);
-            });
-            if (left == 0) continue;
-            Decision4 decision = decide_in_outage(exchange.request, left);
-            exchange.grants.front().event = std::move(decision.event);
-            exchange.reply = std::move(decision.reply);
-            exchange.writes = {};
-            queue_reply(exchange);
-        }
+    // Another frontend with a database could have heard of the lease's end since.
+    if (cluster.others_serve) return;
+    const MonotonicTime now = clock_();
+    for (Exchange& exchange : open) {
+        if (exchange.stage == Exchange::Stage::Done) continue;
+        if (!exchange.request.config->renewals_in_outage) return;
+        exchange.reply = view_.with([&](PoolView& view) {
+            return Rules::renew_in_outage(exchange.request, view.leases(), now, exchange.grants);
+        });
+        if (!exchange.reply) continue;
+        exchange.writes = {};
+        queue_reply(exchange);
     }
 }
 

@@ -46,6 +46,16 @@ std::optional<Reply4> Rules4::give_up(const Request4& request, std::span<Grant> 
     return settle(leasehold::give_up(request, grant.facts, *request.config), grant, none);
 }
 
+std::optional<Reply4> Rules4::renew_in_outage(const Request4& request, const KnownLeases& known,
+                                              MonotonicTime now, std::vector<Grant>& grants) {
+    const auto address = extended_address(request);
+    if (!address) return std::nullopt;
+    const std::uint32_t left = known.seconds_left(*address, leasehold::owner_of(request), now);
+    if (left == 0) return std::nullopt;
+    Writes none;
+    return settle(decide_in_outage(request, left), grants.front(), none);
+}
+
 std::optional<Ip> Rules4::chosen_offer(const Request4& request, std::size_t) {
     return leasehold::chosen_offer(request);
 }

@@ -26,6 +26,9 @@ struct Rules4 {
     static std::optional<Reply4> decide(const Request4& request, std::span<Grant> grants,
                                         Writes& writes);
     static std::optional<Reply4> give_up(const Request4& request, std::span<Grant> grants);
+    /// serve-during-outage. With an answer, `grants` become one for each lease that it tells again.
+    static std::optional<Reply4> renew_in_outage(const Request4& request, const KnownLeases& known,
+                                                 MonotonicTime now, std::vector<Grant>& grants);
 
     /// DISCOVER, which is answered by an offer.
     static bool begins(const Request4& request) { return request.type == MessageType4::Discover; }

@@ -48,6 +48,16 @@ std::optional<Reply6> Rules6::give_up(const Request6&, std::span<Grant> grants) 
     return std::nullopt;
 }
 
+std::optional<Reply6> Rules6::renew_in_outage(const Request6& request, const KnownLeases& known,
+                                              MonotonicTime now, std::vector<Grant>& grants) {
+    std::vector<Event> events;
+    auto reply = leasehold::renew_in_outage(request, known, now, events);
+    if (!reply) return std::nullopt;
+    grants.assign(events.size(), Grant());
+    for (std::size_t i = 0; i < events.size(); ++i) grants[i].event = std::move(events[i]);
+    return reply;
+}
+
 bool Rules6::begins(const Request6& request) {
     return request.packet.type == MessageType6::Solicit;
 }

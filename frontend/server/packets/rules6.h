@@ -22,6 +22,9 @@ struct Rules6 {
     static std::optional<Reply6> decide(const Request6& request, std::span<Grant> grants,
                                         Writes& writes);
     static std::optional<Reply6> give_up(const Request6& request, std::span<Grant> grants);
+    /// serve-during-outage. With an answer, `grants` become one for each lease that it tells again.
+    static std::optional<Reply6> renew_in_outage(const Request6& request, const KnownLeases& known,
+                                                 MonotonicTime now, std::vector<Grant>& grants);
 
     /// SOLICIT.
     static bool begins(const Request6& request);

@@ -82,6 +82,22 @@ TEST(KnownLeases, ForgetsWhatIsNoLeaseAnyMore) {
     EXPECT_EQ(leases.size(), 0U);
 }
 
+TEST(KnownLeases, APrefixThatWasReadBeforeItsReleaseStaysForgotten) {
+    Lease lease = lease_until(kNow + seconds(60));
+    lease.address = ip("2001:db8:100::");
+    lease.prefix_length = 56;
+    lease.changed_at = kNow - seconds(100);
+    KnownLeases leases = knowing(lease);
+    const MonotonicTime now = MonotonicTime{} + seconds(110);
+    EXPECT_EQ(leases.seconds_left(Prefix{lease.address, 56}, kOwner, now), 50U);
+    Lease released = lease;
+    released.state = LeaseState::Released;
+    released.changed_at = kNow;
+    leases.learn(released);
+    leases.learn(lease);
+    EXPECT_EQ(leases.seconds_left(Prefix{lease.address, 56}, kOwner, now), 0U);
+}
+
 TEST(KnownLeases, RemembersNothingUnlessSwitchedOn) {
     KnownLeases leases;
     leases.learn(lease_until(kNow + seconds(60)));
