@@ -56,6 +56,8 @@ TEST(PacketObserver, EveryEventHasItsId) {
         {EventKind::UnknownClient, " DHCP4_NO_LEASE_INIT_REBOOT "},
         {EventKind::NoSubnet, " DHCP4_SUBNET_SELECTION_FAILED "},
         {EventKind::PoolExhausted, " ALLOC_ENGINE_V4_ALLOC_FAIL "},
+        {EventKind::LeaseLimit, " LEASEHOLD_LEASE_LIMIT "},
+        {EventKind::DeclineLimit, " LEASEHOLD_DECLINE_LIMIT "},
         {EventKind::LostRace, " ALLOC_ENGINE_V4_LOST_RACE "},
         {EventKind::Outdated, " DHCP4_PACKET_OUTDATED "},
         {EventKind::Malformed, " DHCP4_PACKET_DROP_0007 "},
