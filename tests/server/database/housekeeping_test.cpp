@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "tests/server/lab.h"
 #include "tests/server/lab6.h"
 #include "tests/server/log_file.h"
@@ -100,6 +102,18 @@ TEST(Housekeeping, LearnsWhatOthersLeaseWithinSeconds) {
     EXPECT_FALSE(house.believed_taken("192.0.2.10"));
     house.pass(seconds(3));
     EXPECT_TRUE(house.believed_taken("192.0.2.10"));
+}
+
+TEST(Housekeeping, ChecksTheSubnetsOfLeases) {
+    House house;
+    house.leased_elsewhere(1, "192.0.2.10");
+    Config renumbered = small_config();
+    renumbered.subnets.front().id = 7;
+    std::ranges::reverse(renumbered.subnets);
+    renumbered.lease_checks = LeaseChecks::Fix;
+    house.lab.config.publish(std::make_shared<const Config>(renumbered));
+    house.work.tick(house.now);
+    EXPECT_EQ(house.lab.database->rows().at(0).subnet_id, 7U);
 }
 
 TEST(Housekeeping, LearnsTheLeasesOfBothFamilies) {

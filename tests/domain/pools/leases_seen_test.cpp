@@ -1,9 +1,7 @@
-// What a frontend remembers of clients for their limits.
+#include "domain/pools/leases_seen.h"
 
 #include <gtest/gtest.h>
 
-#include "domain/pools/leases_seen.h"
-#include "domain/pools/recent_declines.h"
 #include "tests/domain/world.h"
 
 namespace leasehold {
@@ -15,15 +13,6 @@ Lease prefix_of_router(std::uint32_t router, std::uint32_t iaid) {
     Lease row;
     row.kind = LeaseKind::Pd;
     row.owner = owner_key(row.kind, 1, iaid, {ClientId::Kind::Duid, numbered_duid(router)});
-    return row;
-}
-
-Lease declined_by(std::uint32_t decliner, std::uint32_t address) {
-    Lease row;
-    row.address = Ip::v4(address);
-    row.state = LeaseState::Declined;
-    row.changed_at = kNow;
-    row.write_id = std::uint64_t{decliner} << kDeclinerShift | 5;
     return row;
 }
 
@@ -42,22 +31,6 @@ TEST(LeasesSeen, RemembersAGreedyClientAmongManyOthers) {
         seen.learn(prefix_of_router(router, 1));
     EXPECT_EQ(seen.count(numbered_duid(0), LeaseState::Assigned), LeasesSeen::kCountMax);
     EXPECT_EQ(seen.count(numbered_duid(99'999), LeaseState::Assigned), 1U);
-}
-
-TEST(RecentDeclines, CountsEachAddressOnceForAnHour) {
-    RecentDeclines declines;
-    for (const std::uint32_t address : {1U, 2U, 1U}) declines.learn(declined_by(7, address), kNow);
-    EXPECT_EQ(declines.count(7, kNow + seconds(3599)), 2U);
-    EXPECT_EQ(declines.count(7, kNow + seconds(3600)), 0U);
-    EXPECT_EQ(declines.count(6, kNow), 0U);
-}
-
-TEST(RecentDeclines, ForgetsTheOldestWhenItIsFull) {
-    RecentDeclines declines;
-    for (std::uint32_t i = 0; i <= RecentDeclines::kMax; ++i)
-        declines.learn(declined_by(i, i), kNow);
-    EXPECT_EQ(declines.count(0, kNow), 0U);
-    EXPECT_EQ(declines.count(1, kNow), 1U);
 }
 
 }  // namespace
