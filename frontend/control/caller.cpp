@@ -8,17 +8,46 @@
 namespace leasehold {
 namespace {
 
-bool may_name_secret(std::string_view key) {
-    constexpr std::string_view kWords[] = {"password", "secret"};
-    return names_secret(key) || (!is_any_keyword(key) && !nearest_word(kWords, key).empty());
+/// A switch, and a list or map without entries, tell no secret.
+bool can_be_secret(const Json& value) { return !value.is_boolean() && !value.empty(); }
+
+void hide_passwords_of_urls(std::string& text) {
+    std::string hidden;
+    std::size_t done = 0;
+    for (const std::string_view password : passwords_of_urls(text)) {
+        const auto at = static_cast<std::size_t>(password.data() - text.data());
+        hidden.append(text, done, at - done).append(kHiddenSecret);
+        done = at + password.size();
+    }
+    if (done > 0) text = hidden + text.substr(done);
 }
 
-void hide(Json& json, bool (*is_secret)(std::string_view key)) {
-    for (const auto& [key, value] : json.items()) {
-        if (value.is_structured()) {
-            hide(value, is_secret);
-        } else if (json.is_object() && is_secret(key)) {
-            value = kHiddenSecret;
+enum class Within : std::uint8_t {
+    Answer,
+    UserContext,    ///< of an answer; URLs elsewhere are for DHCP clients, and no secret
+    Log,            ///< the arguments of a command
+    LoggedSection,  ///< Dhcp4, Dhcp6 or Control-agent among them
+};
+
+Within behind(const std::string& key, Within outer) {
+    if (outer == Within::Answer && key == "user-context") return Within::UserContext;
+    const bool is_section = key == "Dhcp4" || key == "Dhcp6" || key == "Control-agent";
+    return outer == Within::Log && is_section ? Within::LoggedSection : outer;
+}
+
+void hide(Json& json, Within where) {
+    if (json.is_string() && where != Within::Answer) {
+        hide_passwords_of_urls(json.get_ref<std::string&>());
+    } else if (json.is_array()) {
+        for (Json& item : json) hide(item, where);
+    } else if (json.is_object()) {
+        for (auto& [key, value] : json.get_ref<Json::object_t&>()) {
+            const bool is_unknown = where == Within::LoggedSection && !is_any_keyword(key);
+            if (can_be_secret(value) && (is_unknown || names_secret(key))) {
+                value = kHiddenSecret;
+            } else {
+                hide(value, behind(key, where));
+            }
         }
     }
 }
@@ -26,20 +55,25 @@ void hide(Json& json, bool (*is_secret)(std::string_view key)) {
 }  // namespace
 
 Json without_secrets(Json json) {
-    if (json.is_structured()) hide(json, names_secret);
+    hide(json, Within::Answer);
     return json;
 }
 
 Json without_likely_secrets(Json json) {
-    if (json.is_structured()) hide(json, may_name_secret);
+    hide(json, Within::Log);
     return json;
 }
 
 bool has_hidden_secrets(const Json& json) {
-    return std::ranges::any_of(json.items(), [&](const auto& item) {
-        if (item.value().is_structured()) return has_hidden_secrets(item.value());
-        return json.is_object() && names_secret(item.key()) && item.value() == kHiddenSecret;
-    });
+    if (json.is_string()) {
+        const auto passwords = passwords_of_urls(json.get_ref<const std::string&>());
+        return std::ranges::count(passwords, kHiddenSecret) > 0;
+    }
+    return json.is_structured() && std::ranges::any_of(json.items(), [&](const auto& item) {
+               return has_hidden_secrets(item.value()) ||
+                      (json.is_object() && item.value() == kHiddenSecret &&
+                       names_secret(item.key()));
+           });
 }
 
 }  // namespace leasehold

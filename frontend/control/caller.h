@@ -1,5 +1,5 @@
 #pragma once
-// Who sends a command, and what he may do and see.
+// The sender of a command, and what that sender may do and see.
 
 #include <string>
 #include <string_view>
@@ -19,9 +19,11 @@ struct Caller {
     AllowedCommands allowed = {};
 };
 
-/// Puts "*****" in place of every password, secret and key, as Kea does in its logs.
+/// Puts "*****" in place of every password, secret and key, also of one that is a list or a map,
+/// and of the passwords of URLs in a user-context.
 Json without_secrets(Json json);
-/// For the log, where a command may have "pasword". It hides "street" too, which is as near.
+/// For the log. In a configuration it also hides the value of every unknown keyword, which may be a
+/// misspelt "password".
 Json without_likely_secrets(Json json);
 /// Would the stars become a password?
 bool has_hidden_secrets(const Json& json);

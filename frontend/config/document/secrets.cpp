@@ -3,12 +3,20 @@
 #include <algorithm>
 
 #include "base/signs.h"
+#include "base/text.h"
 #include "config/document/value.h"
 
 namespace leasehold {
 namespace {
 
-constexpr std::string_view kKeywords[] = {"password", "secret", "key"};
+/// A key that ends in one of these words, or in its plural, holds a secret.
+constexpr std::string_view kSecretWords[] = {"key",    "pass",    "passwd",     "pwd",
+                                             "pw",     "psk",     "token",      "credential",
+                                             "apikey", "authkey", "privatekey", "tsigkey"};
+/// A key that has one of these anywhere holds a secret too, unless it ends in a word of
+/// kPlaceWords.
+constexpr std::string_view kSecretParts[] = {"password", "passphrase", "secret"};
+constexpr std::string_view kPlaceWords[] = {"file", "path", "name"};
 constexpr std::string_view kHidden = "(hidden)";
 /// Shorter ones protect nothing, and would blot out half of every message.
 constexpr std::size_t kSizeMin = 4;
@@ -22,9 +30,40 @@ bool is_word(char c) {
     return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
 }
 
-/// key-file and keywords are other words; previous-key and basic-auth-password are meant.
-bool ends_word(std::string_view text, std::size_t at) {
-    return at >= text.size() || (!is_word(text[at]) && text[at] != '-' && text[at] != '_');
+bool is_of_key(char c) { return is_word(c) || c == '-' || c == '_'; }
+bool is_lower(char c) { return c >= 'a' && c <= 'z'; }
+bool is_upper(char c) { return c >= 'A' && c <= 'Z'; }
+
+/// In lower case: "password" of db_password, dbPassword, DB-PASSWORD and password2.
+std::string last_word(std::string_view key) {
+    std::size_t end = key.size();
+    while (end > 0 && !is_lower(key[end - 1]) && !is_upper(key[end - 1])) --end;
+    std::size_t start = end;
+    while (start > 0 && is_lower(key[start - 1])) --start;
+    const bool capitals = start == end;
+    while (start > 0 && is_upper(key[start - 1])) {
+        --start;
+        if (!capitals) break;
+    }
+    return lower_case(key.substr(start, end - start));
+}
+
+/// Do so many slips turn one word into the other? A slip is a letter that is missing, added or
+/// wrong, or two that are swapped.
+bool is_within(std::string_view one, std::string_view other, std::size_t slips) {
+    if (one.size() > other.size() + slips || other.size() > one.size() + slips) return false;
+    while (!one.empty() && !other.empty() && one.front() == other.front()) {
+        one.remove_prefix(1);
+        other.remove_prefix(1);
+    }
+    if (one.empty() || other.empty()) return true;
+    if (slips == 0) return false;
+    const auto without = [&](std::size_t of_one, std::size_t of_other) {
+        return is_within(one.substr(of_one), other.substr(of_other), slips - 1);
+    };
+    const bool swapped =
+        one.size() > 1 && other.size() > 1 && one[0] == other[1] && one[1] == other[0];
+    return without(1, 0) || without(0, 1) || without(1, 1) || (swapped && without(2, 2));
 }
 
 /// Asked for places in their order, it reads each line once: a configuration may be one long line.
@@ -91,39 +130,48 @@ void add_value(std::string_view text, std::size_t at, const Lines& lines,
     }
 }
 
-/// scheme "://" user ":" password "@" …
-void add_passwords_of_urls(std::string_view text, std::vector<std::string_view>& secrets) {
-    for (std::size_t at = text.find("://"); at != std::string_view::npos;
-         at = text.find("://", at + 1)) {
-        const std::string_view rest = text.substr(at + 3);
-        const std::string_view user = rest.substr(0, rest.find_first_of(" \t\r\n\"'"));
-        const std::size_t colon = user.find(':'), end = user.rfind('@');
-        if (end == std::string_view::npos || colon > end) continue;
-        add_secret(user.substr(colon + 1, end - colon - 1), secrets);
-    }
-}
-
 }  // namespace
 
-bool names_secret(std::string_view keyword) {
-    return std::ranges::any_of(kKeywords, [&](std::string_view word) {
-        if (!keyword.ends_with(word)) return false;
-        return keyword.size() == word.size() || keyword[keyword.size() - word.size() - 1] == '-';
-    });
+bool names_secret(std::string_view key) {
+    const std::string last = last_word(key);
+    std::string_view word = last;
+    if (std::ranges::any_of(kPlaceWords, [&](auto place) { return word.ends_with(place); })) {
+        return false;
+    }
+    if (is_within(word, "password", 2) || is_within(word, "secret", 1)) return true;
+    if (word.ends_with('s') && !word.ends_with("ss")) word.remove_suffix(1);
+    if (std::ranges::count(kSecretWords, word) > 0) return true;
+    const std::string lower = lower_case(key);
+    return std::ranges::any_of(kSecretParts,
+                               [&](auto part) { return lower.find(part) != std::string::npos; });
+}
+
+/// scheme "://" user ":" password "@" …
+std::vector<std::string_view> passwords_of_urls(std::string_view text) {
+    std::vector<std::string_view> passwords;
+    for (std::size_t at = text.find("://"); at != std::string_view::npos;
+         at = text.find("://", at)) {
+        at += 3;
+        const std::string_view rest = text.substr(at, kSizeMax);
+        std::string_view user = rest.substr(0, rest.find("://"));
+        user = user.substr(0, user.find_first_of(" \t\r\n\"'"));
+        const std::size_t colon = user.find(':'), end = user.rfind('@');
+        if (end == std::string_view::npos || colon > end) continue;
+        passwords.push_back(user.substr(colon + 1, end - colon - 1));
+    }
+    return passwords;
 }
 
 std::vector<std::string_view> find_secrets(std::string_view text) {
     std::vector<std::string_view> secrets;
-    for (const std::string_view keyword : kKeywords) {
-        Lines lines(text);
-        for (std::size_t at = text.find(keyword); at != std::string_view::npos;
-             at = text.find(keyword, at + 1)) {
-            const std::size_t end = at + keyword.size();
-            if ((at > 0 && is_word(text[at - 1])) || lines.is_comment(at)) continue;
-            if (ends_word(text, end)) add_value(text, end, lines, secrets);
+    Lines lines(text);
+    for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+        for (end = at; end < text.size() && is_of_key(text[end]);) ++end;
+        if (end > at && names_secret(text.substr(at, end - at)) && !lines.is_comment(at)) {
+            add_value(text, end, lines, secrets);
         }
     }
-    add_passwords_of_urls(text, secrets);
+    for (const std::string_view password : passwords_of_urls(text)) add_secret(password, secrets);
     std::ranges::sort(secrets, [](std::string_view left, std::string_view right) {
         return left.size() != right.size() ? left.size() > right.size() : left < right;
     });

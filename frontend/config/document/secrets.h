@@ -11,8 +11,12 @@ namespace leasehold {
 /// What stands in place of a secret for whoever may not see it, as in Kea's logs.
 constexpr std::string_view kHiddenSecret = "*****";
 
-/// Does the keyword say a secret itself? basic-auth-password does; password-file names a file.
-bool names_secret(std::string_view keyword);
+/// Does this key hold a secret, in whatever spelling? basic-auth-password, dbPassword, API_TOKEN
+/// and pasword do; password-file names a file.
+bool names_secret(std::string_view key);
+
+/// The passwords of the URLs in `text`: parts of it, in their order.
+std::vector<std::string_view> passwords_of_urls(std::string_view text);
 
 /// What stands behind the keywords of secrets (password, secret, key …), the longest first: parts
 /// of `text`.

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/bytes.h"
+#include "control/caller.h"
 #include "control/configuration/config_relationships.h"
 #include "control/effective_document.h"
 #include "control/envelope.h"
@@ -33,9 +34,10 @@ std::string config_hash(const Configs& configs) {
 }
 
 std::string document_hash(Json document) {
-    for (Json* relationship : relationships_of(document)) relationship->erase("this-server-name");
-    // What is each host's own is no difference.
+    // Settings of one host make no difference.
+    document.erase("Control-agent");
     for (Json& dhcp : document) {
+        for (Json* relationship : relationships_in(dhcp)) relationship->erase("this-server-name");
         for (const char* key : {"control-socket", "control-sockets", "interfaces-config",
                                 "lease-database", "loggers", "multi-threading"}) {
             dhcp.erase(key);
@@ -44,7 +46,7 @@ std::string document_hash(Json document) {
         if (cluster == dhcp.end()) continue;
         for (const char* key : {"address", "weight"}) cluster->erase(key);
     }
-    const std::string text = to_text(document);
+    const std::string text = to_text(without_secrets(std::move(document)));
     std::array<std::uint8_t, SHA256_DIGEST_LENGTH> digest{};
     SHA256(as_bytes(text).data(), text.size(), digest.data());
     return to_hex(digest);

@@ -41,6 +41,8 @@ TEST(ConfigSecrets, AreInNoMessageWhateverIsWrong) {
         {"Dhcp4:\n  lease-database:\n    password: *@\n", 3},
         {"Dhcp4:\n  lease-database:\n    password: !@\n", 3},
         {"Dhcp4:\n  lease-database:\n    port: password @\n", 3},
+        {"Dhcp4:\n  lease-database:\n    type: mysql\n    pasword:@: x\n", 4},
+        {"Dhcp4:\n  lease-database: {type: mysql, 'DB_PASSWORD=@'}\n", 2},
         {"Dhcp4:\n  cluster:\n    key=@\n", 3},
         {"Dhcp4:\n  cluster:\n    seeds: ['http://someone:@@192.0.2.1:x']\n", 3},
     };
@@ -53,6 +55,19 @@ TEST(ConfigSecrets, AreInNoMessageWhateverIsWrong) {
             return error.line >= 2 && error.line <= mistake.line + 1;
         });
         EXPECT_TRUE(near) << mistake.text << "\n" << said;
+    }
+}
+
+TEST(ConfigSecrets, AreKnownByTheirKeysInEverySpelling) {
+    for (const char* key :
+         {"password", "Password", "db_password", "dbPassword", "DBPASSWORD", "password2",
+          "password-of-admin", "pasword", "basic-auth-passwrod", "passwd", "db_pass", "secrets",
+          "secert", "previous-key", "apiKey", "API_TOKEN", "keys"}) {
+        EXPECT_TRUE(names_secret(key)) << key;
+    }
+    for (const char* key : {"", "password-file", "passwordFile", "key-name", "monkey", "street",
+                            "bypass", "passive", "hw-address", "keyboard"}) {
+        EXPECT_FALSE(names_secret(key)) << key;
     }
 }
 
