@@ -101,6 +101,8 @@ class ControlledFrontend {
     /// Where reload() reads.
     virtual std::string config_file() const = 0;
     virtual Result<std::string> read_file(const std::string& path) const = 0;
+    /// Error: why config-write may not replace this file, which then must not be read either.
+    virtual Result<void> may_write_configuration(const std::string& path) const = 0;
     /// All of the text or nothing; the file as it was stays beside it, with a ~ behind its name.
     virtual Result<void> write_file(const std::string& path, const std::string& text) = 0;
     /// `look_again`: opens what is to be served and was not there before.

@@ -7,6 +7,8 @@
 
 #include "config/document/section.h"
 #include "control/command_table.h"
+#include "server/file_guard.h"
+#include "server/host_facts.h"
 #include "server/reload.h"
 #include "server/runtime/clock.h"
 #include "server/runtime/config_file.h"
@@ -154,17 +156,25 @@ Result<void> FrontendControl::reload() {
 }
 
 Result<void> FrontendControl::use(const std::string& document) {
+    if (auto safe = check_files_to_read(document, configs_()); !safe) return safe;
     Result<void> done = fail("this frontend is leaving");
     calls_.call([&] { done = actions_.use(document); });
     return done;
 }
 
 Result<std::string> FrontendControl::check(const std::string& document) const {
-    return check_document(document, source_, configs_());
+    const Configs running = configs_();
+    return check_files_to_read(document, running).and_then([&] {
+        return check_document(document, source_, running);
+    });
 }
 
 Result<std::string> FrontendControl::read_file(const std::string& path) const {
     return leasehold::read_file(path);
+}
+
+Result<void> FrontendControl::may_write_configuration(const std::string& path) const {
+    return check_configuration_target(path, configs_(), source_.file);
 }
 
 Result<void> FrontendControl::write_file(const std::string& path, const std::string& text) {

@@ -81,6 +81,7 @@ class FrontendControl : private ControlledFrontend {
     Result<std::string> check(const std::string& document) const override;
     std::string config_file() const override { return source_.file; }
     Result<std::string> read_file(const std::string& path) const override;
+    Result<void> may_write_configuration(const std::string& path) const override;
     Result<void> write_file(const std::string& path, const std::string& text) override;
     Result<std::vector<HostInterface>> interfaces(bool look_again) override;
     void shut_down(int exit_value) override;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "server/control/control_keys.h"
+#include "server/file_guard.h"
 #include "server/folders.h"
 
 namespace leasehold {
@@ -100,8 +102,14 @@ Result<std::string> check_document(const std::string& document, const ConfigSour
         if (!chosen) errors.push_back(chosen.error().message);
     }
     if (!errors.empty()) return fail(joined(errors));
+    if (const auto keys = check_control_keys(*wanted.main()); !keys) {
+        return tl::unexpected(keys.error());
+    }
     std::vector<std::string> fixed = needs_restart(running, wanted);
     std::ranges::transform(fixed, fixed.begin(), needs_start);
+    if (const auto free = check_files_to_write(wanted, running, source.file); !free) {
+        fixed.push_back(free.error().message);
+    }
     return joined(fixed);
 }
 
@@ -111,6 +119,9 @@ Result<Configs> read_document(const std::string& document, const ConfigSource& s
     log.info(LogTopic::Server, "DHCP4_DYNAMIC_RECONFIGURATION",
              "takes a configuration from a command; " + source.file + " stays as it is");
     const LoadedConfig loaded = load_text(document, source, running);
+    if (const auto free = check_files_to_write(configs_of(loaded), running, source.file); !free) {
+        return refused({free.error().message}, log);
+    }
     return fit(loaded, errors_of_document(loaded), "", running, given_name, log);
 }
 

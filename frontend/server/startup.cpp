@@ -15,7 +15,9 @@
 
 #include "base/text.h"
 #include "config/document/text.h"
+#include "server/control/control_keys.h"
 #include "server/database/reconnecting_store.h"
+#include "server/file_guard.h"
 #include "server/folders.h"
 #include "server/host_facts.h"
 #include "server/runtime/clock.h"
@@ -71,9 +73,15 @@ std::optional<std::string> environment(const std::string& name) {
 Configs configs_of(const LoadedConfig& loaded) { return {loaded.config, loaded.config6}; }
 
 LoadedConfig load(const ConfigSource& source) {
-    return placed(
+    LoadedConfig loaded = placed(
         load_config(source.file, read_file, environment_of(source), source.others, host_facts()),
         source);
+    const Configs configs = configs_of(loaded);
+    if (configs.empty()) return loaded;
+    auto fit = check_own_files(configs, source.file);
+    if (fit) fit = check_control_keys(*configs.main());
+    if (!fit) return {nullptr, nullptr, {{source.file, 0, "", fit.error().message}}, {}};
+    return loaded;
 }
 
 LoadedConfig load_text(const std::string& text, const ConfigSource& source,

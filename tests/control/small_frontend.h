@@ -72,6 +72,7 @@ class SmallFrontend : public ControlledFrontend {
         if (path == config_file()) return file;
         return fail("no file '" + path + "'");
     }
+    Result<void> may_write_configuration(const std::string&) const override { return {}; }
     Result<void> write_file(const std::string& path, const std::string& text) override {
         if (path != config_file()) return fail("cannot write " + path + ": the disk is full");
         file = text;

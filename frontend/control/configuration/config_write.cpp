@@ -48,6 +48,10 @@ std::string others_in(const std::string& text, const std::string& path, const Re
 CommandAnswer config_write(const Json& arguments, ControlledFrontend& frontend) {
     const auto path = path_in(arguments, frontend.config_file());
     if (!path) return failed(path.error().message);
+    if (const auto free = frontend.may_write_configuration(*path); !free) {
+        return failed("not allowed to write config: " + free.error().message +
+                      ": name another file by 'filename'");
+    }
     const Json document = written_document(frontend.configs());
     const ReadFile read_file = [&](const std::string& name) { return frontend.read_file(name); };
     if (const auto old = read_file(*path)) {

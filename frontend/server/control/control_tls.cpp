@@ -4,6 +4,8 @@
 
 #include <string_view>
 
+#include "server/control/control_keys.h"
+
 namespace leasehold {
 
 namespace {
@@ -11,10 +13,42 @@ namespace {
 namespace asio = boost::asio;
 using asio::ssl::context;
 
+/// Without this, OpenSSL asks on the terminal for the passphrase of a key, and waits.
+void ask_for_no_passphrase(context& tls) {
+    SSL_CTX_set_default_passwd_cb(tls.native_handle(), [](char*, int, int, void*) { return -1; });
+}
+
+/// OpenSSL compares a key only with a certificate of the same algorithm, unless it is asked to.
+Result<void> check_key(const ControlSocketConfig& socket) {
+    context tls(context::tls_server);
+    ask_for_no_passphrase(tls);
+    boost::system::error_code unreadable;
+    // In this order a certificate that does not match is taken, and the key is dropped.
+    tls.use_private_key_file(socket.key_file, context::pem, unreadable);
+    if (!unreadable) tls.use_certificate_chain_file(socket.cert_file, unreadable);
+    const bool matches = unreadable || SSL_CTX_check_private_key(tls.native_handle()) == 1;
+    ERR_clear_error();
+    if (matches) return {};
+    return fail("cannot use key-file " + socket.key_file + ": it does not match cert-file " +
+                socket.cert_file + ": give the key that this certificate was issued for");
+}
+
 }  // namespace
 
+Result<void> check_control_keys(const Config& config) {
+    for (const ControlSocketConfig& socket : config.control_sockets) {
+        if (socket.type != ControlSocketConfig::Type::Https) continue;
+        if (auto matches = check_key(socket); !matches) return matches;
+    }
+    return {};
+}
+
 Result<std::shared_ptr<context>> control_tls(const ControlSocketConfig& socket) {
+    if (const auto matches = check_key(socket); !matches) {
+        return fail("control-sockets: " + matches.error().message);
+    }
     auto made = std::make_shared<context>(context::tls_server);
+    ask_for_no_passphrase(*made);
     boost::system::error_code error;
     const auto wrong = [&](const std::string& what, const std::string& file) {
         return fail("control-sockets: cannot use " + what + " " + file + ": " + error.message());

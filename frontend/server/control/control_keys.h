@@ -1,0 +1,13 @@
+#pragma once
+// Checks the keys of HTTPS control sockets without opening the sockets, as `leasehold -t` needs.
+
+#include "base/result.h"
+#include "domain/config.h"
+
+namespace leasehold {
+
+/// Error: a key does not belong to its certificate. Files that cannot be read pass, because the
+/// frontend may run as another user or on another host.
+Result<void> check_control_keys(const Config& config);
+
+}  // namespace leasehold
