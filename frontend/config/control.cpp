@@ -1,5 +1,6 @@
 // Where commands are taken, and from whom: control-sockets, control-socket, Control-agent.
 #include <algorithm>
+#include <array>
 #include <optional>
 
 #include "base/signs.h"
@@ -143,7 +144,13 @@ void read_authentication(const Section& socket, const ReadFile& read_file,
     const std::string directory = section->text("directory").value_or("");
     for (const Section& client : section->list("clients")) {
         config.clients.push_back(read_client(client, directory, read_file));
-        config.clients.back().role = read_role(client, config.role);
+        const Role own = read_role(client, config.role);
+        if (own > config.role) {
+            client.note("role", "counts as '" +
+                                    std::string(kRoleNames[static_cast<std::size_t>(config.role)]) +
+                                    "', the role of its socket: the lower role applies");
+        }
+        config.clients.back().role = std::min(own, config.role);
     }
     // Kea lets everybody in then, which nobody means who writes "authentication".
     if (config.clients.empty()) {
@@ -224,24 +231,30 @@ void read_unix(const Section& socket, ControlSocketConfig& config) {
     }
 }
 
-/// Does Kea's rbac limit there what users may do? `owner`: Dhcp4, Dhcp6 or Control-agent.
-bool has_rbac(const Section& owner) {
-    return std::ranges::any_of(owner.list("hooks-libraries"), [](const Section& hook) {
+/// Does any section of the file name Kea's library rbac? All sections share the control sockets.
+bool has_rbac(const Section& file) {
+    const auto is_rbac = [](const Section& hook) {
         return hook.text("library").value_or("").ends_with("_rbac.so");
+    };
+    constexpr std::string_view kSections[] = {"Dhcp4", "Dhcp6", "Control-agent"};
+    return std::ranges::any_of(kSections, [&](std::string_view name) {
+        const auto section = file.map(name);
+        return section && std::ranges::any_of(section->list("hooks-libraries"), is_rbac);
     });
 }
 
-/// Without rbac's rules, whoever has no role of ours may do everything, as in releases without
-/// roles.
-void expect_roles(const Section& socket, const ControlSocketConfig& config) {
-    if (config.type == Type::Unix || socket.has("role")) return;
+/// The rules of rbac have no effect, so a user without a `role` may do everything.
+void expect_roles(const Section& file, const Section& socket, ControlSocketConfig& config) {
+    if (config.type == Type::Unix || socket.has("role") || !has_rbac(file)) return;
     const auto section = socket.map("authentication");
     const auto clients = section ? section->list("clients") : std::vector<Section>();
     const auto has_role = [](const Section& client) { return client.has("role"); };
     if (!clients.empty() && std::ranges::all_of(clients, has_role)) return;
-    socket.note("",
-                "the library rbac limits nobody here, so its users may send all commands: say by "
-                "'role' what the socket's users may do, or each of its clients");
+    config.lacks_roles = true;
+    socket.problems().warn(socket.line(), socket.path(),
+                           "the library rbac limits nobody here, so users without a 'role' may "
+                           "send all commands: give a 'role' to the control socket, or to each "
+                           "client in its 'authentication'");
 }
 
 ControlSocketConfig read_socket(const Section& socket, const ReadFile& read_file) {
@@ -283,8 +296,8 @@ void add(const Section& section, ControlSocketConfig socket,
 ControlSocketConfig read_peer_socket(const Section& relationship, const Section& entry,
                                      const HaPeer& peer, const ReadFile& read_file) {
     ControlSocketConfig socket;
-    socket.type = peer.https ? Type::Https : Type::Http;
     socket.address = peer.address;
+    socket.host = peer.host;
     socket.port = peer.port;
     socket.restricted = relationship.boolean("restrict-commands").value_or(true);
     const auto setter = [&](std::string_view key) -> const Section& {
@@ -296,9 +309,17 @@ ControlSocketConfig read_peer_socket(const Section& relationship, const Section&
     socket.key_file = text("key-file");
     socket.cert_required =
         setter("require-client-certs").boolean("require-client-certs").value_or(true);
-    if (peer.https &&
-        (socket.trust_anchor.empty() || socket.cert_file.empty() || socket.key_file.empty())) {
-        entry.error("url", "https needs 'trust-anchor', 'cert-file' and 'key-file'");
+    const std::array files{socket.trust_anchor, socket.cert_file, socket.key_file};
+    const auto missing = std::ranges::count(files, "");
+    // As in Kea, the files switch TLS on, whatever the url begins with.
+    socket.type = peer.https || missing < std::ssize(files) ? Type::Https : Type::Http;
+    if (socket.type == Type::Https && missing > 0) {
+        entry.error("url", std::string(peer.https ? "https" : "TLS") +
+                               " needs 'trust-anchor', 'cert-file' and 'key-file'");
+    } else if (socket.type == Type::Https && !peer.https) {
+        entry.note("url",
+                   "takes only TLS, because 'trust-anchor', 'cert-file' and 'key-file' are "
+                   "given: send commands to https://");
     }
     constexpr ClientKeys kKeys{"basic-auth-user", "basic-auth-user-file", "basic-auth-password",
                                "basic-auth-password-file"};
@@ -309,6 +330,26 @@ ControlSocketConfig read_peer_socket(const Section& relationship, const Section&
                    "has no effect without 'basic-auth-user': anybody may send ha- commands here");
     }
     return socket;
+}
+
+/// A control socket at this server's own url takes every command, by its own rules, as Kea's
+/// control agent did. They must not be weaker than the peer's without anybody knowing.
+void compare_guards(const Section& entry, const ControlSocketConfig& peer,
+                    const ControlSocketConfig& other) {
+    const std::string socket =
+        "the socket that takes commands at port " + std::to_string(other.port) + " already";
+    const auto warn = [&](const std::string& lack) {
+        entry.problems().warn(entry.line("url"), entry.path("url"),
+                              socket + " asks for no " + lack +
+                                  ", and its rules count: let it ask, or choose another port here");
+    };
+    if (peer.type == Type::Https && other.type != Type::Https) {
+        return entry.error("url", "asks for TLS, but " + socket +
+                                      " has none: give it the same certificates, or choose "
+                                      "another port here");
+    }
+    if (peer.type == Type::Https && peer.cert_required && !other.cert_required) warn("certificate");
+    if (!peer.clients.empty() && other.clients.empty()) warn("password");
 }
 
 }  // namespace
@@ -328,32 +369,36 @@ void add_peer_sockets(const Section& dhcp, const ReadFile& read_file, Config& co
         for (const Section& entry : relationships[i].list("peers")) {
             if (own == nullptr || entry.text("name") != own->name) continue;
             ControlSocketConfig socket = read_peer_socket(relationships[i], entry, *own, read_file);
-            // A control socket there takes every command already, as Kea's control agent did.
             const auto serves = [&](const ControlSocketConfig& other) {
-                return other.type != Type::Unix && other.port == socket.port &&
-                       (other.address == socket.address || other.address.is_unspecified());
+                if (other.type == Type::Unix || other.port != socket.port) return false;
+                if (!other.host.empty()) return other.host == socket.host;
+                return other.address == socket.address || other.address.is_unspecified();
             };
-            if (std::ranges::any_of(config.control_sockets, serves)) continue;
-            config.control_sockets.push_back(std::move(socket));
+            const auto other = std::ranges::find_if(config.control_sockets, serves);
+            if (other == config.control_sockets.end()) {
+                config.control_sockets.push_back(std::move(socket));
+            } else {
+                compare_guards(entry, socket, *other);
+            }
         }
     }
 }
 
-std::vector<ControlSocketConfig> read_control_sockets(const Section& dhcp,
+std::vector<ControlSocketConfig> read_control_sockets(const Section& file, const Section& dhcp,
                                                       const ReadFile& read_file) {
     std::vector<ControlSocketConfig> sockets;
+    const auto read = [&](const Section& section) {
+        ControlSocketConfig socket = read_socket(section, read_file);
+        expect_roles(file, section, socket);
+        add(section, std::move(socket), sockets);
+    };
     if (const auto old = dhcp.map("control-socket"); old && !old->node().empty()) {
         if (dhcp.has("control-sockets")) {
             dhcp.error("control-socket", "is the older name of control-sockets: keep one");
         }
-        add(*old, read_socket(*old, read_file), sockets);
+        read(*old);
     }
-    const bool limited = has_rbac(dhcp);
-    for (const Section& section : dhcp.list("control-sockets")) {
-        ControlSocketConfig socket = read_socket(section, read_file);
-        if (limited) expect_roles(section, socket);
-        add(section, std::move(socket), sockets);
-    }
+    for (const Section& section : dhcp.list("control-sockets")) read(section);
     return sockets;
 }
 
@@ -364,7 +409,7 @@ void add_control_agent(const Section& file, const ReadFile& read_file,
     ControlSocketConfig http;
     http.type = Type::Http;
     read_http(*agent, "http-host", "http-port", read_file, http);
-    if (has_rbac(*agent)) expect_roles(*agent, http);
+    expect_roles(file, *agent, http);
     std::string note = "there is no control agent: this frontend itself takes commands at " +
                        http.address.text() + " port " + std::to_string(http.port);
     add(*agent, std::move(http), sockets);

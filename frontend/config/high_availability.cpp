@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/text.h"
 #include "config/document/value.h"
 #include "config/readers.h"
 
@@ -31,29 +32,56 @@ std::optional<Value> value_of(const std::optional<std::string>& name, Value firs
     return std::nullopt;
 }
 
-/// url = ("http" | "https") "://" endpoint ["/" anything]
-std::optional<ClusterSeed> address_of(std::string_view url, bool& https) {
-    https = url.starts_with("https://");
-    if (!https && !url.starts_with("http://")) return std::nullopt;
-    url.remove_prefix(https ? 8 : 7);
+/// RFC 1123 §2.1, and the underscores of container names. A last label of digits alone belongs to
+/// a mistyped address.
+bool is_dns_name(std::string_view name) {
+    constexpr std::size_t kNameMax = 253;
+    constexpr std::string_view kAllowed = "abcdefghijklmnopqrstuvwxyz0123456789-_.";
+    if (name.ends_with('.')) name.remove_suffix(1);
+    const std::string_view last = name.substr(name.rfind('.') + 1);
+    return name.size() <= kNameMax && name.find_first_not_of(kAllowed) == std::string_view::npos &&
+           !name.starts_with('.') && name.find("..") == std::string_view::npos &&
+           last.find_first_not_of("0123456789") != std::string_view::npos;
+}
+
+/// url = ("http" | "https") "://" (endpoint | name [":" port]) ["/" anything]
+bool parse_url(std::string_view url, HaPeer& peer) {
+    peer.https = url.starts_with("https://");
+    if (!peer.https && !url.starts_with("http://")) return false;
+    url.remove_prefix(peer.https ? 8 : 7);
     url = url.substr(0, url.find('/'));
     // Without brackets the end of an IPv6 address may be a port.
-    if (!url.starts_with('[') && url.find(':') != url.rfind(':')) return std::nullopt;
-    return endpoint_of(url, kStandardPort);
+    if (!url.starts_with('[') && url.find(':') != url.rfind(':')) return false;
+    const std::string name = lower_case(url.substr(0, url.find(':')));
+    const bool named = is_dns_name(name);
+    // RFC 6761 §6.3: localhost needs no resolver. Of other names only the port is read here.
+    const auto endpoint =
+        endpoint_of(named ? "127.0.0.1" + std::string(url.substr(name.size())) : std::string(url),
+                    kStandardPort);
+    if (!endpoint) return false;
+    peer.port = endpoint->port;
+    if (named && name != "localhost") {
+        peer.host = name;
+    } else {
+        peer.address = endpoint->address;
+    }
+    return true;
 }
 
 void read_url(const Section& entry, HaPeer& peer) {
     if (!entry.has("url")) return entry.error("", "a peer needs a 'url'");
     peer.url = entry.text("url").value_or("");
-    const auto address = address_of(peer.url, peer.https);
-    if (!address) {
+    if (!parse_url(peer.url, peer)) {
         return entry.error("url",
-                           "expected http:// or https://, an IP address and a port, such as "
-                           "http://192.0.2.1:8000/ or http://[2001:db8::1]:8000/, got '" +
+                           "expected http:// or https://, an IP address or a DNS name, and a port, "
+                           "such as http://192.0.2.1:8000/ or http://[2001:db8::1]:8000/, got '" +
                                peer.url + "'");
     }
-    peer.address = address->address;
-    peer.port = address->port;
+    if (peer.host.empty()) return;
+    entry.problems().note_once(
+        "peer by name", entry.line("url"), entry.path("url"),
+        "names a host by DNS, which gossip does not use: frontends find each other in the "
+        "database, and each gossips by 'cluster.address' or the first address that it serves");
 }
 
 bool has_role(HaMode mode, HaRole role) {
@@ -271,6 +299,7 @@ void lend_to_gossip(const std::vector<HaRelationship>& relationships, ClusterCon
         std::max(shortest(&HaRelationship::max_ack_delay_ms), kGossipAckDelayMin);
     for (const HaRelationship& relationship : relationships) {
         for (const HaPeer& peer : relationship.peers) {
+            if (!peer.host.empty()) continue;
             const ClusterSeed seed{peer.address, cluster.port};
             const bool own = peer.name == relationship.own_name;
             if (own && !cluster.address) cluster.address = peer.address;

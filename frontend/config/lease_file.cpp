@@ -86,20 +86,22 @@ void check_kea_file(const Section& section, const std::string& given, const std:
 struct Other {
     std::string name;
     Ip address;
-    bool answers = true;  ///< by itself: no backup, which waits for an order
+    bool answers = true;    ///< by itself: no backup, which waits for an order
+    std::string host = {};  ///< the DNS name that its url has instead of an address
 };
 
 std::vector<Other> others_elsewhere(const Config& config, const HostFacts& host) {
     std::vector<Other> others;
     const auto add = [&](Other other) {
-        if (!host.has_address(other.address)) others.push_back(std::move(other));
+        if (!other.host.empty() || !host.has_address(other.address))
+            others.push_back(std::move(other));
     };
     for (const HaRelationship& relationship : config.high_availability) {
         const HaPeer* own = relationship.own_peer();
         const bool own_answers = own == nullptr || own->role != HaRole::Backup;
         for (const HaPeer& peer : relationship.peers) {
-            if (&peer == own || (own != nullptr && peer.address == own->address)) continue;
-            add({peer.name, peer.address, own_answers && peer.role != HaRole::Backup});
+            if (own != nullptr && peer.address == own->address && peer.host == own->host) continue;
+            add({peer.name, peer.address, own_answers && peer.role != HaRole::Backup, peer.host});
         }
     }
     return others;
@@ -140,7 +142,8 @@ void check_who_shares(const Section& dhcp, const HostFacts& host, const Config& 
     const std::string& file = config.lease_database.name;
     if (config.lease_database.type != DatabaseType::Sqlite) return;
     for (const Other& other : others_elsewhere(config, host)) {
-        const std::string who = "'" + other.name + "' at " + other.address.text();
+        const std::string who =
+            "'" + other.name + "' at " + (other.host.empty() ? other.address.text() : other.host);
         if (host.is_in_file(file, other.name, other.address)) continue;
         if (!other.answers) {
             dhcp.note("lease-database", who + " does not know the leases in " + file +

@@ -193,8 +193,8 @@ class PartsReader {
         config.asks_hosts_databases = &hosts == &dhcp && !config.hosts_databases.empty();
         config.cluster = read_cluster(setter(part, "cluster"));
         config.lease_history = read_history(setter(part, "lease-history"), config.lease_database);
-        config.control_sockets =
-            read_control_sockets(setter(part, "control-sockets", "control-socket"), read_file_);
+        config.control_sockets = read_control_sockets(
+            file_, setter(part, "control-sockets", "control-socket"), read_file_);
         config.option_schema = read_option_defs(dhcp);
         read_hooks(dhcp, json_, config.option_schema, environment_, config);
     }

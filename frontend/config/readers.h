@@ -185,8 +185,8 @@ void check_timings(const Section& dhcp, const ClusterConfig& cluster);
 /// endpoint = IPv4 [":" port] | IPv6 | "[" IPv6 "]" [":" port]; nothing: it is none of these.
 std::optional<ClusterSeed> endpoint_of(std::string_view text, std::uint16_t standard_port);
 
-/// control-sockets, or control-socket.
-std::vector<ControlSocketConfig> read_control_sockets(const Section& dhcp,
+/// control-sockets, or control-socket. `file` is the map that has `dhcp`.
+std::vector<ControlSocketConfig> read_control_sockets(const Section& file, const Section& dhcp,
                                                       const ReadFile& read_file);
 /// Control-agent, which stands beside Dhcp4: its sockets become this frontend's own.
 void add_control_agent(const Section& file, const ReadFile& read_file,

@@ -349,7 +349,7 @@ struct ControlClient {
 struct ControlSocketConfig {
     enum class Type : std::uint8_t { Unix, Http, Https };
     Type type = Type::Unix;
-    Role role = Role::Admin;          ///< of everybody who is no client with a role of its own
+    Role role = Role::Admin;          ///< the most that any of its users may do
     std::string path;                 ///< socket-name, of Unix
     Ip address = Ip::v4(0x7f000001);  ///< of the others, as all that follows
     std::uint16_t port = 8000;
@@ -359,6 +359,10 @@ struct ControlSocketConfig {
     std::string realm;
     std::vector<ControlClient> clients;  ///< empty: everybody who reaches it
     bool restricted = false;  ///< restrict-commands: it takes those of high availability alone
+    /// The configuration names the library rbac, and a user of this socket has no `role`.
+    bool lacks_roles = false;
+    /// The DNS name in this server's own `url`, which replaces `address` once it is resolved.
+    std::string host = {};
     bool operator==(const ControlSocketConfig&) const = default;
 };
 

@@ -54,6 +54,7 @@ struct HaPeer {
     HaRole role = HaRole::Primary;
     /// False: this server never takes its partners' clients by itself.
     bool auto_failover = true;
+    std::string host = {};  ///< the url's DNS name, if it has one instead of an `address`
     bool operator==(const HaPeer&) const = default;
 };
 

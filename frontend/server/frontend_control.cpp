@@ -29,6 +29,14 @@ AllowedCommands ha_commands() {
     return names;
 }
 
+Result<Ip> own_address_of(const std::string& name) {
+    return addresses_of_name(name).and_then([](const std::vector<Ip>& all) -> Result<Ip> {
+        const auto own = std::ranges::find_if(all, is_own_address);
+        if (own == all.end()) return fail("the name has no address of this host");
+        return *own;
+    });
+}
+
 /// Without those of subnets, which may be many.
 std::vector<std::pair<std::string, std::uint64_t>> values_of(const Counters& counters) {
     // Kea has a statistic for all that is dropped. Another server's clients are no loss.
@@ -67,12 +75,13 @@ FrontendControl::FrontendControl(ProgramVersion version, ConfigSource source,
       started_(monotonic_now()),
       configured_(started_),
       service_(std::move(service)),
+      names_(own_address_of, log),
       desk_(std::move(open_store), "commands", log),
       server_(std::in_place, static_cast<ControlledFrontend&>(*this), log) {}
 
 Result<std::shared_ptr<ControlServer::Opened>> FrontendControl::open(const Config& config) {
     std::vector<ControlEndpoint> endpoints;
-    for (const ControlSocketConfig& socket : config.control_sockets) {
+    for (const ControlSocketConfig& socket : names_.resolved(config.control_sockets)) {
         endpoints.push_back({socket, socket.restricted ? ha_commands() : AllowedCommands{}});
     }
     return server_->open(endpoints);
@@ -141,7 +150,18 @@ void FrontendControl::with_history(const std::function<void(StatisticHistory&)>&
     use(history_);
 }
 
+void FrontendControl::open_named_sockets(MonotonicTime now) {
+    const std::shared_ptr<const Config> config = configs_().main();
+    if (!names_.tick(config->control_sockets, now)) return;
+    const auto opened = open(*config);
+    if (opened) return server_->use(*opened);
+    for (const ControlSocketConfig& socket : config->control_sockets) {
+        if (!socket.host.empty()) names_.give_up(socket.host, opened.error().message, now);
+    }
+}
+
 void FrontendControl::tick(MonotonicTime now) {
+    open_named_sockets(now);
     if (now < look_at_) return;
     look_at_ = now + kSamplePeriod;
     with_history([](StatisticHistory&) {});

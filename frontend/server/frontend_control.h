@@ -11,6 +11,7 @@
 #include "control/service_switch.h"
 #include "control/statistics/statistic_history.h"
 #include "server/cluster/cluster_service.h"
+#include "server/control/control_names.h"
 #include "server/control/control_server.h"
 #include "server/control/loop_calls.h"
 #include "server/database/store_desk.h"
@@ -46,7 +47,7 @@ class FrontendControl : private ControlledFrontend {
     // The loop's part: it serves what is called when the descriptor is readable.
     int descriptor() const { return calls_.descriptor(); }
     void serve() { calls_.serve(); }
-    /// Looks at the counters now and then.
+    /// Looks at the counters now and then, and at names that are being resolved.
     void tick(MonotonicTime now);
     /// A command asked to leave, with this exit code.
     std::optional<int> stop_asked() const { return stop_; }
@@ -65,6 +66,8 @@ class FrontendControl : private ControlledFrontend {
   private:
     /// The thread of the store gives its answers to the server, and must end before it.
     void end_work();
+    /// Opens the socket at this server's own url once its DNS name is resolved.
+    void open_named_sockets(MonotonicTime now);
 
     const ProgramVersion& version() const override { return version_; }
     FrontendStatus status() const override;
@@ -115,6 +118,8 @@ class FrontendControl : private ControlledFrontend {
     std::mutex history_mutex_;
     StatisticHistory history_;
     MonotonicTime look_at_{};  ///< the loop's: at the counters
+
+    ControlNames names_;  ///< the loop's
 
     mutable LoopCalls calls_;
     std::vector<HostTable> host_tables_;  ///< the desk's

@@ -168,7 +168,8 @@ std::string name_of_node(const std::string& given, const Config& config) {
 
 void tell_notes(const LoadedConfig& loaded, const Log& log) {
     for (const ConfigProblem& note : loaded.notes) {
-        log.info(LogTopic::Server, "DHCP4_CONFIG_NOTE", note.text());
+        log.write(LogTopic::Server, note.is_warning ? LogSeverity::Warn : LogSeverity::Info,
+                  "DHCP4_CONFIG_NOTE", note.text());
     }
 }
 

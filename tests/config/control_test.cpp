@@ -1,4 +1,6 @@
 // control-sockets, control-socket and Control-agent: where commands are taken, and from whom.
+#include <algorithm>
+
 #include "tests/config/parsing.h"
 
 namespace leasehold {
@@ -73,11 +75,21 @@ TEST(ConfigControl, ReadsRoles) {
     ASSERT_EQ(config.control_sockets.size(), 2U);
     EXPECT_EQ(config.control_sockets[0].role, Role::Operator);
     const std::vector<ControlClient> clients{{"grafana", "1234", Role::ReadOnly},
-                                             {"ops", "1234", Role::Admin}};
+                                             {"ops", "1234", Role::ReadOnly}};
     EXPECT_EQ(config.control_sockets[1].clients, clients);
     EXPECT_NE(errors_of(R"({ "socket-type": "unix", "socket-name": "a", "role": "root" })")
                   .find("read-only"),
               std::string::npos);
+}
+
+TEST(ConfigControl, GivesAUserTheLowerOfItsRoleAndThatOfItsSocket) {
+    const std::string text = R"(Dhcp4: {control-sockets: [{socket-type: http, role: operator,
+        authentication: {clients: [{user: a, password: x, role: admin},
+                                   {user: b, password: x, role: read-only}]}}]})";
+    const std::vector<ControlClient> clients{{"a", "x", Role::Operator},
+                                             {"b", "x", Role::ReadOnly}};
+    EXPECT_EQ(loaded(text).control_sockets.at(0).clients, clients);
+    EXPECT_NE(notes(text).find("clients[0]/role: counts as 'operator'"), std::string::npos);
 }
 
 // Who writes "authentication" does not want everybody in.
@@ -203,8 +215,21 @@ TEST(ConfigControl, NotesMissingRolesWhereKeaLimitedUsers) {
     EXPECT_EQ(notes(read(R"("role": "operator", )", plain)).find(kNote), std::string::npos);
     EXPECT_NE(notes(R"({"Dhcp4": {}, "Control-agent": {
                   "hooks-libraries": [{"library": "libca_rbac.so"}]}})")
-                  .find("Control-agent: the library rbac limits nobody here"),
+                  .find("Control-agent: warning: the library rbac limits nobody here"),
               std::string::npos);
+}
+
+TEST(ConfigControl, WarnsOfRbacWhicheverSectionNamesIt) {
+    const std::string rbac = "hooks-libraries: [{library: libdhcp_rbac.so}]";
+    for (const std::string& text :
+         {"Dhcp4: {control-socket: {socket-type: http}, " + rbac + "}",
+          "Dhcp4: {control-sockets: [{socket-type: http}]}\nDhcp6: {" + rbac + "}",
+          "Dhcp4: {" + rbac + "}\nControl-agent: {http-port: 8001}"}) {
+        const LoadedConfig read = parse(text);
+        ASSERT_NE(read.config, nullptr) << texts(read.errors);
+        EXPECT_TRUE(read.config->control_sockets.at(0).lacks_roles) << text;
+        EXPECT_EQ(std::ranges::count(read.notes, true, &ConfigProblem::is_warning), 1) << text;
+    }
 }
 
 TEST(ConfigControl, ServesTlsWhereCertificatesAreNamed) {
@@ -297,6 +322,36 @@ TEST(ConfigControl, TakesHaCommandsAtTheServersOwnUrl) {
         "socket-address": "0.0.0.0", "socket-port": 8005}], )";
     EXPECT_EQ(loaded(pair_of("", url, everywhere)).control_sockets.size(), 1U);
     EXPECT_NE(errors(pair_of("", R"("url": "https://192.0.2.1:8005/")")).find("https needs"),
+              std::string::npos);
+}
+
+TEST(ConfigControl, UsesTlsAtTheOwnUrlWheneverCertificatesAreGiven) {
+    const std::string url = R"("url": "http://192.0.2.1:8005/")";
+    const std::string files = R"("trust-anchor": "t", "cert-file": "c", "key-file": "k", )";
+    for (const std::string& text : {pair_of(files, url), pair_of("", files + url)}) {
+        const ControlSocketConfig socket = loaded(text).control_sockets.at(0);
+        EXPECT_EQ(socket.type, Type::Https);
+        EXPECT_TRUE(socket.cert_required);
+    }
+    // Kea's way to exempt one peer.
+    const std::string none = R"("trust-anchor": "", "cert-file": "", "key-file": "", )";
+    EXPECT_EQ(loaded(pair_of(files, none + url)).control_sockets.at(0).type, Type::Http);
+    EXPECT_NE(errors(pair_of(R"("cert-file": "c", )", url)).find("TLS needs"), std::string::npos);
+}
+
+TEST(ConfigControl, LetsNoControlSocketWeakenTheOwnUrlSilently) {
+    const std::string url = R"("url": "http://192.0.2.1:8005/")";
+    const std::string files = R"("trust-anchor": "t", "cert-file": "c", "key-file": "k", )";
+    const auto socket = [](const std::string& more) {
+        return R"("control-sockets": [{)" + more +
+               R"("socket-type": "http", "socket-address": "0.0.0.0", "socket-port": 8005}], )";
+    };
+    EXPECT_NE(errors(pair_of(files, url, socket(""))).find("asks for TLS"), std::string::npos);
+    EXPECT_NE(notes(pair_of(files, url, socket(files + R"("cert-required": false, )")))
+                  .find("asks for no certificate"),
+              std::string::npos);
+    const std::string user = R"("basic-auth-user": "a", "basic-auth-password": "b", )";
+    EXPECT_NE(notes(pair_of("", user + url, socket(""))).find("asks for no password"),
               std::string::npos);
 }
 

@@ -106,16 +106,41 @@ TEST(ConfigHighAvailability, ReadsPauses) {
               "test.conf:4: [0]/state-machine/states[2]: a state needs 'state', its name\n");
 }
 
+const std::string kNamedPair =
+    "{mode: hot-standby, this-server-name: a, peers: ["
+    "{name: a, role: primary, url: 'http://DHCP-a.example.com:8005/'}, "
+    "{name: b, role: standby, url: 'http://dhcp_b'}]}";
+
+TEST(ConfigHighAvailability, TakesPeersThatAreNamedByDns) {
+    const Config config = loaded(dhcp4(kNamedPair));
+    EXPECT_EQ(config.high_availability.at(0).peers.at(1).host, "dhcp_b");
+    EXPECT_EQ(config.control_sockets.at(0).host, "dhcp-a.example.com");
+    EXPECT_EQ(config.control_sockets.at(0).port, 8005);
+    EXPECT_EQ(config.cluster.address, std::nullopt);
+    EXPECT_TRUE(config.cluster.seeds.empty());
+    EXPECT_NE(notes(dhcp4(kNamedPair)).find("names a host by DNS"), std::string::npos);
+}
+
+TEST(ConfigHighAvailability, TakesPeersWithDifferentDnsNamesForDifferentHosts) {
+    const std::string said = errors(
+        "Dhcp4: {lease-database: {type: memfile}, hooks-libraries: [{library: libdhcp_ha.so, "
+        "parameters: {high-availability: [" +
+        kNamedPair + "]}}]}");
+    EXPECT_NE(said.find("'b' at dhcp_b would give the addresses"), std::string::npos) << said;
+}
+
 TEST(ConfigHighAvailability, RefusesWhatIsNoUrlOfAnAddress) {
     for (const std::string url :
-         {"", "192.0.2.1:8000", "ftp://192.0.2.1/", "http://a.example.com:8000/", "http:///",
-          "http://0.0.0.0:8000/", "http://192.0.2.1:0/", "http://192.0.2.1:x/",
-          "http://2001:db8::1/", "http://[192.0.2.1]/"}) {
+         {"", "192.0.2.1:8000", "ftp://192.0.2.1/", "http://192.0.2.300:8000/", "http:///",
+          "http://a..example/", "http://a.example:x/", "http://a b/", "http://0.0.0.0:8000/",
+          "http://192.0.2.1:0/", "http://192.0.2.1:x/", "http://2001:db8::1/",
+          "http://[192.0.2.1]/"}) {
         EXPECT_EQ(said("{mode: hot-standby, this-server-name: a, peers: [{name: a, role: primary, "
                        "url: '" +
                        url + "'}]}"),
-                  "test.conf:4: [0]/peers[0]/url: expected http:// or https://, an IP address and "
-                  "a port, such as http://192.0.2.1:8000/ or http://[2001:db8::1]:8000/, got '" +
+                  "test.conf:4: [0]/peers[0]/url: expected http:// or https://, an IP address or "
+                  "a DNS name, and a port, such as http://192.0.2.1:8000/ or "
+                  "http://[2001:db8::1]:8000/, got '" +
                       url + "'\n");
     }
 }

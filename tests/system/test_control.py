@@ -1,13 +1,18 @@
 """Commands to a real frontend: Kea's control API over a unix socket, HTTP and HTTPS (docs/control-api.md)."""
+import json
 import os
+import pathlib
 import signal
+import subprocess
 
 from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect
 from lab.control import ask, ask_unix, crowd, curl, large_commands
 from lab.packets import discover
+from lab.pairs import in_relationships, pair, state_is
 from lab.process import run
+from lab.programs import LEASEHOLD
 from lab.service import wait_for_every_answer
 
 JSON = ("-H", "Content-Type: application/json")
@@ -148,6 +153,126 @@ def test_commands_over_https_need_a_certificate_of_the_authority(database):
         expect(said.count('"result":0') == 3, f"three connections of one client: {said}")
         stranger = lab.router.run("curl", "--silent", "--max-time", PATIENCE, *trust, "-d", "{}", url, check=False)
         expect("result" not in stranger, f"somebody without a certificate is answered: {stranger}")
+
+
+@case("sqlite")
+def test_the_url_of_a_peer_uses_its_certificates(database: str) -> None:
+    with Lab(database) as lab:
+        place = certificates(lab, "frontend", "operator")
+        run("openssl", "genpkey", "-algorithm", "ed25519", "-out", place("other.key"))
+        frontend = lab.frontend()
+
+        def configure(key: str) -> None:
+            one = pair("hot-standby", "frontend1", "frontend2", "frontend1", trust_anchor=place("ca.crt"),
+                       cert_file=place("frontend.crt"), key_file=place(key))
+            frontend.configure(in_relationships(frontend, lab.configuration(), one))
+
+        for key in ("operator.key", "other.key"):
+            configure(key)
+            check = subprocess.run([LEASEHOLD, "-t", frontend.file], capture_output=True, text=True, check=False)
+            expect(check.returncode == 1 and "does not match" in check.stderr, f"-t with {key}: {check}")
+        configure("frontend.key")
+        frontend.start()
+        trust = ("--cacert", place("ca.crt"), "--resolve", f"frontend:8000:{frontend.address}")
+        own = ("--cert", place("operator.crt"), "--key", place("operator.key"))
+        expect(ask(lab.router, "https://frontend:8000/", "status-get", *trust, *own)["result"] == 0, "no answer by TLS")
+        for url in ("http://frontend:8000/", "https://frontend:8000/"):
+            said = lab.router.run("curl", "--silent", "--max-time", PATIENCE, *trust, "-d", "{}", url, check=False)
+            expect("result" not in said, f"a stranger is answered at {url}: {said}")
+
+
+@case("sqlite")
+def test_peers_named_by_dns_serve_even_if_the_resolver_hangs(database: str) -> None:
+    with Lab(database) as lab:
+        first, second = lab.frontend(), lab.frontend()
+        folder = pathlib.Path(lab.directory)
+        (folder / "frontend1.hosts").write_text(f"{first.address} frontend1.test\n")
+        os.mkfifo(folder / "frontend2.hosts")  # whatever opens it waits for ever
+        for frontend in (first, second):
+            one = pair("load-balancing", "frontend1", "frontend2", frontend.name)
+            for peer in one["peers"]:
+                peer["url"] = f"http://{peer['name']}.test:8000/"
+            frontend.configure(in_relationships(frontend, lab.configuration(), one))
+            frontend.prefix = ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /etc/hosts && exec "$@"',
+                               str(folder / f"{frontend.name}.hosts")]
+            frontend.start()
+        for frontend in (first, second):
+            state_is(frontend, "load-balancing")
+        first.process.wait_for(f"takes commands at http://{first.address}:8000/")
+        expect(ask(lab.router, f"http://{first.address}:8000/", "ha-heartbeat")["result"] == 0, "no answer at the url")
+        expect(second.stop() == 0, "the frontend waits for its resolver")
+
+
+@case("sqlite")
+def test_rbac_is_warned_of_until_every_user_has_a_role(database: str) -> None:
+    with Lab(database) as lab:
+        user = {"user": "ops", "password": "secret"}
+        settings = controlled(lab, http(authentication={"clients": [user]}),
+                              {"socket-type": "unix", "socket-name": unix_path(lab)})
+        settings["Dhcp4"]["hooks-libraries"] = [{"library": "libdhcp_rbac.so"}]
+        frontend = lab.frontend(settings).start()
+        frontend.process.wait_for("WARN.*rbac limits nobody")
+        status = ask_unix(unix_path(lab), "cluster-status")["arguments"]
+        expect("rbac" in " ".join(status.get("warnings", [])), f"{status}")
+        user["role"] = "operator"
+        frontend.configure(settings)
+        expect(ask_unix(unix_path(lab), "config-reload")["result"] == 0, "the reload fails")
+        expect("warnings" not in ask_unix(unix_path(lab), "cluster-status")["arguments"], "the warning stays")
+
+
+def locks_of(pid: int) -> set[str]:
+    """The inodes on which a process holds locks."""
+    rows = [line.split() for line in pathlib.Path("/proc/locks").read_text(encoding="ascii").splitlines()]
+    return {row[5] for row in rows if row[4] == str(pid)}
+
+
+@case("sqlite")
+def test_commands_replace_only_files_of_their_own_kind(database: str) -> None:
+    with Lab(database) as lab:
+        frontend = lab.frontend()
+        folder = pathlib.Path(frontend.file).parent
+        others = {"password": "secret\n", "part.json": "600\n", "notes": "call Bob\n", "old.1": "address,hwaddr\n",
+                  "copy.json~": "call Bob\n"}
+        for name, text in {**others, "copy.json": '{"Dhcp4": {}}', "empty": ""}.items():
+            (folder / name).write_text(text)
+        (folder / "link").symlink_to("own.db")
+        (folder / "link-to-nothing").symlink_to("own.db-journal")
+        os.mkfifo(folder / "pipe")
+        clients = [{"user": "ops", "password-file": "password"}]
+        settings = controlled(lab, http(authentication={"directory": str(folder), "clients": clients}),
+                              {"socket-type": "unix", "socket-name": unix_path(lab)})
+        dhcp = settings["Dhcp4"]
+        dhcp["lease-database"] = {"type": "sqlite", "name": str(folder / "own.db")}
+        dhcp["decline-probation-period"] = "INCLUDE"
+        dhcp["loggers"][0]["output_options"].append({"output": "own.log"})
+        frontend.configure(json.dumps(settings).replace('"INCLUDE"', '<?include "part.json"?>'))
+        frontend.prefix = ["env", f"KEA_LOG_FILE_DIR={folder}", f"KEA_CONTROL_SOCKET_DIR={folder}"]
+        frontend.start()
+        locks = locks_of(frontend.process.pid)
+
+        def result(command: str, arguments: dict) -> int:
+            return ask_unix(unix_path(lab), command, arguments=arguments)["result"]
+
+        def with_log(name: str) -> dict:
+            return {"Dhcp4": {"loggers": [{"name": "kea-dhcp4", "output-options": [{"output": name}]}]}}
+
+        taken = ["own.db", "own.db-wal", "own.db-shm", "own.db-journal", "link", "link-to-nothing", "password",
+                 "part.json", "notes"]
+        for name in [*taken, "own.log", "own.log.1", "pipe", "copy.json"]:
+            expect(result("config-write", {"filename": name}) == 1, f"config-write replaces {name}")
+        for name in [*taken, os.path.basename(frontend.file), "old", "own.db-journal/a.log"]:
+            expect(result("config-set", with_log(name)) == 1, f"config-set logs to {name}")
+        socket = {"socket-type": "unix", "socket-name": "own.db-journal"}
+        expect(result("config-set", {"Dhcp4": {"control-sockets": [socket]}}) == 1, "a socket takes the journal's name")
+        for name in ("own.db", "own.db-shm"):
+            reader = http(authentication={"directory": str(folder), "clients": [{"password-file": name}]})
+            expect(result("config-test", {"Dhcp4": {"control-sockets": [reader]}}) == 1, f"{name} is a password file")
+        expect(locks and locks <= locks_of(frontend.process.pid), "the frontend has lost its locks on the database")
+        expect(all((folder / name).read_text() == text for name, text in others.items()), "a file has changed")
+        for name in ("new.json", "new.json", "empty", os.path.basename(frontend.file)):
+            expect(result("config-write", {"filename": name}) == 0, f"config-write refuses {name}")
+        for name in ("fresh", "own.log", "fresh"):
+            expect(result("config-set", with_log(name)) == 0, f"config-set refuses the log {name}")
 
 
 @case("sqlite")

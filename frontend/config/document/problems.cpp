@@ -47,6 +47,12 @@ void ConfigProblems::note(int line, const std::string& path, const std::string& 
     if (topics_.insert("note " + found.text()).second) notes_.push_back(found);
 }
 
+void ConfigProblems::warn(int line, const std::string& path, const std::string& message) {
+    ConfigProblem found = problem(line, path, "warning: " + message);
+    found.is_warning = true;
+    if (topics_.insert("note " + found.text()).second) notes_.push_back(std::move(found));
+}
+
 void ConfigProblems::note_once(const std::string& topic, int line, const std::string& path,
                                const std::string& message) {
     if (topics_.insert("topic " + topic).second) note(line, path, message);

@@ -33,6 +33,8 @@ class ConfigProblems {
     void error(int line, const std::string& path, const std::string& message);
     bool has_error_at(int line, const std::string& path) const;
     void note(int line, const std::string& path, const std::string& message);
+    /// A note about a protection that the configuration asks for and does not get.
+    void warn(int line, const std::string& path, const std::string& message);
     /// A note that is worth one line however often its cause stands in the files.
     void note_once(const std::string& topic, int line, const std::string& path,
                    const std::string& message);

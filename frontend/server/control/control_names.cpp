@@ -1,0 +1,84 @@
+#include "server/control/control_names.h"
+
+#include <netdb.h>
+
+#include <algorithm>
+#include <memory>
+#include <thread>
+#include <utility>
+
+#include "server/sockets/socket_address.h"
+
+namespace leasehold {
+namespace {
+
+constexpr Duration kResolveAgain = seconds(10);
+
+}  // namespace
+
+std::vector<ControlSocketConfig> ControlNames::resolved(
+    const std::vector<ControlSocketConfig>& sockets) const {
+    std::vector<ControlSocketConfig> known;
+    for (ControlSocketConfig socket : sockets) {
+        if (!socket.host.empty()) {
+            const auto name = names_.find(socket.host);
+            if (name == names_.end() || !name->second.address) continue;
+            socket.address = *name->second.address;
+        }
+        known.push_back(std::move(socket));
+    }
+    return known;
+}
+
+bool ControlNames::tick(const std::vector<ControlSocketConfig>& sockets, MonotonicTime now) {
+    std::erase_if(names_, [&](const auto& name) {
+        return std::ranges::count(sockets, name.first, &ControlSocketConfig::host) == 0;
+    });
+    bool learnt = false;
+    for (const ControlSocketConfig& socket : sockets) {
+        if (socket.host.empty()) continue;
+        Name& name = names_[socket.host];
+        if (name.address || now < name.next_try) continue;
+        if (!name.answer.valid()) {
+            // Unlike that of std::async, this future does not wait when it is destroyed.
+            std::packaged_task<Result<Ip>(const std::string&)> task(resolve_);
+            name.answer = task.get_future();
+            std::thread(std::move(task), socket.host).detach();
+        }
+        if (name.answer.wait_for(std::chrono::seconds(0)) != std::future_status::ready) continue;
+        if (const auto address = name.answer.get()) {
+            name.address = *address;
+            learnt = true;
+        } else {
+            give_up(socket.host, address.error().message, now);
+        }
+    }
+    return learnt;
+}
+
+void ControlNames::give_up(const std::string& name, const std::string& why, MonotonicTime now) {
+    Name& failed = names_[name];
+    failed.address.reset();
+    failed.next_try = now + kResolveAgain;
+    if (std::exchange(failed.told, why) == why) return;
+    log_.warn(LogTopic::Server, "LEASEHOLD_CONTROL_NOT_OPEN",
+              "takes no commands at " + name + ", the host in its own url: " + why +
+                  ". It tries again every 10 s, and serves DHCP meanwhile");
+}
+
+Result<std::vector<Ip>> addresses_of_name(const std::string& name) {
+    addrinfo wanted{};
+    wanted.ai_socktype = SOCK_STREAM;
+    addrinfo* first = nullptr;
+    if (const int problem = getaddrinfo(name.c_str(), nullptr, &wanted, &first); problem != 0) {
+        return fail(std::string("the name cannot be resolved (") + gai_strerror(problem) + ")");
+    }
+    const std::unique_ptr<addrinfo, void (*)(addrinfo*)> all(first, freeaddrinfo);
+    std::vector<Ip> addresses;
+    for (const addrinfo* one = first; one != nullptr; one = one->ai_next) {
+        if (const auto address = ip_of(one->ai_addr)) addresses.push_back(*address);
+    }
+    return addresses;
+}
+
+}  // namespace leasehold

@@ -1,0 +1,49 @@
+#pragma once
+// Resolves the DNS name in this server's own `url` of high availability. A resolver may take
+// minutes, so it runs on a thread that nobody waits for, and the socket is opened once the address
+// is known. Belongs to one thread.
+
+#include <future>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/time.h"
+#include "domain/config.h"
+#include "server/observer/observer_log.h"
+
+namespace leasehold {
+
+class ControlNames {
+  public:
+    /// Blocks. Error: why the name has no address that the frontend can listen at.
+    using Resolve = Result<Ip> (*)(const std::string& name);
+
+    ControlNames(Resolve resolve, const Log& log) : resolve_(resolve), log_(log) {}
+
+    /// The sockets that can be opened now: names are replaced by their addresses, or left out.
+    std::vector<ControlSocketConfig> resolved(
+        const std::vector<ControlSocketConfig>& sockets) const;
+    /// Starts and collects look-ups for the sockets in use. True: resolved() has more now.
+    bool tick(const std::vector<ControlSocketConfig>& sockets, MonotonicTime now);
+    /// The socket at this name cannot be opened: logs that, and resolves it again later.
+    void give_up(const std::string& name, const std::string& why, MonotonicTime now);
+
+  private:
+    struct Name {
+        std::optional<Ip> address;
+        std::future<Result<Ip>> answer;  ///< valid while a look-up runs
+        MonotonicTime next_try{};
+        std::string told;  ///< the last failure, which is logged once
+    };
+
+    Resolve resolve_;
+    const Log& log_;
+    std::map<std::string, Name> names_;
+};
+
+/// The addresses of a name, by the system's resolver. Blocks.
+Result<std::vector<Ip>> addresses_of_name(const std::string& name);
+
+}  // namespace leasehold
