@@ -131,6 +131,8 @@ std::optional<CommandAnswer> run_command(const Command& command, const Caller& c
             answer = failed(std::move(why));
         } else if (row->role > Role::ReadOnly && has_hidden_secrets(command.arguments)) {
             answer = failed("a password is hidden by '*****': ask for it as an admin, who sees it");
+        } else if (why = refusal_for_service(command, frontend.configs()); !why.empty()) {
+            answer = failed(std::move(why));
         } else if (const auto* for_service = std::get_if<CommandRow::RunForService>(&row->run)) {
             answer =
                 (*for_service)(command.arguments, frontend, asked(command, frontend.configs()));

@@ -47,6 +47,9 @@ std::optional<std::string> refusal(const std::string& command, const Caller& cal
 /// it needs leases, and `access` is nullptr. Only an admin is shown passwords.
 std::optional<CommandAnswer> run_command(const Command& command, const Caller& caller,
                                          ControlledFrontend& frontend, StoreAccess* access);
+/// Why a command that acts on the whole frontend is refused for the services that it names; empty:
+/// it is not.
+std::string refusal_for_service(const Command& command, const Configs& served);
 /// May dhcp4 and dhcp6 answer it differently, where one frontend is both?
 bool differs_by_service(const std::string& command);
 CommandAnswer not_supported(const std::string& name);

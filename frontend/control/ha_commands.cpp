@@ -114,7 +114,29 @@ CommandAnswer be_maintained(const Json& arguments, ControlledFrontend& frontend)
 CommandAnswer cluster_status(const Json&, ControlledFrontend& frontend) {
     const auto cluster = frontend.cluster();
     if (!cluster) return failed(cluster.error().message);
-    return {CommandResult::Done, "", to_json(*cluster, health_of(frontend.status()))};
+    Json told = to_json(*cluster, health_of(frontend.status()));
+    const Configs configs = frontend.configs();
+    for (const ControlSocketConfig& socket : configs.main()->control_sockets) {
+        if (!socket.lacks_roles) continue;
+        told["warnings"].push_back(
+            "the library rbac limits nobody, so users without a 'role' may "
+            "send all commands to " +
+            socket.address.text() + " port " + std::to_string(socket.port) +
+            ": give each a 'role'");
+    }
+    return {CommandResult::Done, "", std::move(told)};
+}
+
+/// A frontend that serves both families takes orders only for the relationships of DHCPv4.
+template <CommandRow::Run run>
+CommandAnswer for_main_family(const Json& arguments, ControlledFrontend& frontend,
+                              const Asked& asked) {
+    if (asked.configs.main_family() == frontend.configs().main_family()) {
+        return run(arguments, frontend);
+    }
+    return failed(
+        "this frontend serves both families, and the command would act on DHCPv4: to give orders "
+        "for DHCPv6, serve it by a process of its own, kea-dhcp6");
 }
 
 constexpr CommandRow kHaCommands[] = {
@@ -123,19 +145,20 @@ constexpr CommandRow kHaCommands[] = {
      cluster_status},
     {"ha-heartbeat", "shows this server's state and whose clients it answers", heartbeat},
     {"ha-scopes", "answers the clients of these servers, and no others, until the state changes",
-     scopes, Role::Operator},
-    {"ha-continue", "leaves a state in which state-machine pauses", resume, Role::Operator},
-    {"ha-reset", "returns to the state waiting", reset, Role::Operator},
+     for_main_family<scopes>, Role::Operator},
+    {"ha-continue", "leaves a state in which state-machine pauses", for_main_family<resume>,
+     Role::Operator},
+    {"ha-reset", "returns to the state waiting", for_main_family<reset>, Role::Operator},
     {"ha-sync", "has no effect: all servers share one database", nothing_to_synchronise,
      Role::Operator},
     {"ha-sync-complete-notify", "has no effect: all servers share one database",
      nothing_to_synchronise, Role::Operator},
     {"ha-maintenance-start", "takes a partner's clients, so that it can be shut down",
-     start_maintenance, Role::Operator},
-    {"ha-maintenance-cancel", "gives the partner its clients back", end_maintenance,
-     Role::Operator},
+     for_main_family<start_maintenance>, Role::Operator},
+    {"ha-maintenance-cancel", "gives the partner its clients back",
+     for_main_family<end_maintenance>, Role::Operator},
     {"ha-maintenance-notify", "leaves this server's clients to the others, or takes them back",
-     be_maintained, Role::Operator},
+     for_main_family<be_maintained>, Role::Operator},
 };
 
 }  // namespace

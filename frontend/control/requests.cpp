@@ -80,7 +80,7 @@ std::optional<std::string> answer_services(Command command, const Caller& caller
             answer = to_text(to_json(of_other_family(command.name, *at)));
         } else {
             if (done.empty() || differs_by_service(command.name)) {
-                if (!at->empty()) command.services = {*at};
+                if (!at->empty() && differs_by_service(command.name)) command.services = {*at};
                 if (access != nullptr) access->family = family_of(command, frontend);
                 auto told = run_command(command, caller, frontend, access);
                 if (!told) return std::nullopt;

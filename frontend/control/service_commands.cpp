@@ -2,6 +2,7 @@
 // trace-client.
 #include <algorithm>
 
+#include "base/text.h"
 #include "codec/option_value.h"
 #include "config/document/section.h"
 #include "control/arguments.h"
@@ -48,7 +49,7 @@ Result<std::uint32_t> origin_of(const Json& arguments) {
                 (name.empty() ? "(empty string)" : name));
 }
 
-/// A frontend has one switch for both families, whichever service is named.
+/// A frontend has one switch for both families.
 std::string disabled(const ControlledFrontend& frontend) {
     const Configs configs = frontend.configs();
     return (configs.families().size() > 1 ? "DHCPv6 and " : "") +
@@ -161,6 +162,23 @@ constexpr CommandRow kServiceCommands[] = {
 };
 
 }  // namespace
+
+std::string refusal_for_service(const Command& command, const Configs& served) {
+    constexpr std::string_view kOfWholeFrontend[] = {"shutdown", "dhcp-disable", "dhcp-enable"};
+    if (std::ranges::count(kOfWholeFrontend, command.name) == 0) return "";
+    const auto names = [&](std::string_view service) {
+        return std::ranges::any_of(command.services,
+                                   [&](const std::string& one) { return trimmed(one) == service; });
+    };
+    if (command.services.empty() || names("")) return "";
+    for (const Family family : served.families()) {
+        if (names(numbered("dhcp", family))) continue;
+        return "'" + command.name + "' would also act on " + numbered("DHCPv", family) +
+               ", which 'service' does not name: leave out 'service' to act on the whole "
+               "frontend, or serve each family by a process of its own, kea-dhcp4 and kea-dhcp6";
+    }
+    return "";
+}
 
 std::span<const CommandRow> service_command_rows() { return kServiceCommands; }
 

@@ -38,8 +38,8 @@ CommandAnswer interface_redetect(const Json&, ControlledFrontend& frontend) {
     return listed(frontend.interfaces(true));
 }
 
-/// The configuration in use, with these interfaces in each of its sections.
-Result<Json> document_with(const Json& arguments, const Configs& configs) {
+/// The configuration in use, with these interfaces in each section that was asked.
+Result<Json> document_with(const Json& arguments, const Configs& configs, const Asked& asked) {
     if (!arguments.is_object()) return fail("Missing mandatory 'arguments' parameter.");
     const auto names = arguments.find("interfaces");
     if (names == arguments.end()) {
@@ -49,7 +49,7 @@ Result<Json> document_with(const Json& arguments, const Configs& configs) {
         return fail("'interfaces' parameter must be a list of names");
     }
     Json document = written_document(configs);
-    for (const Family family : configs.families()) {
+    for (const Family family : asked.configs.families()) {
         Json& served = document[numbered("Dhcp", family)]["interfaces-config"]["interfaces"];
         for (const Json& name : *names) {
             if (std::ranges::count(served, name) == 0) served.push_back(name);
@@ -58,8 +58,9 @@ Result<Json> document_with(const Json& arguments, const Configs& configs) {
     return document;
 }
 
-CommandAnswer interface_add(const Json& arguments, ControlledFrontend& frontend) {
-    const auto document = document_with(arguments, frontend.configs());
+CommandAnswer interface_add(const Json& arguments, ControlledFrontend& frontend,
+                            const Asked& asked) {
+    const auto document = document_with(arguments, frontend.configs(), asked);
     if (!document) return failed(document.error().message);
     const auto used = frontend.use(to_text(*document));
     if (!used) return failed("Updating used interfaces failed: " + used.error().message);

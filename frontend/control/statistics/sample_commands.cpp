@@ -3,6 +3,7 @@
 #include "control/arguments.h"
 #include "control/command_table.h"
 #include "control/statistics/statistic_history.h"
+#include "control/statistics/statistic_samples.h"
 
 namespace leasehold {
 namespace {
@@ -37,7 +38,7 @@ constexpr Change kCount{"max-samples",
                         "count limit is set.", "All statistics count limit are set."};
 
 template <const Change& change, bool all>
-CommandAnswer run(const Json& given, ControlledFrontend& frontend) {
+CommandAnswer run(const Json& given, ControlledFrontend& frontend, const Asked& asked) {
     const Json none = Json::object();
     Arguments arguments(given.is_null() ? none : given);
     const std::string name = all ? StatisticHistory::kAll : arguments.text("name");
@@ -47,9 +48,17 @@ CommandAnswer run(const Json& given, ControlledFrontend& frontend) {
         arguments.complain("'max-samples' parameter must not be zero");
     }
     if (arguments.wrong()) return *arguments.wrong();
-    bool found = all || !name.empty();
-    frontend.with_history(
-        [&](StatisticHistory& history) { found = found && change.apply(history, name, number); });
+    const bool is_part = asked.configs.families() != frontend.configs().families();
+    bool found = all || (!name.empty() && is_counter_of(asked.configs, name));
+    frontend.with_history([&](StatisticHistory& history) {
+        if (!all || !is_part) {
+            found = found && change.apply(history, name, number);
+            return;
+        }
+        for (const std::string& each : history.names()) {
+            if (is_counter_of(asked.configs, each)) change.apply(history, each, number);
+        }
+    });
     if (!found) return failed("No '" + name + "' statistic found");
     return {CommandResult::Done,
             all ? std::string(change.all) : "Statistic '" + name + "' " + std::string(change.one),

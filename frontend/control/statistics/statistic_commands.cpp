@@ -78,17 +78,10 @@ void add_sums(Statistics& all, LeaseKind kind, const LeaseCounts& counts) {
     add_count(all, "", kind, sum);
 }
 
-/// "pkt4-sent", "subnet[1].v6-allocation-fail": the first digit of a counter's own name tells.
-bool is_of(const Configs& asked, std::string_view counter) {
-    const std::size_t digit = counter.find_first_of("46", counter.find('.') + 1);
-    return digit == std::string_view::npos ||
-           asked.of(counter[digit] == '4' ? Family::V4 : Family::V6) != nullptr;
-}
-
 /// What happened in the subnets that there are: "subnet[1].v4-lease-reuses".
 void add_events(Statistics& all, const ControlledFrontend& frontend, const Configs& asked) {
     for (const auto& [name, value] : frontend.counters()) {
-        if (!name.starts_with("subnet[") || !is_of(asked, name)) continue;
+        if (!name.starts_with("subnet[") || !is_counter_of(asked, name)) continue;
         const std::string subnet = name.substr(0, name.find('.') + 1);
         if (all.contains(subnet + "total-addresses") || all.contains(subnet + "total-nas")) {
             all[name] = value;
@@ -125,7 +118,7 @@ Json statistics(ControlledFrontend& frontend, const Configs& asked,
     add_events(values, frontend, asked);
     Json all = counter_samples(frontend);
     std::erase_if(all.get_ref<Json::object_t&>(),
-                  [&](const auto& counter) { return !is_of(asked, counter.first); });
+                  [&](const auto& counter) { return !is_counter_of(asked, counter.first); });
     const std::string now = kea_time(frontend.host_time());
     for (const auto& [name, value] : values) all[name] = Json::array({Json::array({value, now})});
     return all;

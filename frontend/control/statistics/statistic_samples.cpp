@@ -35,6 +35,12 @@ std::string kea_time(WallTime time) {
     return text.data();
 }
 
+bool is_counter_of(const Configs& asked, std::string_view counter) {
+    const std::size_t digit = counter.find_first_of("46", counter.find('.') + 1);
+    return digit == std::string_view::npos ||
+           asked.of(counter[digit] == '4' ? Family::V4 : Family::V6) != nullptr;
+}
+
 Json counter_samples(ControlledFrontend& frontend) {
     Json all = Json::object();
     frontend.with_history([&](const StatisticHistory& history) {
