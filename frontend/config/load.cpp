@@ -6,6 +6,7 @@
 #include "config/document/document.h"
 #include "config/document/parts.h"
 #include "config/document/secrets.h"
+#include "config/document/tool_view.h"
 #include "config/document/value.h"
 #include "config/keywords/keywords.h"
 #include "config/readers.h"
@@ -296,6 +297,7 @@ LoadedConfig parse_config(std::string_view text, const std::string& file, const 
         problems.hide(find_secrets(source->text));
         auto root = read_tree(*source, problems);
         if (root && only) skip_other_sections(*only, *root, problems);
+        if (root) undo_tool_view(*root, problems);
         const std::string wanted = numbered("Dhcp", only.value_or(Family::V4));
         if (root && check_tree(*root, source->json, wanted, problems)) {
             const Section top(*root, "", problems);

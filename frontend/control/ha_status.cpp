@@ -22,27 +22,6 @@ const Member* member_of(const HaServerStatus& server) {
     return server.member ? &server.member->member : nullptr;
 }
 
-/// Tools know pairs, and add up what each active server says. The first two stand as
-/// one, the others as backups.
-std::string_view role_for_tools(const RelationshipStatus& relationship,
-                                const HaServerStatus& server) {
-    std::vector<const HaServerStatus*> active;
-    if (relationship.own.role != HaRole::Backup) active.push_back(&relationship.own);
-    for (const HaServerStatus& partner : relationship.partners) {
-        if (partner.role != HaRole::Backup) active.push_back(&partner);
-    }
-    const std::vector<HaPeer>& peers = relationship.config.peers;
-    std::ranges::sort(active, {}, [&](const HaServerStatus* each) {
-        const auto place = std::ranges::find(peers, each->name, &HaPeer::name) - peers.begin();
-        return std::pair(place, each->name);
-    });
-    const auto place = std::ranges::find(active, &server) - active.begin();
-    if (place == 0 && !active.empty()) return name_of(HaRole::Primary);
-    if (place != 1 || active.size() < 2) return name_of(HaRole::Backup);
-    return name_of(relationship.config.mode == HaMode::HotStandby ? HaRole::Standby
-                                                                  : HaRole::Secondary);
-}
-
 Json remote(const RelationshipStatus& relationship, const HaServerStatus& server,
             WallTime host_time) {
     const Member* member = member_of(server);
@@ -119,6 +98,25 @@ Json server_json(const HaServerStatus& server) {
 }
 
 }  // namespace
+
+std::string_view role_for_tools(const RelationshipStatus& relationship,
+                                const HaServerStatus& server) {
+    std::vector<const HaServerStatus*> active;
+    if (relationship.own.role != HaRole::Backup) active.push_back(&relationship.own);
+    for (const HaServerStatus& partner : relationship.partners) {
+        if (partner.role != HaRole::Backup) active.push_back(&partner);
+    }
+    const std::vector<HaPeer>& peers = relationship.config.peers;
+    std::ranges::sort(active, {}, [&](const HaServerStatus* each) {
+        const auto place = std::ranges::find(peers, each->name, &HaPeer::name) - peers.begin();
+        return std::pair(place, each->name);
+    });
+    const auto place = std::ranges::find(active, &server) - active.begin();
+    if (place == 0 && !active.empty()) return name_of(HaRole::Primary);
+    if (place != 1 || active.size() < 2) return name_of(HaRole::Backup);
+    return name_of(relationship.config.mode == HaMode::HotStandby ? HaRole::Standby
+                                                                  : HaRole::Secondary);
+}
 
 Result<const RelationshipStatus*> find_relationship(const ClusterStatus& cluster,
                                                     const std::string& server_name) {

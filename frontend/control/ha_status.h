@@ -10,6 +10,11 @@
 
 namespace leasehold {
 
+/// Tools know only pairs. The first two active servers stand as one, by their places in `peers` and
+/// then by name; the others stand as backups. `server` is a part of `relationship`.
+std::string_view role_for_tools(const RelationshipStatus& relationship,
+                                const HaServerStatus& server);
+
 /// As which_is_meant().
 Result<const RelationshipStatus*> find_relationship(const ClusterStatus& cluster,
                                                     const std::string& server_name);

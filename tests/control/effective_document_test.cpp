@@ -279,7 +279,7 @@ TEST(EffectiveDocument, IsOfBothFamiliesWhereBothAreServed) {
               "Missing mandatory 'Dhcp4' parameter.");
 }
 
-TEST(EffectiveDocument, NamesThisServerOnlyIfItIsAPeer) {
+TEST(EffectiveDocument, NamesThisServerAndCanBeLoadedAgain) {
     const Json peers{{{"name", "a"}, {"url", "http://192.0.2.1:8000/"}, {"role", "primary"}},
                      {{"name", "b"}, {"url", "http://192.0.2.2:8000/"}, {"role", "standby"}}};
     const Json relationship{{"mode", "hot-standby"}, {"peers", peers}};
@@ -298,7 +298,7 @@ TEST(EffectiveDocument, NamesThisServerOnlyIfItIsAPeer) {
         const Json shown = ask(frontend, "config-get", Json::object())["arguments"];
         const Json& ours =
             shown["Dhcp4"]["hooks-libraries"][0]["parameters"]["high-availability"][0];
-        EXPECT_EQ(ours.value("this-server-name", ""), name == "a" ? "a" : "");
+        EXPECT_EQ(ours.value("this-server-name", ""), name);
         const Json tested = ask(frontend, "config-test", shown);
         EXPECT_EQ(tested["result"], 0) << tested["text"];
     }

@@ -3,6 +3,9 @@
 
 #include <gtest/gtest.h>
 
+#include "control/requests.h"
+#include "tests/control/small_frontend.h"
+
 namespace leasehold {
 namespace {
 
@@ -32,6 +35,25 @@ TEST(NamedFiles, MayBeAnywhereIfTheConfigurationUsesThemSoAlready) {
     // An earlier command may have put it there.
     EXPECT_FALSE(may_name(R"({"output": "/srv/a"})", R"({"comment": "/srv/a"})"));
     EXPECT_FALSE(may_name(R"({"output": "/srv/a"})", R"({"user-context": {"output": "/srv/a"}})"));
+}
+
+TEST(NamedFiles, HaveANameOnlyInADatabase) {
+    EXPECT_FALSE(may_name(R"({"hosts-databases": [{"name": "/srv/hosts.db"}]})"));
+    EXPECT_TRUE(may_name(R"({"client-classes": [{"name": "/phones"}]})"));
+}
+
+// The small frontend can read no file, so an attempt would be an error.
+TEST(NamedFiles, ElsewherePassConfigTestWithoutBeingRead) {
+    const std::string request = R"({"command": "config-test", "arguments": {"Dhcp4": {
+        "lease-database": {"type": "mysql", "name": "l", "user": "u", "password-file": "/srv/a"},
+        "control-sockets": [{"socket-type": "http", "authentication": {"directory": "/srv",
+            "clients": [{"password-file": "b"}, {"user-file": "c", "password-file": "d"}]}}],
+        "valid-lifetime": )";
+    test::SmallFrontend frontend;
+    const Json good = Json::parse(*answer_unix(request + "600}}}", {"ops"}, frontend));
+    EXPECT_EQ(good["result"], 0) << good;
+    EXPECT_NE(good.value("text", "").find("config-set would refuse it"), std::string::npos);
+    EXPECT_EQ(Json::parse(*answer_unix(request + "true}}}", {"ops"}, frontend))["result"], 1);
 }
 
 }  // namespace

@@ -291,7 +291,9 @@ TEST(Requests, NameNoFilesOutsideTheFoldersOfKea) {
             R"({"command": "config-test", "arguments": {"Dhcp4": {"loggers": [{"name": "kea-dhcp4",
                 "output-options": [{"output": ")" +
             output + R"("}]}]}}})";
-        return Json::parse(*answer_unix(request, {"ops"}, frontend))["result"] == 0;
+        const Json answer = Json::parse(*answer_unix(request, {"ops"}, frontend));
+        EXPECT_EQ(answer["result"], 0) << answer;
+        return answer.value("text", "").find("config-set would refuse it") == std::string::npos;
     };
     for (const char* good : {"/srv/dhcp.log", "/var/log/kea/a.log", "a.log", "stdout"}) {
         EXPECT_TRUE(taken(good)) << good;

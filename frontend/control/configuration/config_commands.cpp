@@ -2,53 +2,56 @@
 #include "config/document/section.h"
 #include "control/command_table.h"
 #include "control/configuration/config_hash.h"
-#include "control/configuration/config_relationships.h"
 #include "control/configuration/left_out.h"
 #include "control/configuration/named_files.h"
+#include "control/configuration/shown_for_tools.h"
 #include "control/effective_document.h"
 
 namespace leasehold {
 namespace {
 
-Json document_of(const Config& config, const std::string& server_name) {
-    Json document = effective_document(config);
-    // The file need not say who we are; tools find their way among servers by it. A server
-    // that is none of the peers has no name there that could be loaded again.
-    std::size_t place = 0;
-    for (Json* relationship : relationships_of(document)) {
-        if (place == config.high_availability.size()) break;
-        const HaRelationship& loaded = config.high_availability[place++];
-        const std::string own = loaded.own_name.empty() ? server_name : loaded.own_name;
-        if (loaded.peer(own) != nullptr) {
-            (*relationship)["this-server-name"] = own;
-        } else {
-            relationship->erase("this-server-name");
-        }
-    }
-    return document;
-}
-
 CommandAnswer config_get(const Json&, ControlledFrontend& frontend, const Asked& asked) {
     const Configs& configs = asked.configs;
-    const std::string name = frontend.status().name;
     Json document = Json::object();
     for (const Family family : configs.families()) {
-        document.update(document_of(*configs.of(family), name));
+        document.update(effective_document(*configs.of(family)));
+    }
+    const std::string hash = document_hash(document);
+    const std::string name = frontend.status().name;
+    const auto cluster = frontend.cluster();
+    for (const Family family : configs.families()) {
+        // The cluster's status has the relationships of the main family only.
+        const bool is_known = cluster && family == frontend.configs().main_family();
+        show_for_tools(document, *configs.of(family), name, is_known ? &*cluster : nullptr);
     }
     // Tools for Kea's control agent look there for the services.
     if (asked.is_agent) document.update(Json::parse(configs.main()->agent_document));
-    document["hash"] = document_hash(document);
+    document["hash"] = hash;
     return {CommandResult::Done, "", std::move(document)};
 }
 
-CommandAnswer config_hash_get(const Json&, ControlledFrontend& frontend) {
-    return {CommandResult::Done, "", {{"hash", config_hash(frontend.configs())}}};
+/// The hash that config-get shows now to the same service.
+Json hash_for(const Asked& asked, const ControlledFrontend& frontend) {
+    Configs configs = frontend.configs();
+    if (asked.configs.v4 == nullptr) configs.v4 = nullptr;
+    if (asked.configs.v6 == nullptr) configs.v6 = nullptr;
+    return {{"hash", config_hash(configs)}};
 }
 
-/// The text of the configuration in a command. Where this frontend serves both families, as two
+CommandAnswer config_hash_get(const Json&, ControlledFrontend& frontend, const Asked& asked) {
+    return {CommandResult::Done, "", hash_for(asked, frontend)};
+}
+
+/// A configuration from a command.
+struct SentDocument {
+    Json document;
+    Json in_use;  ///< for check_named_files()
+};
+
+/// Where this frontend serves both families, as two
 /// servers of Kea's would, a family that the command leaves out stays as it is.
-Result<std::string> document_in(const Json& arguments, const ControlledFrontend& frontend,
-                                const Asked& asked) {
+Result<SentDocument> document_in(const Json& arguments, const ControlledFrontend& frontend,
+                                 const Asked& asked) {
     if (!arguments.is_object()) return fail("Missing mandatory 'arguments' parameter.");
     const Configs& configs = asked.configs;
     Json document = Json::object();
@@ -70,42 +73,52 @@ Result<std::string> document_in(const Json& arguments, const ControlledFrontend&
         if (key == "hash" || document.contains(key)) continue;
         return fail("Unsupported '" + key + "' parameter.");
     }
-    const Json before = written_document(frontend.configs());
+    const Configs served = frontend.configs();
+    Json before = written_document(served);
     document = with_kept_settings(document, before);
-    return check_named_files(document, before).map([&] { return to_text(document); });
-}
-
-CommandAnswer in_use(const ControlledFrontend& frontend) {
-    return {CommandResult::Done,
-            "Configuration successful.",
-            {{"hash", config_hash(frontend.configs())}}};
+    // config-get shows logs by their full names, which may come back.
+    for (const Family family : served.families()) {
+        for (const LoggerConfig& logger : served.of(family)->loggers) {
+            for (const LogOutputConfig& to : logger.outputs) {
+                before["logs"].push_back({{"output", to.output}});
+            }
+        }
+    }
+    return SentDocument{std::move(document), std::move(before)};
 }
 
 CommandAnswer config_set(const Json& arguments, ControlledFrontend& frontend, const Asked& asked) {
-    const auto done =
-        document_in(arguments, frontend, asked).and_then([&](const std::string& document) {
-            return frontend.use(document);
-        });
-    return done ? in_use(frontend) : failed(done.error().message);
+    const auto sent = document_in(arguments, frontend, asked);
+    if (!sent) return failed(sent.error().message);
+    const auto done = check_named_files(sent->document, sent->in_use).and_then([&] {
+        return frontend.use(to_text(sent->document));
+    });
+    if (!done) return failed(done.error().message);
+    return {CommandResult::Done, "Configuration successful.", hash_for(asked, frontend)};
 }
 
+/// Scripts test a file before they reload it, so a valid one passes even if config-set refuses it.
 CommandAnswer config_test(const Json& arguments, ControlledFrontend& frontend, const Asked& asked) {
-    const auto sane =
-        document_in(arguments, frontend, asked).and_then([&](const std::string& document) {
-            return frontend.check(document);
-        });
+    auto sent = document_in(arguments, frontend, asked);
+    if (!sent) return failed(sent.error().message);
+    const auto allowed = check_named_files(sent->document, sent->in_use);
+    if (!allowed) avoid_refused_files(sent->document, sent->in_use);
+    const auto sane = frontend.check(to_text(sent->document));
     if (!sane) return failed(sane.error().message);
+    const std::string objection =
+        allowed ? *sane : allowed.error().message + ". Such files were not checked.";
     return {CommandResult::Done,
             "Configuration seems sane. Control-socket, hook-libraries, and D2 configuration were "
             "sanity checked, but not applied." +
-                (sane->empty() ? "" : " config-set would refuse it: " + *sane),
+                (objection.empty() ? "" : " config-set would refuse it: " + objection),
             nullptr};
 }
 
 CommandAnswer config_reload(const Json&, ControlledFrontend& frontend) {
     const auto done = frontend.reload();
     if (!done) return failed("Config reload failed: " + done.error().message);
-    return in_use(frontend);
+    return {CommandResult::Done, "Configuration successful.",
+            hash_for({frontend.configs()}, frontend)};
 }
 
 constexpr CommandRow kConfigCommands[] = {

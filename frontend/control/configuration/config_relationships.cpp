@@ -16,17 +16,13 @@ std::vector<Json*> maps_of(Json& map, const char* key) {
 
 }  // namespace
 
-std::vector<Json*> relationships_of(Json& document) {
+std::vector<Json*> relationships_in(Json& section) {
     std::vector<Json*> all;
-    for (const char* name : {"Dhcp4", "Dhcp6"}) {
-        const auto section = document.find(name);
-        if (section == document.end() || !section->is_object()) continue;
-        for (Json* hook : maps_of(*section, "hooks-libraries")) {
-            const auto parameters = hook->find("parameters");
-            if (parameters == hook->end() || !parameters->is_object()) continue;
-            for (Json* relationship : maps_of(*parameters, "high-availability")) {
-                all.push_back(relationship);
-            }
+    for (Json* hook : maps_of(section, "hooks-libraries")) {
+        const auto parameters = hook->find("parameters");
+        if (parameters == hook->end() || !parameters->is_object()) continue;
+        for (Json* relationship : maps_of(*parameters, "high-availability")) {
+            all.push_back(relationship);
         }
     }
     return all;

@@ -7,8 +7,8 @@
 
 namespace leasehold {
 
-/// Each map of Dhcp4/hooks-libraries[]/parameters/high-availability[] in `document`, which must
+/// Each map of hooks-libraries[]/parameters/high-availability[] in Dhcp4 or Dhcp6, which must
 /// outlive them.
-std::vector<Json*> relationships_of(Json& document);
+std::vector<Json*> relationships_in(Json& section);
 
 }  // namespace leasehold

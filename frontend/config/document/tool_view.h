@@ -1,0 +1,20 @@
+#pragma once
+// config-get shows a cluster as a pair with backups, because tools such as Stork know nothing else.
+// It marks each map that it adds or changes for them. The loader takes these changes back, so that
+// the answer of config-get can be edited and sent back, or saved as a file.
+
+#include <string_view>
+
+#include "config/document/tree.h"
+
+namespace leasehold {
+
+/// A key in the user-context of a hook library or a peer. Its value is kAddedForTools, or the role
+/// that a peer has in the configuration while it is shown as a backup.
+inline constexpr std::string_view kToolViewKey = "shown-for-tools";
+inline constexpr std::string_view kAddedForTools = "added";
+
+/// Removes the libraries and peers that were added, and gives peers their roles back.
+void undo_tool_view(ConfigNode& root, ConfigProblems& problems);
+
+}  // namespace leasehold
