@@ -10,7 +10,7 @@ from lab.cases import case
 from lab.claims import expect
 from lab.control import ask, ask_unix, crowd, curl, large_commands
 from lab.packets import discover
-from lab.pairs import in_relationships, pair, state_is
+from lab.pairs import command, in_relationships, pair, socket_of, state_is
 from lab.process import run
 from lab.programs import LEASEHOLD
 from lab.service import wait_for_every_answer
@@ -201,6 +201,13 @@ def test_peers_named_by_dns_serve_even_if_the_resolver_hangs(database: str) -> N
         first.process.wait_for(f"takes commands at http://{first.address}:8000/")
         expect(ask(lab.router, f"http://{first.address}:8000/", "ha-heartbeat")["result"] == 0, "no answer at the url")
         expect(second.stop() == 0, "the frontend waits for its resolver")
+        # A control socket at the resolved address keeps its password.
+        guarded = http(**{"socket-address": first.address}, authentication={"clients": [{"user": "a", "password": "b"}]})
+        told = command(first, "config-get")["arguments"]
+        told["Dhcp4"]["control-sockets"].append(guarded)
+        expect(ask_unix(socket_of(first), "config-set", arguments=told)["result"] == 0, "config-set fails")
+        status = curl(lab.router, f"http://{first.address}:8000/", "-d", '{"command": "ha-heartbeat"}')[1]
+        expect(status == 401, f"a stranger gets {status}")
 
 
 @case("sqlite")
@@ -250,8 +257,8 @@ def test_commands_replace_only_files_of_their_own_kind(database: str) -> None:
         frontend.start()
         locks = locks_of(frontend.process.pid)
 
-        def result(command: str, arguments: dict) -> int:
-            return ask_unix(unix_path(lab), command, arguments=arguments)["result"]
+        def result(order: str, arguments: dict) -> int:
+            return ask_unix(unix_path(lab), order, arguments=arguments)["result"]
 
         def with_log(name: str) -> dict:
             return {"Dhcp4": {"loggers": [{"name": "kea-dhcp4", "output-options": [{"output": name}]}]}}

@@ -14,6 +14,15 @@ namespace {
 
 constexpr Duration kResolveAgain = seconds(10);
 
+/// Does a socket that is given by its address listen there already? It keeps its own rules.
+bool is_taken(const Ip& address, std::uint16_t port,
+              const std::vector<ControlSocketConfig>& sockets) {
+    return std::ranges::any_of(sockets, [&](const ControlSocketConfig& other) {
+        return other.type != ControlSocketConfig::Type::Unix && other.host.empty() &&
+               other.address == address && other.port == port;
+    });
+}
+
 }  // namespace
 
 std::vector<ControlSocketConfig> ControlNames::resolved(
@@ -24,6 +33,11 @@ std::vector<ControlSocketConfig> ControlNames::resolved(
             const auto name = names_.find(socket.host);
             if (name == names_.end() || !name->second.address) continue;
             socket.address = *name->second.address;
+            socket.host.clear();
+            if (is_taken(socket.address, socket.port, sockets) ||
+                is_taken(socket.address, socket.port, known)) {
+                continue;
+            }
         }
         known.push_back(std::move(socket));
     }
@@ -49,6 +63,11 @@ bool ControlNames::tick(const std::vector<ControlSocketConfig>& sockets, Monoton
         if (const auto address = name.answer.get()) {
             name.address = *address;
             learnt = true;
+            if (!is_taken(*address, socket.port, sockets)) continue;
+            log_.warn(LogTopic::Server, "LEASEHOLD_CONTROL_NOT_OPEN",
+                      "the url at " + socket.host +
+                          " is a control socket too: that socket's certificates and users count, "
+                          "not those of the peer");
         } else {
             give_up(socket.host, address.error().message, now);
         }
