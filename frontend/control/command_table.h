@@ -20,7 +20,7 @@ struct Asked {
 };
 
 struct CommandRow {
-    /// Runs on the control server's thread, and keeps others waiting.
+    /// Runs on the thread for commands, and keeps other commands waiting.
     using Run = CommandAnswer (*)(const Json& arguments, ControlledFrontend& frontend);
     /// Needs leases, and runs on the thread of their store.
     using RunWithStore = CommandAnswer (*)(const Json& arguments, ControlledFrontend& frontend,

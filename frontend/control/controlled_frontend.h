@@ -1,7 +1,7 @@
 #pragma once
 // What a command may ask of the frontend, or do to it: the one way from the control API to
-// everything else. server/ implements it. Its functions are called from two threads: the control
-// server's, and that of the store, whose commands ask for nothing but configs(),
+// everything else. server/ implements it. Its functions are called from two threads: the one for
+// commands, and that of the store, whose commands ask for nothing but configs(),
 // host_time(), host_tables() and log_command().
 
 #include <array>

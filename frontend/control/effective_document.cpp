@@ -322,6 +322,8 @@ class Completion {
 }  // namespace
 
 Json effective_document(const Config& config) {
+    // Measured: the values, with the defaults that are added, and one copy of them.
+    require_memory(30 * config.document.size() + 6000 * config.subnets.size());
     Json document = Json::parse(config.document, nullptr, false);
     Completion(config).run(document[numbered("Dhcp", config.family)]);
     return document;

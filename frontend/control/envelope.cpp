@@ -1,6 +1,9 @@
 #include "control/envelope.h"
 
+#include <malloc.h>
+
 #include <algorithm>
+#include <new>
 #include <optional>
 #include <set>
 
@@ -13,6 +16,8 @@ namespace {
 
 /// Kea's control agent adds the last one.
 constexpr std::string_view kParameters[] = {"command", "arguments", "service", "remote-address"};
+/// Kea has three services.
+constexpr std::size_t kServicesMax = 16;
 constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
 /// Finds a key that stands twice in one map, of which the library would take the last. It reads the
@@ -57,12 +62,32 @@ CommandAnswer failed(std::string text) { return {CommandResult::Error, std::move
 
 Result<Json> parse_json(std::string_view text) {
     std::string plain(text.substr(text.starts_with(kByteOrderMark) ? kByteOrderMark.size() : 0));
-    if (JsonScan().add(plain) != JsonScan::State::Complete) return fail(json_fault(plain));
+    if (JsonScan scan; scan.add(plain) != JsonScan::State::Complete) {
+        return fail(scan.is_too_deep() ? "the request has more than 64 levels of lists and maps"
+                                       : json_fault(plain));
+    }
     blank_comments(plain);
     KeyWatch keys;
     if (Json::sax_parse(plain, &keys)) return Json::parse(plain, nullptr, false);
     if (keys.twice) return fail("'" + *keys.twice + "' stands twice in one map: keep one");
     return fail(json_fault(plain));
+}
+
+Json stored_json(std::string_view text) {
+    if (JsonScan().add(text) != JsonScan::State::Complete) return nullptr;
+    Json json = Json::parse(text, nullptr, false);
+    if (json.is_discarded()) return nullptr;
+    return json;
+}
+
+void require_memory(std::size_t octets) {
+    constexpr std::size_t kWorthAsking = 4U << 20U;
+    if (octets < kWorthAsking) return;
+    // Earlier commands leave much free memory in the heap, which many small values can use.
+    octets -= std::min(octets, mallinfo2().fordblks);
+    // The pages are never touched. volatile keeps the compiler from dropping the allocation.
+    void* volatile room = ::operator new(octets);
+    ::operator delete(room);
 }
 
 Result<Command> read_command(Json message) {
@@ -80,6 +105,10 @@ Result<Command> read_command(Json message) {
     Command command{name->get<std::string>(), nullptr, {}};
     if (const auto services = message.find("service"); services != message.end()) {
         if (!services->is_array()) return fail("service value must be a list");
+        if (services->size() > kServicesMax) {
+            return fail("'service' has more than " + std::to_string(kServicesMax) +
+                        " names: name each service once");
+        }
         for (const Json& service : *services) {
             if (!service.is_string()) return fail("service name must be a string");
             command.services.push_back(service.get<std::string>());

@@ -42,6 +42,13 @@ struct Command {
 
 /// One JSON map or list, with Kea's comments. Error: what keeps it from being one, and where.
 Result<Json> parse_json(std::string_view text);
+/// A map or list from a database, where people may have written it. Null: the text is neither, or
+/// is nested deeper than a request may be.
+Json stored_json(std::string_view text);
+/// Throws std::bad_alloc unless the process could allocate so many octets now. Call it before
+/// building a large tree of values: if memory ran out halfway, any thread might be the one to fail,
+/// and the JSON library needs memory even to destroy a tree.
+void require_memory(std::size_t octets);
 /// Error: what of the envelope is missing or has the wrong type.
 Result<Command> read_command(Json message);
 Json to_json(CommandAnswer answer);

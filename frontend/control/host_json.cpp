@@ -10,6 +10,7 @@
 #include "control/arguments.h"
 #include "control/effective_document.h"
 #include "domain/clients/hosts.h"
+#include "store/screening.h"
 #include "store/sql/host_row.h"
 
 namespace leasehold {
@@ -60,7 +61,7 @@ void show_addresses(const HostRows& rows, Json& host) {
 
 /// A column of JSON, which people may have written.
 Json json_in(const Row& row, Family family, std::string_view column, const Json& otherwise) {
-    Json value = Json::parse(text_in(row, family, column), nullptr, false);
+    Json value = stored_json(text_in(row, family, column));
     return value.type() == otherwise.type() ? value : otherwise;
 }
 
@@ -110,6 +111,28 @@ Cell cell_of(const std::optional<Prefix>& prefix) {
 
 /// Absent, empty and null are NULL.
 Cell cell_of(const Json& value) { return cell_of(value.empty() ? "" : to_text(value)); }
+
+/// Kea keeps a comment in the user-context.
+Json context_of(const Json& reservation) {
+    Json context = reservation.value("user-context", Json());
+    if (reservation.contains("comment") && (context.is_null() || context.is_object())) {
+        context.emplace("comment", reservation["comment"]);
+    }
+    return context;
+}
+
+/// Frontends read a client's reservation for each of its messages.
+Result<void> check_size(const Json& reservation) {
+    constexpr std::size_t kReservationSizeMax = 256U << 10U;
+    if (to_text(context_of(reservation)).size() > kUserContextMax) {
+        return fail("user-context is larger than " + std::to_string(kUserContextMax) +
+                    " octets, the most that a reservation may have: keep the rest elsewhere");
+    }
+    if (to_text(reservation).size() > kReservationSizeMax) {
+        return fail("the reservation is larger than 256 KiB, the most that a command stores");
+    }
+    return {};
+}
 
 bool is_searched(const Reservation& host, const HostSearch& search) {
     return (!search.identifier || host.identifier == *search.identifier) &&
@@ -169,6 +192,7 @@ std::string no_subnet(std::uint32_t id, Family family) {
 }
 
 Result<WantedHost> wanted_host(const Json& reservation, const Config& config) {
+    if (const auto fits = check_size(reservation); !fits) return tl::unexpected(fits.error());
     const Json rules = written_values(config, {"option-def", "ip-reservations-unique"});
     const auto read = read_as_file(reservation, config, rules);
     if (!read) return tl::unexpected(read.error());
@@ -184,9 +208,7 @@ Result<WantedHost> wanted_host(const Json& reservation, const Config& config) {
         classes += (classes.empty() ? "" : ",") + name;
     }
     const Cell options = cell_of(reservation.value("option-data", Json()));
-    Json context = reservation.value("user-context", Json());
-    if (reservation.contains("comment")) context.emplace("comment", reservation["comment"]);
-    const Cell remarks = cell_of(context);
+    const Cell remarks = cell_of(context_of(reservation));
     const Row key = {std::int64_t{read->subnet_id}, std::string(name_of(read->identifier.type)),
                      stored_identifier(read->identifier)};
     const auto add = [&](const Row& rest) {

@@ -13,9 +13,7 @@ JsonScan::State JsonScan::add(std::string_view piece) {
 void JsonScan::add(char c) {
     switch (inside_) {
         case Inside::Text:
-            if (c == '"') inside_ = Inside::None;
-            if (c == '\\') inside_ = Inside::TextEscape;
-            return;
+            return add_text(c);
         case Inside::TextEscape:
             inside_ = Inside::Text;
             return;
@@ -37,20 +35,38 @@ void JsonScan::add(char c) {
     }
 }
 
+void JsonScan::add_text(char c) {
+    constexpr std::size_t kKeptMax = 32;
+    if (c == '"') {
+        inside_ = Inside::None;
+        if (in_command_) command_ = text_;
+    } else if (c == '\\') {
+        inside_ = Inside::TextEscape;
+    } else if (depth_ == 1 && text_.size() < kKeptMax) {
+        text_ += c;
+    }
+}
+
 void JsonScan::add_outside(char c) {
-    if (c == '#') {
-        inside_ = Inside::Line;
-    } else if (c == '/') {
-        inside_ = Inside::Slash;
-    } else if (c == '{' || c == '[') {
+    if (c == ' ' || c == '\t' || c == '\r' || c == '\n') return;
+    if (c == '#' || c == '/') {
+        inside_ = c == '#' ? Inside::Line : Inside::Slash;
+        return;
+    }
+    const char before = last_;
+    last_ = c;
+    if ((before == ',' || before == '[' || before == '{') && c != ']' && c != '}') ++values_;
+    if (c == '{' || c == '[') {
         if (++depth_ > kDepthMax) state_ = State::Wrong;
     } else if (depth_ == 0) {
-        // With the octets of the byte-order mark that Windows puts first.
-        if (std::string_view(" \t\r\n\xef\xbb\xbf").find(c) == std::string_view::npos) {
+        // Windows puts a byte-order mark first.
+        if (std::string_view("\xef\xbb\xbf").find(c) == std::string_view::npos) {
             state_ = State::Wrong;
         }
     } else if (c == '"') {
         inside_ = Inside::Text;
+        in_command_ = depth_ == 1 && before == ':' && text_ == "command";
+        text_.clear();
     } else if (c == '}' || c == ']') {
         if (--depth_ == 0) state_ = State::Complete;
     }

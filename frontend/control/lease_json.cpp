@@ -136,7 +136,7 @@ Json lease_to_json(const Lease& lease) {
     const bool v4 = lease.kind == LeaseKind::V4;
     if (v4 || !lease.hwaddr.empty()) json["hw-address"] = to_hex(lease.hwaddr, ':');
     if (!lease.user_context.empty()) {
-        Json context = Json::parse(lease.user_context, nullptr, false);
+        Json context = stored_json(lease.user_context);
         if (context.is_object()) json["user-context"] = std::move(context);
     }
     if (v4) {

@@ -4,13 +4,40 @@
 
 #include "base/text.h"
 #include "config/document/section.h"
+#include "config/document/text.h"
 #include "control/command_table.h"
+#include "control/json_scan.h"
 
 namespace leasehold {
 namespace {
 
 std::string malformed(const Error& error) {
     return "Error during command processing: " + error.message;
+}
+
+/// What a request may have, and the memory that its command needs at most.
+struct RequestLimits {
+    std::size_t size_max, values_max;
+    std::size_t memory_per_octet, memory_per_value;  ///< measured
+};
+constexpr RequestLimits kOfCommand{kCommandSizeMax, 500'000, 6, 250};
+constexpr RequestLimits kOfConfiguration{kSourceSizeMax, 4'000'000, 8, 350};
+
+/// The limit that the request is past, if any. A request within the limits has the memory it needs.
+std::optional<std::string> past_limit(std::string_view request, const Caller& caller) {
+    JsonScan scan;
+    scan.add(request);
+    const bool configures = (scan.command() == "config-set" || scan.command() == "config-test") &&
+                            !refusal(scan.command(), caller);
+    const RequestLimits& limits = configures ? kOfConfiguration : kOfCommand;
+    if (request.size() > limits.size_max) return std::string(kRequestTooLarge);
+    if (scan.values() > limits.values_max) {
+        return "the request has more than " + std::to_string(limits.values_max) +
+               " values in its lists and maps, the most that this command may have";
+    }
+    require_memory(request.size() * limits.memory_per_octet +
+                   scan.values() * limits.memory_per_value);
+    return std::nullopt;
 }
 
 /// "dhcp4", "dhcp6": those that this frontend is.
@@ -95,8 +122,13 @@ std::optional<std::string> answer_services(Command command, const Caller& caller
 
 }  // namespace
 
+std::size_t request_size_max(const Caller& caller) {
+    return (refusal("config-set", caller) ? kOfCommand : kOfConfiguration).size_max;
+}
+
 std::optional<std::string> answer_unix(std::string_view request, const Caller& caller,
                                        ControlledFrontend& frontend, StoreAccess* access) {
+    if (auto why = past_limit(request, caller)) return unix_refusal(std::move(*why));
     const auto command = parse_json(request).and_then(read_command);
     if (!command) return unix_refusal(malformed(command.error()));
     if (auto why = refusal(command->name, caller)) return unix_refusal(std::move(*why));
@@ -108,6 +140,7 @@ std::optional<std::string> answer_unix(std::string_view request, const Caller& c
 
 std::optional<HttpAnswer> answer_http(std::string_view body, const Caller& caller,
                                       ControlledFrontend& frontend, StoreAccess* access) {
+    if (const auto why = past_limit(body, caller)) return http_refusal(413, *why);
     auto message = parse_json(body);
     if (!message) return http_refusal(400, message.error().message);
     auto command = read_command(std::move(*message));

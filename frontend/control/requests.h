@@ -12,7 +12,18 @@
 
 namespace leasehold {
 
-/// One map, and a line end.
+/// The longest command, unless it has a configuration.
+inline constexpr std::size_t kCommandSizeMax = 8U << 20U;
+
+/// The longest request that is read from this caller: more than kCommandSizeMax only if the caller
+/// may send a configuration.
+std::size_t request_size_max(const Caller& caller);
+/// The refusal of a longer request. It names the limits.
+inline constexpr std::string_view kRequestTooLarge =
+    "the request is larger than 8 MiB, the most that a command may have, or than 64 MiB for an "
+    "admin's config-set and config-test";
+
+/// One map, and a line end. Both answer_ functions throw std::bad_alloc if memory is short.
 std::optional<std::string> answer_unix(std::string_view request, const Caller& caller,
                                        ControlledFrontend& frontend, StoreAccess* access = nullptr);
 

@@ -85,6 +85,14 @@ bool stands_in_file(const HostCommand& command, const HostSearch& search) {
 /// Adds what a database has.
 void add_stored(const HostCommand& command, const std::vector<HostRows>& stored,
                 std::vector<Json>& hosts) {
+    // A column of JSON takes up to 16 times its size as values.
+    std::size_t size = 0;
+    for (const HostRows& rows : stored) {
+        for (const Cell& cell : rows.front()) {
+            if (const auto* text = std::get_if<std::string>(&cell)) size += text->size();
+        }
+    }
+    require_memory(16 * size);
     std::vector<Json> found;
     found.reserve(stored.size());
     for (const HostRows& rows : stored) {

@@ -23,6 +23,14 @@ TEST(JsonScan, FindsTheEndOfAMapWhereverItIsCut) {
     }
 }
 
+TEST(JsonScan, CountsValuesAndFindsTheCommand) {
+    JsonScan scan;
+    scan.add(R"({"arguments": {"command": "a", "b": [ ], "c": [1, /* , */ "2,3", {}]},
+                 "command" : "config-set", "remote-address": "command"})");
+    EXPECT_EQ(scan.values(), 9U);
+    EXPECT_EQ(scan.command(), "config-set");
+}
+
 TEST(JsonScan, RefusesWhatCannotBecomeAMap) {
     for (const std::string_view text :
          {"version-get", "\"a\"", "}", "GET / HTTP/1.1", "/x", "{/x"}) {

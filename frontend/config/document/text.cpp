@@ -1,6 +1,7 @@
 #include "config/document/text.h"
 
 #include <algorithm>
+#include <cstring>
 
 #include "base/text.h"
 
@@ -59,10 +60,15 @@ std::optional<Include> include_at(std::string_view line, std::size_t start) {
 /// A directive counts where a value may stand: in JSON outside strings, in YAML at the start of a
 /// line, after "key:" or after "-".
 std::optional<Include> find_include(std::string_view line, bool json) {
+    // Counted as it goes: a configuration may be one long line.
+    std::size_t counted = 0;
+    std::ptrdiff_t quotes = 0;
     for (std::size_t start = line.find("<?"); start != std::string_view::npos;
          start = line.find("<?", start + 2)) {
         const std::string_view before = line.substr(0, start);
-        if (json && std::ranges::count(before, '"') % 2 == 1) continue;
+        quotes += std::ranges::count(before.substr(counted), '"');
+        counted = start;
+        if (json && quotes % 2 == 1) continue;
         const std::size_t last = before.find_last_not_of(kBlanks);
         const bool starts_line = last == std::string_view::npos;
         if (!json && !starts_line && before[last] != ':' && before[last] != '-') continue;
@@ -160,7 +166,7 @@ class Splicer {
         if (depth == kIncludeDepthMax) {
             return fail(file, number, "more than 10 files include one another");
         }
-        if (files_.size() == kFilesMax) return fail(file, number, "more than 1000 included files");
+        if (files_.size() > kFilesMax) return fail(file, number, "more than 1000 included files");
         if (name.empty()) return fail(file, number, "cannot include it: no file is named");
         const std::string path = beside(files_[file], name);
         const auto content = read_file_(path);
@@ -192,7 +198,7 @@ std::string_view unreadable(std::string_view content) {
         return "the file is saved as UTF-16 (\"Unicode\"): save it as UTF-8";
     }
     // The parser of YAML takes an end of transmission for the end of the file.
-    if (content.find_first_of(std::string_view("\0\x04", 2)) != std::string_view::npos) {
+    if (content.find('\0') != content.npos || content.find('\x04') != content.npos) {
         return "the file is no text: it has a NUL or another control character";
     }
     return "";
@@ -200,6 +206,9 @@ std::string_view unreadable(std::string_view content) {
 
 int blank_comments(std::string& text) {
     for (std::size_t i = 0; i < text.size();) {
+        // strcspn is many times faster than a loop, and a configuration may have 64 MiB.
+        i += std::strcspn(text.c_str() + i, "\"#/\t\r");
+        if (i == text.size()) break;
         const std::string_view two = std::string_view(text).substr(i, 2);
         if (text[i] == '"') {
             i = string_end(text, i);

@@ -1,6 +1,7 @@
 #include "config/document/tree.h"
 
 #include <algorithm>
+#include <new>
 #include <numeric>
 
 namespace leasehold {
@@ -12,7 +13,12 @@ const ConfigNode* ConfigNode::find(std::string_view key) const {
 }
 
 std::optional<ConfigNode> read_tree(const SourceText& source, ConfigProblems& problems) {
-    return source.json ? read_json(source.text, problems) : read_yaml(source.text, problems);
+    try {
+        return source.json ? read_json(source.text, problems) : read_yaml(source.text, problems);
+    } catch (const std::bad_alloc&) {
+        problems.error(0, "", "there is too little memory to read it: raise this program's limit");
+        return std::nullopt;
+    }
 }
 
 void check_keys(const ConfigNode& map, ConfigProblems& problems) {

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 #include <map>
+#include <new>
+#include <set>
 #include <sstream>
 
 #include "base/bytes.h"
@@ -20,6 +22,7 @@ namespace {
 // Aliases make trees larger than their text: more nodes than this, or more text than a source may
 // have, is a trap, not a configuration.
 constexpr std::size_t kAliasedNodesMax = 1'000'000;
+constexpr auto kTooDeep = "more than 64 levels of lists and maps";
 /// The key that takes over the entries of other maps (yaml.org/type/merge.html).
 constexpr std::string_view kMergeKey = "<<";
 
@@ -44,6 +47,14 @@ struct TreeSize {
     }
 };
 
+/// The levels of lists and maps in a node, itself included.
+std::size_t depth_of(const ConfigNode& node) {
+    if (node.kind != NodeKind::Map && node.kind != NodeKind::List) return 0;
+    std::size_t inner = 0;
+    for (const ConfigNode& child : node.children) inner = std::max(inner, depth_of(child));
+    return inner + 1;
+}
+
 /// Builds the tree from the parser's events with a stack of the nodes that are still open.
 class TreeBuilder : public YAML::EventHandler {
   public:
@@ -59,9 +70,14 @@ class TreeBuilder : public YAML::EventHandler {
         const auto found = anchors_.find(anchor);
         if (found == anchors_.end()) throw Refusal(mark, "the alias names nothing");
         aliased_.add(found->second);
-        if (aliased_.nodes > kAliasedNodesMax || aliased_.octets > kSourceSizeMax) {
-            throw Refusal(mark, "the aliases up to here stand for too much");
+        if (aliased_.nodes > kAliasedNodesMax) {
+            throw Refusal(mark, "the aliases up to here stand for more than " +
+                                    std::to_string(kAliasedNodesMax) + " values");
         }
+        if (aliased_.octets > kSourceSizeMax) {
+            throw Refusal(mark, "the aliases up to here stand for more than 64 MiB of text");
+        }
+        if (stack_.size() + depth_of(found->second) > kTreeDepthMax) throw Refusal(mark, kTooDeep);
         add(found->second, mark, 0);
     }
     void OnScalar(const YAML::Mark& mark, const std::string& tag, YAML::anchor_t anchor,
@@ -109,9 +125,7 @@ class TreeBuilder : public YAML::EventHandler {
     }
 
     void open(NodeKind kind, const YAML::Mark& mark, YAML::anchor_t anchor) {
-        if (stack_.size() == kTreeDepthMax) {
-            throw Refusal(mark, "more than 64 levels of lists and maps");
-        }
+        if (stack_.size() == kTreeDepthMax) throw Refusal(mark, kTooDeep);
         mark_ = mark;
         stack_.push_back({{kind, line_of(mark), "", {}, {}, {}}, anchor, false, false, "", 0, {}});
     }
@@ -121,18 +135,21 @@ class TreeBuilder : public YAML::EventHandler {
         stack_.pop_back();
         if (done.node.kind == NodeKind::Map) {
             check_keys(done.node, problems_);
-            for (ConfigNode& other : done.merged) merge(std::move(other), done.node);
+            if (!done.merged.empty()) merge(std::move(done.merged), done.node);
         }
         add(std::move(done.node), mark_, done.anchor);
     }
 
     /// What the map says itself counts, then what was merged first.
-    static void merge(ConfigNode other, ConfigNode& map) {
-        for (std::size_t i = 0; i < other.keys.size(); ++i) {
-            if (map.find(other.keys[i]) != nullptr) continue;
-            map.keys.push_back(std::move(other.keys[i]));
-            map.key_lines.push_back(other.key_lines[i]);
-            map.children.push_back(std::move(other.children[i]));
+    static void merge(std::vector<ConfigNode> others, ConfigNode& map) {
+        std::set<std::string> keys(map.keys.begin(), map.keys.end());
+        for (ConfigNode& other : others) {
+            for (std::size_t i = 0; i < other.keys.size(); ++i) {
+                if (!keys.insert(other.keys[i]).second) continue;
+                map.keys.push_back(std::move(other.keys[i]));
+                map.key_lines.push_back(other.key_lines[i]);
+                map.children.push_back(std::move(other.children[i]));
+            }
         }
     }
 
@@ -218,6 +235,8 @@ std::optional<ConfigNode> read_yaml(const std::string& text, ConfigProblems& pro
         YamlSlip slip = find_missing_bracket(text);
         if (slip.line == 0) slip = find_slip(text, line_of(e.mark), e.msg);
         problems.error(slip.line, "", slip.message);
+    } catch (const std::bad_alloc&) {
+        throw;  // read_tree() explains it
     } catch (const std::exception& e) {
         problems.error(0, "", e.what());
     }

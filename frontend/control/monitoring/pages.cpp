@@ -24,7 +24,7 @@ HttpAnswer readiness(ControlledFrontend& frontend) {
 
 constexpr MonitoringPage kPages[] = {
     // tidy: table
-    {"/healthz", true, [](ControlledFrontend&) { return text(200, "ok\n"); }},
+    {"/healthz", true, [](ControlledFrontend&) { return text(200, "ok\n"); }, true},
     {"/readyz", true, readiness},
     {"/metrics", false,
      [](ControlledFrontend& frontend) { return text(200, metrics_page(frontend)); }},

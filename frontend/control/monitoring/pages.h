@@ -12,6 +12,7 @@ struct MonitoringPage {
     std::string_view path;
     bool for_everybody;  ///< needs no password: load balancers and orchestrators have none
     HttpAnswer (*show)(ControlledFrontend& frontend);
+    bool is_instant = false;  ///< asks the frontend nothing, so it need not wait for commands
 };
 
 /// `target`: as the request has it. nullptr: there is no such page.

@@ -1,10 +1,20 @@
 #include "server/control/control_connection.h"
 
 #include <boost/asio/post.hpp>
+#include <new>
 
 #include "server/control/control_socket.h"
 
 namespace leasehold {
+
+bool has_memory_for(const std::function<void()>& work) {
+    try {
+        work();
+        return true;
+    } catch (const std::bad_alloc&) {
+        return false;
+    }
+}
 
 void RefusedCallers::had_wrong_password(const std::string& address,
                                         const ControlSocketConfig& socket) {
@@ -25,23 +35,72 @@ void RefusedCallers::tell(RareLine& line, const std::string& address,
               address + " " + what + " " + text_of(socket) + more);
 }
 
+/// A connection's command on its way through other threads. It owns neither, so the queues of those
+/// threads keep no request of a connection that has ended, and never destroy a connection.
+class ControlConnection::Errand {
+  public:
+    explicit Errand(ControlConnection& from)
+        : connection_(from.weak_from_this()),
+          ask_(from.ask_),
+          frontend_(from.terms_->frontend),
+          loop_(from.timer_.get_executor()) {}
+
+    /// On the thread for commands.
+    void begin() const {
+        guarded([&] {
+            if (ask(nullptr)) return;
+            const bool taken = frontend_.use_store([*this](LeaseStore& leases) {
+                StoreAccess access{leases};
+                guarded([&] { ask(&access); });
+            });
+            if (taken) return;
+            refuse("too many commands wait for the lease database: try again in a few seconds");
+        });
+    }
+
+  private:
+    /// False: the command needs the store.
+    bool ask(StoreAccess* access) const {
+        const auto command = ask_.lock();
+        if (command == nullptr) return true;
+        auto told = (*command)(access);
+        if (!told) return false;
+        hand_over([answer = std::move(*told)](ControlConnection& connection) mutable {
+            connection.tell(std::move(answer));
+        });
+        return true;
+    }
+
+    void refuse(const char* why) const {
+        hand_over([why](ControlConnection& connection) { connection.turn_away(why); });
+    }
+
+    /// Without memory even for the refusal, the connection ends when its time is up.
+    void guarded(const std::function<void()>& work) const {
+        if (!has_memory_for(work)) (void)has_memory_for([&] { refuse(kNoMemory); });
+    }
+
+    void hand_over(std::function<void(ControlConnection&)> result) const {
+        boost::asio::post(loop_, [known = connection_, deliver = std::move(result)] {
+            const auto connection = known.lock();
+            if (connection == nullptr) return;
+            connection->ask_ = nullptr;
+            deliver(*connection);
+        });
+    }
+
+    std::weak_ptr<ControlConnection> connection_;
+    std::weak_ptr<const Ask> ask_;
+    ControlledFrontend& frontend_;
+    boost::asio::steady_timer::executor_type loop_;
+};
+
 void ControlConnection::answer(Ask ask) {
     answering_ = true;
-    if (auto told = ask(nullptr)) return tell(std::move(*told));
-    // The timer keeps the connection, and the thread of the store must not be the one to end it.
-    end_after(kStoreMax);
-    const bool taken =
-        terms_->frontend.use_store([ask = std::move(ask), here = weak_from_this(),
-                                    loop = timer_.get_executor()](LeaseStore& leases) {
-            if (here.expired()) return;
-            StoreAccess access{leases};
-            boost::asio::post(loop, [here, told = ask(&access).value()]() mutable {
-                if (const auto connection = here.lock()) connection->tell(std::move(told));
-            });
-        });
-    if (!taken) {
-        turn_away("too many commands wait for the lease database: try again in a few seconds");
-    }
+    ask_ = std::make_shared<const Ask>(std::move(ask));
+    // The timer keeps the connection alive meanwhile.
+    end_after(kAnswerWaitMax);
+    boost::asio::post(terms_->commands, [errand = Errand(*this)] { errand.begin(); });
 }
 
 }  // namespace leasehold

@@ -13,6 +13,7 @@
 #include <boost/asio/io_context.hpp>
 #include <boost/asio/ssl/context.hpp>
 #include <boost/asio/steady_timer.hpp>
+#include <boost/asio/thread_pool.hpp>
 
 #include "control/credentials.h"
 #include "server/control/control_memory.h"
@@ -31,10 +32,16 @@ constexpr Duration time_for(std::uint64_t size) {
 /// How long a connection may be silent between two requests. Kea's 30 s are Stork's interval, too:
 /// its request would meet the end of the connection. Proxies keep theirs for 60 s.
 inline constexpr Duration kIdleMax = seconds(75);
-/// How long a command may wait for the lease store, and for its answer.
-inline constexpr Duration kStoreMax = seconds(60);
+/// How long a command may wait for its turn, and for its answer.
+inline constexpr Duration kAnswerWaitMax = seconds(60);
+/// A caller that was refused may still be sending. That is read and dropped for so long, because
+/// closing a socket with unread data can destroy the answer.
+inline constexpr Duration kLingerMax = seconds(5);
 /// Of all endpoints together; the next one takes the place of another.
 inline constexpr std::size_t kConnectionsMax = 64;
+
+/// Runs `work`. False: it threw std::bad_alloc.
+[[nodiscard]] bool has_memory_for(const std::function<void()>& work);
 
 /// Tells people why programs are not let in, which may try it all day long.
 class RefusedCallers {
@@ -59,9 +66,10 @@ struct ControlTerms {
     Credentials credentials;
     std::shared_ptr<boost::asio::ssl::context> tls;  ///< of Https
     ControlledFrontend& frontend;
-    std::string own_name;      ///< of this host
-    std::size_t& memory_used;  ///< by all connections
-    RefusedCallers& refused;   ///< likewise
+    std::string own_name;                ///< of this host
+    std::size_t& memory_used;            ///< by all connections
+    RefusedCallers& refused;             ///< likewise
+    boost::asio::thread_pool& commands;  ///< the one thread that runs them
 };
 
 class ControlConnection : public std::enable_shared_from_this<ControlConnection> {
@@ -87,12 +95,12 @@ class ControlConnection : public std::enable_shared_from_this<ControlConnection>
   protected:
     /// Answers a command without the lease store, if that can be done, or with it.
     using Ask = std::function<std::optional<HttpAnswer>(StoreAccess*)>;
-    /// Has the command answered, here or on the thread of the store, and tells it. Whoever has gone
-    /// when its turn comes is not served.
+    /// Runs the command on the thread for commands, or on that of the store, and tells its answer.
+    /// It is not run if the connection has ended before its turn.
     void answer(Ask ask);
     /// Sends it.
     virtual void tell(HttpAnswer answer) = 0;
-    /// Too many commands wait.
+    /// Refuses the command for now, because too many wait or memory is short.
     virtual void turn_away(const std::string& why) = 0;
     /// `sender`: for the log.
     Caller caller(std::string sender, Role role) const {
@@ -116,6 +124,9 @@ class ControlConnection : public std::enable_shared_from_this<ControlConnection>
     bool answering_ = false, expired_ = false;
 
   private:
+    class Errand;
+
+    std::shared_ptr<const Ask> ask_;  ///< other threads hold it only while they run it
     boost::asio::steady_timer timer_;
 };
 

@@ -1,6 +1,10 @@
 // Commands over HTTP and HTTPS: POST with a JSON map, answered by a list; the connection stays open
 // for the next one.
+#include <algorithm>
+#include <array>
+#include <limits>
 #include <optional>
+#include <sstream>
 #include <string>
 #include <type_traits>
 #include <utility>
@@ -10,13 +14,14 @@
 #include <boost/asio/ssl/stream.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/flat_buffer.hpp>
+#include <boost/beast/http/empty_body.hpp>
 #include <boost/beast/http/error.hpp>
 #include <boost/beast/http/parser.hpp>
-#include <boost/beast/http/read.hpp>
 #include <boost/beast/http/string_body.hpp>
 #include <boost/beast/http/write.hpp>
 
 #include "config/document/value.h"
+#include "control/ha_status.h"
 #include "control/monitoring/pages.h"
 #include "control/web_page.h"
 #include "server/control/control_connection.h"
@@ -32,6 +37,14 @@ using Tcp = asio::ip::tcp;
 using TlsStream = asio::ssl::stream<Tcp::socket>;
 
 constexpr std::uint32_t kHeaderSizeMax = 16384;
+constexpr std::string_view kHeaderTooLarge =
+    "the request line and the headers are longer than 16 KiB together";
+/// With the line ends around it. The trailers count as a part of the last chunk's line.
+constexpr std::size_t kChunkLineMax = 8192;
+constexpr std::string_view kChunkLineTooLong =
+    "the line that begins a chunk, or the last one with its trailers, is longer than 8 KiB";
+constexpr std::string_view kLastChunk = "0\r\n\r\n";
+constexpr std::size_t kReadSize = 16384;
 constexpr std::string_view kNoCommand =
     "commands are sent by POST, as curl's --data does, and pages for monitors are /healthz, "
     "/readyz and /metrics";
@@ -39,9 +52,6 @@ constexpr std::string_view kOtherPage =
     "a web page at another address may not send commands: for one of your own, name its origin "
     "as Access-Control-Allow-Origin in the http-headers of this control socket";
 constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
-/// Whoever was refused may still be sending: what it sends is thrown away for so long, since a
-/// socket closed over unread data takes the answer along.
-constexpr Duration kLingerMax = seconds(5);
 
 std::string_view view(boost::beast::string_view text) { return {text.data(), text.size()}; }
 
@@ -90,17 +100,34 @@ class HttpConnection : public ControlConnection {
         linger();
     }
 
+    /// Appends what arrives next to buffer_, and goes on with `then`.
+    void read_more(void (HttpConnection::*then)()) {
+        stream_.async_read_some(
+            buffer_.prepare(kReadSize),
+            [this, then, self = shared_from_this()](const error_code& error, std::size_t size) {
+                if (error) return close();
+                buffer_.commit(size);
+                (this->*then)();
+            });
+    }
+
+    /// Each try parses all that has come with a new parser. A parser that is continued waits for
+    /// the empty line before it looks at anything, and so misses malformed lines.
     void read_header() {
+        if (buffer_.size() == 0) return read_more(&HttpConnection::read_header);
         parser_.emplace();
         parser_->header_limit(kHeaderSizeMax);
-        parser_->body_limit(kCommandSizeMax);
-        http::async_read_header(
-            stream_, buffer_, *parser_,
-            [this, self = shared_from_this()](const error_code& error, std::size_t) {
-                if (error) return give_up(error);
-                end_after(time_for(parser_->content_length().value_or(0)));
-                check_header();
-            });
+        // begin_body() applies the limit, which depends on the caller.
+        parser_->body_limit(std::numeric_limits<std::uint64_t>::max());
+        error_code error;
+        const std::size_t used = parser_->put(asio::buffer(buffer_.data(), kHeaderSizeMax), error);
+        if (error == http::error::need_more || error == http::error::header_limit) {
+            if (buffer_.size() >= kHeaderSizeMax) return refuse(400, kHeaderTooLarge);
+            return read_more(&HttpConnection::read_header);
+        }
+        if (error) return refuse_malformed(error);
+        buffer_.consume(used);
+        check_header();
     }
 
     /// Before the body is read: it may be large, and its sender anybody.
@@ -116,7 +143,7 @@ class HttpConnection : public ControlConnection {
             return refuse(403, kOtherPage);
         }
         if (is_preflight()) return tell({200, "", "text/plain"});
-        if (page != nullptr && page->for_everybody) return tell(page->show(terms_->frontend));
+        if (page != nullptr && page->for_everybody) return show(*page);
         const std::string_view authorization = view(header[http::field::authorization]);
         auto user = terms_->credentials.admit(authorization);
         if (!user) {
@@ -130,14 +157,31 @@ class HttpConnection : public ControlConnection {
         if (page != nullptr) {
             // Partners have commands of their own, and nothing else.
             if (!terms_->endpoint.allowed.empty()) return refuse(403);
-            return tell(page->show(terms_->frontend));
+            return show(*page);
         }
         if (header.method() != http::verb::post) return refuse(400, kNoCommand);
         if (!view(header[http::field::content_encoding]).empty()) {
             return refuse(400, "send the command uncompressed, without Content-Encoding");
         }
-        parser_->eager(true);
-        if (header[http::field::expect] != "100-continue") return read_body();
+        begin_body();
+    }
+
+    void show(const MonitoringPage& page) {
+        if (page.is_instant) return tell(page.show(terms_->frontend));
+        answer(
+            [terms = terms_, shown = &page](StoreAccess*) { return shown->show(terms->frontend); });
+    }
+
+    void begin_body() {
+        const std::uint64_t size = parser_->content_length().value_or(0);
+        body_left_ = request_size_max(caller("", user_.role));
+        if (size > body_left_) return refuse(413, kRequestTooLarge);
+        parser_->body_limit(body_left_);
+        // The parser allocates all that is announced at once.
+        if (!share_.hold(size)) return refuse(503, kNoRoom);
+        body_begun_ = monotonic_now();
+        end_after(time_for(size));
+        if (parser_->get()[http::field::expect] != "100-continue") return read_body();
         asio::async_write(stream_, asio::buffer(kContinue),
                           [this, self = shared_from_this()](const error_code& error, std::size_t) {
                               error ? close() : read_body();
@@ -168,15 +212,31 @@ class HttpConnection : public ControlConnection {
         return origins;
     }
 
+    /// Chunk lines count as a part of the body, so that there is an end to them too.
     void read_body() {
-        if (parser_->is_done()) return answer_body();
-        http::async_read_some(
-            stream_, buffer_, *parser_,
-            [this, self = shared_from_this()](const error_code& error, std::size_t) {
-                if (error) return give_up(error);
-                if (!share_.hold(parser_->get().body().size())) return refuse(503, kNoRoom);
-                read_body();
-            });
+        const bool chunked = parser_->chunked();
+        // Beast asserts that it is given at least an empty last chunk.
+        while (!parser_->is_done() && buffer_.size() >= (chunked ? kLastChunk.size() : 1)) {
+            const auto window = asio::buffer(buffer_.data(), kChunkLineMax);
+            error_code error;
+            std::size_t used = 0;
+            if (!has_memory_for([&] { used = parser_->put(window, error); })) {
+                return refuse(503, kNoMemory);
+            }
+            if (error && error != http::error::need_more) return refuse_malformed(error);
+            if (used > body_left_) return refuse(413, kRequestTooLarge);
+            body_left_ -= used;
+            buffer_.consume(used);
+            if (used > 0) continue;
+            if (window.size() == kChunkLineMax) return refuse(400, kChunkLineTooLong);
+            break;
+        }
+        if (chunked) {
+            const std::size_t size = parser_->get().body().size();
+            if (!share_.hold(size)) return refuse(503, kNoRoom);
+            end_after(time_for(size) - (monotonic_now() - body_begun_));
+        }
+        parser_->is_done() ? answer_body() : read_more(&HttpConnection::read_body);
     }
 
     void answer_body() {
@@ -198,13 +258,9 @@ class HttpConnection : public ControlConnection {
         return user_.name.empty() ? address() : user_.name + " at " + address();
     }
 
-    void give_up(const error_code& error) {
-        // Beast's own errors are about what was sent; all others about the connection.
-        const bool gone =
-            error == http::error::end_of_stream || error == http::error::partial_message ||
-            error.category() != http::make_error_code(http::error::end_of_stream).category();
-        if (gone) return close();
-        refuse(error == http::error::body_limit ? 413 : 400);
+    void refuse_malformed(const error_code& error) {
+        if (error == http::error::body_limit) return refuse(413, kRequestTooLarge);
+        refuse(400, "the request is not valid HTTP (" + error.message() + ")");
     }
 
     void refuse(unsigned status, std::string_view why = "") {
@@ -212,41 +268,66 @@ class HttpConnection : public ControlConnection {
         write(http_refusal(status, why), false);
     }
 
+    /// `more`: the connection stays open for another request.
     void write(HttpAnswer answer, bool more) {
-        (void)std::exchange(parser_->get().body(), {});
+        std::string().swap(parser_->get().body());
         if (!share_.hold(answer.body.size())) answer = http_refusal(503, kNoRoom);
-        response_ = {};
-        response_.result(answer.status);
-        response_.version(parser_->get().version() == 10 ? 10 : 11);
+        stays_open_ = more;
+        std::string header = header_of(answer);
+        // The header tells its length all the same (RFC 9110 §9.3.2).
+        if (parser_->get().method() == http::verb::head) answer.body.clear();
+        send({std::move(header), std::move(answer.body), ""}, &HttpConnection::end_answer);
+    }
+
+    std::string header_of(const HttpAnswer& answer) const {
+        http::response<http::empty_body> response;
+        response.result(answer.status);
+        response.version(parser_->get().version() == 10 ? 10 : 11);
         for (const auto& [name, value] : terms_->endpoint.socket.headers) {
-            response_.insert(name, value);
+            response.insert(name, value);
         }
-        if (is_preflight()) {
-            response_.set(http::field::access_control_allow_headers, "Authorization, Content-Type");
+        if (parser_->is_header_done() && is_preflight()) {
+            response.set(http::field::access_control_allow_headers, "Authorization, Content-Type");
         }
-        response_.set(http::field::content_type,
-                      boost::beast::string_view(answer.type.data(), answer.type.size()));
+        response.set(http::field::date, http_date(wall_now()));  // RFC 9110 §6.6.1
+        response.set(http::field::content_type,
+                     boost::beast::string_view(answer.type.data(), answer.type.size()));
         if (answer.status == 401) {
-            response_.set(http::field::www_authenticate,
-                          "Basic realm=\"" + quoted(terms_->endpoint.socket.realm) + "\"");
+            response.set(http::field::www_authenticate,
+                         "Basic realm=\"" + quoted(terms_->endpoint.socket.realm) + "\"");
         }
-        response_.keep_alive(more);
-        response_.body() = std::move(answer.body);
-        response_.prepare_payload();
-        // Its length is told all the same (RFC 9110 §9.3.2).
-        if (parser_->get().method() == http::verb::head) response_.body().clear();
-        end_after(time_for(response_.body().size()));
-        http::async_write(
-            stream_, response_,
-            [this, more, self = shared_from_this()](const error_code& error, std::size_t) {
-                answering_ = false;
+        response.keep_alive(stays_open_);
+        response.content_length(answer.body.size());
+        std::ostringstream text;
+        text << response.base();
+        return text.str();
+    }
+
+    /// A piece of a body, with what stands before and behind it.
+    struct Outgoing {
+        std::string before, body, behind;
+    };
+
+    void send(Outgoing outgoing, void (HttpConnection::*then)()) {
+        outgoing_ = std::move(outgoing);
+        end_after(time_for(outgoing_->body.size()));
+        const std::array buffers{asio::buffer(outgoing_->before), asio::buffer(outgoing_->body),
+                                 asio::buffer(outgoing_->behind)};
+        asio::async_write(
+            stream_, buffers,
+            [this, then, self = shared_from_this()](const error_code& error, std::size_t) {
                 if (error) return close();
-                (void)std::exchange(response_.body(), {});
+                outgoing_.reset();
                 (void)share_.hold(0);
-                if (!more || expired_) return say_end();
-                end_after(kIdleMax);
-                read_header();
+                (this->*then)();
             });
+    }
+
+    void end_answer() {
+        answering_ = false;
+        if (!stays_open_ || expired_) return say_end();
+        end_after(kIdleMax);
+        read_header();
     }
 
     /// RFC 9110 §5.6.4.
@@ -279,7 +360,7 @@ class HttpConnection : public ControlConnection {
 
     void drain() {
         socket().async_read_some(
-            buffer_.prepare(kHeaderSizeMax),
+            buffer_.prepare(kReadSize),
             [this, self = shared_from_this()](const error_code& error, std::size_t) {
                 error ? close() : drain();
             });
@@ -289,7 +370,10 @@ class HttpConnection : public ControlConnection {
     Credentials::User user_;
     boost::beast::flat_buffer buffer_;
     std::optional<http::request_parser<http::string_body>> parser_;
-    http::response<http::string_body> response_;
+    std::size_t body_left_ = 0;  ///< octets until the limit
+    MonotonicTime body_begun_;
+    std::optional<Outgoing> outgoing_;
+    bool stays_open_ = false;
 };
 
 }  // namespace

@@ -1,20 +1,22 @@
 #pragma once
 // The memory that commands which are still coming in, and answers that are still going out, may
-// take together: who sends much and never ends must not take it all. Of the control server's
-// thread.
+// take together, so that senders that never finish cannot take it all. Only the thread of the
+// connections uses it.
 
 #include <cstddef>
 
 namespace leasehold {
 
-/// The longest command: a configuration of many thousand subnets comes in one.
-inline constexpr std::size_t kCommandSizeMax = 8U << 20U;
-inline constexpr std::size_t kControlMemory = 4 * kCommandSizeMax;
+/// A single request or answer may be larger, if it is the only large one.
+inline constexpr std::size_t kControlMemory = 32U << 20U;
 /// What is not longer than this always has room.
 inline constexpr std::size_t kSmallCommand = 64U << 10U;
 /// What is said where there is no room.
 inline constexpr char kNoRoom[] =
-    "other commands and answers fill the memory for them: try again in a few seconds";
+    "other commands and answers fill the 32 MiB of memory for them: try again in a few seconds";
+/// The refusal after std::bad_alloc.
+inline constexpr char kNoMemory[] =
+    "this frontend has too little memory for the command: raise its limit, or ask for less";
 
 /// What one connection has of it.
 class ControlShare {

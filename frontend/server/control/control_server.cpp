@@ -130,11 +130,14 @@ class ControlServer::Loop {
     };
     /// Of the loop's thread; the oldest first.
     std::list<Known> connections_;
+    asio::thread_pool commands_{1};
     std::thread thread_;
 };
 
 ControlServer::Loop::~Loop() {
     use(std::make_shared<Opened>());
+    // The answers of commands that are under way, such as shutdown, are posted before the stop.
+    commands_.join();
     asio::post(io_, [this] {
         for (const auto& known : connections_) {
             const auto connection = known.lock();
@@ -148,11 +151,12 @@ ControlServer::Loop::~Loop() {
 void ControlServer::Loop::run() {
     {
         const auto more_to_come = asio::make_work_guard(io_);
-        io_.run();
+        // A connection whose handler ran out of memory ends when its time is up.
+        while (!has_memory_for([this] { io_.run(); })) continue;
     }
     // What is left are answers on their way.
     io_.restart();
-    io_.run_for(to_chrono(kLastWords));
+    (void)has_memory_for([this] { io_.run_for(to_chrono(kLastWords)); });
 }
 
 Result<std::shared_ptr<ControlServer::Opened>> ControlServer::Loop::open(
@@ -169,9 +173,9 @@ Result<std::shared_ptr<ControlServer::Opened>> ControlServer::Loop::open(
         if (!place) return tl::unexpected(place.error());
         opened->endpoints.push_back(
             {std::move(*place),
-             std::make_shared<const ControlTerms>(
-                 ControlTerms{endpoint, Credentials(endpoint.socket.clients, endpoint.socket.role),
-                              std::move(tls), frontend_, own_name_, memory_used_, refused_})});
+             std::make_shared<const ControlTerms>(ControlTerms{
+                 endpoint, Credentials(endpoint.socket.clients, endpoint.socket.role),
+                 std::move(tls), frontend_, own_name_, memory_used_, refused_, commands_})});
     }
     return opened;
 }
@@ -230,7 +234,8 @@ void ControlServer::Loop::use(const std::shared_ptr<Opened>& opened) {
 void ControlServer::Loop::listen(const std::shared_ptr<Place>& place) {
     place->waiting.async_wait(asio::posix::stream_descriptor::wait_read,
                               [this, place](const error_code& error) {
-                                  if (!error && place->terms != nullptr) accept(place);
+                                  if (error || place->terms == nullptr) return;
+                                  if (!has_memory_for([&] { accept(place); })) listen(place);
                               });
 }
 

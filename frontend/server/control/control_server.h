@@ -1,7 +1,7 @@
 #pragma once
-// Takes commands over unix sockets, HTTP and HTTPS, on a thread of its own, and answers them one
-// after the other. Connections, their number, size and patience are bounded: whoever floods it
-// disturbs who sends commands, not who wants a lease.
+// Takes commands over unix sockets, HTTP and HTTPS. One thread serves the connections, and another
+// runs the commands one after the other, so a slow command never delays /healthz. The number of
+// connections, their memory and their time are bounded: a flood delays commands, but not DHCP.
 
 #include <memory>
 #include <vector>
@@ -23,7 +23,7 @@ class ControlServer {
     /// Sockets that are open, and not used yet.
     struct Opened;
 
-    /// `frontend` is asked from this server's thread, and outlives it.
+    /// `frontend` is asked from this server's threads, and outlives it.
     ControlServer(ControlledFrontend& frontend, const Log& log);
     /// Ends after the answers that are on their way, or soon.
     ~ControlServer();

@@ -40,13 +40,16 @@ class UnixConnection : public ControlConnection {
             asio::buffer(piece_),
             [this, self = shared_from_this()](const error_code& error, std::size_t size) {
                 const std::string_view piece(piece_.data(), size);
-                request_ += piece;
-                // Who has sent all may say so, too; who has gone wants no answer.
+                // A client may close its sending side after the request.
                 const bool ended = error == asio::error::eof && !request_.empty();
                 if (error && !ended) return close();
-                if (!share_.hold(request_.size())) return turn_away(kNoRoom);
-                const bool open = scan_.add(piece) == JsonScan::State::Open;
-                if (open && !ended && request_.size() <= kCommandSizeMax) return read();
+                if (request_.size() + size > size_max_) {
+                    return turn_away(std::string(kRequestTooLarge));
+                }
+                if (!share_.hold(request_.size() + size)) return turn_away(kNoRoom);
+                if (!has_memory_for([&] { request_ += piece; })) return turn_away(kNoMemory);
+                state_ = scan_.add(piece);
+                if (state_ == JsonScan::State::Open && !ended) return read();
                 answer([terms = terms_, request = std::exchange(request_, {}),
                         by = caller(sender(), terms_->endpoint.socket.role)](
                            StoreAccess* access) -> std::optional<HttpAnswer> {
@@ -68,16 +71,40 @@ class UnixConnection : public ControlConnection {
 
     void tell(HttpAnswer answer) override {
         answering_ = true;
+        std::string().swap(request_);
         answer_ = share_.hold(answer.body.size()) ? std::move(answer.body) : unix_refusal(kNoRoom);
-        end_after(kReceiveMax);
-        asio::async_write(
-            socket_, asio::buffer(answer_),
-            [this, self = shared_from_this()](const error_code&, std::size_t) { close(); });
+        write();
+    }
+
+    void write() {
+        end_after(time_for(answer_.size()));
+        asio::async_write(socket_, asio::buffer(answer_),
+                          [this, self = shared_from_this()](const error_code& error, std::size_t) {
+                              error || state_ == JsonScan::State::Complete ? close() : linger();
+                          });
+    }
+
+    /// The request was refused before its end.
+    void linger() {
+        answering_ = false;
+        error_code ignored;
+        socket_.shutdown(asio::socket_base::shutdown_send, ignored);
+        end_after(kLingerMax);
+        drain();
+    }
+
+    void drain() {
+        socket_.async_read_some(asio::buffer(piece_), [this, self = shared_from_this()](
+                                                          const error_code& error, std::size_t) {
+            error ? close() : drain();
+        });
     }
 
     asio::local::stream_protocol::socket socket_;
     std::array<char, 16384> piece_{};
+    const std::size_t size_max_ = request_size_max(caller("", terms_->endpoint.socket.role));
     JsonScan scan_;
+    JsonScan::State state_ = JsonScan::State::Open;
     std::string request_, answer_;
 };
 

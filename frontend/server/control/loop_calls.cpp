@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <cstdint>
+#include <new>
 #include <utility>
 
 #include "base/check.h"
@@ -23,6 +24,7 @@ bool LoopCalls::call(const std::function<void()>& work) {
     // It cannot fail: its counter has room for more calls than there can be threads.
     check(write(wakes_.number(), &one, sizeof one) == sizeof one, "the loop can be woken");
     served_.wait(lock, [&] { return call.done || ended_; });
+    if (call.out_of_memory) throw std::bad_alloc();
     return call.done;
 }
 
@@ -32,7 +34,11 @@ void LoopCalls::serve() {
     std::unique_lock lock(mutex_);
     for (Call* call : std::exchange(waiting_, {})) {
         lock.unlock();
-        (*call->work)();
+        try {
+            (*call->work)();
+        } catch (const std::bad_alloc&) {
+            call->out_of_memory = true;
+        }
         lock.lock();
         call->done = true;
         served_.notify_all();

@@ -16,7 +16,8 @@ class LoopCalls {
   public:
     LoopCalls();
 
-    /// Returns when it is done. False: the loop has ended before.
+    /// Returns when it is done. False: the loop has ended before. If `work` runs out of memory,
+    /// the caller gets the std::bad_alloc, and the loop goes on.
     bool call(const std::function<void()>& work);
 
     // The loop's part.
@@ -29,7 +30,7 @@ class LoopCalls {
   private:
     struct Call {
         const std::function<void()>* work = nullptr;
-        bool done = false;
+        bool done = false, out_of_memory = false;
     };
 
     Descriptor wakes_;

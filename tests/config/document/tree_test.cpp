@@ -119,14 +119,16 @@ TEST(ConfigTree, RefusesAliasesThatMultiply) {
         for (int j = 0; j < 9; ++j) text += ", " + last;
         text += "]\n";
     }
-    EXPECT_NE(tree(text).find("the aliases up to here stand for too much"), std::string::npos);
+    EXPECT_NE(tree(text).find("the aliases up to here stand for more than 1000000 values"),
+              std::string::npos);
 }
 
 TEST(ConfigTree, RefusesAliasesOfLongTexts) {
     std::string text = "a: &a " + std::string(kSourceSizeMax / 64, 'x') + "\nb:\n";
     for (int i = 0; i < 64; ++i) text += "- *a\n";
     EXPECT_GT(tree(text).size(), kSourceSizeMax);
-    EXPECT_EQ(tree(text + "- *a\n"), "t:67: the aliases up to here stand for too much");
+    EXPECT_EQ(tree(text + "- *a\n"),
+              "t:67: the aliases up to here stand for more than 64 MiB of text");
 }
 
 }  // namespace

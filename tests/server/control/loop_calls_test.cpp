@@ -4,6 +4,7 @@
 #include <poll.h>
 
 #include <atomic>
+#include <new>
 #include <thread>
 
 namespace leasehold {
@@ -21,6 +22,16 @@ TEST(LoopCalls, WakesTheLoopAndWaitsForTheWork) {
         EXPECT_EQ(done, i + 1);
     }
     loop.join();
+}
+
+TEST(LoopCalls, HandsALackOfMemoryToTheCaller) {
+    LoopCalls calls;
+    std::thread caller(
+        [&] { EXPECT_THROW(calls.call([] { throw std::bad_alloc(); }), std::bad_alloc); });
+    pollfd waiting{calls.descriptor(), POLLIN, 0};
+    EXPECT_EQ(poll(&waiting, 1, 30'000), 1);
+    calls.serve();
+    caller.join();
 }
 
 TEST(LoopCalls, LetsGoWhoWaitsWhenTheLoopEnds) {
