@@ -1,10 +1,8 @@
 #include "control/arguments.h"
 
-#include <algorithm>
 #include <limits>
 
 #include "codec/option_value.h"
-#include "config/keywords/keywords.h"
 
 namespace leasehold {
 
@@ -17,19 +15,6 @@ Arguments::Arguments(const Json& given) : given_(given) {
 
 void Arguments::complain(std::string text, CommandResult result) {
     if (!wrong_) wrong_ = CommandAnswer{result, std::move(text), nullptr};
-}
-
-void Arguments::refuse_slips(std::span<const std::string_view> known) {
-    if (!given_.is_object()) return;
-    for (const auto& [key, value] : given_.items()) {
-        if (std::ranges::find(known, key) != known.end()) continue;
-        // The configuration's word for the "lft" of a lease.
-        const std::size_t lifetime = key.find("lifetime");
-        const std::string_view meant = nearest_word(
-            known, lifetime == std::string::npos ? key : key.substr(0, lifetime).append("lft"));
-        if (meant.empty()) continue;
-        complain("unsupported argument '" + key + "': write '" + std::string(meant) + "'");
-    }
 }
 
 const Json* Arguments::find(const std::string& key, bool needed, bool (Json::*is)() const noexcept,

@@ -3,9 +3,7 @@
 // remembered, and reading goes on with empty values: a command asks once what was wrong().
 
 #include <optional>
-#include <span>
 #include <string>
-#include <string_view>
 
 #include "base/ip.h"
 #include "codec/family.h"
@@ -32,9 +30,6 @@ class Arguments {
     const Json& list(const std::string& key);
     const Json& map(const std::string& key);
 
-    /// Complains of a key that resembles one of `known`. Others are overlooked, as Kea does:
-    /// programs send back what they were shown, and what they keep beside it.
-    void refuse_slips(std::span<const std::string_view> known);
     /// Also for what the caller finds wrong.
     void complain(std::string text, CommandResult result = CommandResult::Error);
     const std::optional<CommandAnswer>& wrong() const { return wrong_; }

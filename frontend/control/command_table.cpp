@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "config/document/section.h"
+#include "control/known_arguments.h"
 
 namespace leasehold {
 namespace {
@@ -54,22 +55,6 @@ std::string text_for_log(const Json& arguments) {
     const std::string text =
         " " + without_likely_secrets(arguments).dump(-1, ' ', true, Json::error_handler_t::replace);
     return text.size() <= kSizeMax ? text : text.substr(0, kSizeMax) + "...";
-}
-
-/// Of a key of "arguments" that a command would overlook: none has a '_' or a capital letter,
-/// except for those of configurations, which are checked by themselves. "": there is none.
-std::string misspelt(const Command& command) {
-    if (!command.arguments.is_object() || command.name.starts_with("config-")) return "";
-    const auto right = [](const std::string& key) {
-        std::string name = lower_case(key);
-        std::ranges::replace(name, '_', '-');
-        return name;
-    };
-    const auto& arguments = command.arguments.get_ref<const Json::object_t&>();
-    const auto wrong = std::ranges::find_if(
-        arguments, [&](const auto& argument) { return right(argument.first) != argument.first; });
-    if (wrong == arguments.end()) return "";
-    return "unsupported argument '" + wrong->first + "': write '" + right(wrong->first) + "'";
 }
 
 Asked asked(const Command& command, const Configs& served) {
@@ -127,7 +112,7 @@ std::optional<CommandAnswer> run_command(const Command& command, const Caller& c
     CommandAnswer answer;
     // Of the JSON library: a mistake of ours in a command must not end the service of DHCP.
     try {
-        if (std::string why = misspelt(command); !why.empty()) {
+        if (std::string why = argument_fault(command.name, command.arguments); !why.empty()) {
             answer = failed(std::move(why));
         } else if (row->role > Role::ReadOnly && has_hidden_secrets(command.arguments)) {
             answer = failed("a password is hidden by '*****': ask for it as an admin, who sees it");

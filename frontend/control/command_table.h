@@ -1,6 +1,7 @@
 #pragma once
 // The commands of the control API: one row says a command's name, what it does, and the function
-// that does it. A command is added by its row and its transcript (tests/transcripts).
+// that does it. A command is added by its row, its arguments (known_arguments.cpp) and its
+// transcript (tests/transcripts).
 
 #include <optional>
 #include <span>

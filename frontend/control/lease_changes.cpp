@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "config/document/section.h"
+#include "control/known_arguments.h"
 #include "control/lease_search.h"
 #include "domain/clients/network.h"
 
@@ -270,11 +271,18 @@ CommandAnswer about_entry(const std::string& list, std::size_t place, CommandAns
     return refusal;
 }
 
+/// An entry of a bulk has the arguments of the command that it stands for.
+Arguments entry_of_bulk(std::string_view command, const Json& entry) {
+    Arguments arguments(entry);
+    if (std::string why = argument_fault(command, entry); !why.empty()) {
+        arguments.complain(std::move(why));
+    }
+    return arguments;
+}
+
 /// Nothing is changed if any of it cannot be read.
 CommandAnswer bulk_apply(const LeaseCommand& command) {
     Arguments arguments(command.arguments);
-    constexpr std::string_view kLists[] = {"deleted-leases", "leases"};
-    arguments.refuse_slips(kLists);
     const Json& deleted = arguments.list("deleted-leases");
     const Json& leases = arguments.list("leases");
     if (!arguments.has("deleted-leases") && !arguments.has("leases")) {
@@ -287,13 +295,13 @@ CommandAnswer bulk_apply(const LeaseCommand& command) {
     std::vector<std::optional<Lease>> unwanted;
     std::vector<WantedLease> wanted;
     for (const Json& one : deleted) {
-        Arguments of_lease(one);
+        Arguments of_lease = entry_of_bulk("lease6-del", one);
         unwanted.push_back(find_lease(of_lease, {one, command.config, command.leases}));
         if (of_lease.wrong())
             return about_entry("deleted-leases", unwanted.size() - 1, *of_lease.wrong());
     }
     for (const Json& one : leases) {
-        Arguments of_lease(one);
+        Arguments of_lease = entry_of_bulk("lease6-update", one);
         wanted.push_back(wanted_lease(of_lease, command.config));
         if (of_lease.wrong()) return about_entry("leases", wanted.size() - 1, *of_lease.wrong());
     }

@@ -9,10 +9,6 @@
 namespace leasehold {
 namespace {
 
-constexpr std::string_view kLeaseKeywords[] = {
-    "client-id",  "cltt",     "comment",    "duid", "expire",       "force-create", "fqdn-fwd",
-    "fqdn-rev",   "hostname", "hw-address", "iaid", "ip-address",   "pool-id",      "preferred-lft",
-    "prefix-len", "state",    "subnet-id",  "type", "user-context", "valid-lft"};
 constexpr std::uint64_t kExpireMax = std::numeric_limits<std::int64_t>::max();
 
 /// Whoever released a lease keeps nothing of it.
@@ -53,7 +49,12 @@ const Subnet* subnet_for(Arguments& arguments, const Config& config, const Lease
 void read_place(Arguments& arguments, const Config& config, Lease& lease) {
     lease.kind = kind_in(arguments, config.family);
     lease.address = arguments.address("ip-address", config.family);
-    if (lease.kind == LeaseKind::Na) lease.prefix_length = 128;
+    if (lease.kind == LeaseKind::Na) {
+        lease.prefix_length = 128;
+        if (!arguments.has("type") && arguments.number("prefix-len", 128) != 128) {
+            arguments.complain("'prefix-len' needs 'type': write \"type\": \"IA_PD\" for a prefix");
+        }
+    }
     if (lease.kind != LeaseKind::Pd) return;
     const std::string length = std::to_string(arguments.number("prefix-len"));
     const auto prefix = Prefix::from_text(lease.address.text() + "/" + length);
@@ -165,7 +166,6 @@ LeaseKind kind_in(Arguments& arguments, Family family) {
 WantedLease wanted_lease(Arguments& arguments, const Config& config) {
     WantedLease wanted;
     Lease& lease = wanted.lease;
-    arguments.refuse_slips(kLeaseKeywords);
     read_place(arguments, config, lease);
     wanted.subnet = subnet_for(arguments, config, lease);
     read_client(arguments, lease);

@@ -41,7 +41,8 @@ struct Desk {
 
     Desk() {
         frontend.file =
-            R"({"Dhcp4": {"subnet4": [{"id": 1, "subnet": "10.0.0.0/8"}]}, "Dhcp6": {}})";
+            R"({"Dhcp4": {"subnet4": [{"id": 1, "subnet": "10.0.0.0/8"}]},
+                "Dhcp6": {"subnet6": [{"id": 1, "subnet": "2001:db8::/48"}]}})";
         EXPECT_TRUE(frontend.reload());
     }
     Json ask(const std::string& command, const Json& arguments) {
@@ -104,6 +105,28 @@ TEST(LeaseCommands, RefuseAMisspeltArgumentAndOverlookAStrangeOne) {
     const Json bulk{{"deleted-leases", Json::array()}, {"lease", Json::array()}};
     EXPECT_EQ(Desk().ask("lease6-bulk-apply", bulk)["text"],
               "unsupported argument 'lease': write 'leases'");
+    const Json entry{{"ip-address", "2001:db8::1"}, {"tyep", "IA_PD"}};
+    EXPECT_EQ(Desk().ask("lease6-bulk-apply", {{"deleted-leases", Json::array({entry})}})["text"],
+              "deleted-leases[0]: unsupported argument 'tyep': write 'type'");
+}
+
+TEST(LeaseCommands, RefuseAPrefixWithoutItsType) {
+    Desk desk;
+    Json lease{{"ip-address", "2001:db8:0:100::"}, {"duid", "00:01:02"}, {"iaid", 1}};
+    lease["prefix-len"] = 56;
+    EXPECT_EQ(desk.ask("lease6-add", lease)["text"],
+              R"('prefix-len' needs 'type': write "type": "IA_PD" for a prefix)");
+    lease["prefix-len"] = 128;
+    EXPECT_EQ(desk.ask("lease6-add", lease)["result"], 0);
+}
+
+TEST(LeaseCommands, TakeBackTheLeaseThatTheyShowed) {
+    Desk desk;
+    desk.lease(kTen + 1, 1);
+    Json shown = desk.ask("lease4-get", {{"ip-address", "10.0.0.1"}})["arguments"];
+    shown["update-ddns"] = false;
+    EXPECT_EQ(desk.ask("lease4-update", shown)["result"], 0);
+    EXPECT_EQ(desk.ask("lease4-del", shown)["result"], 0);
 }
 
 TEST(LeaseCommands, CopyALeaseWithoutEnd) {

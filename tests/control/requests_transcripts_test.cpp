@@ -7,6 +7,7 @@
 #include <set>
 
 #include "control/command_table.h"
+#include "control/known_arguments.h"
 #include "control/requests.h"
 #include "tests/control/small_frontend.h"
 #include "tests/store/bed.h"
@@ -169,6 +170,18 @@ TEST(CommandTable, ReadsNoArgumentsWhereACommandHasNone) {
             return *answer_unix(request.dump(), {"ops"}, frontend, &frontend.access);
         };
         EXPECT_EQ(asked({{"command", name}, {"arguments", {"x"}}}), asked({{"command", name}}));
+    }
+}
+
+TEST(CommandTable, KnowsTheArgumentsOfEachCommand) {
+    // They refuse every unknown name themselves, or act on all that there is.
+    const Names others = {"config-set",          "config-test",           "subnet4-select-test",
+                          "subnet6-select-test", "subnet4o6-select-test", "statistic-remove-all",
+                          "statistic-reset-all"};
+    for (const CommandRow& row : commands()) {
+        EXPECT_NE(has_known_arguments(row.name),
+                  kWithoutArguments.contains(row.name) || others.contains(row.name))
+            << row.name;
     }
 }
 

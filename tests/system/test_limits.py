@@ -76,6 +76,10 @@ REQUESTS = [
     Request("values of a configuration", lambda: with_values("config-test", 4_000_001), "more than 4000000 values"),
     Request("memory", lambda: with_values("config-test", 4_000_000), "too little memory"),
     Request("service", lambda: command("version-get", service=["dhcp4"] * 17), "more than 16 names"),
+    Request("arguments", lambda: command("dhcp-enable", {f"x{number}": 0 for number in range(1001)}), "more than 1000 arguments"),
+    Request("list", lambda: command("interface-add", {"interfaces": ["eth0"] * 10_001}), "more than 10000 entries"),
+    Request("subnets", lambda: command("lease4-get-all", {"subnets": [1] * 100_001}), "more than 100000 entries"),
+    Request("bulk", lambda: command("lease6-bulk-apply", {"leases": [{}] * 10_001}), "more than 10000 entries"),
     Request("user-context of a lease", lambda: command("lease4-add", {
         "ip-address": "192.0.2.9", "hw-address": "02:00:00:00:00:01", "user-context": context(65_536)}), "65535"),
     Request("user-context of a reservation", lambda: reservation(**{"user-context": context(65_536)}), "than 65535 octets"),
