@@ -471,6 +471,9 @@ HaAnswer Relationship::end_maintenance() {
 
 HaAnswer Relationship::be_maintained(bool wanted) {
     if (!wanted) {
+        if (!rests_ && state_ != HaState::InMaintenance) {
+            return {1, "Unable to cancel the maintenance: this server is not in maintenance."};
+        }
         rests_ = false;
         return {0, "Server maintenance canceled."};
     }

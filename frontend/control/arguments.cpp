@@ -2,6 +2,7 @@
 
 #include <limits>
 
+#include "base/text.h"
 #include "codec/option_value.h"
 
 namespace leasehold {
@@ -55,7 +56,11 @@ bool Arguments::flag(const std::string& key, std::optional<bool> otherwise) {
 }
 
 Bytes Arguments::bytes(const std::string& key, const std::optional<std::string>& otherwise) {
-    const auto read = option_from_hex(text(key, otherwise));
+    const std::string written = text(key, otherwise);
+    if (!written.empty() && trimmed(written).empty()) {
+        complain("'" + key + "' parameter has only blanks: expected octets in hexadecimal");
+    }
+    const auto read = option_from_hex(written);
     if (read) return *read;
     complain("'" + key + "' parameter: " + read.error().message);
     return {};

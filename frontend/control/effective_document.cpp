@@ -37,8 +37,10 @@ constexpr const char* kServer4 = R"({
     "echo-client-id": true, "match-client-id": true, "next-server": "0.0.0.0",
     "server-hostname": "", "stash-agent-options": false, "t2-percent": 0.875 })";
 constexpr const char* kServer6 = R"({
-    "calculate-tee-times": true, "pd-allocator": "iterative",
-    "relay-supplied-options": ["65"], "t2-percent": 0.8 })";
+    "calculate-tee-times": true, "mac-sources": ["any"], "pd-allocator": "iterative",
+    "relay-supplied-options": ["65"], "t2-percent": 0.8,
+    "server-id": { "enterprise-id": 0, "htype": 0, "identifier": "", "persist": true, "time": 0,
+                   "type": "LLT" } })";
 constexpr const char* kModes = R"({
     "reservations-global": false, "reservations-in-subnet": true,
     "reservations-out-of-pool": false })";
@@ -115,6 +117,23 @@ bool is_option(const Json& option) {
            has("code", &Json::is_number_unsigned) && has("csv-format", &Json::is_boolean);
 }
 
+/// A logger without a severity has that of the program's main logger, whose name is `program`.
+void complete_loggers(Json& loggers, const std::string& program) {
+    std::string severity = "INFO";
+    for (const Json& one : loggers) {
+        if (one.value("name", Json()) != program) continue;
+        const Json own = one.value("severity", Json());
+        if (own.is_string()) severity = own.get<std::string>();
+    }
+    for (Json& one : loggers) {
+        fill(one, {{"debuglevel", 0}, {"severity", severity}});
+        for (const char* key : {"output-options", "output_options"}) {
+            if (!one.contains(key)) continue;
+            for (Json& output : one[key]) fill(output, Json::parse(kLogOutput));
+        }
+    }
+}
+
 /// The defaults of one kind of map, read once: what both families have, and what one has besides.
 class Defaults {
   public:
@@ -152,7 +171,7 @@ class Completion {
         definitions(dhcp);
         options(dhcp);
         for (Json& one : dhcp["client-classes"]) complete_class(one);
-        complete_loggers(dhcp["loggers"]);
+        complete_loggers(dhcp["loggers"], numbered("kea-dhcp", family_));
         hosts(dhcp);
         for (Json& network : dhcp["shared-networks"]) complete_network(network, dhcp);
         for (Json& subnet : dhcp[numbered("subnet", family_)]) complete_subnet(subnet);
@@ -295,21 +314,6 @@ class Completion {
         }
     }
 
-    /// What is not said of a part of the log is as in the whole.
-    void complete_loggers(Json& loggers) const {
-        std::string severity = "INFO";
-        for (const Json& one : loggers) {
-            if (one.value("name", "") != numbered("kea-dhcp", config_.family)) continue;
-            severity = one.value("severity", severity);
-        }
-        for (Json& one : loggers) {
-            fill(one, {{"debuglevel", 0}, {"severity", severity}});
-            const auto outputs = one.find("output-options");
-            if (outputs == one.end()) continue;
-            for (Json& output : *outputs) fill(output, Json::parse(kLogOutput));
-        }
-    }
-
     const Config& config_;
     SubnetIds ids_;
     const Family family_ = config_.family;
@@ -326,6 +330,14 @@ Json effective_document(const Config& config) {
     require_memory(30 * config.document.size() + 6000 * config.subnets.size());
     Json document = Json::parse(config.document, nullptr, false);
     Completion(config).run(document[numbered("Dhcp", config.family)]);
+    return document;
+}
+
+Json effective_agent(const Config& config) {
+    Json document = Json::parse(config.agent_document);
+    for (Json& agent : document) {
+        if (agent.contains("loggers")) complete_loggers(agent["loggers"], "kea-ctrl-agent");
+    }
     return document;
 }
 
@@ -356,6 +368,13 @@ Json effective_classes(const Config& config) {
     Completion completion(config);
     for (Json& one : classes) completion.complete_class(one);
     return classes;
+}
+
+void remove_late_defaults(Json& dhcp) {
+    const Json defaults = Json::parse(kServer6);
+    for (const char* key : {"mac-sources", "server-id"}) {
+        if (dhcp.contains(key) && dhcp[key] == defaults[key]) dhcp.erase(key);
+    }
 }
 
 Json written_values(const Config& config, std::initializer_list<std::string_view> keywords) {

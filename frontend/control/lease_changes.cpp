@@ -56,7 +56,7 @@ tl::expected<Writes, CommandAnswer> plan(const WantedLease& wanted, const Facts&
     if (there != nullptr) writes.changes.push_back(forgets(*there));
     for (const Lease& row : facts.mine) {
         if (row.address == lease.address) continue;
-        if (is_taken(row, facts)) {
+        if (is_taken(row, facts) && row.expires_at > facts.now) {
             return tl::unexpected(
                 conflict("the client already has " + text_of(row) +
                          " in this subnet or shared network: delete that lease first"));
@@ -71,18 +71,40 @@ tl::expected<Writes, CommandAnswer> plan(const WantedLease& wanted, const Facts&
     return writes;
 }
 
-/// In place of the lifetime a time may be given, which the database's clock counts from.
+/// In place of the lifetime a time may be given, which the database's clock counts from. The store
+/// cannot backdate a lease, so one that has ended is written with a lifetime of 0.
 Result<void> settle_end(WantedLease& wanted, DatabaseTime now) {
-    if (wanted.expire == 0) return {};
-    const std::int64_t left = wanted.expire - now.us / 1'000'000;
-    if (left <= 0) return fail("'expire' has passed by the database's clock");
     Lease& lease = wanted.lease;
-    // Whoever copies a lease without end sends its start plus that lifetime.
+    const std::int64_t left = wanted.expire - now.us / 1'000'000;
+    const bool has_passed = wanted.expire != 0 && left <= 0;
+    if (has_passed && wanted.expire < lease.valid_lifetime) {
+        return fail("'expire' is less than the lifetime: expected seconds since 1970");
+    }
+    if (has_passed || wanted.ended_as || lease.valid_lifetime == 0) {
+        lease.valid_lifetime = lease.preferred_lifetime = 0;
+        return {};
+    }
+    if (wanted.expire == 0) return {};
+    // A copy of a lease without end has its start plus that lifetime.
     if (lease.valid_lifetime == kInfiniteLifetime && left > kInfiniteLifetime / 2) return {};
     if (left >= kInfiniteLifetime) return fail("'expire' is too late: expected seconds since 1970");
     lease.valid_lifetime = static_cast<std::uint32_t>(left);
     lease.preferred_lifetime = std::min(lease.preferred_lifetime, lease.valid_lifetime);
     return {};
+}
+
+/// Marks the lease that was just written, unless its client has renewed it meanwhile.
+Result<void> mark_ended(LeaseStore& leases, const WantedLease& wanted) {
+    if (!wanted.ended_as) return {};
+    Question question;
+    question.candidates.push_back(wanted.lease.address);
+    const auto facts = leases.look_up({&question, 1});
+    if (!facts) return tl::unexpected(facts.error());
+    const Lease* row = facts->front().at(wanted.lease.address);
+    if (row == nullptr || row->owner != wanted.lease.owner || row->valid_lifetime != 0) return {};
+    const Writes mark{{{row->address, row->write_id, *wanted.ended_as, /*keep_owner=*/true, 0}},
+                      {}};
+    return leases.commit({&mark, 1}).map([](const auto&) {});
 }
 
 /// "added", "updated", or why not.
@@ -103,6 +125,9 @@ CommandAnswer put(const LeaseCommand& command, WantedLease wanted, Wish wish) {
     if (!outcomes) return failed(outcomes.error().message);
     switch (outcomes->front().kind) {
         case Outcome::Kind::Applied: {
+            if (const auto marked = mark_ended(command.leases, wanted); !marked) {
+                return failed(marked.error().message);
+            }
             const Lease* there = facts->front().at(wanted.lease.address);
             const bool updated = there != nullptr && is_lease(*there);
             return {CommandResult::Done, updated ? "updated" : "added", nullptr};
@@ -266,9 +291,8 @@ Json failure(const Json& asked, const CommandAnswer& answer) {
     return told;
 }
 
-CommandAnswer about_entry(const std::string& list, std::size_t place, CommandAnswer refusal) {
-    refusal.text = list + "[" + std::to_string(place) + "]: " + refusal.text;
-    return refusal;
+CommandAnswer about_entry(const std::string& list, std::size_t place, const CommandAnswer& fault) {
+    return failed(list + "[" + std::to_string(place) + "]: " + fault.text);
 }
 
 /// An entry of a bulk has the arguments of the command that it stands for.
@@ -350,7 +374,11 @@ CommandAnswer refuse_write(const Json&, ControlledFrontend&) {
         "the one that Kea would");
 }
 
-CommandAnswer refuse_dns_update(const Json&, ControlledFrontend&) {
+template <Family family>
+CommandAnswer refuse_dns_update(const Json& given, ControlledFrontend&) {
+    Arguments arguments(given);
+    arguments.address("ip-address", family);
+    if (arguments.wrong()) return *arguments.wrong();
     return conflict("DDNS updating is not enabled: Leasehold makes no DNS updates yet");
 }
 
@@ -377,8 +405,8 @@ constexpr CommandRow kLeaseChanges[] = {
      Role::Operator},
     {"lease4-write", kWrites, refuse_write},
     {"lease6-write", kWrites, refuse_write},
-    {"lease4-resend-ddns", kSendsAgain, refuse_dns_update},
-    {"lease6-resend-ddns", kSendsAgain, refuse_dns_update},
+    {"lease4-resend-ddns", kSendsAgain, refuse_dns_update<Family::V4>},
+    {"lease6-resend-ddns", kSendsAgain, refuse_dns_update<Family::V6>},
 };
 
 }  // namespace

@@ -78,16 +78,17 @@ void read_client(Arguments& arguments, Lease& lease) {
     lease.hwaddr = arguments.bytes("hw-address", "");
 }
 
-void read_state(Arguments& arguments, Lease& lease) {
+void read_state(Arguments& arguments, WantedLease& wanted) {
+    Lease& lease = wanted.lease;
     const std::uint32_t state = arguments.number("state", 0);
+    if (state > static_cast<std::uint32_t>(LeaseState::Released)) {
+        return arguments.complain("Invalid state value: " + std::to_string(state) +
+                                  ", supported values are: 0 (default), 1 (declined), 2 "
+                                  "(expired-reclaimed) and 3 (released)");
+    }
     const bool declined = state == static_cast<std::uint32_t>(LeaseState::Declined);
     if (declined) lease.state = LeaseState::Declined;
-    if (state != 0 && !declined) {
-        arguments.complain(
-            "Invalid state value: " + std::to_string(state) +
-            ", supported values are: 0 (default) and 1 (declined); the others follow from what "
-            "clients do");
-    }
+    if (state != 0 && !declined) wanted.ended_as = static_cast<LeaseState>(state);
     if (declined && lease.kind == LeaseKind::Pd) {
         arguments.complain("Invalid declined state for PD prefix.");
     }
@@ -169,7 +170,7 @@ WantedLease wanted_lease(Arguments& arguments, const Config& config) {
     read_place(arguments, config, lease);
     wanted.subnet = subnet_for(arguments, config, lease);
     read_client(arguments, lease);
-    read_state(arguments, lease);
+    read_state(arguments, wanted);
     read_name(arguments, lease);
     read_context(arguments, lease);
     wanted.expire =
@@ -181,10 +182,9 @@ WantedLease wanted_lease(Arguments& arguments, const Config& config) {
     const Pool* pool = subnet.pool_of(lease.address, lease.kind);
     lease.pool_id = arguments.number("pool-id", pool == nullptr ? 0 : pool->pool_id);
     lease.valid_lifetime = arguments.number("valid-lft", subnet.lifetimes.standard);
-    if (lease.valid_lifetime == 0) arguments.complain("'valid-lft' parameter must not be 0");
     if (lease.kind != LeaseKind::V4) {
-        lease.preferred_lifetime = std::min(
-            lease.valid_lifetime, arguments.number("preferred-lft", subnet.preferred.standard));
+        lease.preferred_lifetime =
+            std::min(lease.valid_lifetime, arguments.number("preferred-lft", lease.valid_lifetime));
     }
     name_owner(wanted, config);
     if (lease.state != LeaseState::Declined && wanted.client.empty()) {

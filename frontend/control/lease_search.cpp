@@ -138,6 +138,7 @@ CommandAnswer get_by(const LeaseCommand& command) {
         walk.filter.state = LeaseState::Declined;
     } else {
         walk.filter.key = key_in(arguments, argument, by);
+        if (by == LeaseKey::By::ClientId) client_key(arguments, argument, family);  // its length
     }
     if (arguments.wrong()) return *arguments.wrong();
     return list_leases(command, walk);

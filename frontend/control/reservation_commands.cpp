@@ -17,6 +17,11 @@ namespace {
 /// What an answer holds; more come page by page.
 constexpr std::size_t kHostsMax = 10'000;
 
+/// Kea's limit, unless there are more databases.
+constexpr std::size_t kSourceIndexMax = 10;
+/// Kea's words. It has no result code for this, so programs look for them in the text.
+constexpr auto kDuplicate = "Database duplicate entry error: ";
+
 struct HostCommand {
     const Json& arguments;
     const Config& config;
@@ -123,17 +128,20 @@ CommandAnswer list_hosts(const HostCommand& command, std::vector<Json> hosts) {
         {{"hosts", std::move(hosts)}}};
 }
 
+/// Asked only if nothing was found: a database may still have reservations of a former subnet.
+bool names_unknown_subnet(const HostSearch& search, const Config& config) {
+    const std::uint32_t subnet = search.subnet_id.value_or(kGlobalReservations);
+    return subnet != kGlobalReservations && config.subnet(subnet) == nullptr;
+}
+
 CommandAnswer search_hosts(const HostCommand& command, Arguments& arguments, HostSearch search) {
     const Target target = target_in(arguments);
     if (arguments.wrong()) return *arguments.wrong();
     search.limit = kHostsMax + 1;
     auto hosts = find_hosts(command, search, target);
     if (!hosts) return failed(hosts.error().message);
-    // A database may still have some of a subnet that has gone.
-    const std::uint32_t subnet = search.subnet_id.value_or(kGlobalReservations);
-    if (hosts->empty() && subnet != kGlobalReservations &&
-        command.config.subnet(subnet) == nullptr) {
-        return failed(no_subnet(subnet, command.config.family));
+    if (hosts->empty() && names_unknown_subnet(search, command.config)) {
+        return failed(no_subnet(*search.subnet_id, command.config.family));
     }
     if (hosts->size() <= kHostsMax) return list_hosts(command, std::move(*hosts));
     return failed("an answer holds no more than " + std::to_string(kHostsMax) +
@@ -193,7 +201,13 @@ CommandAnswer get_host_page(const HostCommand& command) {
     std::uint32_t source = arguments.number("source-index", 0);
     if (arguments.has("subnet-id")) search.subnet_id = arguments.number("subnet-id");
     const Target target = target_in(arguments);
+    if (search.limit == 0) arguments.complain("'limit' parameter must not be 0.");
+    if (const std::size_t most = std::max(kSourceIndexMax, command.tables.size()); source > most) {
+        arguments.complain("'source-index' parameter must be from 0 to " + std::to_string(most) +
+                           ": send the 'next' of the page before");
+    }
     if (arguments.wrong()) return *arguments.wrong();
+    const bool is_first = source == 0 && from == 0;
     std::vector<Json> page;
     if (source == 0 && target.file) {
         page = hosts_of_file(command.config, search, from);
@@ -207,6 +221,9 @@ CommandAnswer get_host_page(const HostCommand& command) {
         add_stored(command, stored->hosts, page);
         from = stored->next;
         if (page.empty()) ++source;
+    }
+    if (is_first && page.empty() && names_unknown_subnet(search, command.config)) {
+        return failed(no_subnet(*search.subnet_id, command.config.family));
     }
     const std::size_t count = page.size();
     CommandAnswer answer = list_hosts(command, std::move(page));
@@ -228,8 +245,8 @@ void check_target(const HostCommand& command, Arguments& arguments) {
     }
 }
 
-/// Why the table would refuse it; "": it would not. Whoever is quicker from here on is found out by
-/// the table's keys.
+/// Why the table would refuse it; "": it would not. The table's keys catch a writer that is quicker
+/// from here on.
 Result<std::string> obstacle(const HostCommand& command, const WantedHost& wanted, bool replaces) {
     const Reservation& host = wanted.host;
     const auto find = [&](const HostSearch& search) {
@@ -239,7 +256,8 @@ Result<std::string> obstacle(const HostCommand& command, const WantedHost& wante
         const auto own = find({host.subnet_id, host.identifier});
         if (!own) return tl::unexpected(own.error());
         if (!own->empty()) {
-            return host.identifier.text() + " has a reservation there already: update it";
+            return kDuplicate + ("a reservation for " + host.identifier.text()) +
+                   " already exists there: use reservation-update";
         }
     }
     if (wanted.is_shared) return "";
@@ -250,11 +268,19 @@ Result<std::string> obstacle(const HostCommand& command, const WantedHost& wante
             const Json other = host_to_json(rows, command.config.family);
             const std::string type(name_of(host.identifier.type));
             if (option_from_hex(other.value(type, "")) != host.identifier.value) {
-                return address.text() + " is reserved for another client already";
+                return kDuplicate + ("a reservation of " + address.text()) +
+                       " already exists for another client";
             }
         }
     }
     return "";
+}
+
+/// A write failed. If another frontend was quicker, the answer is as if it had come first.
+CommandAnswer not_written(const HostCommand& command, const WantedHost& wanted, bool replaces,
+                          const Error& error) {
+    const std::string why_not = obstacle(command, wanted, replaces).value_or("");
+    return failed(why_not.empty() ? error.message : why_not);
 }
 
 /// Why a reservation that commands show cannot be changed by one. "": there is none.
@@ -304,7 +330,7 @@ CommandAnswer add_host(const HostCommand& command) {
     const auto why_not = obstacle(command, *host, false);
     if (!why_not || !why_not->empty()) return failed(why_not ? *why_not : why_not.error().message);
     const auto done = command.table->add(command.config.family, host->rows, host->is_shared);
-    if (!done) return failed(done.error().message);
+    if (!done) return not_written(command, *host, false, done.error());
     return {CommandResult::Done,
             std::string("Host added.") +
                 (assumed ? " subnet-id not specified, assumed global (subnet-id 0)." : "") +
@@ -325,7 +351,7 @@ CommandAnswer update_host(const HostCommand& command) {
     const auto why_not = obstacle(command, *host, true);
     if (!why_not || !why_not->empty()) return failed(why_not ? *why_not : why_not.error().message);
     const auto done = command.table->replace(command.config.family, host->rows, host->is_shared);
-    if (!done) return failed(done.error().message);
+    if (!done) return not_written(command, *host, true, done.error());
     if (!*done) {
         return failed("Host not updated (not found)." +
                       remark_on_file(command, {host->host.subnet_id, host->host.identifier}));

@@ -62,10 +62,31 @@ TEST(EffectiveDocument, OfDhcpv6IsTheSameConfigurationToo) {
         const Json document = effective_document(*written);
         Config again = config_test::loaded6(document.dump());
         again.document = written->document;
+        // Kea's default names no DUID, so the cluster makes its own as without a server-id.
+        if (!written->server_id && again.server_id == ServerIdConfig{}) again.server_id.reset();
         EXPECT_TRUE(again == *written) << document.dump(1);
         ++shown;
     }
     EXPECT_GE(shown, 20U);
+}
+
+/// Tools that read the answer into types stop without them.
+TEST(EffectiveDocument, HasTheDefaultsThatKeaAlwaysShows) {
+    test::SmallFrontend frontend;
+    frontend.file = R"({
+        "Dhcp6": {"loggers": [{"name": "kea-dhcp6", "output_options": [{"output": "stdout"}]}]},
+        "Control-agent": {"loggers": [{"name": "kea-ctrl-agent",
+                                       "output_options": [{"output": "stdout"}]}]}})";
+    ASSERT_TRUE(frontend.reload());
+    const auto answer = answer_http(R"({"command": "config-get"})", {}, frontend);
+    Json shown = Json::parse(answer->body)[0]["arguments"];
+    EXPECT_EQ(shown["Dhcp6"]["server-id"]["type"], "LLT");
+    EXPECT_EQ(shown["Dhcp6"]["mac-sources"], Json::array({"any"}));
+    for (const char* section : {"Dhcp6", "Control-agent"}) {
+        EXPECT_EQ(shown[section]["loggers"][0]["debuglevel"], 0) << section;
+        EXPECT_EQ(shown[section]["loggers"][0]["output_options"][0]["flush"], true) << section;
+    }
+    EXPECT_EQ(ask(frontend, "config-set", shown)["result"], 0);
 }
 
 void expect_parts_of_the_whole(const Config& config) {

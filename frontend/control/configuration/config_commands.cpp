@@ -25,7 +25,7 @@ CommandAnswer config_get(const Json&, ControlledFrontend& frontend, const Asked&
         show_for_tools(document, *configs.of(family), name, is_known ? &*cluster : nullptr);
     }
     // Tools for Kea's control agent look there for the services.
-    if (asked.is_agent) document.update(Json::parse(configs.main()->agent_document));
+    if (asked.is_agent) document.update(effective_agent(*configs.main()));
     document["hash"] = hash;
     return {CommandResult::Done, "", std::move(document)};
 }

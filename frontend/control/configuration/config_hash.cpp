@@ -42,6 +42,7 @@ std::string document_hash(Json document) {
                                 "lease-database", "loggers", "multi-threading"}) {
             dhcp.erase(key);
         }
+        remove_late_defaults(dhcp);
         const auto cluster = dhcp.find("cluster");
         if (cluster == dhcp.end()) continue;
         for (const char* key : {"address", "weight"}) cluster->erase(key);

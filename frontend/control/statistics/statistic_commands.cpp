@@ -177,9 +177,12 @@ SubnetChoice subnets_in(const Json& given, std::optional<CommandAnswer>& wrong) 
         if (chosen.last < chosen.first) {
             range.complain("'last-subnet-id' must not be less than 'first-subnet-id'");
         }
+        if (arguments.has("subnet-id"))
+            range.complain("expected 'subnet-id' or 'subnet-range', not both");
         wrong = range.wrong();
     } else {
         chosen.first = chosen.last = arguments.number("subnet-id");
+        if (chosen.first == 0) arguments.complain("'subnet-id' parameter must be greater than 0");
         chosen.text = "[subnet-id=" + std::to_string(chosen.first) + "]";
     }
     if (arguments.wrong()) wrong = arguments.wrong();
