@@ -2,7 +2,7 @@
 // What a command may ask of the frontend, or do to it: the one way from the control API to
 // everything else. server/ implements it. Its functions are called from two threads: the one for
 // commands, and that of the store, whose commands ask for nothing but configs(),
-// host_time(), host_tables() and log_command().
+// host_time(), host_tables(), write_leases() and log_command().
 
 #include <array>
 #include <cstdint>
@@ -68,6 +68,17 @@ struct HostInterface {
 struct StoreAccess {
     LeaseStore& leases;
     Family family = Family::V4;  ///< of the service that was asked
+    /// Set for an answer that is too long to send at once. Each call gives its next piece, and an
+    /// empty one ends it.
+    std::function<std::string(LeaseStore&)> rest = nullptr;
+};
+
+/// The file that lease4-write or lease6-write asks for.
+struct LeaseFile {
+    std::string name;    ///< as the command gives it
+    std::string header;  ///< its first line
+    /// Gives more lines at each call, and an empty text after the last.
+    std::function<Result<std::string>()> next_lines;
 };
 
 class ControlledFrontend {
@@ -131,6 +142,8 @@ class ControlledFrontend {
     virtual bool use_store(std::function<void(LeaseStore&)> job) = 0;
     /// Those of the hosts databases, in their order. Of the thread of the store.
     virtual std::vector<HostTable*> host_tables() = 0;
+    /// Replaces the file as a whole, and returns its full name. Error: why nothing has changed.
+    virtual Result<std::string> write_leases(const LeaseFile& file) = 0;
     /// Into the log: what a command has changed, and for whom.
     virtual void log_command(const std::string& text) const = 0;
 };

@@ -2,7 +2,10 @@
 // Kea's commands and answers as values, and as the JSON that carries them:
 // {"command": …, "arguments": …, "service": […]} and {"result": …, "text": …, "arguments": …}.
 
+#include <functional>
+#include <memory>
 #include <nlohmann/json.hpp>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -22,11 +25,30 @@ enum class CommandResult : int {
     Conflict = 4,  ///< it cannot be applied to what is there
 };
 
+class LeaseStore;
+class LongList;
+
 struct CommandAnswer {
     CommandResult result = CommandResult::Done;
     std::string text;  ///< left out if empty
     Json arguments;    ///< left out if null
+    /// If set, it gives the answer, and the members above do not count.
+    std::shared_ptr<LongList> list = nullptr;
     bool operator==(const CommandAnswer&) const = default;
+};
+
+/// A list of leases or reservations that may be too long to hold in memory. It is read on the
+/// thread of the store while its answer is sent, and other commands run between two reads.
+class LongList {
+  public:
+    /// Takes an item. False: that is enough for now.
+    using Take = std::function<bool(Json item)>;
+
+    virtual ~LongList() = default;
+    /// Its key in the answer's arguments.
+    virtual std::string_view name() const = 0;
+    /// Hands over some more items. After the last it returns the answer, without the list.
+    virtual std::optional<CommandAnswer> read(LeaseStore& leases, const Take& take) = 0;
 };
 
 /// Something is wrong with the command, or with what it asks for.

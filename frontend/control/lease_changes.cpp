@@ -368,12 +368,6 @@ CommandAnswer reclaim(const Json& given, ControlledFrontend& frontend, StoreAcce
     return {CommandResult::Done, "Reclamation of expired leases is complete.", nullptr};
 }
 
-CommandAnswer refuse_write(const Json&, ControlledFrontend&) {
-    return failed(
-        "a frontend writes no lease file: 'leasehold-admin lease-dump -4 -o FILE', or -6, writes "
-        "the one that Kea would");
-}
-
 template <Family family>
 CommandAnswer refuse_dns_update(const Json& given, ControlledFrontend&) {
     Arguments arguments(given);
@@ -386,7 +380,6 @@ constexpr auto kAdds = "adds a lease";
 constexpr auto kUpdates = "replaces a lease";
 constexpr auto kDeletes = "deletes a lease, which is named as for a get";
 constexpr auto kWipes = "deletes the leases of `subnet-id`, or of all subnets";
-constexpr auto kWrites = "is refused: `leasehold-admin lease-dump` writes that file";
 constexpr auto kSendsAgain = "is refused: there are no DNS updates yet";
 
 constexpr CommandRow kLeaseChanges[] = {
@@ -403,8 +396,6 @@ constexpr CommandRow kLeaseChanges[] = {
      about_leases<bulk_apply, Family::V6>, Role::Operator},
     {"leases-reclaim", "marks leases that have ended, as frontends do every 10 s", reclaim,
      Role::Operator},
-    {"lease4-write", kWrites, refuse_write},
-    {"lease6-write", kWrites, refuse_write},
     {"lease4-resend-ddns", kSendsAgain, refuse_dns_update<Family::V4>},
     {"lease6-resend-ddns", kSendsAgain, refuse_dns_update<Family::V6>},
 };

@@ -1,4 +1,4 @@
-// lease4-get, lease4-get-all, lease4-get-page, lease4-get-by-…, and those of DHCPv6.
+// lease4-get, lease4-get-all, lease4-get-page, lease4-get-by-…, lease4-write, and those of DHCPv6.
 #include "control/lease_search.h"
 
 #include <algorithm>
@@ -6,14 +6,13 @@
 
 #include "config/document/section.h"
 #include "control/host_json.h"
+#include "store/kea_csv_line.h"
 
 namespace leasehold {
 namespace {
 
 /// Rows that are read at once.
 constexpr std::size_t kPageMax = 1000;
-/// Octets of leases in an answer. As values they take some five times as much for a moment.
-constexpr std::size_t kLeasesSizeMax = 8U << 20U;
 
 constexpr std::string_view kStates[] = {"default", "declined", "expired-reclaimed", "released",
                                         "registered"};
@@ -51,30 +50,47 @@ LeaseKey identifier_in(Arguments& arguments, Family family) {
     return key_in(arguments, "identifier", LeaseKey::By::HwAddress);
 }
 
-/// Leases as an answer. `wanted`: a condition that the store does not know; `about`: ends the text.
-CommandAnswer list_leases(const LeaseCommand& command, LeaseWalk walk,
-                          const std::function<bool(const Lease&)>& wanted = {},
-                          const std::string& about = "") {
-    walk.kinds = kinds_of(command.config.family);
-    Json leases = Json::array();
-    std::size_t size = 0;
-    const auto read = for_each_lease(command.leases, walk, [&](const Lease& lease) {
-        if (wanted && !wanted(lease)) return true;
-        leases.push_back(lease_to_json(lease));
-        size += to_text(leases.back()).size();
-        return size <= kLeasesSizeMax && leases.size() < walk.from.limit;
-    });
-    if (!read) return failed(read.error().message);
-    if (size > kLeasesSizeMax) {
-        return failed("an answer holds no more than " + std::to_string(leases.size() - 1) +
-                      " of these leases: ask for fewer at once, by " +
-                      numbered("lease", command.config.family) + "-get-page");
+struct LeaseListing {
+    LeaseWalk walk;
+    std::function<bool(const Lease&)> wanted = {};  ///< a condition that the store does not know
+    std::string about = {};                         ///< ends the answer's text
+    bool is_page = false;                           ///< the answer has a "count"
+};
+
+class LeaseList final : public LongList {
+  public:
+    LeaseList(Family family, LeaseListing listing) : family_(family), listing_(std::move(listing)) {
+        listing_.walk.kinds = kinds_of(family);
     }
-    const std::size_t count = leases.size();
-    return {count == 0 ? CommandResult::Empty : CommandResult::Done,
-            std::to_string(count) + numbered(" IPv", command.config.family) + " lease(s) found" +
-                about + ".",
-            {{"leases", std::move(leases)}}};
+
+    std::string_view name() const override { return "leases"; }
+
+    std::optional<CommandAnswer> read(LeaseStore& leases, const Take& take) override {
+        Cursor& from = listing_.walk.from;
+        bool pauses = false;
+        const auto walked = for_each_lease(leases, listing_.walk, [&](const Lease& lease) {
+            if (listing_.wanted && !listing_.wanted(lease)) return true;
+            from.after = lease.address;
+            pauses = !take(lease_to_json(lease));
+            return ++count_ < from.limit && !pauses;
+        });
+        if (!walked) return failed(walked.error().message);
+        if (pauses && count_ < from.limit) return std::nullopt;
+        return CommandAnswer{count_ == 0 ? CommandResult::Empty : CommandResult::Done,
+                             std::to_string(count_) + numbered(" IPv", family_) +
+                                 " lease(s) found" + listing_.about + ".",
+                             listing_.is_page ? Json{{"count", count_}} : Json()};
+    }
+
+  private:
+    Family family_;
+    LeaseListing listing_;
+    std::size_t count_ = 0;
+};
+
+CommandAnswer list_leases(const LeaseCommand& command, LeaseListing listing) {
+    return {CommandResult::Done, "", nullptr,
+            std::make_shared<LeaseList>(command.config.family, std::move(listing))};
 }
 
 CommandAnswer get(const LeaseCommand& command) {
@@ -101,10 +117,10 @@ CommandAnswer get_all(const LeaseCommand& command) {
     if (arguments.wrong()) return *arguments.wrong();
     LeaseWalk walk;
     if (subnets.size() == 1) walk.filter.subnet_id = subnets[0].get<std::uint32_t>();
-    return list_leases(command, walk,
-                       [wanted = subnets.get<std::set<std::uint64_t>>()](const Lease& lease) {
-                           return wanted.contains(lease.subnet_id);
-                       });
+    const auto is_wanted = [ids = subnets.get<std::set<std::uint64_t>>()](const Lease& lease) {
+        return ids.contains(lease.subnet_id);
+    };
+    return list_leases(command, {walk, is_wanted});
 }
 
 CommandAnswer get_page(const LeaseCommand& command) {
@@ -116,11 +132,7 @@ CommandAnswer get_page(const LeaseCommand& command) {
     walk.from.limit = arguments.number("limit");
     if (walk.from.limit == 0) arguments.complain("'limit' parameter must not be 0.");
     if (arguments.wrong()) return *arguments.wrong();
-    CommandAnswer answer = list_leases(command, walk);
-    if (!answer.arguments.is_null()) {
-        answer.arguments["count"] = answer.arguments["leases"].size();
-    }
-    return answer;
+    return list_leases(command, {.walk = walk, .is_page = true});
 }
 
 template <LeaseKey::By by>
@@ -141,7 +153,7 @@ CommandAnswer get_by(const LeaseCommand& command) {
         if (by == LeaseKey::By::ClientId) client_key(arguments, argument, family);  // its length
     }
     if (arguments.wrong()) return *arguments.wrong();
-    return list_leases(command, walk);
+    return list_leases(command, {walk});
 }
 
 CommandAnswer get_by_state(const LeaseCommand& command) {
@@ -167,7 +179,34 @@ CommandAnswer get_by_state(const LeaseCommand& command) {
         walk.filter.subnet_id = subnet;
         about += " in subnet " + std::to_string(subnet);
     }
-    return list_leases(command, walk, {}, about);
+    return list_leases(command, {.walk = walk, .about = about});
+}
+
+/// Writes the columns of Kea 3: those of lease-dump, and the pool.
+template <Family family>
+CommandAnswer write_lease_file(const Json& given, ControlledFrontend& frontend,
+                               StoreAccess& access) {
+    if (frontend.configs().of(family) == nullptr) return not_served(family);
+    Arguments arguments(given);
+    const std::string name = arguments.text("filename");
+    if (arguments.wrong()) return *arguments.wrong();
+    LeaseWalk walk{kinds_of(family)};
+    const auto next_lines = [&]() -> Result<std::string> {
+        std::string lines;
+        std::size_t count = 0;
+        const auto walked = for_each_lease(access.leases, walk, [&](const Lease& lease) {
+            walk.from.after = lease.address;
+            lines += kea_csv_line(lease) + ',' + std::to_string(lease.pool_id) + '\n';
+            return ++count < kPageMax;
+        });
+        if (!walked) return tl::unexpected(walked.error());
+        return lines;
+    };
+    const std::string header(kea_csv_header(family == Family::V4 ? KeaFamily::V4 : KeaFamily::V6));
+    const auto path = frontend.write_leases({name, header + ",pool_id", next_lines});
+    if (!path) return failed(path.error().message);
+    return {CommandResult::Done, numbered("IPv", family) + " lease database into '" + *path + "'.",
+            nullptr};
 }
 
 /// A device may have several leases, such as one from booting by PXE. People mean the one in use.
@@ -182,6 +221,7 @@ constexpr auto kGetsPage =
 constexpr auto kGetsByDevice = "lists the leases of a hardware address";
 constexpr auto kGetsByName = "lists the leases with a host name";
 constexpr auto kGetsByState = "lists the leases in a state";
+constexpr auto kWritesFile = "writes all leases to `filename`, as a lease file of Kea";
 
 constexpr CommandRow kLeaseSearches[] = {
     // tidy: table
@@ -205,6 +245,8 @@ constexpr CommandRow kLeaseSearches[] = {
      about_leases<get_by<LeaseKey::By::Hostname>, Family::V6>},
     {"lease4-get-by-state", kGetsByState, about_leases<get_by_state, Family::V4>},
     {"lease6-get-by-state", kGetsByState, about_leases<get_by_state, Family::V6>},
+    {"lease4-write", kWritesFile, write_lease_file<Family::V4>, Role::Admin},
+    {"lease6-write", kWritesFile, write_lease_file<Family::V6>, Role::Admin},
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "config/document/section.h"
 #include "config/document/text.h"
+#include "control/answer_writer.h"
 #include "control/command_table.h"
 #include "control/json_scan.h"
 
@@ -92,8 +93,10 @@ std::optional<std::string> answer_services(Command command, const Caller& caller
     for (std::string& service : services) service = std::string(trimmed(service));
     command.is_for_agent = services.empty();
     if (services.empty()) services.emplace_back();
-    std::string done, list;
+    std::string done;
+    AnswerWriter list(caller.role);
     for (auto at = services.begin(); at != services.end(); ++at) {
+        list.add_text(at == services.begin() ? "[" : ",");
         std::string answer;
         if (!at->empty() && std::ranges::find(own, *at) == own.end()) {
             std::string expected;
@@ -111,13 +114,18 @@ std::optional<std::string> answer_services(Command command, const Caller& caller
                 if (access != nullptr) access->family = family_of(command, frontend);
                 auto told = run_command(command, caller, frontend, access);
                 if (!told) return std::nullopt;
+                if (told->list != nullptr) {
+                    list.add(std::move(*told));
+                    continue;
+                }
                 done = to_text(to_json(std::move(*told)));
             }
             answer = done;
         }
-        list += (list.empty() ? "[" : ",") + answer;
+        list.add_text(std::move(answer));
     }
-    return list + "]";
+    list.add_text("]");
+    return std::move(list).finish(access);
 }
 
 }  // namespace
@@ -135,7 +143,10 @@ std::optional<std::string> answer_unix(std::string_view request, const Caller& c
     if (access != nullptr) access->family = family_of(*command, frontend);
     auto answer = run_command(*command, caller, frontend, access);
     if (!answer) return std::nullopt;
-    return to_text(to_json(std::move(*answer))) + "\n";
+    AnswerWriter writer(caller.role);
+    writer.add(std::move(*answer));
+    writer.add_text("\n");
+    return std::move(writer).finish(access);
 }
 
 std::optional<HttpAnswer> answer_http(std::string_view body, const Caller& caller,

@@ -14,9 +14,11 @@
 namespace leasehold {
 namespace {
 
-/// What an answer holds; more come page by page.
+/// The most in a page, or in the answer to a search.
 constexpr std::size_t kHostsMax = 10'000;
 
+/// Read at once for a list of all. Each may be large.
+constexpr std::size_t kHostsAtOnce = 250;
 /// Kea's limit, unless there are more databases.
 constexpr std::size_t kSourceIndexMax = 10;
 /// Kea's words. It has no result code for this, so programs look for them in the text.
@@ -25,8 +27,9 @@ constexpr auto kDuplicate = "Database duplicate entry error: ";
 struct HostCommand {
     const Json& arguments;
     const Config& config;
-    std::vector<HostTable*> tables;  ///< of all hosts databases
-    HostTable* table;                ///< the first that takes writes; nullptr: none does
+    std::shared_ptr<const Config> kept;  ///< the same, for an answer that outlasts the command
+    std::vector<HostTable*> tables;      ///< of all hosts databases
+    HostTable* table;                    ///< the first that takes writes; nullptr: none does
 };
 
 /// The function of a row.
@@ -38,7 +41,8 @@ CommandAnswer about_hosts(const Json& arguments, ControlledFrontend& frontend,
     const bool of_other = !config->asks_hosts_databases && !config->hosts_databases.empty();
     const auto tables = of_other ? std::vector<HostTable*>() : frontend.host_tables();
     const auto writable = std::ranges::find(tables, false, &HostTable::readonly);
-    return command({arguments, *config, tables, writable == tables.end() ? nullptr : *writable});
+    return command(
+        {arguments, *config, config, tables, writable == tables.end() ? nullptr : *writable});
 }
 
 /// Where it is looked: Kea's operation-target.
@@ -88,7 +92,7 @@ bool stands_in_file(const HostCommand& command, const HostSearch& search) {
 }
 
 /// Adds what a database has.
-void add_stored(const HostCommand& command, const std::vector<HostRows>& stored,
+void add_stored(const Config& config, const std::vector<HostRows>& stored,
                 std::vector<Json>& hosts) {
     // A column of JSON takes up to 16 times its size as values.
     std::size_t size = 0;
@@ -101,9 +105,9 @@ void add_stored(const HostCommand& command, const std::vector<HostRows>& stored,
     std::vector<Json> found;
     found.reserve(stored.size());
     for (const HostRows& rows : stored) {
-        found.push_back(host_to_json(rows, command.config.family));
+        found.push_back(host_to_json(rows, config.family));
     }
-    complete_hosts(found, command.config);
+    complete_hosts(found, config);
     std::ranges::move(found, std::back_inserter(hosts));
 }
 
@@ -116,16 +120,20 @@ Result<std::vector<Json>> find_hosts(const HostCommand& command, const HostSearc
     for (HostTable* table : command.tables) {
         const auto stored = table->find(command.config.family, search);
         if (!stored) return tl::unexpected(stored.error());
-        add_stored(command, *stored, hosts);
+        add_stored(command.config, *stored, hosts);
     }
     return hosts;
 }
 
+CommandAnswer hosts_found(std::size_t count, Family family) {
+    return {count == 0 ? CommandResult::Empty : CommandResult::Done,
+            std::to_string(count) + numbered(" IPv", family) + " host(s) found.", nullptr};
+}
+
 CommandAnswer list_hosts(const HostCommand& command, std::vector<Json> hosts) {
-    return {
-        hosts.empty() ? CommandResult::Empty : CommandResult::Done,
-        std::to_string(hosts.size()) + numbered(" IPv", command.config.family) + " host(s) found.",
-        {{"hosts", std::move(hosts)}}};
+    CommandAnswer answer = hosts_found(hosts.size(), command.config.family);
+    answer.arguments["hosts"] = std::move(hosts);
+    return answer;
 }
 
 /// Asked only if nothing was found: a database may still have reservations of a former subnet.
@@ -159,11 +167,68 @@ CommandAnswer get_host(const HostCommand& command) {
     return {CommandResult::Done, "Host found.", hosts->front()};
 }
 
+/// A walk through the reservations of the file, and then through those of each database.
+struct HostWalk {
+    std::shared_ptr<const Config> config;
+    std::vector<HostTable*> tables;
+    HostSearch search;
+    Target target;
+    std::uint32_t source = 0;  ///< 0 is the file, 1 the first database
+    /// In the file, the number of reservations before the next page; else HostPage::next.
+    std::uint64_t from = 0;
+
+    /// Empty after the last.
+    Result<std::vector<Json>> next_page() {
+        std::vector<Json> page;
+        if (source == 0 && target.file) {
+            page = hosts_of_file(*config, search, from);
+            complete_hosts(page, *config);
+            from = page.empty() ? 0 : from + page.size();
+        }
+        if (page.empty()) source = std::max(source, 1U);
+        while (page.empty() && target.database && source <= tables.size()) {
+            const auto stored = tables[source - 1]->page(config->family, search, from);
+            if (!stored) return tl::unexpected(stored.error());
+            add_stored(*config, stored->hosts, page);
+            from = stored->next;
+            if (page.empty()) ++source;
+        }
+        return page;
+    }
+};
+
+class HostList final : public LongList {
+  public:
+    explicit HostList(HostWalk walk) : walk_(std::move(walk)) {}
+
+    std::string_view name() const override { return "hosts"; }
+
+    std::optional<CommandAnswer> read(LeaseStore&, const Take& take) override {
+        const Config& config = *walk_.config;
+        auto page = walk_.next_page();
+        if (!page) return failed(page.error().message);
+        for (Json& host : *page) take(std::move(host));
+        count_ += page->size();
+        if (!page->empty()) return std::nullopt;
+        if (count_ == 0 && names_unknown_subnet(walk_.search, config)) {
+            return failed(no_subnet(*walk_.search.subnet_id, config.family));
+        }
+        return hosts_found(count_, config.family);
+    }
+
+  private:
+    HostWalk walk_;
+    std::size_t count_ = 0;
+};
+
 CommandAnswer get_all_hosts(const HostCommand& command) {
     Arguments arguments(command.arguments);
     HostSearch search;
     search.subnet_id = arguments.number("subnet-id");
-    return search_hosts(command, arguments, search);
+    search.limit = kHostsAtOnce;
+    HostWalk walk{command.kept, command.tables, search, target_in(arguments)};
+    if (arguments.wrong()) return *arguments.wrong();
+    return {CommandResult::Done, "", nullptr, std::make_shared<HostList>(std::move(walk))};
 }
 
 CommandAnswer get_hosts_by_hostname(const HostCommand& command) {
@@ -191,14 +256,12 @@ CommandAnswer get_hosts_by_address(const HostCommand& command) {
     return search_hosts(command, arguments, search);
 }
 
-/// Source 0 is the file, 1 the first database. In the file `from` counts the reservations before
-/// this page; in a database it is HostPage::next.
 CommandAnswer get_host_page(const HostCommand& command) {
     Arguments arguments(command.arguments);
     HostSearch search;
     search.limit = std::min<std::size_t>(arguments.number("limit"), kHostsMax);
-    std::uint64_t from = arguments.long_number("from");
-    std::uint32_t source = arguments.number("source-index", 0);
+    const std::uint64_t from = arguments.long_number("from");
+    const std::uint32_t source = arguments.number("source-index", 0);
     if (arguments.has("subnet-id")) search.subnet_id = arguments.number("subnet-id");
     const Target target = target_in(arguments);
     if (search.limit == 0) arguments.complain("'limit' parameter must not be 0.");
@@ -207,29 +270,17 @@ CommandAnswer get_host_page(const HostCommand& command) {
                            ": send the 'next' of the page before");
     }
     if (arguments.wrong()) return *arguments.wrong();
-    const bool is_first = source == 0 && from == 0;
-    std::vector<Json> page;
-    if (source == 0 && target.file) {
-        page = hosts_of_file(command.config, search, from);
-        complete_hosts(page, command.config);
-        from = page.empty() ? 0 : from + page.size();
-    }
-    if (page.empty()) source = std::max(source, 1U);
-    while (page.empty() && target.database && source <= command.tables.size()) {
-        const auto stored = command.tables[source - 1]->page(command.config.family, search, from);
-        if (!stored) return failed(stored.error().message);
-        add_stored(command, stored->hosts, page);
-        from = stored->next;
-        if (page.empty()) ++source;
-    }
-    if (is_first && page.empty() && names_unknown_subnet(search, command.config)) {
+    HostWalk walk{command.kept, command.tables, search, target, source, from};
+    auto page = walk.next_page();
+    if (!page) return failed(page.error().message);
+    const std::size_t count = page->size();
+    if (count == 0 && source == 0 && from == 0 && names_unknown_subnet(search, command.config)) {
         return failed(no_subnet(*search.subnet_id, command.config.family));
     }
-    const std::size_t count = page.size();
-    CommandAnswer answer = list_hosts(command, std::move(page));
+    CommandAnswer answer = list_hosts(command, std::move(*page));
     answer.arguments["count"] = count;
     if (count > 0) {
-        answer.arguments["next"] = {{"source-index", source}, {"from", from}};
+        answer.arguments["next"] = {{"source-index", walk.source}, {"from", walk.from}};
     }
     return answer;
 }

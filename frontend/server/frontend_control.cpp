@@ -9,6 +9,7 @@
 #include "control/command_table.h"
 #include "server/file_guard.h"
 #include "server/host_facts.h"
+#include "server/control/lease_file_writer.h"
 #include "server/reload.h"
 #include "server/runtime/clock.h"
 #include "server/runtime/config_file.h"
@@ -257,6 +258,10 @@ std::vector<HostTable*> FrontendControl::host_tables() {
     std::vector<HostTable*> tables;
     for (HostTable& table : host_tables_) tables.push_back(&table);
     return tables;
+}
+
+Result<std::string> FrontendControl::write_leases(const LeaseFile& file) {
+    return replace_lease_file(file, *configs_().main(), environment);
 }
 
 void FrontendControl::log_command(const std::string& text) const {

@@ -98,6 +98,7 @@ class FrontendControl : private ControlledFrontend {
     bool comes_true(const std::function<bool(const ClusterStatus&)>& holds) override;
     bool use_store(StoreDesk::Job job) override { return desk_.post(std::move(job)); }
     std::vector<HostTable*> host_tables() override;
+    Result<std::string> write_leases(const LeaseFile& file) override;
     void log_command(const std::string& text) const override;
 
     const ProgramVersion version_;

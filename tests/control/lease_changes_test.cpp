@@ -15,6 +15,7 @@ class ContestedStore : public LeaseStore {
     explicit ContestedStore(LeaseStore& store) : store_(store) {}
 
     std::function<void()> before_commit;
+    bool is_lost = false;
 
     Result<std::vector<Facts>> look_up(std::span<const Question> questions) override {
         return store_.look_up(questions);
@@ -24,6 +25,7 @@ class ContestedStore : public LeaseStore {
         return store_.commit(batch);
     }
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override {
+        if (is_lost) return fail("the database is gone");
         return store_.list(filter, cursor);
     }
     Result<Changes> changed_since(const Mark& mark) override { return store_.changed_since(mark); }
@@ -164,19 +166,29 @@ TEST(LeaseCommands, DeleteNobodyElsesLease) {
     EXPECT_EQ(desk.ask("lease4-get", {{"ip-address", "10.0.0.1"}})["result"], 0);
 }
 
-TEST(LeaseCommands, RefuseAnAnswerThatIsTooLong) {
+TEST(LeaseCommands, GiveALongAnswerInPieces) {
     Desk desk;
-    const std::string context = R"({"x": ")" + std::string(60'000, 'x') + "\"}";
-    for (std::uint8_t client = 1; client <= 150; ++client)
+    const std::string context =
+        R"({"password": "geheim", "x": ")" + std::string(60'000, 'x') + "\"}";
+    for (std::uint8_t client = 1; client <= 170; ++client)
         desk.lease(kTen + client, client, context);
-    const Json answer = desk.ask("lease4-get-all", nullptr);
-    EXPECT_EQ(answer["result"], 1);
-    EXPECT_EQ(answer["text"],
-              "an answer holds no more than 139 of these leases: ask for fewer at once, by "
-              "lease4-get-page");
-    EXPECT_EQ(
-        desk.ask("lease4-get-page", {{"from", "start"}, {"limit", 100}})["arguments"]["count"],
-        100);
+    const auto whole = [&](bool loses_database) {
+        StoreAccess access{desk.store};
+        std::string text = *answer_unix(R"({"command": "lease4-get-all"})", {"ops", Role::ReadOnly},
+                                        desk.frontend, &access);
+        desk.store.is_lost = loses_database;
+        for (std::string piece; !(piece = access.rest(desk.store)).empty(); text += piece) {
+            EXPECT_LT(piece.size(), 2U << 20U);
+        }
+        EXPECT_EQ(text.find("geheim"), std::string::npos);
+        return Json::parse(text);
+    };
+    const Json all = whole(false), cut = whole(true);
+    EXPECT_EQ(all["text"], "170 IPv4 lease(s) found.");
+    EXPECT_EQ(all["arguments"]["leases"].size(), 170U);
+    EXPECT_EQ(cut["result"], 1);
+    EXPECT_EQ(cut["text"], "the database is gone");
+    EXPECT_FALSE(desk.ask("lease4-get-all", nullptr).contains("arguments"));
 }
 
 TEST(LeaseCommands, WalkThroughMoreThanAPage) {

@@ -114,8 +114,8 @@ Shown all_shown() {
 }
 
 // What cannot be shown of a command.
-const Names kRefused = {"config-backend-pull", "lease4-resend-ddns", "lease4-write",
-                        "lease6-resend-ddns",  "lease6-write",       "subnet4o6-select-test"};
+const Names kRefused = {"config-backend-pull", "lease4-resend-ddns", "lease6-resend-ddns",
+                        "subnet4o6-select-test"};
 const Names kWithoutArguments = {"build-report",
                                  "class-list",
                                  "cluster-status",
@@ -142,7 +142,9 @@ const Names kSeeksNothing = {"config-set",
                              "dhcp-enable",
                              "ha-sync",
                              "lease4-add",
+                             "lease4-write",
                              "lease6-add",
+                             "lease6-write",
                              "leases-reclaim",
                              "reservation-add",
                              "shutdown",

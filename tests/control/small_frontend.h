@@ -125,6 +125,9 @@ class SmallFrontend : public ControlledFrontend {
         for (HostTable& table : hosts) tables.push_back(&table);
         return tables;
     }
+    Result<std::string> write_leases(const LeaseFile& wanted) override {
+        return wanted.next_lines().map([&](const std::string&) { return "/data/" + wanted.name; });
+    }
     void log_command(const std::string& text) const override { logged.push_back(text); }
     /// A pair of Kea's, of which this frontend is the primary "a".
     void join_pair() {

@@ -1,14 +1,17 @@
-"""Input just past each documented limit is refused quickly, in little memory, by a message that names the limit.
+"""Input just past each documented limit is refused quickly, in little memory, by a message that names the limit. Large
+tasks within the limits succeed.
 
 A new limit is a row of REQUESTS or of FILES. All programs run with `ulimit -v 1000000`. The second that a refusal may
 take is processor time, so that a busy machine does not fail the test."""
 import contextlib
 import ctypes
+import http.client
 import json
 import os
 import re
 import resource
 import socket
+import sqlite3
 import subprocess
 import tempfile
 from typing import Any, Callable, Iterator, NamedTuple
@@ -17,7 +20,7 @@ from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect
 from lab.process import LabError
-from lab.programs import LEASEHOLD
+from lab.programs import LEASEHOLD, LEASEHOLD_ADMIN
 
 KIB, MIB = 1 << 10, 1 << 20
 LITTLE_MEMORY = ["prlimit", f"--as={1_000_000 * KIB}", "--core=0"]
@@ -103,7 +106,7 @@ def including(*names: str) -> str:
 
 FILES = [
     File("size", lambda: {"main": "{}".ljust(64 * MIB + 1)}, "larger than 64 MiB"),
-    File("size with includes", lambda: {"main": including(*["part"] * 64), "part": " " * MIB}, "larger than 64 MiB"),
+    File("size with includes", lambda: {"main": including(*["part"] * 64), "part": "1" * MIB}, "larger than 64 MiB"),
     File("depth of JSON", lambda: {"main": "[" * 65 + "]" * 65}, "more than 64 brackets"),
     File("depth of YAML", lambda: {"main": "- " * 65 + "a"}, "more than 64 levels"),
     File("depth by an alias", lambda: aliases("[" * 61 + "]" * 61, 1), "more than 64 levels"),
@@ -129,7 +132,7 @@ def controlled(database: str) -> Iterator[tuple[Any, str]]:
             "control-sockets": [{"socket-type": "unix", "socket-name": path}, {"socket-type": "http", "socket-port": PORT},
                                 {"socket-type": "http", "socket-port": READERS_PORT, "role": "read-only"}]}
         frontend = lab.frontend(settings)
-        frontend.prefix = LITTLE_MEMORY
+        frontend.prefix = ["env", f"KEA_DHCP_DATA_DIR={lab.directory}", *LITTLE_MEMORY]
         frontend.start()
         with open("/proc/self/ns/net", "rb") as own, open(frontend.host.path, "rb") as its:
             join(its.fileno())
@@ -244,3 +247,108 @@ def test_healthz_answers_while_a_command_hangs(database: str) -> None:
             expect(heard.endswith("\r\n\r\nok\n"), f"/healthz: {heard!r}")
             pipe.write(text)
         expect('"result":0' in hear(reload), "the reload fails")
+
+
+def ask(path: str, name: str, arguments: Any = None) -> Any:
+    return json.loads(exchange(path, command(name, arguments)))
+
+
+def database_file(frontend: Any) -> str:
+    with open(frontend.file, encoding="utf-8") as file:
+        return str(json.load(file)["Dhcp4"]["lease-database"]["name"])
+
+
+def long_lists(database: str, count: int, context_size: int) -> None:
+    """So many leases, and as many reservations but at least 10,001. Each list is longer than 8 MiB."""
+    with controlled(database) as (frontend, path):
+        folder, hosts = os.path.dirname(path), max(count, 10_001)
+        with open(os.path.join(folder, "in.csv"), "w", encoding="ascii") as file:
+            file.write("address,hwaddr,client_id,valid_lifetime,expire,subnet_id,fqdn_fwd,fqdn_rev,hostname,state,user_context\n")
+            for number in range(count):
+                octets = number.to_bytes(3, "big")
+                file.write(f"10.{'.'.join(map(str, octets))},02:00:00:{octets.hex(':')},,3600,4000000000,1,0,0,,0,"
+                           f"{json.dumps(context(context_size))}\n")
+        subprocess.run([LEASEHOLD_ADMIN, "lease-upload", "sqlite", "-4", "-n", database_file(frontend), "-i", file.name],
+                       check=True, timeout=10 * PATIENCE, capture_output=True)
+        with contextlib.closing(sqlite3.connect(database_file(frontend), timeout=PATIENCE)) as tables, tables:
+            tables.executemany("INSERT INTO reservation (subnet_id, identifier_type, identifier, user_context)"
+                               " VALUES (1, 'hw-address', ?, ?)",
+                               ((number.to_bytes(6, "big").hex(":"), json.dumps(context(800))) for number in range(hosts)))
+        web = http.client.HTTPConnection("127.0.0.1", PORT, timeout=PATIENCE)
+        answers = [ask(path, "lease4-get-all")]
+        for request in (command("lease4-get-all"), command("reservation-get-all", {"subnet-id": 1})):
+            web.request("POST", "/", request)
+            response = web.getresponse()
+            answers += json.load(response)
+            expect(response.chunked and not response.will_close, f"not in chunks: {response.headers} {str(answers[-1])[:200]}")
+        old = exchange(PORT, post(command("lease4-get-all")).replace(b"HTTP/1.1", b"HTTP/1.0"))
+        expect(len({one["hw-address"] for one in answers.pop()["arguments"]["hosts"]}) == hosts, "reservations are missing")
+        for answer in answers + json.loads(old.partition("\r\n\r\n")[2]):
+            expect(answer["text"] == f"{count} IPv4 lease(s) found.", answer["text"])
+            addresses = [one["ip-address"] for one in answer["arguments"]["leases"]]
+            expect(len(addresses) == len(set(addresses)) == count, f"{len(addresses)} leases")
+        expect(ask(path, "lease4-write", {"filename": "out.csv"})["result"] == 0, "lease4-write fails")
+        with open(os.path.join(folder, "out.csv"), encoding="ascii") as file:
+            expect(sum(1 for _ in file) == 1 + count, "the file lacks leases")
+        with open(f"/proc/{frontend.process.pid}/status", encoding="ascii") as status:
+            peak = next(int(line.split()[1]) for line in status if line.startswith("VmHWM")) // KIB
+        print(f"{peak} MiB of memory")
+        expect(peak < 150, f"the answers took {peak} MiB")
+
+
+@case("sqlite")
+def test_long_lists_are_sent_in_pieces(database: str) -> None:
+    long_lists(database, 2500, context_size=4000)
+
+
+@case("sqlite", seconds=900, suite="soak")
+def test_half_a_million_leases_are_listed_in_little_memory(database: str) -> None:
+    long_lists(database, 500_000, context_size=10)
+
+
+@case("sqlite")
+def test_lease4_write_replaces_only_a_lease_file_in_the_data_folder(database: str) -> None:
+    with controlled(database) as (frontend, path):
+        folder, leases = os.path.dirname(path), database_file(frontend)
+        lease = {"ip-address": "192.0.2.9", "hw-address": "02:00:00:00:00:01", "hostname": "=1+1"}
+        expect(ask(path, "lease4-write", {"filename": "leases4.csv"})["result"] == 0, "no file is written")
+        expect(ask(path, "lease4-add", lease)["result"] == 0, "lease4-add fails")
+        written = os.path.join(folder, "leases4.csv")
+        expect(ask(path, "lease4-write", {"filename": written})["result"] == 0, "the file is not replaced")
+        with open(written, encoding="ascii") as file:
+            text = file.read()
+        line = r"192.0.2.9,02:00:00:00:00:01,,3600,\d+,1,0,0,&#x3d1\+1,0,,0"
+        expect(re.fullmatch(f"address,hwaddr,.*,pool_id\n{line}\n", text), text)
+        os.mkdir(os.path.join(folder, "inner"))
+        os.symlink(written, os.path.join(folder, "link"))
+        os.link(leases, os.path.join(folder, "second-name"))
+        with open(os.path.join(folder, "leases6.csv"), "w", encoding="ascii") as file:
+            file.write("address,duid,valid_lifetime\n")
+        before = sorted(os.listdir(folder))
+        for name, says in ((leases, "database"), (leases + "-wal", "database"), (leases + "-journal", "database"),
+                           ("second-name", "database"), (frontend.file, "no lease file"), ("leases6.csv", "no lease file"),
+                           ("link", "no lease file"), ("socket", "no lease file"), ("inner", "no lease file"),
+                           (f"{folder}/inner/a.csv", "must be in"), ("inner/../a.csv", "must be in"), ("..", "name of a file")):
+            answer = ask(path, "lease4-write", {"filename": name})
+            expect(answer["result"] == 1 and says in answer["text"], f"{name}: {answer}")
+        expect(sorted(os.listdir(folder)) == before, "a refused command has left a file")
+
+
+@case("sqlite")
+def test_config_set_takes_what_config_get_shows_of_10000_subnets(database: str) -> None:
+    with controlled(database) as (frontend, path):
+        settings = ask(path, "config-get")["arguments"]
+        settings["Dhcp4"]["subnet4"] = [
+            {"id": number + 1, "subnet": f"{net}.0/24", "pools": [{"pool": f"{net}.10 - {net}.200"}],
+             "option-data": [{"name": "routers", "data": f"{net}.1"}, {"name": "domain-name-servers", "data": f"{net}.2"},
+                             {"name": "ntp-servers", "data": f"{net}.3"}, {"name": "log-servers", "data": f"{net}.4"}]}
+            for number, net in ((number, f"10.{number >> 8}.{number & 255}") for number in range(10_000))]
+        frontend.stop()
+        del settings["hash"], frontend.prefix[-len(LITTLE_MEMORY):]
+        frontend.configure(settings)
+        frontend.start()
+        shown = ask(path, "config-get")["arguments"]
+        request = command("config-set", shown)
+        expect(len(request) > 8 * MIB, f"only {len(request)} octets")
+        answer = json.loads(exchange(PORT, post(request)).partition("\r\n\r\n")[2])
+        expect(answer[0]["result"] == 0 and answer[0]["arguments"]["hash"] == shown["hash"], f"{answer}")

@@ -10,12 +10,6 @@
 namespace leasehold {
 namespace {
 
-constexpr std::string_view kHeader4 =
-    "address,hwaddr,client_id,valid_lifetime,expire,subnet_id,fqdn_fwd,fqdn_rev,hostname,state,"
-    "user_context";
-constexpr std::string_view kHeader6 =
-    "address,duid,valid_lifetime,expire,subnet_id,pref_lifetime,lease_type,iaid,prefix_len,"
-    "fqdn_fwd,fqdn_rev,hostname,hwaddr,state,user_context,hwtype,hwaddr_source";
 /// What the first version of either had already.
 constexpr std::array<std::string_view, 9> kOldest4 = {"address",        "hwaddr",   "client_id",
                                                       "valid_lifetime", "expire",   "subnet_id",
@@ -24,14 +18,8 @@ constexpr std::array<std::string_view, 12> kOldest6 = {
     "address",    "duid", "valid_lifetime", "expire",   "subnet_id", "pref_lifetime",
     "lease_type", "iaid", "prefix_len",     "fqdn_fwd", "fqdn_rev",  "hostname"};
 
-constexpr std::string_view kEscape = "&#x";
-constexpr char kDigits[] = "0123456789abcdef";
-/// Kea's DUID of a declined lease, which belongs to nobody; older ones write a single zero.
-constexpr std::string_view kNoDuid = "00:00:00";
 /// A second in the year 9999 is the last that people mean.
 constexpr std::int64_t kExpireMax = 253'402'300'799;
-
-constexpr std::string_view kSeparators = ",;\t";
 
 /// How many octets the value in quotes at the beginning has, quotes included; 0: it is none. Kea
 /// itself writes no quotes around a value, but its JSON is full of them.
@@ -44,30 +32,6 @@ std::size_t quoted_size(std::string_view line, char separator) {
     return 0;
 }
 
-/// Escapes in Kea's notation: separators and control characters anywhere, blanks and quotes at the
-/// ends, where readers strip them, and a first character that makes a spreadsheet run the value as
-/// a formula. Many spreadsheets split at semicolons, so a formula could also begin behind one.
-std::string escaped(std::string_view text) {
-    constexpr std::string_view kFormulaStarts = "=+-@";
-    std::string out;
-    for (std::size_t i = 0; i < text.size(); ++i) {
-        const char c = text[i];
-        const auto octet = static_cast<std::uint8_t>(c);
-        const bool taken_away = (c == ' ' || c == '"') && (i == 0 || i + 1 == text.size());
-        const bool starts_formula = i == 0 && kFormulaStarts.find(c) != kFormulaStarts.npos;
-        const bool separates = kSeparators.find(c) != kSeparators.npos;
-        if (separates || c == '&' || octet < 0x20 || octet == 0x7f || taken_away ||
-            starts_formula) {
-            out += kEscape;
-            out += kDigits[octet >> 4];
-            out += kDigits[octet & 15];
-        } else {
-            out += c;
-        }
-    }
-    return out;
-}
-
 int digit_of(char c) {
     if (c >= '0' && c <= '9') return c - '0';
     const char lower = static_cast<char>(c | 0x20);
@@ -78,12 +42,12 @@ int digit_of(char c) {
 std::string unescaped(std::string_view text) {
     std::string out;
     while (!text.empty()) {
-        if (text.starts_with(kEscape) && text.size() >= kEscape.size() + 2) {
-            const int high = digit_of(text[kEscape.size()]);
-            const int low = digit_of(text[kEscape.size() + 1]);
+        if (text.starts_with(kKeaCsvEscape) && text.size() >= kKeaCsvEscape.size() + 2) {
+            const int high = digit_of(text[kKeaCsvEscape.size()]);
+            const int low = digit_of(text[kKeaCsvEscape.size() + 1]);
             if (high >= 0 && low >= 0) {
                 out += static_cast<char>(high << 4 | low);
-                text.remove_prefix(kEscape.size() + 2);
+                text.remove_prefix(kKeaCsvEscape.size() + 2);
                 continue;
             }
         }
@@ -115,19 +79,6 @@ std::string with_plain_blanks(std::string_view text) {
 bool is_rounded(std::string_view value) {
     const bool begins = !value.empty() && value[0] >= '0' && value[0] <= '9';
     return begins && value.find_first_of("eE") != value.npos;
-}
-
-std::string seconds_text(const Lease& lease) {
-    // Kea does not look at it, but a lease that it reads again must look the same.
-    if (lease.valid_lifetime == kInfiniteLifetime || lease.expires_at == DatabaseTime::never())
-        return std::to_string(kInfiniteLifetime);
-    return std::to_string(lease.expires_at.us / 1'000'000);
-}
-
-std::string lifetime_text(const Lease& lease) {
-    if (lease.expires_at == DatabaseTime::never()) return std::to_string(kInfiniteLifetime);
-    // 0 would delete the lease.
-    return std::to_string(std::max(lease.valid_lifetime, 1U));
 }
 
 /// The values of a line by name; the first wrong one sticks.
@@ -246,31 +197,6 @@ void read_v6(Fields& in, Lease& lease) {
 
 }  // namespace
 
-std::string_view kea_csv_header(KeaFamily family) {
-    return family == KeaFamily::V4 ? kHeader4 : kHeader6;
-}
-
-std::string kea_csv_line(const Lease& lease) {
-    const auto flag = [](bool value) { return value ? ",1" : ",0"; };
-    const std::string names = flag(lease.fqdn_forward) + std::string(flag(lease.fqdn_reverse)) +
-                              ',' + escaped(lease.hostname);
-    const std::string state =
-        std::to_string(static_cast<unsigned>(lease.state)) + ',' + escaped(lease.user_context);
-    const std::string hwaddr = to_hex(lease.hwaddr, ':');
-    const std::string time =
-        lifetime_text(lease) + ',' + seconds_text(lease) + ',' + std::to_string(lease.subnet_id);
-    if (lease.kind == LeaseKind::V4)
-        return lease.address.text() + ',' + hwaddr + ',' + to_hex(lease.client_id, ':') + ',' +
-               time + names + ',' + state;
-    const std::string duid =
-        lease.client_id.empty() ? std::string(kNoDuid) : to_hex(lease.client_id, ':');
-    return lease.address.text() + ',' + duid + ',' + time + ',' +
-           std::to_string(lease.preferred_lifetime) +
-           (lease.kind == LeaseKind::Pd ? ",2," : ",0,") + std::to_string(lease.iaid) + ',' +
-           std::to_string(lease.prefix_length) + names + ',' + hwaddr + ',' + state +
-           (hwaddr.empty() ? ",," : ",1,0");
-}
-
 KeaCsvValues::KeaCsvValues(std::string_view line, char separator) {
     if (line.ends_with('\r')) line.remove_suffix(1);
     unquoted_.reserve(line.size());  // so that what points there stays good
@@ -301,7 +227,7 @@ bool KeaCsvValues::is_torn() const {
 Result<KeaCsvReader> KeaCsvReader::from_header(std::string_view line, SubnetPlan plan) {
     KeaCsvReader reader;
     reader.plan_ = std::move(plan);
-    const std::size_t separator = line.find_first_of(kSeparators);
+    const std::size_t separator = line.find_first_of(kKeaCsvSeparators);
     if (separator != line.npos) reader.separator_ = line[separator];
     const KeaCsvValues names(line, reader.separator_);
     for (const std::string_view name : names.all()) {

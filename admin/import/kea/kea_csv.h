@@ -18,18 +18,9 @@
 #include "admin/import/subnet_plan.h"
 #include "base/result.h"
 #include "domain/lease.h"
+#include "store/kea_csv_line.h"
 
 namespace leasehold {
-
-/// 4: kea-leases4.csv, 6: kea-leases6.csv.
-enum class KeaFamily : std::uint8_t { V4 = 4, V6 = 6 };
-
-/// The first line of a file that is written.
-std::string_view kea_csv_header(KeaFamily family);
-
-/// A line without its end. Left out, since 2.2 has no columns for them: pool_id, relay_id,
-/// remote_id, fractions of a second.
-std::string kea_csv_line(const Lease& lease);
 
 struct KeaCsvLine {
     Lease lease;

@@ -42,6 +42,7 @@ class ControlConnection::Errand {
     explicit Errand(ControlConnection& from)
         : connection_(from.weak_from_this()),
           ask_(from.ask_),
+          rest_(from.rest_),
           frontend_(from.terms_->frontend),
           loop_(from.timer_.get_executor()) {}
 
@@ -58,6 +59,19 @@ class ControlConnection::Errand {
         });
     }
 
+    /// On the thread of the store. An answer that has begun cannot be refused, so it is cut off.
+    void read_piece(LeaseStore& leases) const {
+        const auto rest = rest_.lock();
+        if (rest == nullptr) return;
+        const bool read = has_memory_for([&] {
+            hand_over([piece = (*rest)(leases)](ControlConnection& connection) mutable {
+                if (piece.empty()) connection.rest_ = nullptr;
+                connection.tell_more(std::move(piece));
+            });
+        });
+        if (!read) (void)has_memory_for([&] { hand_over(&ControlConnection::close); });
+    }
+
   private:
     /// False: the command needs the store.
     bool ask(StoreAccess* access) const {
@@ -65,7 +79,11 @@ class ControlConnection::Errand {
         if (command == nullptr) return true;
         auto told = (*command)(access);
         if (!told) return false;
-        hand_over([answer = std::move(*told)](ControlConnection& connection) mutable {
+        std::shared_ptr<const Rest> rest;
+        if (access != nullptr && access->rest)
+            rest = std::make_shared<Rest>(std::move(access->rest));
+        hand_over([answer = std::move(*told), rest](ControlConnection& connection) mutable {
+            connection.rest_ = std::move(rest);
             connection.tell(std::move(answer));
         });
         return true;
@@ -91,6 +109,7 @@ class ControlConnection::Errand {
 
     std::weak_ptr<ControlConnection> connection_;
     std::weak_ptr<const Ask> ask_;
+    std::weak_ptr<const Rest> rest_;
     ControlledFrontend& frontend_;
     boost::asio::steady_timer::executor_type loop_;
 };
@@ -101,6 +120,12 @@ void ControlConnection::answer(Ask ask) {
     // The timer keeps the connection alive meanwhile.
     end_after(kAnswerWaitMax);
     boost::asio::post(terms_->commands, [errand = Errand(*this)] { errand.begin(); });
+}
+
+void ControlConnection::fetch_more() {
+    end_after(kAnswerWaitMax);
+    const auto read = [errand = Errand(*this)](LeaseStore& leases) { errand.read_piece(leases); };
+    if (!terms_->frontend.use_store(read)) close();
 }
 
 }  // namespace leasehold

@@ -100,6 +100,18 @@ class ControlConnection : public std::enable_shared_from_this<ControlConnection>
     void answer(Ask ask);
     /// Sends it.
     virtual void tell(HttpAnswer answer) = 0;
+    /// Does the answer go on behind what tell() was given?
+    bool has_rest() const { return rest_ != nullptr; }
+    /// Has the thread of the store read the next piece, for tell_more(). Closes if it cannot.
+    void fetch_more();
+    /// Sends it. An empty one ends the answer.
+    virtual void tell_more(std::string piece) = 0;
+    /// Accounts for the answer's memory. False: there is no room, and the answer is given up.
+    bool hold_answer(std::size_t size) {
+        if (share_.hold(size)) return true;
+        rest_ = nullptr;
+        return false;
+    }
     /// Refuses the command for now, because too many wait or memory is short.
     virtual void turn_away(const std::string& why) = 0;
     /// `sender`: for the log.
@@ -125,8 +137,11 @@ class ControlConnection : public std::enable_shared_from_this<ControlConnection>
 
   private:
     class Errand;
+    using Rest = decltype(StoreAccess::rest);
 
-    std::shared_ptr<const Ask> ask_;  ///< other threads hold it only while they run it
+    // Other threads hold these two only while they run them.
+    std::shared_ptr<const Ask> ask_;
+    std::shared_ptr<const Rest> rest_;
     boost::asio::steady_timer timer_;
 };
 

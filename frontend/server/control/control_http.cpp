@@ -2,6 +2,7 @@
 // for the next one.
 #include <algorithm>
 #include <array>
+#include <charconv>
 #include <limits>
 #include <optional>
 #include <sstream>
@@ -271,12 +272,29 @@ class HttpConnection : public ControlConnection {
     /// `more`: the connection stays open for another request.
     void write(HttpAnswer answer, bool more) {
         std::string().swap(parser_->get().body());
-        if (!share_.hold(answer.body.size())) answer = http_refusal(503, kNoRoom);
-        stays_open_ = more;
+        if (!hold_answer(answer.body.size())) answer = http_refusal(503, kNoRoom);
+        stays_open_ = more && (!has_rest() || reads_chunks());
         std::string header = header_of(answer);
+        if (has_rest()) return send_piece(std::move(header), std::move(answer.body));
         // The header tells its length all the same (RFC 9110 §9.3.2).
         if (parser_->get().method() == http::verb::head) answer.body.clear();
-        send({std::move(header), std::move(answer.body), ""}, &HttpConnection::end_answer);
+        send({std::move(header), std::move(answer.body), ""});
+    }
+
+    /// Under HTTP/1.0, the end of the connection ends a long answer instead (RFC 9112 §6.3).
+    bool reads_chunks() const { return parser_->get().version() != 10; }
+
+    void tell_more(std::string piece) override { send_piece("", std::move(piece)); }
+
+    /// RFC 9112 §7.1. An empty piece is the last chunk.
+    void send_piece(std::string before, std::string piece) {
+        if (reads_chunks()) {
+            std::array<char, 16> digits{};
+            char* const end =
+                std::to_chars(digits.data(), digits.data() + digits.size(), piece.size(), 16).ptr;
+            before.append(digits.data(), end).append("\r\n");
+        }
+        send({std::move(before), std::move(piece), reads_chunks() ? "\r\n" : ""});
     }
 
     std::string header_of(const HttpAnswer& answer) const {
@@ -297,7 +315,8 @@ class HttpConnection : public ControlConnection {
                          "Basic realm=\"" + quoted(terms_->endpoint.socket.realm) + "\"");
         }
         response.keep_alive(stays_open_);
-        response.content_length(answer.body.size());
+        if (!has_rest()) response.content_length(answer.body.size());
+        if (has_rest() && reads_chunks()) response.chunked(true);
         std::ostringstream text;
         text << response.base();
         return text.str();
@@ -308,19 +327,18 @@ class HttpConnection : public ControlConnection {
         std::string before, body, behind;
     };
 
-    void send(Outgoing outgoing, void (HttpConnection::*then)()) {
+    void send(Outgoing outgoing) {
         outgoing_ = std::move(outgoing);
         end_after(time_for(outgoing_->body.size()));
         const std::array buffers{asio::buffer(outgoing_->before), asio::buffer(outgoing_->body),
                                  asio::buffer(outgoing_->behind)};
-        asio::async_write(
-            stream_, buffers,
-            [this, then, self = shared_from_this()](const error_code& error, std::size_t) {
-                if (error) return close();
-                outgoing_.reset();
-                (void)share_.hold(0);
-                (this->*then)();
-            });
+        asio::async_write(stream_, buffers,
+                          [this, self = shared_from_this()](const error_code& error, std::size_t) {
+                              if (error) return close();
+                              outgoing_.reset();
+                              (void)share_.hold(0);
+                              has_rest() ? fetch_more() : end_answer();
+                          });
     }
 
     void end_answer() {

@@ -72,16 +72,24 @@ class UnixConnection : public ControlConnection {
     void tell(HttpAnswer answer) override {
         answering_ = true;
         std::string().swap(request_);
-        answer_ = share_.hold(answer.body.size()) ? std::move(answer.body) : unix_refusal(kNoRoom);
-        write();
+        const bool fits = hold_answer(answer.body.size());
+        tell_more(fits ? std::move(answer.body) : unix_refusal(kNoRoom));
     }
 
-    void write() {
+    void tell_more(std::string piece) override {
+        answer_ = std::move(piece);
         end_after(time_for(answer_.size()));
         asio::async_write(socket_, asio::buffer(answer_),
                           [this, self = shared_from_this()](const error_code& error, std::size_t) {
-                              error || state_ == JsonScan::State::Complete ? close() : linger();
+                              error ? close() : go_on();
                           });
+    }
+
+    void go_on() {
+        std::string().swap(answer_);
+        (void)share_.hold(0);
+        if (has_rest()) return fetch_more();
+        state_ == JsonScan::State::Complete ? close() : linger();
     }
 
     /// The request was refused before its end.

@@ -1,0 +1,72 @@
+#include "control/answer_writer.h"
+
+#include <optional>
+#include <utility>
+
+#include "base/check.h"
+
+namespace leasehold {
+namespace {
+
+/// An answer of up to this size is sent whole, with a Content-Length. Kea's own HTTP client cannot
+/// read chunks.
+constexpr std::size_t kWholeAnswerMax = 8U << 20U;
+constexpr std::size_t kAnswerPieceSize = 1U << 20U;
+
+}  // namespace
+
+void AnswerWriter::add(CommandAnswer answer) {
+    if (answer.list == nullptr) return add_text(to_text(to_json(std::move(answer))));
+    parts_.push_back({"", std::move(answer.list)});
+}
+
+std::string AnswerWriter::finish(StoreAccess* access) && {
+    std::string start = next(access == nullptr ? nullptr : &access->leases, kWholeAnswerMax);
+    if (access != nullptr && !parts_.empty()) {
+        access->rest = [writer = std::move(*this)](LeaseStore& leases) mutable {
+            return writer.next(&leases, kAnswerPieceSize);
+        };
+    }
+    return start;
+}
+
+std::string AnswerWriter::next(LeaseStore* leases, std::size_t size) {
+    std::string out;
+    for (; !parts_.empty(); parts_.pop_front()) {
+        const Part& part = parts_.front();
+        out += part.text;
+        if (part.list == nullptr) continue;
+        check(leases != nullptr, "only a command that has the store answers with a list");
+        if (out.size() >= size || !write_list(*part.list, *leases, size, out)) break;
+    }
+    return out;
+}
+
+// "result" and "text" follow the list, so they can still tell of a database that failed halfway.
+bool AnswerWriter::write_list(LongList& list, LeaseStore& leases, std::size_t size,
+                              std::string& out) {
+    const std::size_t start = out.size();
+    const bool begins_here = items_ == 0;
+    if (begins_here) out += R"({"arguments":{")" + std::string(list.name()) + R"(":[)";
+    const auto take = [&](Json item) {
+        if (items_++ > 0) out += ',';
+        out += to_text(role_ < Role::Admin ? without_secrets(std::move(item)) : std::move(item));
+        return out.size() < size;
+    };
+    std::optional<CommandAnswer> end;
+    while (!end && (items_ == 0 || out.size() < size)) end = list.read(leases, take);
+    if (!end) return false;
+    items_ = 0;
+    if (begins_here && end->result == CommandResult::Error) {
+        out.resize(start);
+        out += to_text(to_json(std::move(*end)));
+        return true;
+    }
+    // The texts of two maps, without their opening braces, close the two that are open.
+    const Json beside = std::exchange(end->arguments, nullptr);
+    out += beside.empty() ? "]}" : "]," + to_text(beside).substr(1);
+    out += "," + to_text(to_json(std::move(*end))).substr(1);
+    return true;
+}
+
+}  // namespace leasehold

@@ -1,0 +1,42 @@
+#pragma once
+// Turns answers into text, a piece at a time. An answer with a LongList is read from the database
+// while it is written, so its size is not bounded by memory. Used by one thread at a time.
+
+#include <cstddef>
+#include <deque>
+#include <memory>
+#include <string>
+
+#include "control/caller.h"
+#include "control/controlled_frontend.h"
+#include "control/envelope.h"
+
+namespace leasehold {
+
+class AnswerWriter {
+  public:
+    explicit AnswerWriter(Role role) : role_(role) {}
+
+    void add_text(std::string text) { parts_.push_back({std::move(text), nullptr}); }
+    void add(CommandAnswer answer);
+    /// The whole text, unless lists make it longer than 8 MiB. Then this is its start, and
+    /// `access->rest` gives what follows. `access` may be nullptr if there is no list.
+    std::string finish(StoreAccess* access) &&;
+
+  private:
+    struct Part {
+        std::string text;
+        std::shared_ptr<LongList> list;  ///< in place of the text
+    };
+
+    /// About `size` octets; empty at the end.
+    std::string next(LeaseStore* leases, std::size_t size);
+    /// True: the list has ended, and so has its answer.
+    bool write_list(LongList& list, LeaseStore& leases, std::size_t size, std::string& out);
+
+    Role role_;
+    std::deque<Part> parts_;
+    std::size_t items_ = 0;  ///< written so far of the list at the front
+};
+
+}  // namespace leasehold
