@@ -118,9 +118,17 @@ void Pinger::send_due() {
         to.sin_family = AF_INET;
         to.sin_addr.s_addr = htonl(echo.address.number());
         counters_.add(Counter::PingsSent);
-        const auto sent = sendto(socket_->number(), packet.data(), packet.size(), 0,
-                                 reinterpret_cast<const sockaddr*>(&to), sizeof to);
-        if (sent < 0) table_.unreachable(echo.address);
+        const auto send_by = [&](const Descriptor& socket) {
+            return sendto(socket.number(), packet.data(), packet.size(), 0,
+                          reinterpret_cast<const sockaddr*>(&to), sizeof to) >= 0;
+        };
+        if (send_by(*socket_)) continue;
+        // Pings to free addresses fill the send buffer while ARP looks for them. The reply to a
+        // ping from another socket reaches ours, too.
+        const bool is_full = errno == EAGAIN || errno == ENOBUFS;
+        if (!is_full || !open_socket().map(send_by).value_or(false)) {
+            table_.unreachable(echo.address);
+        }
     }
 }
 

@@ -120,11 +120,12 @@ Ip address_on_link(const Interface& interface) {
 }  // namespace
 
 UdpSocket::UdpSocket(Descriptor descriptor, const Interface& interface, const Ip& address,
-                     bool on_link)
+                     std::uint16_t port, bool on_link)
     : descriptor_(std::move(descriptor)),
       interface_(interface.name),
       interface_index_(interface.index),
       address_(address),
+      port_(port),
       on_link_(on_link),
       // A chain of relay agents may fill a datagram.
       batch_(address.is_v4() ? kDatagramMax : kMessageSizeMax6) {}
@@ -138,14 +139,14 @@ Result<UdpSocket> UdpSocket::for_link(const Interface& interface, std::uint16_t 
             return tl::unexpected(joined.error());
         }
     }
-    return UdpSocket(std::move(*bound), interface, own, true);
+    return UdpSocket(std::move(*bound), interface, own, port, true);
 }
 
 Result<UdpSocket> UdpSocket::for_address(const Interface& interface, const Ip& address,
                                          std::uint16_t port) {
     auto bound = bind_udp({address}, port);
     if (!bound) return tl::unexpected(bound.error());
-    return UdpSocket(std::move(*bound), interface, address, false);
+    return UdpSocket(std::move(*bound), interface, address, port, false);
 }
 
 Result<void> UdpSocket::check_alone(const Interface& interface, std::uint16_t port) {
@@ -200,6 +201,18 @@ Received UdpSocket::receive() {
     return received;
 }
 
+/// It is bound to a multicast group that is reserved for documentation (RFC 6676), which nobody
+/// joins. So it takes no datagram from our other sockets, and IP_PKTINFO chooses its source.
+Result<Descriptor> UdpSocket::open_spare() const {
+    const Ip group = Ip::from_text(address_.is_v4() ? "233.252.0.67" : "ff05::db8:0:547").value();
+    // Binding to the interface avoids a server that has all addresses of another one.
+    Interface own;
+    own.name = interface_;
+    own.index = interface_index_;
+    auto anywhere = bind_udp({group}, port_);
+    return anywhere ? std::move(anywhere) : bind_udp({group, &own}, port_);
+}
+
 std::vector<Error> UdpSocket::send(std::span<const Outgoing> all, unsigned interface_index) const {
     check(all.size() <= kBatchMax, "at most kBatchMax datagrams are sent together");
     std::array<mmsghdr, kBatchMax> messages{};
@@ -219,12 +232,26 @@ std::vector<Error> UdpSocket::send(std::span<const Outgoing> all, unsigned inter
         put_packet_info(header, spaces[i], interface_index, source);
     }
     std::vector<Error> failed;
+    std::optional<Descriptor> spare;
+    bool spare_is_unused = false;
     for (std::size_t done = 0; done < all.size();) {
-        const int sent = sendmmsg(descriptor(), messages.data() + done,
+        const int sent = sendmmsg(spare ? spare->number() : descriptor(), messages.data() + done,
                                   static_cast<unsigned>(all.size() - done), MSG_NOSIGNAL);
         if (sent > 0) {
             done += static_cast<std::size_t>(sent);
+            spare_is_unused = false;
             continue;
+        }
+        // A datagram counts against the send buffer while the kernel tries to resolve its next hop,
+        // for three seconds if that fails. One absent neighbour can fill the buffer, and enough of
+        // them fill one of any size. The kernel still sends what a closed socket has queued.
+        if (errno == EAGAIN && !spare_is_unused) {
+            if (auto opened = open_spare()) {
+                spare = std::move(*opened);
+                spare_is_unused = true;
+                continue;
+            }
+            errno = EAGAIN;
         }
         // The first of the rest is what failed.
         const Outgoing& one = all[done++];

@@ -23,8 +23,7 @@ class UdpSocket {
     /// Hears what is sent to the address, which is one of the interface's.
     static Result<UdpSocket> for_address(const Interface& interface, const Ip& address,
                                          std::uint16_t port);
-    /// Error: somebody else listens where the interface's sockets would. Ours share the port among
-    /// themselves, and would share it with a second server silently; so this comes first.
+    /// Error: any socket, ours too, would hear one of the interface's addresses (port_check.h).
     static Result<void> check_alone(const Interface& interface, std::uint16_t port);
 
     int descriptor() const { return descriptor_.number(); }
@@ -34,10 +33,15 @@ class UdpSocket {
     /// By the interface with this index; 0: by the one that the kernel's routes choose. At most
     /// kBatchMax; tells of each that could not be sent. The source is address(); of IPv6 on the
     /// link the kernel chooses one that is valid where the datagram goes (RFC 6724).
+    /// Datagrams that wait for a neighbour which does not answer never hold up others.
     std::vector<Error> send(std::span<const Outgoing> all, unsigned interface_index) const;
 
   private:
-    UdpSocket(Descriptor descriptor, const Interface& interface, const Ip& address, bool on_link);
+    UdpSocket(Descriptor descriptor, const Interface& interface, const Ip& address,
+              std::uint16_t port, bool on_link);
+
+    /// A socket with this one's port and an empty send buffer, which receives nothing.
+    Result<Descriptor> open_spare() const;
 
     /// What the kernel says of where a datagram arrived.
     struct Place {
@@ -53,6 +57,7 @@ class UdpSocket {
     std::string interface_;
     unsigned interface_index_;
     Ip address_;
+    std::uint16_t port_;
     bool on_link_;
     ReceiveBatch batch_;
 };
