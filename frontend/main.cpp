@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <csignal>
 #include <iostream>
+#include <memory>
 #include <random>
 
 #include "admin/import/kea/kea_advice.h"
@@ -66,6 +67,9 @@ DatabaseState look_at(const DatabaseConfig& database, const std::string& config_
         log.info(LogTopic::Database, "LEASEHOLD_DB_INIT", line);
     });
     if (!ready) {
+        if (const auto why = lease_file_problem(database)) {
+            return {DatabaseState::Kind::Unfit, *why};
+        }
         if (!is_unfit(database)) return {DatabaseState::Kind::Unreachable, ready.error().message};
         return {DatabaseState::Kind::Unfit,
                 advice_if_keas(database, config_file).value_or(ready.error().message)};
@@ -139,6 +143,8 @@ ExitCode serve(const Arguments& arguments) {
         if (signal == SIGHUP) hung_up();
         return signal && asks_to_stop(*signal);
     };
+    allow_many_descriptors();
+    if (!wait_for_named_addresses(configs, read_interfaces, signalled, *log)) return ExitCode::Done;
     auto addresses =
         wait_for_addresses([&] { return gossip_interfaces_of(configs); }, config, signalled, *log);
     if (!addresses) return gave_up(arguments.config_file + ": " + addresses.error().message);
@@ -152,8 +158,8 @@ ExitCode serve(const Arguments& arguments) {
                               configured_pools(configs), random.split()},
                              counters, *log);
     if (!cluster) return gave_up(cluster.error().message);
-    std::optional<StartupControl> control;
-    control.emplace(program_version(), source, configs, name, **cluster, counters, *log);
+    auto control = std::make_unique<StartupControl>(program_version(), source, configs, name,
+                                                    **cluster, counters, *log);
     if (const auto opened = control->open(); !opened) return gave_up(opened.error().message);
     const StopAsked stop_asked = [&](Duration patience) {
         manager.starts("waits for its database, the log says why", monotonic_now());
@@ -169,12 +175,11 @@ ExitCode serve(const Arguments& arguments) {
     };
     const WaitEnd waited = wait_for_databases(config, source.file, **cluster, stop_asked, *log);
     if (waited != WaitEnd::Ready) return code_of(waited);
-    ServiceSwitch service = control->end();
     // Before the sockets are opened: a newcomer must not answer everybody.
     (*cluster)->join();
     const auto frontend = Frontend::make(
         {configs, source, arguments.name, arguments.server_port, arguments.client_port, name,
-         kVersion, program_version(), std::move(service), random.split(), manager},
+         kVersion, std::move(control), random.split(), manager},
         **cluster, counters, *log);
     if (!frontend) return gave_up(frontend.error().message);
     return (*frontend)->run(*signals);

@@ -1,7 +1,6 @@
 #pragma once
 // What a running frontend has of each family of DHCP: its sockets, its configuration, and what is
-// known of its pools. The thread that reads the sockets owns them; configurations and pools are for
-// all threads.
+// known of its pools. Configurations and pools are for all threads.
 
 #include <optional>
 #include <span>
@@ -10,7 +9,7 @@
 #include "domain/configs.h"
 #include "server/database/shared_pool_view.h"
 #include "server/runtime/shared_value.h"
-#include "server/sockets/listener.h"
+#include "server/sockets/listener_thread.h"
 
 namespace leasehold {
 
@@ -41,18 +40,14 @@ class FamilyServices {
     /// For any thread.
     Configs configs() const { return {v4_.config.current(), v6_.config.current()}; }
 
-    // As of Listener, for all that are served.
-    Result<void> listen(const Configs& configs, MonotonicTime now);
-    /// False: no interface can be served any more, and the log says why.
-    bool tick(MonotonicTime now);
-    std::optional<MonotonicTime> due() const;
-    bool look();
-    Hearing hearing() const;
+    /// Opens and closes sockets as these configurations say. Error: as Listener::listen().
+    Result<void> listen(const Configs& configs);
+    ListenerThread& listeners() { return *listeners_; }
 
   private:
-    const Log& log_;
     FamilyService v4_, v6_;
     std::vector<FamilyService*> served_;
+    std::optional<ListenerThread> listeners_;  ///< ends first
 };
 
 }  // namespace leasehold

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <csignal>
 #include <thread>
 #include <utility>
@@ -71,14 +72,10 @@ Result<std::unique_ptr<Frontend>> Frontend::make(FrontendSetup setup, ClusterSer
     if (!maker) return tl::unexpected(maker.error());
     std::unique_ptr<Frontend> frontend(
         new Frontend(std::move(setup), std::move(*maker), cluster, counters, log));
-    frontend->watch_interfaces();  // first: what changes while they are opened counts
     const Configs configs = frontend->setup_.configs;
-    if (auto listens = frontend->services_.listen(configs, monotonic_now()); !listens) {
+    if (auto listens = frontend->services_.listen(configs); !listens) {
         return tl::unexpected(listens.error());
     }
-    const auto commands = frontend->control_->open(*configs.main());
-    if (!commands) return tl::unexpected(commands.error());
-    frontend->control_->use(*commands);
     if (auto pings = frontend->start_pinger(configs); !pings) {
         return tl::unexpected(pings.error());
     }
@@ -106,16 +103,17 @@ Frontend::Frontend(FrontendSetup setup, StoreMaker maker, ClusterService& cluste
       pinger_([this](std::vector<Datagram> done) { dispatch(std::move(done)); }, counters),
       queries_(
           context_of(services_.of(Family::V4)), context_of(services_.of(Family::V6)), open_store(),
-          [this](std::span<const Outgoing> all) { send(all); }, counters, log) {
+          [this](std::span<const Outgoing> all) { send(all); }, counters, log),
+      lease_counts_(setup_.control->lease_counts()),
+      commands_(std::move(setup_.control)) {
     publish(setup_.configs);
-    control_.emplace(
-        setup_.program, setup_.source, [this] { return services_.configs(); }, cluster_, counters_,
-        log_,
-        LoopActions{[this] { return reload(); },
-                    [this](const std::string& document) { return use(document); },
-                    [this](FrontendStatus& status) { tell_status(status); },
-                    [this](bool look_again) { return interfaces(look_again); }},
-        open_store(), lease_counts_, setup_.service);
+    control_ = &commands_->hand_over(
+        {[this] { return services_.configs(); },
+         LoopActions{[this] { return reload(); },
+                     [this](const std::string& document) { return use(document); },
+                     [this](FrontendStatus& status) { tell_status(status); },
+                     [this](bool look_again) { return interfaces(look_again); }},
+         open_store()});
 }
 
 void Frontend::publish(const Configs& configs) {
@@ -212,9 +210,9 @@ void Frontend::send(std::span<const Outgoing> all) {
     for (const Error& error : sockets.send(all)) observer_.send_failed(error);
 }
 
-void Frontend::read(Sockets& sockets, int descriptor) {
-    // Once: another socket may wait, and a signal. What is left wakes the next poll.
-    Received received = sockets.receive(descriptor);
+void Frontend::read(Sockets& sockets) {
+    // Only once, because a signal may wait. The rest wakes the next poll.
+    Received received = sockets.receive();
     if (received.malformed > 0) {
         counters_.add(Counter::FramesMalformed, received.malformed);
         log_.write(LogTopic::Packets, LogSeverity::Debug, "DHCP4_BUFFER_RECEIVE_FAIL",
@@ -243,39 +241,24 @@ Result<void> Frontend::start_pinger(const Configs& configs) {
     return wanted ? pinger_.start() : Result<void>();
 }
 
-/// Some sandboxes do not allow it.
-void Frontend::watch_interfaces() {
-    auto watch = InterfaceWatch::open();
-    if (watch) {
-        interface_watch_.emplace(std::move(*watch));
-        return;
-    }
-    log_.warn(
-        LogTopic::Server, "DHCPSRV_OPEN_SOCKET_FAIL",
-        watch.error().message + ": one that is deleted and made anew is served again after SIGHUP");
-}
-
 void Frontend::tell_identifiers() {
     ServerIdentifiers identifiers =
-        own_identifiers(setup_.configs, services_.of(Family::V4).sockets.addresses());
+        own_identifiers(setup_.configs, services_.listeners().state()->addresses4);
     if (identifiers == told_) return;
     told_ = identifiers;
     cluster_.serve_by(std::move(identifiers));
 }
 
 void Frontend::keep_listening() {
-    const MonotonicTime now = monotonic_now();
-    const bool changed = interface_watch_ && interface_watch_->changed();
-    if (changed || now >= look_at_) {
-        look_at_ = services_.look() ? MonotonicTime::never() : now + kLookAround;
-        // While an interface is missing its addresses are still ours.
-        if (services_.hearing().deaf.empty()) tell_identifiers();
+    const auto before = std::exchange(listening_, services_.listeners().state());
+    answer_watch_.turned(awake_now(), listening_->hearing);
+    if (listening_ == before) return;
+    if (listening_->gave_up) gave_up_ = true;
+    // While an interface is missing its addresses are still ours; a new address counts at once.
+    if (listening_->hearing.deaf.empty() ||
+        std::ranges::includes(listening_->addresses4, told_.ours)) {
+        tell_identifiers();
     }
-    answer_watch_.turned(awake_now(), services_.hearing());
-    const auto due = services_.due();
-    if (!due || now < *due) return;
-    if (!services_.tick(now)) gave_up_ = true;
-    tell_identifiers();
 }
 
 void Frontend::tell_manager() {
@@ -293,23 +276,16 @@ void Frontend::tell_manager() {
 }
 
 bool Frontend::wait_and_read(const Signals& signals, Duration patience) {
-    std::vector<pollfd> waiting{
-        {signals.descriptor(), POLLIN, 0},
-        {control_->descriptor(), POLLIN, 0},
-        {interface_watch_ ? interface_watch_->descriptor() : -1, POLLIN, 0}};
-    std::vector<Sockets*> owners(waiting.size());
-    for (FamilyService* each : services_.served()) {
-        each->sockets.add_to(waiting);
-        owners.resize(waiting.size(), &each->sockets);
-    }
-    Duration wait = patience;
-    if (const auto due = services_.due()) {
-        wait = std::clamp(*due - monotonic_now(), Duration{}, patience);
-    }
-    poll(waiting.data(), waiting.size(), static_cast<int>((wait.us + 999) / 1000));
-    for (std::size_t i = 0; i < waiting.size(); ++i) {
-        if (waiting[i].revents != 0 && owners[i] != nullptr) read(*owners[i], waiting[i].fd);
-    }
+    Sockets &v4 = services_.of(Family::V4).sockets, &v6 = services_.of(Family::V6).sockets;
+    std::array<pollfd, 5> waiting{{{signals.descriptor(), POLLIN, 0},
+                                   {control_->descriptor(), POLLIN, 0},
+                                   {services_.listeners().descriptor(), POLLIN, 0},
+                                   {v4.descriptor(), POLLIN, 0},
+                                   {v6.descriptor(), POLLIN, 0}}};
+    poll(waiting.data(), waiting.size(), static_cast<int>((patience.us + 999) / 1000));
+    if (waiting[2].revents != 0) services_.listeners().clear();
+    if (waiting[3].revents != 0) read(v4);
+    if (waiting[4].revents != 0) read(v6);
     if (waiting[1].revents != 0) control_->serve();
     keep_listening();
     tell_manager();
@@ -354,11 +330,11 @@ Result<void> Frontend::adopt(const Configs& configs) {
     const Config& config = *configs.main();
     const auto commands = control_->open(config);
     if (!commands) return tl::unexpected(commands.error());
-    auto done = services_.listen(configs, monotonic_now());
+    auto done = services_.listen(configs);
     if (done) done = start_pinger(configs);
     if (done) done = log_.reopen(config.loggers);
     if (done) done = queries_.serve(configs);
-    if (!done) (void)services_.listen(setup_.configs, monotonic_now());
+    if (!done) (void)services_.listen(setup_.configs);
     if (done) setup_.configs = configs;
     tell_identifiers();
     if (!done) return done;
@@ -373,11 +349,9 @@ void Frontend::tell_status(FrontendStatus& status) {
     status.workers = workers_.size();
     status.queue_size = setup_.configs.main()->lane_size;
     status.queue_averages = workers_.queue_averages();
-    for (const FamilyService* each : services_.served()) {
-        const std::vector<std::string>& errors = each->listener.errors();
-        status.socket_errors.insert(status.socket_errors.end(), errors.begin(), errors.end());
-        status.sockets_retried = status.sockets_retried || each->listener.retries();
-    }
+    const std::shared_ptr<const Listening> listening = services_.listeners().state();
+    status.socket_errors = listening->errors;
+    status.sockets_retried = listening->retries;
     status.answers = answering() != Answering::Nobody;
     status.trouble = answer_watch_.told();
     // Sessions of idle workers are no proof of a database.
@@ -388,7 +362,7 @@ void Frontend::tell_status(FrontendStatus& status) {
 
 std::vector<std::string> Frontend::interfaces(bool look_again) {
     if (look_again) {
-        look_at_ = monotonic_now();
+        services_.listeners().look_again();
         keep_listening();
     }
     std::vector<std::string> names;
@@ -425,7 +399,7 @@ ExitCode Frontend::run(const Signals& signals) {
     ReconnectSlot slot(cluster_.reconnects(), [] {});
     housekeeping_.emplace(
         ReconnectingStore(open_store(), plan_, "housekeeping", log_, std::move(slot)),
-        std::move(families), lease_counts_, log_);
+        std::move(families), *lease_counts_, log_);
     workers_.start();
     cluster_.serve_while([this] { return answering(); });
     housekeeping_thread_.emplace([this] {

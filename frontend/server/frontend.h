@@ -22,9 +22,9 @@
 #include "server/runtime/signals.h"
 #include "server/runtime/tick_thread.h"
 #include "server/sockets/answer_watch.h"
-#include "server/sockets/interface_watch.h"
 #include "server/sockets/pinger.h"
 #include "server/startup.h"
+#include "server/startup_control.h"
 #include "store/sql/session_factory.h"
 
 namespace leasehold {
@@ -39,8 +39,7 @@ struct FrontendSetup {
     std::optional<std::uint16_t> client_port;
     std::string name;
     std::string version;
-    ProgramVersion program;  ///< for who asks by a command
-    ServiceSwitch service;   ///< as commands have left it
+    std::unique_ptr<StartupControl> control;  ///< its sockets are open
     Random random{0};
     ServiceManager& manager;
 };
@@ -68,11 +67,10 @@ class Frontend {
     bool may_serve();
     Answering answering();
     void send(std::span<const Outgoing> all);
-    void read(Sockets& sockets, int descriptor);
+    void read(Sockets& sockets);
     void dispatch(std::vector<Datagram> datagrams);
     /// Error: the configuration wants pings, and may not have them.
     Result<void> start_pinger(const Configs& configs);
-    void watch_interfaces();
     /// Tells the cluster by what clients name this frontend, if that changed.
     void tell_identifiers();
     void keep_listening();
@@ -105,9 +103,7 @@ class Frontend {
     Counters& counters_;
     Log& log_;
     FamilyServices services_;
-    std::optional<InterfaceWatch> interface_watch_;
-    /// To read the interfaces again, which failed.
-    MonotonicTime look_at_ = MonotonicTime::never();
+    std::shared_ptr<const Listening> listening_;  ///< as keep_listening() saw it last
     MonotonicTime started_at_ = MonotonicTime::never(), tell_manager_at_;
     AnswerWatch answer_watch_;
     StoreMaker maker_;
@@ -120,10 +116,11 @@ class Frontend {
     WorkerGroup workers_;
     Pinger pinger_;
     LeaseQueries queries_;
-    SharedValue<LeaseCounts> lease_counts_;
+    std::shared_ptr<SharedValue<LeaseCounts>> lease_counts_;
     std::optional<Housekeeping> housekeeping_;
     std::optional<TickThread> housekeeping_thread_;
-    std::optional<FrontendControl> control_;  ///< ends first: it asks all the others
+    std::unique_ptr<StartupControl> commands_;  ///< ends first: it asks all the others
+    FrontendControl* control_ = nullptr;        ///< in `commands_`
 };
 
 }  // namespace leasehold

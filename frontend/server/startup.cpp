@@ -1,5 +1,7 @@
 #include "server/startup.h"
 
+#include <fcntl.h>
+#include <sys/resource.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -22,6 +24,7 @@
 #include "server/host_facts.h"
 #include "server/runtime/clock.h"
 #include "server/runtime/config_file.h"
+#include "server/runtime/descriptor.h"
 #include "server/runtime/family_names.h"
 #include "server/sockets/socket_address.h"
 
@@ -31,6 +34,7 @@ namespace {
 
 /// How soon an address that is being checked is looked at again: that takes a second or two.
 constexpr Duration kSettleLook = milliseconds(100);
+constexpr unsigned kSettleLooksMax = 100;
 
 std::string host_name() {
     std::array<char, 256> host{};
@@ -173,6 +177,88 @@ void tell_notes(const LoadedConfig& loaded, const Log& log) {
     }
 }
 
+void allow_many_descriptors() {
+    rlimit limit{};
+    if (getrlimit(RLIMIT_NOFILE, &limit) != 0) return;
+    limit.rlim_cur = limit.rlim_max;
+    setrlimit(RLIMIT_NOFILE, &limit);
+}
+
+std::optional<std::string> lease_file_problem(const DatabaseConfig& database) {
+    if (database.type != DatabaseType::Sqlite) return std::nullopt;
+    const char* path = database.name.c_str();
+    std::error_code ignored;
+    int cause = 0;
+    if (std::filesystem::is_regular_file(path, ignored)) {
+        // Not opened: closing it would release the locks of this process's sessions.
+        if (faccessat(AT_FDCWD, path, R_OK | W_OK, AT_EACCESS) != 0) cause = errno;
+    } else {
+        const Descriptor file(open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NONBLOCK, 0640));
+        if (file.number() < 0) cause = errno;
+    }
+    // A full disk, a lock or a lack of descriptors may pass.
+    constexpr std::array kLasting{EACCES, EPERM, EROFS,        ENOENT, ENOTDIR,
+                                  EISDIR, ELOOP, ENAMETOOLONG, EINVAL, ENXIO};
+    if (std::ranges::count(kLasting, cause) == 0) return std::nullopt;
+    return "lease-database: the file " + database.name + " cannot be opened (" +
+           std::generic_category().message(cause) + "): name one that the user " +
+           std::to_string(geteuid()) + " can make and write";
+}
+
+namespace {
+
+/// False: it was asked to stop.
+bool pause_for(Duration pause, const StopAsked& stop_asked) {
+    const MonotonicTime end = monotonic_now() + pause;
+    for (Duration rest = pause; rest > Duration{}; rest = end - monotonic_now()) {
+        if (stop_asked(rest)) return false;
+    }
+    return true;
+}
+
+/// The addresses that sockets other than those of DHCP are bound to.
+std::vector<Ip> other_bound_addresses(const Configs& configs) {
+    std::vector<Ip> named;
+    for (const Family family : configs.families()) {
+        const Config& config = *configs.of(family);
+        if (config.cluster.address) named.push_back(*config.cluster.address);
+        if (config.lease_query.bulk) named.push_back(config.lease_query.address);
+        for (const ControlSocketConfig& one : config.control_sockets) named.push_back(one.address);
+    }
+    return named;
+}
+
+}  // namespace
+
+bool wait_for_named_addresses(const Configs& configs,
+                              const std::function<Result<std::vector<Interface>>(Family)>& read,
+                              const StopAsked& stop_asked, const Log& log) {
+    for (const Family family : configs.families()) {
+        const InterfacesConfig& config = configs.of(family)->interfaces;
+        for (std::uint32_t left = config.socket_retries_max; left > 0; --left) {
+            const auto chosen = read(family).and_then([&](const std::vector<Interface>& all) {
+                return choose_interfaces(all, config.choices);
+            });
+            if (chosen) break;
+            log.warn(LogTopic::Server, "DHCPSRV_OPEN_SOCKET_FAIL",
+                     chosen.error().message + "; next try in " +
+                         std::to_string(config.socket_retry_wait_ms) + " ms");
+            if (!pause_for(milliseconds(config.socket_retry_wait_ms), stop_asked)) return false;
+        }
+    }
+    const std::vector<Ip> named = other_bound_addresses(configs);
+    if (std::ranges::all_of(named, &Ip::is_v4)) return true;
+    const auto checks_one = [&](const Interface& one) {
+        return std::ranges::find_first_of(one.tentative, named) != one.tentative.end();
+    };
+    for (unsigned looks = 0; looks < kSettleLooksMax; ++looks) {
+        const auto all = read(Family::V6);
+        if (!all || std::ranges::none_of(*all, checks_one)) break;
+        if (!pause_for(kSettleLook, stop_asked)) return false;
+    }
+    return true;
+}
+
 Result<std::optional<std::vector<Ip>>> wait_for_addresses(
     const std::function<Result<std::vector<Interface>>()>& look, const Config& config,
     const StopAsked& stop_asked, const Log& log) {
@@ -192,11 +278,7 @@ Result<std::optional<std::vector<Ip>>> wait_for_addresses(
                      "no interface to serve has an " + std::string(name_of(config.family)) +
                          " address; next try in " + std::to_string(wait.us / 1000) + " ms");
         }
-        const Duration pause = settles ? kSettleLook : wait;
-        const MonotonicTime next = monotonic_now() + pause;
-        for (Duration rest = pause; rest > Duration{}; rest = next - monotonic_now()) {
-            if (stop_asked(rest)) return std::nullopt;
-        }
+        if (!pause_for(settles ? kSettleLook : wait, stop_asked)) return std::nullopt;
     }
 }
 

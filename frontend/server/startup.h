@@ -58,6 +58,20 @@ std::string name_of_node(const std::string& given, const Config& config);
 /// One line for everything in the configuration that is taken otherwise than its author may think.
 void tell_notes(const LoadedConfig& loaded, const Log& log);
 
+/// Raises the soft limit of open files to the hard one: each interface takes two sockets or more.
+void allow_many_descriptors();
+
+/// After SQLite has failed to open the lease file: the reason, if waiting will not help.
+std::optional<std::string> lease_file_problem(const DatabaseConfig& database);
+
+/// Waits for what the configuration names and this host does not have yet. An interface or address
+/// to serve that is missing gets service-sockets-max-retries. A tentative IPv6 address for gossip,
+/// commands or lease queries gets ten seconds. If that is not enough, opening the socket reports
+/// it. False: it was asked to stop.
+bool wait_for_named_addresses(const Configs& configs,
+                              const std::function<Result<std::vector<Interface>>(Family)>& read,
+                              const StopAsked& stop_asked, const Log& log);
+
 /// The addresses of the interfaces to serve. While there is none to gossip by, it looks again, as
 /// often as service-sockets-max-retries says, and for as long as one is being checked. Error:
 /// `look`'s own. Nothing: it was asked to stop.

@@ -15,28 +15,45 @@ namespace {
 constexpr auto kWaits =
     "this frontend waits for its database: start it anew with the new configuration";
 
+StartupControl::Target waiting_target(Configs configs, std::string name) {
+    return {[all = std::move(configs)] { return all; },
+            LoopActions{[]() -> Result<void> { return fail(kWaits); },
+                        [](const std::string&) -> Result<void> { return fail(kWaits); },
+                        [own = std::move(name)](FrontendStatus& status) {
+                            status.name = own;
+                            status.disabled_by.push_back(kOriginDatabase);
+                        }},
+            []() -> Result<std::unique_ptr<LeaseStore>> {
+                return fail("this frontend waits for its database");
+            }};
+}
+
 }  // namespace
 
 StartupControl::StartupControl(ProgramVersion version, ConfigSource source, Configs configs,
                                std::string name, ClusterService& cluster, const Counters& counters,
                                const Log& log)
-    : configs_(std::move(configs)),
+    : target_(waiting_target(std::move(configs), std::move(name))),
       control_(
-          std::move(version), std::move(source), [this] { return configs_; }, cluster, counters,
-          log,
-          LoopActions{[]() -> Result<void> { return fail(kWaits); },
-                      [](const std::string&) -> Result<void> { return fail(kWaits); },
-                      [name = std::move(name)](FrontendStatus& status) {
-                          status.name = name;
-                          status.disabled_by.push_back(kOriginDatabase);
+          std::move(version), std::move(source), [this] { return target_.current()->configs(); },
+          cluster, counters, log,
+          LoopActions{[this] { return target_.current()->actions.reload(); },
+                      [this](const std::string& document) {
+                          return target_.current()->actions.use(document);
+                      },
+                      [this](FrontendStatus& status) { target_.current()->actions.status(status); },
+                      [this](bool look_again) {
+                          return target_.current()->actions.interfaces(look_again);
                       }},
-          []() -> Result<std::unique_ptr<LeaseStore>> {
-              return fail("this frontend waits for its database");
-          },
-          lease_counts_) {}
+          [this] { return target_.current()->open_store(); }, *lease_counts_) {}
+
+FrontendControl& StartupControl::hand_over(Target target) {
+    target_.publish(std::make_shared<const Target>(std::move(target)));
+    return control_;
+}
 
 Result<void> StartupControl::open() {
-    return control_.open(*configs_.main()).map([this](const auto& opened) {
+    return control_.open(*target_.current()->configs().main()).map([this](const auto& opened) {
         control_.use(opened);
     });
 }

@@ -1,6 +1,6 @@
 #pragma once
-// Commands to a frontend whose database has not answered yet: whoever asks hears what is missing,
-// and may stop it. Ends before the frontend opens the same sockets for itself.
+// The control sockets, which open before the database has answered and stay open from then on.
+// Until a frontend takes over, a command hears what is missing, and may stop the program.
 
 #include <functional>
 #include <memory>
@@ -13,6 +13,13 @@ namespace leasehold {
 
 class StartupControl {
   public:
+    /// The parts of a frontend that commands use, as FrontendControl takes them.
+    struct Target {
+        std::function<Configs()> configs;
+        LoopActions actions;
+        OpenStore open_store;
+    };
+
     /// `name`: of this node. The references outlive it.
     StartupControl(ProgramVersion version, ConfigSource source, Configs configs, std::string name,
                    ClusterService& cluster, const Counters& counters, const Log& log);
@@ -25,12 +32,16 @@ class StartupControl {
                     const std::function<void()>& hung_up);
     /// What the command to stop said; 0 after a signal.
     int exit_value() const { return control_.stop_asked().value_or(0); }
-    /// Closes the sockets. What dhcp-disable said holds for the frontend that serves then.
-    ServiceSwitch end() { return control_.end(); }
+    /// From now on commands go to `target`, which outlives this object. The caller's loop serves
+    /// the result; commands that need a loop wait until it runs.
+    FrontendControl& hand_over(Target target);
+    /// The counts that commands report.
+    const std::shared_ptr<SharedValue<LeaseCounts>>& lease_counts() const { return lease_counts_; }
 
   private:
-    const Configs configs_;
-    const SharedValue<LeaseCounts> lease_counts_;  ///< none yet
+    SharedValue<Target> target_;
+    const std::shared_ptr<SharedValue<LeaseCounts>> lease_counts_ =
+        std::make_shared<SharedValue<LeaseCounts>>();
     FrontendControl control_;
 };
 

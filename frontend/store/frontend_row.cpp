@@ -1,5 +1,6 @@
 #include "store/frontend_row.h"
 
+#include <algorithm>
 #include <bit>
 #include <limits>
 #include <string_view>
@@ -26,9 +27,9 @@ enum Column : std::size_t {
     Columns
 };
 
-/// migrations/0002_frontends; the longest address takes 39 characters and a comma.
+/// migrations/0002_frontends; an address takes up to 15 or 39 characters, and a comma.
 constexpr std::size_t kTextMax = 255;
-constexpr std::size_t kServerIdentifiersMax = 65'535 / 40;
+constexpr std::size_t kIdentifiersMax4 = 65'536 / 16, kIdentifiersMax6 = 65'535 / 40;
 
 const std::string& text_in(const Cell& cell) {
     const auto* text = std::get_if<std::string>(&cell);
@@ -76,9 +77,11 @@ Result<void> check_text(std::string_view field, const std::string& text) {
 
 Result<void> check_frontend_row(const FrontendRow& own) {
     if (own.name.empty()) return fail("the frontend's name is empty: give it one (--name)");
-    if (own.server_identifiers.size() > kServerIdentifiersMax) {
+    const bool all_v4 = std::ranges::all_of(own.server_identifiers, &Ip::is_v4);
+    const std::size_t max = all_v4 ? kIdentifiersMax4 : kIdentifiersMax6;
+    if (own.server_identifiers.size() > max) {
         return fail("the frontend has " + std::to_string(own.server_identifiers.size()) +
-                    " addresses, expected at most " + std::to_string(kServerIdentifiersMax));
+                    " addresses, expected at most " + std::to_string(max));
     }
     return check_text("name", own.name).and_then([&] {
         return check_text("version", own.version);

@@ -215,8 +215,8 @@ TEST_P(Registry, ANameThatNoDatabaseHoldsIsRefused) {
     row.version = std::string(256, '1');
     EXPECT_NE(error_of(row).find("version"), std::string::npos);
     row = frontend("a", 1);
-    row.server_identifiers.assign(2000, Ip());
-    EXPECT_NE(error_of(row).find("2000 addresses"), std::string::npos);
+    row.server_identifiers.assign(4097, Ip());
+    EXPECT_NE(error_of(row).find("4097 addresses, expected at most 4096"), std::string::npos);
     EXPECT_EQ(names(), Names{});
 }
 

@@ -73,7 +73,7 @@ def test_a_frontend_that_waits_for_its_database_answers_commands(database):
         path = unix_path(lab)
         lab.database.stop()
         frontend = lab.frontend(controlled(lab, {"socket-type": "unix", "socket-name": path})).launch()
-        until(lambda: os.path.exists(path), PATIENCE, "the control socket")
+        frontend.process.wait_for("LEASEHOLD_CONTROL_OPEN")
         status = ask_unix(path, "status-get")["arguments"]
         expect(status["dhcp-state"]["disabled-by-db-connection"], f"{status}")
         expect("Leasehold" in ask_unix(path, "version-get")["arguments"]["extended"], "no version")
@@ -88,7 +88,7 @@ def test_a_frontend_that_waits_for_its_database_answers_commands(database):
         expect(frontend.stop() == 0, "did not end well")
         lab.database.freeze()
         frontend.launch()
-        until(lambda: os.path.exists(path), PATIENCE, "the control socket again")
+        frontend.process.wait_for("LEASEHOLD_CONTROL_OPEN")
         expect(ask_unix(path, "shutdown", arguments={"exit-value": 3})["result"] == 0, "shutdown is refused")
         expect(frontend.process.wait() == 3, "did not end as the command said")
         expect(not os.path.exists(path), "left its socket behind")

@@ -122,7 +122,6 @@ Result<std::unique_ptr<ControlSocket>> ControlSocket::open(const ControlSocketCo
         fchmod(socket.number(), kFileMode);
         const sockaddr_un address = unix_address(config.path);
         bound = bind(socket.number(), reinterpret_cast<const sockaddr*>(&address), sizeof address);
-        if (bound == 0) chmod(config.path.c_str(), kFileMode);
     } else {
         const InternetAddress address = internet_address(config.address, config.port);
         set_option(socket, SOL_SOCKET, SO_REUSEADDR, 1);
@@ -140,6 +139,8 @@ Result<std::unique_ptr<ControlSocket>> ControlSocket::open(const ControlSocketCo
                     " is in use by another program; end it, or choose another socket-port");
     }
     if (bound != 0 || ::listen(socket.number(), kBacklog) != 0) return system_error(what);
+    // Only now: this may wait for the disk, and scripts connect as soon as they see the file.
+    if (unix_socket) chmod(config.path.c_str(), kFileMode);
     if (beside != nullptr) {
         set_option(socket, SOL_SOCKET, SO_REUSEPORT, 0);
         set_option(beside->descriptor_, SOL_SOCKET, SO_REUSEPORT, 0);

@@ -4,7 +4,7 @@
 #include <linux/if_packet.h>
 #include <net/if.h>
 
-#include <algorithm>
+#include <map>
 #include <memory>
 
 #include "base/bytes.h"
@@ -38,14 +38,13 @@ Result<std::vector<HostInterface>> host_interfaces() {
     if (getifaddrs(&first) != 0) return system_error("cannot list the network interfaces");
     const std::unique_ptr<ifaddrs, decltype(&freeifaddrs)> owner(first, freeifaddrs);
     std::vector<HostInterface> all;
+    std::map<std::string, std::size_t> places;
     for (const ifaddrs* entry = first; entry != nullptr; entry = entry->ifa_next) {
         // An address with a label ("eth0:1") stands under its label; it is the interface's.
         const std::string label = entry->ifa_name, name = label.substr(0, label.find(':'));
-        auto found = std::ranges::find(all, name, &HostInterface::name);
-        if (found == all.end()) {
-            found = all.insert(found, HostInterface{name, if_nametoindex(name.c_str())});
-        }
-        read_entry(*entry, *found);
+        const auto [place, is_new] = places.try_emplace(name, all.size());
+        if (is_new) all.push_back({name, if_nametoindex(name.c_str())});
+        read_entry(*entry, all[place->second]);
     }
     return all;
 }

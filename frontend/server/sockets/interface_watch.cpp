@@ -7,8 +7,9 @@
 #include <linux/rtnetlink.h>
 #include <sys/socket.h>
 
-#include <array>
 #include <cerrno>
+
+#include "server/sockets/netlink.h"
 
 namespace leasehold {
 
@@ -16,6 +17,7 @@ Result<InterfaceWatch> InterfaceWatch::open() {
     const std::string what = "cannot watch the network interfaces";
     Descriptor socket(::socket(AF_NETLINK, SOCK_RAW | SOCK_NONBLOCK | SOCK_CLOEXEC, NETLINK_ROUTE));
     if (socket.number() < 0) return system_error(what);
+    enlarge_receive_buffer(socket);
     sockaddr_nl address{};
     address.nl_family = AF_NETLINK;
     address.nl_groups = RTMGRP_LINK | RTMGRP_IPV4_IFADDR | RTMGRP_IPV6_IFADDR;
@@ -25,17 +27,29 @@ Result<InterfaceWatch> InterfaceWatch::open() {
     return InterfaceWatch(std::move(socket));
 }
 
-/// What has changed the caller reads anew: an event may be lost (ENOBUFS), and counts as one.
-bool InterfaceWatch::changed() {
-    constexpr int kReadsMax = 1000;
-    std::array<char, 8192> events{};
-    bool any = false;
+InterfaceEvents InterfaceWatch::take() {
+    // The rest wakes the next poll.
+    constexpr int kReadsMax = 20'000;
+    Bytes buffer(kNetlinkDatagramMax);
+    InterfaceEvents events;
     for (int reads = 0; reads < kReadsMax; ++reads) {
-        const auto size = recv(socket_.number(), events.data(), events.size(), MSG_TRUNC);
+        const auto size = recv(socket_.number(), buffer.data(), buffer.size(), 0);
         if (size < 0 && errno != ENOBUFS) break;
-        any = true;
+        if (size < 0) {
+            events.lost = true;
+            continue;
+        }
+        for (const NetlinkMessage& message :
+             netlink_messages({buffer.data(), static_cast<std::size_t>(size)})) {
+            if (message.type == RTM_NEWLINK || message.type == RTM_DELLINK) {
+                const auto link = netlink_header<ifinfomsg>(message.body);
+                if (link) events.indexes.insert(static_cast<unsigned>(link->ifi_index));
+            } else if (const auto address = netlink_header<ifaddrmsg>(message.body)) {
+                events.indexes.insert(address->ifa_index);
+            }
+        }
     }
-    return any;
+    return events;
 }
 
 }  // namespace leasehold

@@ -1,18 +1,25 @@
 #pragma once
 // Tells when something about this host's interfaces or their addresses changes (rtnetlink(7)).
 
+#include <set>
+
 #include "base/result.h"
 #include "server/runtime/descriptor.h"
 
 namespace leasehold {
 
+struct InterfaceEvents {
+    std::set<unsigned> indexes;  ///< of the interfaces that may have changed, come or gone
+    bool lost = false;           ///< the kernel has dropped events: any interface may have changed
+};
+
 class InterfaceWatch {
   public:
     static Result<InterfaceWatch> open();
-    /// Readable when changed() has something to say.
+    /// Readable when there are events.
     int descriptor() const { return socket_.number(); }
-    /// Has anything changed since the last call?
-    bool changed();
+    /// The events since the last call. Never blocks.
+    InterfaceEvents take();
 
   private:
     explicit InterfaceWatch(Descriptor socket) : socket_(std::move(socket)) {}

@@ -3,8 +3,11 @@
 // what the system has.
 
 #include <functional>
+#include <map>
+#include <optional>
 #include <span>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/ip.h"
@@ -27,6 +30,8 @@ struct Interface {
     /// An IPv6 address is still being checked for duplicates (RFC 4862 §5.4): it will be there in a
     /// moment.
     bool settles = false;
+    std::vector<Ip> tentative = {};  ///< the addresses that are being checked
+    bool has_broadcast = false;      ///< the link can carry broadcasts
     bool operator==(const Interface&) const = default;
 };
 
@@ -36,17 +41,28 @@ struct Hearing {
     bool anywhere = true;   ///< an interface that is served is up
 };
 
-/// Every interface of this host, in the system's order, with or without addresses of this family.
+/// Every interface of this host, ascending by index, with or without addresses of this family.
 /// Those that the host cannot use (yet), or gives up by itself (RFC 8981), do not count.
 Result<std::vector<Interface>> read_interfaces(Family family = Family::V4);
 using ReadInterfaces = std::function<Result<std::vector<Interface>>()>;
+/// The same for one interface, in a time that does not grow with their number. Nothing: it is gone.
+Result<std::optional<Interface>> read_interface(Family family, unsigned index);
+
+/// Points into the interfaces that it was made from.
+using InterfacesByName = std::map<std::string_view, const Interface*>;
+InterfacesByName by_name(std::span<const Interface> interfaces);
 
 /// Those that the configuration chooses: "*" is every interface that is up and has an address, or
 /// will have one, except loopback, which must be named; "eth0" all its addresses; "eth0/192.0.2.1"
 /// that one, and "eth0/2001:db8::1" that one beside the link-local ones, by which DHCPv6 hears its
-/// link. An interface that is named may be down or without address: it cannot be opened yet. Error:
-/// an interface or address that is not there (says what there is).
+/// link. An interface that is named may be down or without address, and an address that is named
+/// may be tentative: they cannot be opened yet. Error: an interface or address that is not there
+/// (says what there is).
 Result<std::vector<Interface>> choose_interfaces(std::span<const Interface> all,
+                                                 std::span<const InterfaceChoice> choices);
+/// The same for a caller that chooses many times; `named` is by_name(all).
+Result<std::vector<Interface>> choose_interfaces(std::span<const Interface> all,
+                                                 const InterfacesByName& named,
                                                  std::span<const InterfaceChoice> choices);
 
 /// By which a frontend that serves none gossips: all that "*" chooses, or else loopback.

@@ -1,10 +1,10 @@
 #include "server/sockets/listener.h"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "server/runtime/family_names.h"
+#include "server/sockets/short_list.h"
 
 namespace leasehold {
 
@@ -35,16 +35,18 @@ Result<void> Listener::listen(const InterfacesConfig& config, MonotonicTime now)
     if (!wanted) return tl::unexpected(wanted.error());
     const std::vector<ServedInterface> before = sockets_.served();
     config_ = config;
+    choices_.clear();
+    for (const InterfaceChoice& one : config.choices) choices_[one.name].push_back(one);
     interfaces_ = std::move(all);
     retries_left_ = config.socket_retries_max;
     for (const std::string& name : sockets_.close_others(*wanted, config)) {
         log_.info(LogTopic::Server, "LEASEHOLD_SOCKETS_CLOSED", "no longer listens on " + name);
     }
     const auto listens = open(*wanted, now);
-    for (const Followed& one : std::exchange(followed_, {})) follow(one.name, one.had_clients);
+    for (const auto& [name, had_clients] : std::exchange(followed_, {})) follow(name, had_clients);
     for (const ServedInterface& one : before) follow(one.interface.name, one.heard);
     for (const Interface& one : *wanted) follow(one.name, false);
-    find_deaf(interfaces_);
+    find_deaf(by_name(interfaces_));
     return listens;
 }
 
@@ -61,75 +63,55 @@ Result<void> Listener::tick(MonotonicTime now) {
         return settle(wanted.error().message, now);
     }
     const auto listens = open(*wanted, now);
-    find_deaf(interfaces_);
+    find_deaf(by_name(interfaces_));
     return listens;
 }
 
-bool Listener::look() {
-    auto all = read_interfaces_();
-    if (!all) return false;
-    for (const ServedInterface& gone : sockets_.close_lost(*all)) {
+void Listener::look(const std::vector<Interface>& all) {
+    const InterfacesByName named = by_name(all);
+    for (const ServedInterface& gone : sockets_.close_lost(named)) {
         follow(gone.interface.name, gone.heard);
         log_.warn(LogTopic::Server, "LEASEHOLD_SOCKETS_CLOSED",
                   "interface " + gone.interface.name +
                       " was removed: clients there are not heard until it is back");
     }
-    if (!followed_.empty()) {
-        errors_.clear();
-        for (const Followed& one : followed_) open_followed(one.name, *all);
-        interfaces_ = *all;
+    errors_.clear();
+    if (!followed_.empty()) interfaces_ = all;
+    for (const auto& [name, had_clients] : followed_) {
+        if (!sockets_.serves(name)) keep_open(name, all, named);
     }
-    if (config_.re_detect) follow_addresses(*all);
-    find_deaf(*all);
-    return true;
-}
-
-void Listener::follow_addresses(std::span<const Interface> all) {
-    std::map<std::string_view, const Interface*> now;
-    for (const Interface& one : all) now.emplace(one.name, &one);
+    // An address that several hosts share comes and goes while they serve (VRRP).
     for (const ServedInterface& one : sockets_.served()) {
-        const auto found = now.find(one.interface.name);
-        if (found == now.end() || found->second->addresses == one.interface.addresses) continue;
-        open_followed(one.interface.name, all);
+        const std::string& name = one.interface.name;
+        if (named.at(name)->addresses == one.interface.addresses) continue;
+        if (!config_.re_detect && !followed_.contains(name)) continue;
+        keep_open(name, all, named);
+        follow(name, one.heard);
     }
-}
-
-bool Listener::is_named(const std::string& interface) const {
-    return std::ranges::count(config_.choices, interface, &InterfaceChoice::name) > 0;
+    find_deaf(named);
 }
 
 bool Listener::is_chosen(const std::string& interface) const {
     return is_named(interface) || is_named("*");
 }
 
-/// Unless nobody wants it, or it is served as it should be.
+/// Unless it is not wanted, or is served already.
 void Listener::follow(const std::string& name, bool had_clients) {
-    const auto served = sockets_.served();
-    const bool open = std::ranges::any_of(
-        served, [&](const ServedInterface& one) { return one.interface.name == name; });
-    if (open || !is_chosen(name)) return;
-    if (std::ranges::count(followed_, name, &Followed::name) > 0) return;
-    followed_.push_back({name, had_clients});
+    if (!sockets_.serves(name) && is_chosen(name)) followed_.try_emplace(name, had_clients);
 }
 
-void Listener::open_followed(const std::string& name, std::span<const Interface> all) {
+void Listener::keep_open(const std::string& name, std::span<const Interface> all,
+                         const InterfacesByName& named) {
     std::vector<InterfaceChoice> choices;
-    for (const InterfaceChoice& choice : config_.choices) {
-        if (choice.name == name) choices.push_back(choice);
-    }
-    if (choices.empty()) choices.push_back({name, std::nullopt});  // "*" had chosen it
-    const auto wanted = choose_interfaces(all, choices);
+    if (const auto found = choices_.find(name); found != choices_.end()) choices = found->second;
+    if (is_named("*")) choices.push_back({name, std::nullopt});
+    const auto wanted = choose_interfaces(all, named, choices);
     if (!wanted) {
         errors_.push_back(wanted.error().message);
         return;
     }
-    const Interface& found = wanted->front();
-    if (found.up && !found.addresses.empty()) {
-        std::vector<Interface> kept{found};
-        for (const ServedInterface& one : sockets_.served()) {
-            if (one.interface.name != name) kept.push_back(one.interface);
-        }
-        sockets_.close_others(kept, config_);
+    for (const Interface& one : *wanted) {
+        if (one.up && !one.addresses.empty()) sockets_.close_if_changed(one, config_);
     }
     const OpenReport report = sockets_.open(*wanted, config_);
     tell({report.opened, report.notes, {}}, log_);
@@ -138,32 +120,30 @@ void Listener::open_followed(const std::string& name, std::span<const Interface>
 
 /// An interface that "*" chose, and where nobody was ever heard, is missed by nobody: a bridge of
 /// containers that are gone, say.
-void Listener::find_deaf(std::span<const Interface> all) {
+void Listener::find_deaf(const InterfacesByName& all) {
     Hearing hearing{"", false};
-    const auto add = [&](const std::string& name, std::string_view why) {
-        hearing.deaf += (hearing.deaf.empty() ? "" : ", ") + name + " (" + std::string(why) + ")";
+    ShortList deaf;
+    const auto add = [&](const std::string& name, const std::string& why) {
+        deaf.add([&] { return name + " (" + why + ")"; });
     };
     const std::vector<ServedInterface> served = sockets_.served();
-    for (const Followed& one : followed_) {
-        if (std::ranges::any_of(served, [&](const ServedInterface& other) {
-                return other.interface.name == one.name;
-            })) {
-            continue;
-        }
-        const auto now = std::ranges::find(all, one.name, &Interface::name);
-        if (!served.empty() && !one.had_clients && !is_named(one.name)) continue;
-        add(one.name, now == all.end() ? "removed" : now->up ? no_address() : "down");
+    for (const auto& [name, had_clients] : followed_) {
+        if (sockets_.serves(name) || (!served.empty() && !had_clients && !is_named(name))) continue;
+        const auto now = all.find(name);
+        add(name, now == all.end() ? "removed" : now->second->up ? no_address() : "down");
     }
     for (const ServedInterface& one : served) {
-        const auto now = std::ranges::find(all, one.interface.name, &Interface::name);
-        if (now == all.end()) continue;
-        hearing.anywhere = hearing.anywhere || now->up;
-        if (!now->up && (one.heard || is_named(now->name))) {
-            add(now->name, "down");
-        } else if (now->up && !now->carrier && one.heard) {
-            add(now->name, "no carrier");
+        const auto found = all.find(one.interface.name);
+        if (found == all.end()) continue;
+        const Interface& now = *found->second;
+        hearing.anywhere = hearing.anywhere || now.up;
+        if (!now.up && (one.heard || is_named(now.name))) {
+            add(now.name, "down");
+        } else if (now.up && !now.carrier && one.heard) {
+            add(now.name, "no carrier");
         }
     }
+    hearing.deaf = deaf.text();
     if (!hearing.anywhere && hearing.deaf.empty()) hearing.deaf = "any interface";
     hearing_ = std::move(hearing);
 }

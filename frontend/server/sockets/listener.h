@@ -2,8 +2,9 @@
 // Keeps the frontend's sockets open as interfaces-config says: warns of an interface that cannot be
 // opened and serves the others, tries again without ever waiting, and says when to give up. An
 // interface that was removed, or was not fit to be opened, is served as soon as it can be.
-// Belongs to the thread that reads the sockets.
+// One thread at a time uses it (listener_thread.h).
 
+#include <map>
 #include <optional>
 
 #include "base/time.h"
@@ -32,26 +33,22 @@ class Listener {
     const std::vector<std::string>& errors() const { return errors_; }
     /// Tries again if it is time. Error: as of listen(), after the last try.
     Result<void> tick(MonotonicTime now);
-    /// The interfaces of this host may have changed: drops the sockets of those that are gone, and
-    /// opens those that are fit now. Never a reason to end. False: they could not be read.
-    bool look();
+    /// These are the interfaces of this host now: drops the sockets of those that are gone, opens
+    /// those that are fit, and touches no other socket. Never a reason to end.
+    void look(const std::vector<Interface>& all);
     const Hearing& hearing() const { return hearing_; }
+    const Sockets& sockets() const { return sockets_; }
+    /// Those of this host, as they were read last.
+    const std::vector<Interface>& interfaces() const { return interfaces_; }
 
   private:
-    /// An interface that is opened as soon as it can be, and anew when its addresses change: they
-    /// come one by one.
-    struct Followed {
-        std::string name;
-        bool had_clients = false;
-    };
-
     void follow(const std::string& name, bool had_clients);
-    void open_followed(const std::string& name, std::span<const Interface> all);
+    /// Opens the interface if it is not open, or not with the addresses that it has now.
+    void keep_open(const std::string& name, std::span<const Interface> all,
+                   const InterfacesByName& named);
     bool is_chosen(const std::string& interface) const;
-    bool is_named(const std::string& interface) const;
-    /// An address that several hosts share comes and goes while they serve (VRRP).
-    void follow_addresses(std::span<const Interface> all);
-    void find_deaf(std::span<const Interface> all);
+    bool is_named(const std::string& interface) const { return choices_.contains(interface); }
+    void find_deaf(const InterfacesByName& all);
     Result<void> open(std::span<const Interface> wanted, MonotonicTime now);
     /// After a try that met this problem (empty: none): the next one, or the end.
     Result<void> settle(const std::string& problem, MonotonicTime now);
@@ -61,11 +58,14 @@ class Listener {
     ReadInterfaces read_interfaces_;
     const Log& log_;
     InterfacesConfig config_;
+    std::map<std::string, std::vector<InterfaceChoice>> choices_;  ///< of `config_`, by name
     std::vector<Interface> interfaces_;  ///< of this host, when they were read last
     std::uint32_t retries_left_ = 0;
     std::optional<MonotonicTime> due_;
     std::vector<std::string> errors_;
-    std::vector<Followed> followed_;
+    /// Interfaces that are opened as soon as they can be, and again when their addresses change,
+    /// which come one by one. True: clients were heard there.
+    std::map<std::string, bool> followed_;
     Hearing hearing_;
 };
 

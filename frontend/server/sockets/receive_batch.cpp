@@ -45,11 +45,12 @@ struct ReceiveBatch::Buffers {
     }
 };
 
-ReceiveBatch::ReceiveBatch(std::size_t size_max) : buffers_(std::make_unique<Buffers>(size_max)) {}
+ReceiveBatch::ReceiveBatch(std::size_t size_max) : size_max_(size_max) {}
 ReceiveBatch::ReceiveBatch(ReceiveBatch&&) noexcept = default;
 ReceiveBatch::~ReceiveBatch() = default;
 
 std::size_t ReceiveBatch::receive(int socket) {
+    if (buffers_ == nullptr) buffers_ = std::make_unique<Buffers>(size_max_);
     buffers_->prepare();
     const int count = recvmmsg(socket, buffers_->messages.data(), kBatchMax, 0, nullptr);
     taken_ = monotonic_now();

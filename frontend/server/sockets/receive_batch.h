@@ -55,7 +55,8 @@ class ReceiveBatch {
     const void* source_bytes(std::size_t at) const;
     const void* find_control(std::size_t at, int level, int type) const;
 
-    std::unique_ptr<Buffers> buffers_;
+    std::size_t size_max_;
+    std::unique_ptr<Buffers> buffers_;  ///< made at the first receive(): most links are quiet
     MonotonicTime taken_;
     WallTime taken_by_wall_;
 };

@@ -1,103 +1,181 @@
 #include "server/sockets/sockets.h"
 
 #include <net/if.h>
-#include <poll.h>
+#include <sys/epoll.h>
 
 #include <algorithm>
+#include <array>
+#include <iterator>
 #include <mutex>
+#include <utility>
 
+#include "base/check.h"
 #include "cluster/member.h"
 #include "server/runtime/family_names.h"
+#include "server/sockets/port_check.h"
+#include "server/sockets/short_list.h"
 #include "server/sockets/socket_address.h"
 #include "store/lease_store.h"
 
 namespace leasehold {
+
+Sockets::Sockets(Family family, std::uint16_t port)
+    : family_(family), port_(port), poller_(epoll_create1(EPOLL_CLOEXEC)) {
+    check(poller_.number() >= 0, "an epoll descriptor can be had");
+}
+
+std::vector<int> Sockets::Served::descriptors() const {
+    std::vector<int> all;
+    if (raw) all.push_back(raw->descriptor());
+    if (link) all.push_back(link->descriptor());
+    for (const UdpSocket& socket : unicasts) all.push_back(socket.descriptor());
+    return all;
+}
+
+Received Sockets::Served::receive(int descriptor) {
+    if (raw && raw->descriptor() == descriptor) return raw->receive();
+    if (link && link->descriptor() == descriptor) return link->receive();
+    return std::ranges::find(unicasts, descriptor, &UdpSocket::descriptor)->receive();
+}
 
 /// Clients of DHCPv6 have a link-local address before they ask, and need no frames made by hand.
 bool Sockets::is_raw(const Interface& interface, const InterfacesConfig& config) const {
     return family_ == Family::V4 && config.raw_sockets && interface.ethernet;
 }
 
-Result<Sockets::Served> Sockets::open_one(const Interface& interface, bool raw) const {
+Result<std::unique_ptr<Sockets::Served>> Sockets::open_one(const Interface& interface,
+                                                           bool raw) const {
     if (!interface.up) return fail("interface " + interface.name + " is down");
     if (interface.addresses.empty()) {
         return fail("interface " + interface.name + " has no " + std::string(name_of(family_)) +
                     " address");
     }
-    if (const auto alone = UdpSocket::check_alone(interface, port_); !alone) {
-        return tl::unexpected(alone.error());
+    const auto is_ours = [&](const Ip& address) { return by_address_.contains(address); };
+    if (const auto free = check_port_is_free(interface, port_, is_ours); !free) {
+        return tl::unexpected(free.error());
     }
-    Served served{interface, std::nullopt, std::nullopt, {}, false};
-    if (raw) {
-        auto socket = RawSocket4::open(interface, port_);
-        if (!socket) return tl::unexpected(socket.error());
-        served.raw.emplace(std::move(*socket));
-    } else {
-        auto socket = UdpSocket::for_link(interface, port_);
-        if (!socket) return tl::unexpected(socket.error());
-        served.link.emplace(std::move(*socket));
-    }
+    auto served = std::make_unique<Served>();
+    served->interface = interface;
     // With a raw socket, too: they hear unicasts, and keep the kernel from answering these with
-    // ICMP "port unreachable".
+    // ICMP "port unreachable". They come first, because they tell a second frontend on this
+    // interface whose socket hears the link (port_check.h).
     for (const Ip& address : interface.addresses) {
         if (is_link_local(address)) continue;
         auto socket = UdpSocket::for_address(interface, address, port_);
         if (!socket) return tl::unexpected(socket.error());
-        served.unicasts.push_back(std::move(*socket));
+        served->unicasts.push_back(std::move(*socket));
+    }
+    if (raw) {
+        auto socket = RawSocket4::open(interface, port_);
+        if (!socket) return tl::unexpected(socket.error());
+        served->raw.emplace(std::move(*socket));
+    } else {
+        auto socket = UdpSocket::for_link(interface, port_);
+        if (!socket) return tl::unexpected(socket.error());
+        served->link.emplace(std::move(*socket));
     }
     return served;
 }
 
+/// A socket leaves the poller by itself when it is closed.
+Result<void> Sockets::add(std::unique_ptr<Served> served) {
+    const std::vector<int> descriptors = served->descriptors();
+    for (const int descriptor : descriptors) {
+        epoll_event event{};
+        event.events = EPOLLIN;
+        event.data.fd = descriptor;
+        if (epoll_ctl(poller_.number(), EPOLL_CTL_ADD, descriptor, &event) != 0) {
+            return system_error("cannot wait for packets on " + served->interface.name);
+        }
+    }
+    served->number = ++opened_;
+    const std::string name = served->interface.name;
+    const std::unique_lock lock(mutex_);
+    for (const int descriptor : descriptors) by_descriptor_[descriptor] = served.get();
+    for (const UdpSocket& socket : served->unicasts) by_address_.emplace(socket.address(), &socket);
+    served_.emplace(name, std::move(served));
+    return {};
+}
+
+ServedInterface Sockets::close(const std::string& name) {
+    // Destroyed after the lock is released: closing a raw socket takes milliseconds.
+    std::unique_ptr<Served> served;
+    const std::unique_lock lock(mutex_);
+    served = std::move(served_.extract(name).mapped());
+    for (const int descriptor : served->descriptors()) by_descriptor_.erase(descriptor);
+    for (const UdpSocket& socket : served->unicasts) {
+        auto entry = by_address_.lower_bound(socket.address());
+        while (entry->second != &socket) ++entry;
+        by_address_.erase(entry);
+    }
+    return {served->interface, served->heard};
+}
+
+bool Sockets::is_as_wanted(const Served& served, const Interface& wanted,
+                           const InterfacesConfig& config) const {
+    const Interface& open = served.interface;
+    return wanted.up && wanted.index == open.index && wanted.addresses == open.addresses &&
+           wanted.broadcasts == open.broadcasts && is_raw(wanted, config) == served.raw.has_value();
+}
+
 std::vector<std::string> Sockets::close_others(std::span<const Interface> wanted,
                                                const InterfacesConfig& config) {
+    const InterfacesByName named = by_name(wanted);
     std::vector<std::string> closed;
-    const std::unique_lock lock(mutex_);
-    served_.remove_if([&](const Served& served) {
-        const bool raw = served.raw.has_value();
-        const bool keep = std::ranges::any_of(wanted, [&](const Interface& one) {
-            Interface same = one;
-            same.carrier = served.interface.carrier;
-            same.settles = served.interface.settles;
-            return same == served.interface && is_raw(one, config) == raw;
-        });
-        if (!keep) closed.push_back(served.interface.name);
-        return !keep;
-    });
+    for (const auto& [name, served] : served_) {
+        const auto found = named.find(name);
+        if (found == named.end() || !is_as_wanted(*served, *found->second, config)) {
+            closed.push_back(name);
+        }
+    }
+    for (const std::string& name : closed) close(name);
     return closed;
+}
+
+void Sockets::close_if_changed(const Interface& wanted, const InterfacesConfig& config) {
+    const auto found = served_.find(wanted.name);
+    if (found != served_.end() && !is_as_wanted(*found->second, wanted, config)) close(wanted.name);
+}
+
+std::vector<ServedInterface> Sockets::close_lost(const InterfacesByName& all) {
+    std::vector<ServedInterface> lost;
+    for (auto next = served_.begin(); next != served_.end();) {
+        const Interface& open = (next++)->second->interface;
+        const auto found = all.find(open.name);
+        if (found != all.end() && found->second->index == open.index) continue;
+        lost.push_back(close(open.name));
+    }
+    return lost;
+}
+
+std::vector<const Sockets::Served*> Sockets::in_order() const {
+    std::vector<const Served*> all;
+    for (const auto& [name, served] : served_) all.push_back(served.get());
+    std::ranges::sort(all, {}, &Served::number);
+    return all;
 }
 
 std::vector<ServedInterface> Sockets::served() const {
     const std::shared_lock lock(mutex_);
     std::vector<ServedInterface> all;
-    for (const Served& served : served_) all.push_back({served.interface, served.heard});
+    for (const Served* served : in_order()) all.push_back({served->interface, served->heard});
     return all;
 }
 
-std::vector<ServedInterface> Sockets::close_lost(std::span<const Interface> all) {
-    std::vector<ServedInterface> lost;
-    const std::unique_lock lock(mutex_);
-    served_.remove_if([&](const Served& served) {
-        const bool there = std::ranges::any_of(all, [&](const Interface& one) {
-            return one.name == served.interface.name && one.index == served.interface.index;
-        });
-        if (!there) lost.push_back({served.interface, served.heard});
-        return !there;
-    });
-    return lost;
+bool Sockets::serves(const std::string& interface) const {
+    const std::shared_lock lock(mutex_);
+    return served_.contains(interface);
 }
 
 OpenReport Sockets::open(std::span<const Interface> wanted, const InterfacesConfig& config) {
     OpenReport report;
-    const std::unique_lock lock(mutex_);
     use_routing_ = config.use_routing;
     for (const Interface& interface : wanted) {
-        if (std::ranges::any_of(served_, [&](const Served& served) {
-                return served.interface.name == interface.name;
-            })) {
-            continue;
-        }
+        if (served_.contains(interface.name)) continue;
         const bool raw = is_raw(interface, config);
-        auto opened = open_one(interface, raw);
+        const auto opened = open_one(interface, raw).and_then([&](std::unique_ptr<Served> served) {
+            return add(std::move(served));
+        });
         if (!opened) {
             report.failed.push_back(opened.error().message);
             continue;
@@ -107,8 +185,7 @@ OpenReport Sockets::open(std::span<const Interface> wanted, const InterfacesConf
                                    " is no Ethernet and is served by UDP sockets; clients without "
                                    "an address are answered by broadcast there");
         }
-        report.opened.push_back(text_of(*opened));
-        served_.push_back(std::move(*opened));
+        report.opened.push_back(text_of(*served_.at(interface.name)));
     }
     return report;
 }
@@ -124,45 +201,39 @@ std::string Sockets::text_of(const Served& served) const {
 std::vector<Ip> Sockets::addresses() const {
     const std::shared_lock lock(mutex_);
     std::vector<Ip> all;
-    for (const Served& served : served_) {
-        all.insert(all.end(), served.interface.addresses.begin(), served.interface.addresses.end());
+    for (const auto& [name, served] : served_) {
+        std::ranges::copy(served->interface.addresses, std::back_inserter(all));
     }
     std::ranges::sort(all);
+    all.erase(std::unique(all.begin(), all.end()), all.end());
     return all;
 }
 
 std::string Sockets::text() const {
     const std::shared_lock lock(mutex_);
-    std::string text;
-    for (const Served& served : served_) text += (text.empty() ? "" : ", ") + text_of(served);
-    return text.empty() ? "nothing yet" : text;
+    ShortList list;
+    for (const Served* served : in_order()) list.add([&] { return text_of(*served); });
+    return list.text("nothing yet");
 }
 
-void Sockets::add_to(std::vector<pollfd>& waiting) const {
+Received Sockets::receive() {
+    // The kernel reports ready sockets in turn, so a flood on one starves no other.
+    std::array<epoll_event, 16> ready{};
+    const int count = epoll_wait(poller_.number(), ready.data(), static_cast<int>(ready.size()), 0);
     const std::shared_lock lock(mutex_);
-    const auto add = [&](int descriptor) { waiting.push_back({descriptor, POLLIN, 0}); };
-    for (const Served& served : served_) {
-        if (served.raw) add(served.raw->descriptor());
-        if (served.link) add(served.link->descriptor());
-        for (const UdpSocket& socket : served.unicasts) add(socket.descriptor());
+    Received all;
+    for (int i = 0; i < count; ++i) {
+        const int descriptor = ready[static_cast<std::size_t>(i)].data.fd;
+        const auto found = by_descriptor_.find(descriptor);
+        if (found == by_descriptor_.end()) continue;  // it is being opened or closed
+        Received one = found->second->receive(descriptor);
+        if (!one.datagrams.empty()) found->second->heard = true;
+        all.malformed += one.malformed;
+        if (one.malformed > 0) all.why = std::move(one.why);
+        if (all.datagrams.empty()) all.datagrams.swap(one.datagrams);
+        std::ranges::move(one.datagrams, std::back_inserter(all.datagrams));
     }
-}
-
-Received Sockets::receive(int descriptor) {
-    const std::shared_lock lock(mutex_);
-    const auto is_it = [&](const auto& socket) { return socket.descriptor() == descriptor; };
-    const auto hear = [](Served& served, auto& socket) {
-        Received received = socket.receive();
-        served.heard = served.heard || !received.datagrams.empty();
-        return received;
-    };
-    for (Served& served : served_) {
-        if (served.raw && is_it(*served.raw)) return hear(served, *served.raw);
-        if (served.link && is_it(*served.link)) return hear(served, *served.link);
-        const auto found = std::ranges::find_if(served.unicasts, is_it);
-        if (found != served.unicasts.end()) return hear(served, *found);
-    }
-    return {};
+    return all;
 }
 
 namespace {
@@ -199,26 +270,24 @@ std::vector<Error> Sockets::send(std::span<const Outgoing> all) const {
 /// These have one source and one interface.
 std::vector<Error> Sockets::send_from(std::span<const Outgoing> all) const {
     const Outgoing& first = all.front();
-    for (const Served& served : served_) {
-        for (const UdpSocket& socket : served.unicasts) {
-            if (socket.address() != first.source) continue;
-            const unsigned index =
-                use_routing_                               ? 0
-                : served.interface.name == first.interface ? served.interface.index
-                                                           : if_nametoindex(
-                                                                 first.interface.c_str());
-            return socket.send(all, index);
-        }
+    const auto socket = by_address_.find(first.source);
+    if (socket == by_address_.end()) {
+        return {all.size(),
+                Error{"cannot send from " + first.source.text() + ": it is not served"}};
     }
-    return {all.size(), Error{"cannot send from " + first.source.text() + ": it is not served"}};
+    if (use_routing_) return socket->second->send(all, 0);
+    const auto served = served_.find(first.interface);
+    return socket->second->send(all, served != served_.end()
+                                         ? served->second->interface.index
+                                         : if_nametoindex(first.interface.c_str()));
 }
 
 std::vector<Error> Sockets::send_on_link(const Outgoing& outgoing) const {
-    const auto served = std::ranges::find_if(
-        served_, [&](const Served& one) { return one.interface.name == outgoing.interface; });
-    if (served == served_.end()) {
+    const auto found = served_.find(outgoing.interface);
+    if (found == served_.end()) {
         return {Error{"cannot send on the link of " + outgoing.interface + ": it is not served"}};
     }
+    const Served* served = found->second.get();
     if (served->raw) {
         const auto sent = served->raw->send(outgoing);
         return sent ? std::vector<Error>{} : std::vector<Error>{sent.error()};

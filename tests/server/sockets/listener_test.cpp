@@ -28,6 +28,7 @@ struct Host {
     }
     Result<void> listen() { return listener.listen(config, kHostNow); }
     Result<void> tick(std::int64_t ms) { return listener.tick(kHostNow + milliseconds(ms)); }
+    void look() { listener.look({fit, broken}); }
     bool said(std::string_view words) const { return file.text().find(words) != std::string::npos; }
 };
 
@@ -127,13 +128,13 @@ TEST(Listener, ServesAnAddressThatComesLaterAndGoesAgain) {
     host.config.choices = {{"lo", {}}};
     EXPECT_TRUE(host.listen());
     host.fit.addresses = {ip("127.0.0.1"), ip("127.0.0.2")};
-    EXPECT_TRUE(host.listener.look());
+    host.look();
     EXPECT_EQ(host.sockets.addresses(), (std::vector{ip("127.0.0.1"), ip("127.0.0.2")}));
     host.fit.addresses = {ip("127.0.0.1")};
-    EXPECT_TRUE(host.listener.look());
+    host.look();
     EXPECT_EQ(host.sockets.addresses(), std::vector{ip("127.0.0.1")});
     host.fit.addresses = {};  // not a reason to be deaf
-    EXPECT_TRUE(host.listener.look());
+    host.look();
     EXPECT_EQ(host.sockets.addresses(), std::vector{ip("127.0.0.1")});
 }
 
@@ -142,12 +143,12 @@ TEST(Listener, ServesAnInterfaceThatWasMadeAnew) {
     Host host;
     host.config.choices = {{"lo", {}}};
     EXPECT_TRUE(host.listen());
-    host.listener.look();
+    host.look();
     EXPECT_EQ(host.listener.hearing().deaf, "");
     EXPECT_FALSE(host.said("LEASEHOLD_SOCKETS_CLOSED"));
 
     const std::string name = std::exchange(host.fit.name, "other0");
-    host.listener.look();
+    host.look();
     EXPECT_EQ(host.listener.hearing().deaf, "lo (removed)");
     EXPECT_TRUE(host.said("LEASEHOLD_SOCKETS_CLOSED interface lo was removed"));
     EXPECT_EQ(host.listener.errors().size(), 1U);
@@ -158,10 +159,10 @@ TEST(Listener, ServesAnInterfaceThatWasMadeAnew) {
     host.fit.name = name;
     ++host.fit.index;
     const auto addresses = std::exchange(host.fit.addresses, {});
-    host.listener.look();
+    host.look();
     EXPECT_EQ(host.listener.hearing().deaf, "lo (no IPv4 address)");
     host.fit.addresses = addresses;
-    host.listener.look();
+    host.look();
     EXPECT_EQ(host.listener.hearing().deaf, "");
     EXPECT_TRUE(host.listener.errors().empty());
     EXPECT_FALSE(host.listener.retries());
@@ -179,8 +180,20 @@ TEST(Listener, WaitsForAnAddressThatIsBeingChecked) {
     EXPECT_EQ(host.listener.hearing().deaf, "lo (no IPv4 address)");
     host.fit.settles = false;
     host.fit.addresses = addresses;
-    host.listener.look();
+    host.look();
     EXPECT_EQ(host.sockets.addresses(), addresses);
+}
+
+TEST(Listener, WaitsForANamedAddressThatIsBeingChecked) {
+    Host host;
+    host.config.choices = {{"lo", ip("127.0.0.2")}};
+    host.fit.settles = true;
+    host.fit.tentative = {ip("127.0.0.2")};
+    EXPECT_TRUE(host.listen());
+    EXPECT_TRUE(host.sockets.addresses().empty());
+    host.fit = loopback({"127.0.0.1", "127.0.0.2"});
+    host.look();
+    EXPECT_EQ(host.sockets.addresses(), std::vector{ip("127.0.0.2")});
 }
 
 TEST(Listener, TellsWhereNobodyCanBeHeard) {
@@ -188,12 +201,12 @@ TEST(Listener, TellsWhereNobodyCanBeHeard) {
     host.config.choices = {{"lo", {}}};
     EXPECT_TRUE(host.listen());
     host.fit.up = false;
-    host.listener.look();
+    host.look();
     EXPECT_EQ(host.listener.hearing().deaf, "lo (down)");
     EXPECT_EQ(host.sockets.addresses().size(), 1U) << "its sockets hear again once it is up";
     host.fit.up = true;
     host.fit.carrier = false;
-    host.listener.look();
+    host.look();
     EXPECT_EQ(host.listener.hearing().deaf, "") << "nobody was ever heard there";
 }
 
@@ -209,7 +222,7 @@ TEST(Listener, ServesAnInterfaceThatWasDownAtAReload) {
         EXPECT_FALSE(host.listener.hearing().anywhere);
         EXPECT_EQ(host.listener.hearing().deaf, "lo (down)");
         host.fit.up = true;
-        EXPECT_TRUE(host.listener.look());
+        host.look();
         EXPECT_TRUE(host.listener.hearing().anywhere);
         EXPECT_EQ(host.listener.hearing().deaf, "");
         EXPECT_EQ(host.sockets.addresses(), host.fit.addresses) << choice;
@@ -224,7 +237,7 @@ TEST(Listener, ForgetsAnInterfaceThatIsNotChosenAnyMore) {
     EXPECT_TRUE(host.listener.listen({{{"lo", {}}}}, kHostNow));
     EXPECT_EQ(host.listener.hearing().deaf, "");
     host.broken.addresses = {ip("127.0.0.2")};
-    host.listener.look();
+    host.look();
     EXPECT_EQ(host.sockets.addresses(), host.fit.addresses);
 }
 
@@ -237,7 +250,7 @@ TEST(Listener, FollowsTheAddressesOfAnInterfaceThatWasMadeAnew) {
     for (std::vector<Ip> addresses :
          {std::vector<Ip>{}, {ip("127.0.0.1")}, {ip("127.0.0.1"), ip("127.0.0.2")}}) {
         host.fit.addresses = addresses;
-        host.listener.look();
+        host.look();
         EXPECT_EQ(host.sockets.addresses(), addresses);
     }
 }
@@ -248,7 +261,7 @@ TEST(Listener, MissesTheLastInterfaceThatStarChose) {
     host.config.choices = {{"*", {}}};
     EXPECT_TRUE(host.listen());
     host.fit.name = "another0";
-    host.listener.look();
+    host.look();
     EXPECT_EQ(host.listener.hearing().deaf, "lo (removed)");
 }
 

@@ -43,20 +43,15 @@ TEST(Sockets, ServeBothFamiliesBesideEachOther) {
     EXPECT_EQ(open(v6, loopback({})).failed.size(), 0U) << "it is open";
 }
 
-TEST(Sockets, HearByTheDescriptorsThatTheyGive) {
+TEST(Sockets, HearByTheDescriptorThatTheyGive) {
     Sockets sockets(Family::V4, kPort);
     open(sockets, loopback());
-    std::vector<pollfd> waiting;
-    sockets.add_to(waiting);
-    ASSERT_EQ(waiting.size(), 2U);
     const auto client = udp_socket("127.0.0.2", kOtherPort);
     ASSERT_TRUE(sent(client, {{7}, ip("127.0.0.1"), kPort, "lo", ip("127.0.0.2")}));
-    ASSERT_GT(poll(waiting.data(), waiting.size(), 10'000), 0);
+    pollfd waiting{sockets.descriptor(), POLLIN, 0};
+    ASSERT_GT(poll(&waiting, 1, 10'000), 0);
     Bytes heard;
-    for (const pollfd& one : waiting) {
-        if (one.revents == 0) continue;
-        for (const Datagram& datagram : sockets.receive(one.fd).datagrams) heard = datagram.wire;
-    }
+    for (const Datagram& datagram : sockets.receive().datagrams) heard = datagram.wire;
     EXPECT_EQ(heard, Bytes{7});
 }
 

@@ -1,0 +1,75 @@
+#pragma once
+// Runs the Listener of each family on a thread of its own: it follows the kernel's events about
+// interfaces, and retries sockets that could not be opened. Opening and closing a socket can wait
+// for the kernel's locks, so the thread that reads packets does neither, except in a reload.
+// Thread-safe.
+
+#include <atomic>
+#include <functional>
+#include <memory>
+#include <mutex>
+#include <optional>
+#include <string>
+#include <thread>
+#include <vector>
+
+#include "server/runtime/shared_value.h"
+#include "server/sockets/interface_watch.h"
+#include "server/sockets/listener.h"
+
+namespace leasehold {
+
+/// The state of all listeners at one moment.
+struct Listening {
+    Hearing hearing;
+    std::vector<Ip> addresses4;       ///< those of DHCPv4 that are served, ascending
+    std::vector<std::string> errors;  ///< Listener::errors()
+    bool retries = false;
+    bool gave_up = false;  ///< the last retry has failed, and the log says why
+};
+
+class ListenerThread {
+  public:
+    /// Collects events from now on. The listeners outlive it, and are used only through it.
+    ListenerThread(std::vector<Listener*> listeners, const Log& log);
+    ~ListenerThread();
+
+    /// Listener::listen() for each family. The first call that succeeds starts the thread.
+    Result<void> listen(const std::function<const InterfacesConfig&(Family)>& config_of);
+    /// Reads all interfaces again, and returns when the sockets follow them.
+    void look_again();
+
+    /// Readable when there is a new state; clear() resets that.
+    int descriptor() const { return news_.number(); }
+    void clear() const;
+    /// Never waits for the thread. A new state is a new object.
+    std::shared_ptr<const Listening> state() const { return state_.current(); }
+
+  private:
+    struct Followed {
+        Listener* listener = nullptr;
+        std::vector<Interface> all = {};  ///< of this host, ascending by index
+    };
+
+    void run();
+    // These need `mutex_`.
+    std::optional<MonotonicTime> due() const;
+    void follow(const InterfaceEvents& events);
+    void retry();
+    void publish();
+
+    const Log& log_;
+    Descriptor waker_, news_;
+    std::optional<InterfaceWatch> watch_;
+    SharedValue<Listening> state_{Listening{}};
+    std::atomic<bool> stopping_ = false;
+
+    std::mutex mutex_;
+    std::vector<Followed> families_;
+    /// Set while Followed::all may be out of date: when all interfaces are to be read.
+    std::optional<MonotonicTime> read_all_at_;
+    bool gave_up_ = false;
+    std::thread thread_;
+};
+
+}  // namespace leasehold

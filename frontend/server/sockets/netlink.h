@@ -1,0 +1,42 @@
+#pragma once
+// Takes apart what the kernel sends over a netlink socket (netlink(7)). Integers are in the host's
+// order, and every part is padded to four octets.
+//
+//   datagram  = *( length:u32 type:u16 flags:u16 sequence:u32 port:u32 body )
+//   body      = header *attribute
+//   attribute = length:u16 type:u16 value
+
+#include <cstdint>
+#include <cstring>
+#include <optional>
+#include <vector>
+
+#include "base/bytes.h"
+
+namespace leasehold {
+
+/// Twice what the kernel puts into one datagram of a dump.
+inline constexpr std::size_t kNetlinkDatagramMax = 65536;
+
+struct NetlinkMessage {
+    std::uint16_t type = 0;
+    std::uint16_t flags = 0;
+    ByteView body;  ///< a view into the datagram
+};
+
+/// The complete messages in a datagram.
+std::vector<NetlinkMessage> netlink_messages(ByteView datagram);
+
+/// The value of the first attribute of this type; empty if there is none.
+ByteView netlink_attribute(ByteView attributes, std::uint16_t type);
+
+/// The struct that `bytes` begins with; nothing if they are too few.
+template <class Header>
+std::optional<Header> netlink_header(ByteView bytes) {
+    if (bytes.size() < sizeof(Header)) return std::nullopt;
+    Header header{};
+    std::memcpy(&header, bytes.data(), sizeof header);
+    return header;
+}
+
+}  // namespace leasehold
