@@ -16,6 +16,7 @@ struct MemberStatus {
     Member member;
     /// Since it was known to live; for ourselves 0.
     Duration age;
+    bool configured_differently = false;  ///< than this frontend (SubnetLists::differs())
 };
 
 /// One server of a relationship.

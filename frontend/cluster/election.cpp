@@ -31,18 +31,12 @@ std::vector<Candidate> candidates_of(std::span<const Member> members) {
     return candidates;
 }
 
-/// The place of candidates[self] in the order of the bucket: 0 for the owner, then by score.
-std::uint16_t rank_of(std::span<const Candidate> candidates, std::size_t self, std::size_t owner,
-                      std::size_t bucket) {
-    if (self == owner) return 0;
+/// The order of a bucket is its owner, then the others by score.
+bool comes_before(std::span<const Candidate> candidates, std::size_t other, std::size_t self,
+                  std::size_t bucket) {
     const std::uint64_t own = score(candidates[self].name, bucket);
-    std::uint16_t before = 1;
-    for (std::size_t i = 0; i < candidates.size(); ++i) {
-        if (i == self || i == owner) continue;
-        const std::uint64_t other = score(candidates[i].name, bucket);
-        if (other > own || (other == own && i < self)) ++before;
-    }
-    return before;
+    const std::uint64_t its = score(candidates[other].name, bucket);
+    return its > own || (its == own && other < self);
 }
 
 /// Where one has all: how many would come before this one.
@@ -115,16 +109,25 @@ Election::Election(std::string_view self, std::vector<Candidate> candidates,
     counted_ = found != candidates_.end() && found->name == self;
     position_ = counted_ ? static_cast<std::size_t>(found - candidates_.begin()) : 0;
     ranks_.fill(kNever);
-    if (one_active_) {
-        for (std::size_t i = 0; i < candidates_.size(); ++i) {
-            if (rank_by_place(candidates_, i) == 0) owners_.fill(static_cast<std::uint16_t>(i));
-        }
-        if (counted_) ranks_.fill(rank_by_place(candidates_, position_));
-        return;
+    if (!one_active_) owners_ = owners_of_buckets(candidates_, rules.scopes);
+    for (std::size_t i = 0; one_active_ && i < candidates_.size(); ++i) {
+        if (rank_by_place(candidates_, i) == 0) owners_.fill(static_cast<std::uint16_t>(i));
     }
-    owners_ = owners_of_buckets(candidates_, rules.scopes);
-    for (std::size_t bucket = 0; counted_ && bucket < kBuckets; ++bucket) {
-        ranks_[bucket] = rank_of(candidates_, position_, owners_[bucket], bucket);
+    if (alone()) return;
+    ahead_.resize(kBuckets);
+    for (std::size_t bucket = 0; bucket < kBuckets; ++bucket) {
+        const std::uint16_t first = owners_[bucket];
+        std::vector<std::uint16_t>& ahead = ahead_[bucket];
+        if (!counted_ || first != position_) ahead.push_back(first);
+        for (std::size_t i = 0; !ahead.empty() && i < candidates_.size(); ++i) {
+            if (i == first) continue;
+            const bool is_ahead =
+                !counted_ || (one_active_ ? std::tuple(candidates_[i].place, i) <
+                                                std::tuple(candidates_[position_].place, position_)
+                                          : comes_before(candidates_, i, position_, bucket));
+            if (is_ahead) ahead.push_back(static_cast<std::uint16_t>(i));
+        }
+        if (counted_) ranks_[bucket] = static_cast<std::uint16_t>(ahead.size());
     }
 }
 
@@ -141,6 +144,22 @@ bool Election::answers(std::uint8_t bucket, Duration waited) const {
     return ranks_[bucket] != kNever && waited.us >= ranks_[bucket] * max_ack_delay_.us;
 }
 
+std::optional<std::string> Election::answerer(
+    std::uint8_t bucket, Duration waited, const std::function<bool(const std::string&)>& can_answer,
+    bool steps_in) const {
+    if (answers(bucket, waited)) return std::nullopt;
+    const bool is_out = ranks_[bucket] == kNever;
+    if (ahead_.empty() || (is_out && !steps_in)) return owner(bucket);
+    const std::string* first = nullptr;
+    std::int64_t rank = 0;
+    for (const std::uint16_t index : ahead_[bucket]) {
+        if (!can_answer(candidates_[index].name)) continue;
+        if (rank++ == 0) first = &candidates_[index].name;
+    }
+    if (first == nullptr || (!is_out && waited.us >= rank * max_ack_delay_.us)) return std::nullopt;
+    return *first;
+}
+
 std::string Election::owner(std::uint8_t bucket) const {
     return alone() ? "" : candidates_[owners_[bucket]].name;
 }
@@ -150,6 +169,7 @@ bool Election::is_held(std::uint8_t bucket) const {
 }
 
 void Election::take_only(const std::array<bool, kBuckets>& buckets) {
+    ahead_.clear();
     for (std::size_t bucket = 0; bucket < kBuckets; ++bucket) {
         ranks_[bucket] = buckets[bucket] ? 0 : kNever;
     }
@@ -187,14 +207,66 @@ const Election* deciding(const Request& request, const ClusterView& cluster) {
     return election == nullptr || election->alone() ? nullptr : election;
 }
 
+template <class Key>
+bool is_listed(const std::map<std::string, std::vector<Key>>& lists, const std::string& member,
+               Key key) {
+    const auto found = lists.find(member);
+    return found != lists.end() && std::ranges::binary_search(found->second, key);
+}
+
+/// A hash of some octets and a number, without allocating.
+std::uint64_t hash_with(ByteView bytes, std::uint64_t number) {
+    std::array<std::uint8_t, 8> octets{};
+    for (std::size_t i = 0; i < octets.size(); ++i) {
+        octets[i] = static_cast<std::uint8_t>(number >> (8 * i));
+    }
+    return hash64(bytes, HashSeed::Known) ^ hash64(octets, HashSeed::Name);
+}
+
 }  // namespace
+
+/// Relays may change their own fields for each server, so only those of the client are hashed. The
+/// time that it has waited tells a retransmission from a copy.
+std::optional<RelayedMessage> relayed_message(const Request& request) {
+    const Config& config = *request.config;
+    const bool watches =
+        request.subnet != nullptr ? request.subnet->watches_relays : config.watches_relays;
+    if (!watches || !config.high_availability.empty()) return std::nullopt;
+    const AnyPacket packet = request.message();
+    std::uint64_t relay = 0, transaction = 0;
+    if (const Packet4* v4 = packet.v4()) {
+        if (v4->giaddr.is_unspecified()) return std::nullopt;
+        relay = v4->giaddr.number();
+        const auto type = static_cast<const Request4&>(request).type;
+        transaction = std::uint64_t{v4->xid} << 8 | static_cast<std::uint8_t>(type);
+    } else {
+        const Packet6& v6 = *packet.v6();
+        const Ip& to = request.arrival.destination;
+        if (v6.relays.empty() || to == kAllRelaysAndServers6 || to == kAllServers6) return {};
+        // A router may have other servers for each of its links.
+        relay = hash_with(request.arrival.source.bytes(),
+                          hash64(v6.relays.front().link.bytes(), HashSeed::Known));
+        transaction = std::uint64_t{v6.transaction} << 8 | static_cast<std::uint8_t>(v6.type);
+    }
+    const Heard heard = request.heard();
+    if (!heard.by_all) return std::nullopt;
+    const auto waited_ms = static_cast<std::uint64_t>(heard.waited.us / 1000);
+    return RelayedMessage{relay, hash_with(request.client.value, waited_ms << 40 | transaction)};
+}
 
 std::optional<std::string> answered_by_other(const Request& request, const ClusterView& cluster) {
     const Election* election = deciding(request, cluster);
     if (election == nullptr) return std::nullopt;
     const Heard heard = request.heard();
     if (!heard.by_all || election->answers(heard.bucket, heard.waited)) return std::nullopt;
-    return election->owner(heard.bucket);
+    const auto relayed = cluster.relays_heard ? relayed_message(request) : std::nullopt;
+    const auto can_answer = [&](const std::string& member) {
+        if (relayed && !is_listed(*cluster.relays_heard, member, relayed->relay)) return false;
+        return cluster.subnets_lacking == nullptr || request.subnet == nullptr ||
+               !is_listed(*cluster.subnets_lacking, member, request.subnet->id);
+    };
+    return election->answerer(heard.bucket, heard.waited, std::cref(can_answer),
+                              /*steps_in=*/relayed.has_value());
 }
 
 std::optional<Unanswered> unanswered(const Request& request, const ClusterView& cluster) {

@@ -6,6 +6,9 @@
 
 #include <array>
 #include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
 #include <optional>
 #include <span>
 #include <string>
@@ -67,6 +70,12 @@ class Election {
     /// True if this frontend answers a client of this bucket that has waited so long (`secs`): the
     /// owner at once, the i-th heir after i times max_ack_delay (RFC 3074 §4, delayed service).
     bool answers(std::uint8_t bucket, Duration waited) const;
+    /// The same among the candidates for which `can_answer` holds: the first of them that comes
+    /// before this frontend, or nothing if this frontend answers. `steps_in`: it answers even
+    /// without being a candidate, if no candidate can.
+    std::optional<std::string> answerer(std::uint8_t bucket, Duration waited,
+                                        const std::function<bool(const std::string&)>& can_answer,
+                                        bool steps_in) const;
     bool alone() const { return candidates_.empty(); }
     /// The name of the owner; empty if this frontend is alone.
     std::string owner(std::uint8_t bucket) const;
@@ -93,11 +102,18 @@ class Election {
     std::array<std::uint16_t, kBuckets> owners_{};
     /// This frontend's place in the order of each bucket: 0 for the owner, 1 for the first heir.
     std::array<std::uint16_t, kBuckets> ranks_{};
+    /// For each bucket the candidates that come before this frontend, the owner first; all of them
+    /// if it is none. Empty if take_only() has replaced the order.
+    std::vector<std::vector<std::uint16_t>> ahead_;
     Duration max_ack_delay_;
 };
 
 /// Is there another member than `self` that is not known to be gone and said last that it serves?
 bool others_serve(const std::string& self, std::span<const Member> members);
+
+/// By the name of a member, each list ascending: RelayedMessage::relay, and Subnet::id.
+using RelaysByMember = std::map<std::string, std::vector<std::uint64_t>>;
+using SubnetsByMember = std::map<std::string, std::vector<std::uint32_t>>;
 
 /// What a frontend believes of its cluster: one snapshot per batch.
 struct ClusterView {
@@ -109,13 +125,26 @@ struct ClusterView {
     bool others_serve = false;
     /// One for each of Config::high_availability.
     std::vector<Election> relationships = {};
+    /// The relays that others are known to hear (relay_watch.h); nullptr: all hear every relay.
+    std::shared_ptr<const RelaysByMember> relays_heard = nullptr;
+    /// Our subnets that others lack (subnet_lists.h); nullptr: none.
+    std::shared_ptr<const SubnetsByMember> subnets_lacking = nullptr;
 
     /// The one that a client of this subnet is subject to; nullptr: this frontend answers by
     /// itself.
     const Election* election_of(const Subnet* subnet) const;
 };
 
-/// Who answers this message in place of this frontend; nothing: this one does.
+/// A client's message that a relay may have sent to all frontends, or to this one alone.
+struct RelayedMessage {
+    std::uint64_t relay = 0;    ///< a hash, used only within this frontend
+    std::uint64_t message = 0;  ///< a hash that is the same at every frontend that got a copy
+};
+/// Nothing: it was not relayed, or its destination or the configuration settles who got it.
+std::optional<RelayedMessage> relayed_message(const Request& request);
+
+/// The frontend that answers this message in place of this one; nothing: this one does. A client is
+/// left only to a member that has its subnet and hears its relay.
 std::optional<std::string> answered_by_other(const Request& request, const ClusterView& cluster);
 
 /// A client of a partner that does not answer, and is not given up yet.

@@ -93,8 +93,53 @@ void write_trace(Writer& out, const ClientTrace& trace) {
     out.u8(trace.ended ? 1 : 0);
 }
 
+enum class Extra : std::uint8_t { Sightings = 1, SubnetsWanted = 2, Subnets = 3 };
+
+Bytes encode_extras(const GossipMessage& message) {
+    Writer out;
+    const auto begin = [&](Extra kind, std::size_t length) {
+        out.u8(static_cast<std::uint8_t>(kind));
+        out.u16(static_cast<std::uint16_t>(length));
+    };
+    if (!message.sightings.empty()) begin(Extra::Sightings, message.sightings.size() * (8 + 2 + 1));
+    for (const Sighting& sighting : message.sightings) {
+        out.u64(sighting.message);
+        out.u16(sighting.age_ms);
+        out.u8(sighting.is_answer ? 1 : 0);
+    }
+    if (const auto& place = message.subnets_wanted) {
+        begin(Extra::SubnetsWanted, 8 + 4);
+        out.u64(place->configuration);
+        out.u32(place->first);
+    }
+    if (const auto& page = message.subnets) {
+        begin(Extra::Subnets, 8 + 4 + 4 + page->keys.size() * 8);
+        out.u64(page->place.configuration);
+        out.u32(page->place.first);
+        out.u32(page->total);
+        for (const std::uint64_t key : page->keys) out.u64(key);
+    }
+    return out.take();
+}
+
+/// Skips an extra that is unknown or breaks off.
+void read_extras(Reader all, GossipMessage& message) {
+    while (all.ok() && all.remaining() > 0) {
+        const auto kind = static_cast<Extra>(all.u8());
+        Reader in(all.bytes(all.u16()));
+        while (kind == Extra::Sightings && in.remaining() >= 8 + 2 + 1) {
+            message.sightings.push_back({in.u64(), in.u16(), in.u8() != 0});
+        }
+        const SubnetPlace place{in.u64(), in.u32()};
+        if (kind == Extra::SubnetsWanted && in.ok()) message.subnets_wanted = place;
+        if (kind != Extra::Subnets || in.remaining() < 4 || !in.ok()) continue;
+        message.subnets = SubnetPage{place, in.u32(), {}};
+        while (in.remaining() >= 8) message.subnets->keys.push_back(in.u64());
+    }
+}
+
 /// None, if they break off: what stands there is another release's.
-std::vector<ClientTrace> read_traces(Reader in) {
+std::vector<ClientTrace> read_traces(Reader& in) {
     std::vector<ClientTrace> traces;
     for (std::size_t left = in.u8(); left > 0 && in.ok(); --left) {
         ClientTrace trace;
@@ -133,7 +178,9 @@ class Decoder {
         if (in_.remaining() > 0) {
             for (Member& member : message.updates) member.report = report();
         }
-        if (in_.remaining() > 0) message.traces = read_traces(in_);
+        Reader rest = in_;  // no error in what follows refuses the datagram
+        if (rest.remaining() > 0) message.traces = read_traces(rest);
+        read_extras(rest, message);
         if (!in_.ok() && expected_.empty()) expected_ = "more octets";
         if (expected_.empty()) return out;
         return fail("gossip: expected " + expected_ + " before octet " + std::to_string(at_) +
@@ -231,8 +278,12 @@ Bytes encode_gossip(const GossipMessage& message, DatabaseTime stamp) {
     out.u8(static_cast<std::uint8_t>(message.updates.size()));
     for (const Member& update : message.updates) write_update(out, update);
     for (const Member& update : message.updates) write_report(out, update.report);
-    if (!message.traces.empty()) out.u8(static_cast<std::uint8_t>(message.traces.size()));
+    const Bytes extras = encode_extras(message);
+    if (!message.traces.empty() || !extras.empty()) {
+        out.u8(static_cast<std::uint8_t>(message.traces.size()));
+    }
     for (const ClientTrace& trace : message.traces) write_trace(out, trace);
+    out.bytes(extras);
     check(out.size() + kGossipMacSize <= kGossipDatagramMax, "a datagram fits every MTU");
     return out.take();
 }
@@ -256,7 +307,8 @@ std::size_t encoded_size(const ClientTrace& trace) {
 std::size_t room_for_updates(const GossipMessage& message) {
     std::size_t used = kFixedSize + size_of(message.sender) + body_size(message);
     for (const Member& update : message.updates) used += encoded_size(update);
-    if (!message.traces.empty()) ++used;
+    const std::size_t extras = encode_extras(message).size();
+    if (!message.traces.empty() || extras > 0) used += 1 + extras;
     for (const ClientTrace& trace : message.traces) used += encoded_size(trace);
     return used < kGossipDatagramMax ? kGossipDatagramMax - used : 0;
 }

@@ -2,7 +2,8 @@
 // Gossip on the wire: one UDP datagram per message. gossip_seal.h authenticates it and refuses
 // replays; here a payload becomes a message and back. Nothing in it is secret.
 //
-//   datagram = "LHG" version:u8=1 type:u8 stamp:u64 sender:name body updates reports traces mac
+//   datagram = "LHG" version:u8=1 type:u8 stamp:u64 sender:name body updates reports traces
+//              *extra mac
 //   body     = nonce:u64 target:name             (Ping)
 //            | nonce:u64                         (Ack)
 //            | nonce:u64 target:name endpoint    (PingRequest)
@@ -14,16 +15,19 @@
 //              clock-offset-ms:i32 load:u32 length:u8 version count:u8
 //              count*( relationship:u32 name:u32 state:u8 maintains:u32 )
 //   traces   = count:u8 count*( identifier-type:u8 length:u8 identifier order:u64 seconds-left:u16
-//              ended:u8 ), or nothing
+//              ended:u8 ), or nothing if no extra follows
+//   extra    = 1:u8 length:u16 *( message:u64 age-ms:u16 is-answer:u8 )     (sightings)
+//            | 2:u8 length:u16 configuration:u64 first:u32                  (subnets wanted)
+//            | 3:u8 length:u16 configuration:u64 first:u32 total:u32 *key:u64      (subnets)
 //   endpoint = family:u8 (4 or 6) address (4 or 16 octets) port:u16
 //   name     = length:u8 (1 to 255), so many octets of UTF-8
 //   mac      = 32 octets: HMAC-SHA256 with the cluster's key over all before it
 //
 // Integers are in network order. `stamp` is the sender's idea of the database's time in
-// microseconds (below 2^63); it grows with every datagram of a sender. What follows in
-// a report, and after the traces, is ignored, so that a later release can append (reports and
-// traces themselves came so: a frontend of before sends none, and does not read them); a number of
-// type, state or family that is not named above is refused.
+// microseconds (below 2^63); it grows with every datagram of a sender. A later release can append
+// to a report and add kinds of extras: a frontend ignores those that it does not know, and earlier
+// releases ignore all that follows the traces. A number of type, state or family that is not named
+// above is refused.
 
 #include <cstdint>
 
@@ -36,6 +40,9 @@ namespace leasehold {
 
 /// In one datagram.
 inline constexpr std::size_t kUpdatesMax = 255;
+
+/// So many sightings, or keys of subnets, fit into one datagram beside the longest name.
+inline constexpr std::size_t kSightingsMax = 80, kSubnetPageMax = 110;
 
 /// No datagram is longer: it fits the smallest MTU that IPv6 guarantees (RFC 8200 §5).
 inline constexpr std::size_t kGossipDatagramMax = 1232;

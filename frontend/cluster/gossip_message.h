@@ -3,6 +3,7 @@
 // many member updates as fit (SWIM's piggybacking). No message ever carries a lease.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -21,6 +22,28 @@ enum class GossipType : std::uint8_t {
     Gossip = 6,       ///< news only; no answer
 };
 
+/// The sender got this message of a client from a relay (relay_watch.h).
+struct Sighting {
+    std::uint64_t message = 0;  ///< RelayedMessage::message
+    std::uint16_t age_ms = 0;
+    bool is_answer = false;  ///< to the receiver's own sighting, so it needs no answer
+    bool operator==(const Sighting&) const = default;
+};
+
+/// A place in the list of a member's subnets (subnet_lists.h).
+struct SubnetPlace {
+    std::uint64_t configuration = 0;  ///< as in its report
+    std::uint32_t first = 0;
+    bool operator==(const SubnetPlace&) const = default;
+};
+
+struct SubnetPage {
+    SubnetPlace place;
+    std::uint32_t total = 0;  ///< of the whole list
+    std::vector<std::uint64_t> keys;
+    bool operator==(const SubnetPage&) const = default;
+};
+
 struct GossipMessage {
     GossipType type = GossipType::Gossip;
     std::string sender;
@@ -29,7 +52,23 @@ struct GossipMessage {
     Endpoint target_endpoint;  ///< PingRequest
     std::vector<Member> updates;
     std::vector<ClientTrace> traces = {};  ///< at most 255
+    std::vector<Sighting> sightings = {};
+    std::optional<SubnetPlace> subnets_wanted = std::nullopt;
+    std::optional<SubnetPage> subnets = std::nullopt;
     bool operator==(const GossipMessage&) const = default;
+};
+
+/// An empty message of the type Gossip.
+inline GossipMessage gossip_from(const std::string& sender) {
+    GossipMessage message;
+    message.sender = sender;
+    return message;
+}
+
+/// A message on its way to a member.
+struct GossipToMember {
+    std::string member;
+    GossipMessage message;
 };
 
 /// A message on its way to an endpoint.

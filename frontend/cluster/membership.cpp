@@ -207,6 +207,7 @@ std::optional<MonotonicTime> Membership::heard_at(std::string_view name) const {
     if (!state_->table.find(name)) return std::nullopt;
     return state_->table.notes(name).heard_at;
 }
+Endpoint Membership::way_to(std::string_view name) const { return state_->table.way_to(name); }
 std::vector<MemberEvent> Membership::take_events() { return std::exchange(state_->events, {}); }
 
 }  // namespace leasehold

@@ -76,6 +76,8 @@ class Membership {
     std::span<const Member> members() const;
     /// When a message of that member came last; nothing: it is not known.
     std::optional<MonotonicTime> heard_at(std::string_view name) const;
+    /// Where datagrams to this member are sent. It is one of members().
+    Endpoint way_to(std::string_view name) const;
     /// What changed since the last call; of very many the latest.
     std::vector<MemberEvent> take_events();
 

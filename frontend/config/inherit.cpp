@@ -171,9 +171,10 @@ void read_switches(const Chain& chain, Subnet& subnet) {
     subnet.fills_in_order = equal_ignoring_case(
         chain.setter("allocation-order").text("allocation-order").value_or(""), "ascending");
     const std::string sends_to =
-        chain.setter("relay-sends-to").text("relay-sends-to").value_or("all");
+        chain.setter("relay-sends-to").text("relay-sends-to").value_or("auto");
     subnet.reservation_modes = read_reservation_modes(chain);
     subnet.relay_sends_to_all = !equal_ignoring_case(sends_to, "one");
+    subnet.watches_relays = equal_ignoring_case(sends_to, "auto");
 }
 
 }  // namespace leasehold

@@ -41,6 +41,7 @@ void read_globals(const Section& dhcp, Config& config) {
             config.lease_checks = static_cast<LeaseChecks>(i);
         }
     }
+    config.watches_relays = !equal_ignoring_case(dhcp.text("relay-sends-to").value_or(""), "all");
     config.renewals_in_outage =
         equal_ignoring_case(dhcp.text("serve-during-outage").value_or(""), "renewals");
     if (const auto section = dhcp.map("interfaces-config")) {

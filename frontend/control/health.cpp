@@ -116,6 +116,9 @@ Health health_of(const ClusterStatus& cluster, const Health& own) {
     for (const MemberStatus& each : cluster.members) {
         const bool is_self = each.member.name == cluster.self;
         const Health health = is_self ? own : health_of(each.member);
+        if (each.configured_differently) {
+            why.add(each.member.name + ": its configuration differs from that of " + cluster.self);
+        }
         if (health.level == HealthLevel::Ok || !is_missed(each.member, cluster)) continue;
         why.add(each.member.name + ": " + health.why);
     }

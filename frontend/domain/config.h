@@ -144,6 +144,8 @@ struct Subnet {
     HostnameRules hostnames;
     /// relay-sends-to: relays send each message to every frontend (all), or to one of them.
     bool relay_sends_to_all = true;
+    /// relay-sends-to is auto: "all" holds only where gossip confirms it (cluster/relay_watch.h).
+    bool watches_relays = false;
     ClassNames classes;             ///< client-classes: the guard
     ClassNames additional_classes;  ///< evaluate-additional-classes
     /// allocation-order is `ascending`: new clients get the lowest free address or prefix.
@@ -485,6 +487,8 @@ struct Config {
     std::size_t lane_size = 1024;
     /// this-server-name; empty: the host's name.
     std::string server_name;
+    /// As Subnet::watches_relays, for DHCPv6 messages that have no subnet.
+    bool watches_relays = false;
     /// Clients of BOOTP are answered (libdhcp_bootp).
     bool bootp = false;
     /// stash-agent-options: option 82 is stored with the lease, and counts for its renewals, which

@@ -171,6 +171,9 @@ WorkerContext Frontend::worker_context() {
             [this] { return hosts_.make(); },
             [this](const Datagram& discover, const Ip& address, const PingCheck& check) {
                 return pinger_.wait(discover, address, check);
+            },
+            [this](const RelayedMessage& relayed, MonotonicTime arrived) {
+                cluster_.note(relayed, arrived);
             }};
 }
 

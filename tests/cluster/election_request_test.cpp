@@ -54,6 +54,44 @@ TEST(Election, OneHearsWhatIsSentToTheSharedIdentifier) {
         naming_server(wishing(message(MessageType4::Request), "192.0.2.10"), ip("192.0.2.200")))));
 }
 
+/// How many of 100 relayed clients frontend "c" of three answers at once.
+std::size_t answered_by_c(World& world, const ElectionRules& rules, const RelaysByMember& heard,
+                          const SubnetsByMember& lacking = {}) {
+    ClusterView view{{}, Election("c", {{"a"}, {"b"}, {"c"}}, rules)};
+    view.relays_heard = std::make_shared<RelaysByMember>(heard);
+    view.subnets_lacking = std::make_shared<SubnetsByMember>(lacking);
+    world.heard(by_unicast("198.51.100.1"));
+    std::size_t count = 0;
+    for (std::uint8_t n = 0; n < 100; ++n) {
+        Packet4 packet = relayed(discover(), "198.51.100.1");
+        packet.chaddr[5] = n;
+        if (!answered_by_other(world.read(packet), view)) ++count;
+    }
+    return count;
+}
+
+TEST(Election, LeavesClientsOnlyToMembersThatHearTheirRelay) {
+    World world;
+    const std::size_t third = answered_by_c(world, {}, {});
+    EXPECT_LT(third, 50U) << "relay-sends-to: all";
+    world.config.subnets[1].watches_relays = true;
+    const std::uint64_t relay = ip("198.51.100.1").number();
+    EXPECT_EQ(answered_by_c(world, {}, {{"a", {relay + 1}}}), 100U);
+    EXPECT_EQ(answered_by_c(world, {}, {{"a", {relay}}, {"b", {relay}}}), third);
+    const std::size_t half = answered_by_c(world, {}, {{"a", {relay}}});
+    EXPECT_TRUE(third < half && half < 75) << half;
+    world.config.high_availability.emplace_back();
+    EXPECT_EQ(answered_by_c(world, {}, {}), third);
+}
+
+TEST(Election, AStandbyAnswersASubnetThatThoseBeforeItLack) {
+    World world;
+    const ElectionRules hot_standby{seconds(10), true};
+    const std::uint32_t id = world.config.subnets[1].id;
+    EXPECT_EQ(answered_by_c(world, hot_standby, {}, {{"a", {id}}, {"b", {id + 1}}}), 0U);
+    EXPECT_EQ(answered_by_c(world, hot_standby, {}, {{"a", {id}}, {"b", {id}}}), 100U);
+}
+
 Duration waited(Packet4 packet, std::uint16_t secs, const World& world = {}) {
     packet.secs = secs;
     return waiting_time(world.read(std::move(packet)));

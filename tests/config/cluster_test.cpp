@@ -132,7 +132,7 @@ TEST(ConfigCluster, KnowsWhomRelaysSendTo) {
     EXPECT_FALSE(sends_to_all("", ", relay-sends-to: one"));
     EXPECT_TRUE(sends_to_all("relay-sends-to: one, ", ", relay-sends-to: all"));
     EXPECT_EQ(errors("Dhcp4: { relay-sends-to: two }"),
-              "test.conf:1: Dhcp4/relay-sends-to: expected one of all, one, got two\n");
+              "test.conf:1: Dhcp4/relay-sends-to: expected one of auto, all, one, got two\n");
 }
 
 }  // namespace

@@ -42,10 +42,19 @@ TEST(ConfigHash, LeavesOutWhatIsOfOneHost) {
          {R"("interfaces-config": {"interfaces": ["lo"]})",
           R"("control-sockets": [{"socket-type": "http", "socket-address": "192.0.2.1"}])",
           R"("loggers": [{"name": "kea-dhcp4", "severity": "DEBUG"}])",
-          R"("multi-threading": {"thread-pool-size": 3})"}) {
+          R"("cluster": {"address": "192.0.2.1", "port": 7000, "weight": 5})",
+          R"("server-tag": "east")", R"("multi-threading": {"thread-pool-size": 3})"}) {
         EXPECT_EQ(hash_with(R"("comment": "", )" + std::string(own)), plain) << own;
     }
     EXPECT_NE(hash_with(R"("comment": "", "renew-timer": 100)"), plain);
+}
+
+TEST(ConfigHash, LeavesOutTheInterfaceOfASubnet) {
+    const auto hash_with = [](const std::string& interface) {
+        return hash_of(
+            "Dhcp6: {subnet6: [{id: 1, subnet: '2001:db8::/64', interface: " + interface + "}]}\n");
+    };
+    EXPECT_EQ(hash_with("eth0"), hash_with("ens3"));
 }
 
 /// Somebody edits what config-get shows, and sets it, or saves it as the file.

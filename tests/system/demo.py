@@ -59,6 +59,7 @@ def both_families(lab):
     addresses and prefixes for routers there."""
     settings = Lab.configuration(lab)["Dhcp4"]
     settings["interfaces-config"]["dhcp-socket-type"] = "raw"
+    settings["relay-sends-to"] = "all"  # so that even the first message of the relay gets one answer
     settings["subnet4"].append({
         "id": 2, "subnet": str(SERVER_NETWORK),
         "pools": [{"pool": f"{SERVER_NETWORK[100]} - {SERVER_NETWORK[199]}"}],

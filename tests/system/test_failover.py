@@ -20,7 +20,7 @@ RETRANSMISSION = 3.0
 @case("postgres", soak=("mariadb",))
 def test_the_others_serve_on_when_one_of_three_is_killed_under_load_and_it_rejoins(database):
     with Lab(database, **WIDE) as lab:
-        doomed, *_ = lab.start_frontends(3)
+        doomed, *_ = lab.start_frontends(3, relay_sends_to="auto")
         gossip, trial = lab.gossip_capture(), Trial(lab)
         trial.heard_from_all()
         killed = time.time()

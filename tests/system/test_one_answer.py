@@ -2,11 +2,16 @@
 clients that get a lease, renew, rebind and reboot, behind a relay and directly on the link."""
 import signal
 import time
+from collections.abc import Callable
 
 from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import answers, exactly_what_was_acked, expect, settled
+from lab.control import ask_unix
+from lab.frontend import Frontend
 from lab.lab import SLOW_TO_SUSPECT
+from lab.lab6 import Lab6
+from lab.relay_sockets import RelaySocket, both_families
 from lab.service import one_answer_each
 
 EVERYBODY = "255.255.255.255"
@@ -120,3 +125,61 @@ def test_five_frontends_give_one_answer_to_clients_behind_a_relay(database):
 @case("sqlite", soak=("postgres",))
 def test_five_frontends_give_one_answer_to_clients_on_their_link(database):
     one_answer(database, 5, direct=True)
+
+
+def start_three(lab: Lab6, **keywords: object) -> tuple[list[Frontend], Callable[[Frontend, bool], None]]:
+    """Frontends of both families, and a function that writes the file of one, with or without a second subnet."""
+    def configure(frontend: Frontend, server_link: bool) -> None:
+        settings = both_families(lab, server_link)
+        for section in settings.values():
+            section.update({name.replace("_", "-"): value for name, value in keywords.items()})
+        settings["Dhcp4"]["cluster"] = SLOW_TO_SUSPECT
+        settings["Dhcp4"]["control-sockets"] = [{"socket-type": "unix", "socket-name": f"{frontend.file}.socket"}]
+        frontend.configure(settings)
+
+    frontends = [lab.frontend() for _ in range(3)]
+    for frontend in frontends:
+        configure(frontend, False)
+        frontend.launch()
+    for frontend in frontends:
+        frontend.serves().knows(*(other for other in frontends if other is not frontend))
+    return frontends, configure
+
+
+def comes_to_one_answer(relays: list[RelaySocket], frontends: list[Frontend]) -> None:
+    until(lambda: all([relay.count_answers(frontends) == {1} for relay in relays]), PATIENCE,
+          f"one answer to each client of a relay that sends to {len(frontends)} frontends", pause=0.2)
+
+
+@case()
+def test_frontends_find_out_which_of_them_a_relay_sends_to() -> None:
+    with Lab6() as lab:
+        frontends, _ = start_three(lab)
+        relays = [RelaySocket(lab, family) for family in (4, 6)]
+        for relay in relays:
+            # A load balancer: each frontend hears the relay, and no two get the same message.
+            for turn in range(2):
+                relay.wait_for([relay.send(client, [frontends[(client + turn) % 3]]) for client in range(1, 25)])
+        comes_to_one_answer(relays, frontends)
+        comes_to_one_answer(relays, frontends[1:])
+
+
+@case()
+def test_no_client_waits_while_a_subnet_is_rolled_out() -> None:
+    with Lab6() as lab:
+        frontends, configure = start_three(lab, relay_sends_to="all")
+        old, new = ([RelaySocket(lab, family, server_link) for family in (4, 6)] for server_link in (False, True))
+
+        def health() -> set[str]:
+            return {ask_unix(f"{one.file}.socket", "cluster-status")["arguments"]["health"] for one in frontends}
+
+        for frontend in frontends:
+            configure(frontend, True)
+            frontend.process.send(signal.SIGHUP)
+            frontend.process.wait_for("DHCP6_DYNAMIC_RECONFIGURATION_SUCCESS")
+            wanted = "OK" if frontend is frontends[-1] else "Impaired"
+            until(lambda: health() == {wanted}, PATIENCE, f"the cluster to be {wanted}", pause=0.1)
+            for relay in new:
+                relay.wait_for([relay.send(client, frontends) for client in range(101, 125)])
+            comes_to_one_answer(old, frontends)
+        comes_to_one_answer(new, frontends)

@@ -72,7 +72,7 @@ constexpr Keyword kKeywords4[] = {
     {Scope::ExpiredLeases, "unwarned-reclaim-cycles", Integer, NoEffect, kByItself, "5", Scope::Free, 0, 65535},
 
     // Leasehold's own
-    {kInherited, "relay-sends-to", Word, Built, "relay_sends_to_one.talk", "", Scope::Free, 0, 0, "all|one"},
+    {kInherited, "relay-sends-to", Word, Built, "relay_sends_to_one.talk", "", Scope::Free, 0, 0, "auto|all|one"},
     {kServer, "max-declines-per-hour", Integer, Built, "decline_limit.talk"},
     {Scope::Dhcp6, "max-leases-per-client", Integer, Built, "talks/v6/lease_limit.talk"},
 

@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "control/caller.h"
 #include "control/configuration/config_relationships.h"
+#include "control/configuration/own_settings.h"
 #include "control/effective_document.h"
 #include "control/envelope.h"
 
@@ -43,9 +44,7 @@ std::string document_hash(Json document) {
             dhcp.erase(key);
         }
         remove_late_defaults(dhcp);
-        const auto cluster = dhcp.find("cluster");
-        if (cluster == dhcp.end()) continue;
-        for (const char* key : {"address", "weight"}) cluster->erase(key);
+        erase_own_settings(dhcp);
     }
     const std::string text = to_text(without_secrets(std::move(document)));
     std::array<std::uint8_t, SHA256_DIGEST_LENGTH> digest{};

@@ -40,6 +40,7 @@ GossipConfig gossip_config_of(const Configs& configs) {
     }
     gossip.weight = static_cast<std::uint16_t>(config.cluster.weight);
     gossip.hash = std::stoull(config_hash(configs).substr(0, 16), nullptr, 16);
+    gossip.subnets = subnet_keys(configs);
     return gossip;
 }
 
@@ -276,6 +277,10 @@ void ClusterService::reconfigure(const Configs& configs) {
 
 void ClusterService::note(const Unanswered& client) {
     if (gossip_) gossip_->note(client);
+}
+
+void ClusterService::note(const RelayedMessage& relayed, MonotonicTime arrived) {
+    if (gossip_) gossip_->note(relayed, arrived);
 }
 
 namespace {

@@ -74,6 +74,8 @@ class ClusterService {
 
     /// A client of a partner that does not answer.
     void note(const Unanswered& client);
+    /// RelayWatch::note().
+    void note(const RelayedMessage& relayed, MonotonicTime arrived);
     /// GossipLoop::status() and order(). A cluster of one has neither.
     Result<ClusterStatus> status();
     /// Has the database answered lately? Thread-safe.

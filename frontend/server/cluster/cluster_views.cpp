@@ -6,6 +6,17 @@
 
 namespace leasehold {
 
+ServerIdentifiers merge_identifiers(const ServerIdentifiers& table, const ServerIdentifiers& own) {
+    ServerIdentifiers all{table.ours, own.duids};
+    all.ours.insert(all.ours.end(), own.ours.begin(), own.ours.end());
+    std::ranges::sort(all.ours);
+    all.ours.erase(std::unique(all.ours.begin(), all.ours.end()), all.ours.end());
+    for (const Bytes& duid : table.duids) {
+        if (std::ranges::find(all.duids, duid) == all.duids.end()) all.duids.push_back(duid);
+    }
+    return all;
+}
+
 ClusterViews::ClusterViews(const FamilyRelationships& configs, const std::string& self,
                            MonotonicTime now, ClusterHolders& holders)
     : holders_(holders) {
@@ -59,9 +70,21 @@ bool ClusterViews::is_due(std::span<const Member> members) {
 
 void ClusterViews::publish(const ServerIdentifiers& identifiers, std::span<const Member> members) {
     for (const Part& part : parts_) {
-        holders_.of(part.family)
-            .publish(
-                std::make_shared<const ClusterView>(part.relationships.view(identifiers, members)));
+        auto view = std::make_shared<ClusterView>(part.relationships.view(identifiers, members));
+        view->relays_heard = part.relays_heard;
+        view->subnets_lacking = part.subnets_lacking;
+        holders_.of(part.family).publish(std::move(view));
+    }
+}
+
+void ClusterViews::cover(const std::shared_ptr<const RelaysByMember>& relays,
+                         const SubnetLists& subnets) {
+    for (Part& part : parts_) {
+        auto lacking = subnets.lacking(part.family);
+        if (relays == part.relays_heard && lacking == part.subnets_lacking) continue;
+        part.relays_heard = relays;
+        part.subnets_lacking = std::move(lacking);
+        part.watch.note_change();
     }
 }
 

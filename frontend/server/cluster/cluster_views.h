@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "cluster/relationships.h"
+#include "cluster/subnet_lists.h"
 #include "cluster/view_watch.h"
 #include "server/runtime/shared_value.h"
 
@@ -17,6 +18,10 @@ namespace leasehold {
 
 /// relationships_of() each family that is served; one at least.
 using FamilyRelationships = std::map<Family, std::vector<HaRelationship>>;
+
+/// Those of the `frontend` table and this frontend's own, each once. A DUID of the configuration
+/// stands first: clients are told that one.
+ServerIdentifiers merge_identifiers(const ServerIdentifiers& table, const ServerIdentifiers& own);
 
 class ClusterViews {
   public:
@@ -34,6 +39,9 @@ class ClusterViews {
     bool is_due(std::span<const Member> members);
     void publish(const ServerIdentifiers& identifiers, std::span<const Member> members);
 
+    /// What the next views say about the relays and subnets of the others.
+    void cover(const std::shared_ptr<const RelaysByMember>& relays, const SubnetLists& subnets);
+
     /// Those that commands speak of: of DHCPv4, if that is served.
     Relationships& main() { return parts_.front().relationships; }
     const Relationships& main() const { return parts_.front().relationships; }
@@ -43,6 +51,8 @@ class ClusterViews {
         Family family{};
         Relationships relationships;
         ViewWatch watch;
+        std::shared_ptr<const RelaysByMember> relays_heard = nullptr;
+        std::shared_ptr<const SubnetsByMember> subnets_lacking = nullptr;
     };
 
     std::list<Part> parts_;  ///< ascending by family

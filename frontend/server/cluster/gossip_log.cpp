@@ -1,6 +1,7 @@
 #include "server/cluster/gossip_log.h"
 
 #include <cstdlib>
+#include <utility>
 
 #include "server/runtime/clock.h"
 
@@ -48,19 +49,16 @@ void GossipLog::tell(const MemberEvent& event, const Member& self) {
     }
 }
 
-void GossipLog::compare(const Member& member, const MemberReport& own) {
-    const std::uint64_t configuration = own.configuration;
-    const bool is_comparable = member.report.dhcp6_alone == own.dhcp6_alone;
-    const std::uint64_t its = is_comparable ? member.report.configuration : 0;
-    std::uint64_t& told = told_[member.name];
-    if (its != 0 && configuration != 0 && its != configuration && told != its) {
+void GossipLog::compare(const Member& member, bool configured_differently) {
+    const std::uint64_t its = configured_differently ? member.report.configuration : 0;
+    if (std::exchange(told_[member.name], its) != its && configured_differently) {
         log_.warn(LogTopic::Cluster, "LEASEHOLD_CLUSTER_CONFIG_DIFFERS",
                   "\"" + member.name + "\" at " + member.endpoint.text() +
                       " has another configuration than this frontend: give all the "
                       "same file, and reload it");
     }
-    told = its == configuration ? 0 : its;
     const std::int32_t skew = member.report.clock_offset_ms;
+    if (member.state != MemberState::Alive) return;
     if (std::abs(skew) <= kSkewMaxMs || !skews_.happened(monotonic_now())) return;
     log_.warn(LogTopic::Cluster, "HA_HIGH_CLOCK_SKEW",
               "the clock of \"" + member.name + "\" is " + std::to_string(skew / 1000) +

@@ -17,8 +17,8 @@ class GossipLog {
     explicit GossipLog(const Log& log) : log_(log) {}
 
     void tell(const MemberEvent& event, const Member& self);
-    /// `own`: what this frontend says of itself. Neither a difference nor a clock stops anything.
-    void compare(const Member& member, const MemberReport& own);
+    /// Warns of another configuration, once for each, and of a wrong clock.
+    void compare(const Member& member, bool configured_differently);
 
   private:
     const Log& log_;

@@ -4,9 +4,8 @@
 
 #include <algorithm>
 #include <array>
-#include <bit>
+#include <atomic>
 #include <future>
-#include <limits>
 #include <thread>
 #include <utility>
 // Boost 1.74 needs <utility> before its own headers. It is the only version that can be installed
@@ -19,7 +18,9 @@
 
 #include "base/text.h"
 #include "cluster/gossip_seal.h"
+#include "cluster/relay_watch.h"
 #include "server/cluster/gossip_log.h"
+#include "server/cluster/own_report.h"
 #include "server/runtime/clock.h"
 #include "server/runtime/rare_line.h"
 
@@ -36,8 +37,6 @@ constexpr Duration kStateLook = milliseconds(250), kRest = milliseconds(1);
 constexpr Duration kWaitForOthers = milliseconds(500);
 /// How long somebody who asks waits for the loop.
 constexpr Duration kAnswerMax = seconds(1);
-/// Over which time messages are counted; and how far the clocks must move to be told anew.
-constexpr Duration kLoadTime = seconds(10), kOffsetStep = seconds(1);
 /// Who has our name already is asked so often, and each time so long.
 constexpr unsigned kNameProbes = 4;
 constexpr Duration kNameProbeWait = milliseconds(250);
@@ -59,19 +58,6 @@ Endpoint endpoint_of(const Udp::endpoint& endpoint) {
 
 Udp::endpoint asio_endpoint(const Endpoint& endpoint) {
     return {address_of(endpoint.address), endpoint.port};
-}
-
-/// The DUID of the configuration stands first: clients are told that one.
-ServerIdentifiers together(const ServerIdentifiers& table, const ServerIdentifiers& own) {
-    ServerIdentifiers all{table.ours, own.duids};
-    const auto add = [](auto& to, const auto& from) {
-        for (const auto& one : from) {
-            if (std::ranges::find(to, one) == to.end()) to.push_back(one);
-        }
-    };
-    add(all.ours, own.ours);
-    add(all.duids, table.duids);
-    return all;
 }
 
 }  // namespace
@@ -120,13 +106,21 @@ class GossipLoop::Loop {
     }
     void reconfigure(const GossipConfig& config) {
         config_ = config;
+        subnets_.set_own(config.hash, config.subnets);
         membership_->set_options(config.timing);
         views_->replace(config.relationships, monotonic_now());
     }
     void note(const Unanswered& client) { unanswered_.note(client); }
+    void note(const RelayedMessage& relayed, MonotonicTime arrived) {
+        if (relays_.note(relayed, arrived)) post([] {});
+    }
     ClusterStatus status() const {
-        return status_of(*membership_, views_->main(), unanswered_.counts(), config_.timing,
-                         monotonic_now());
+        ClusterStatus status = status_of(*membership_, views_->main(), unanswered_.counts(),
+                                         config_.timing, monotonic_now());
+        for (MemberStatus& each : status.members) {
+            each.configured_differently = subnets_.differs(each.member, membership_->self());
+        }
+        return status;
     }
     Relationships& relationships() { return views_->main(); }
     /// Runs it on the loop's thread.
@@ -140,7 +134,7 @@ class GossipLoop::Loop {
         }
         return answer.get();
     }
-    bool started() const { return thread_.joinable(); }
+    bool started() const { return started_; }
     void leave() {
         if (std::exchange(leaving_, true)) return;
         send(membership_->leave(monotonic_now()));
@@ -171,6 +165,8 @@ class GossipLoop::Loop {
     /// What this frontend says of itself now.
     MemberReport report(MonotonicTime now);
     void look(MonotonicTime now);
+    /// Finds out which relays the others hear, and which subnets they have.
+    void compare_notes(MonotonicTime now);
     void publish();
     bool alone() const;
 
@@ -181,6 +177,7 @@ class GossipLoop::Loop {
     asio::steady_timer timer_{io_};
     Endpoint endpoint_;
     std::thread thread_;
+    std::atomic<bool> started_ = false;
 
     // The loop's thread, after start().
     std::optional<Membership> membership_;
@@ -192,8 +189,9 @@ class GossipLoop::Loop {
     std::optional<ClusterViews> views_;
     UnansweredClients unanswered_;
     MonotonicTime settled_at_;  ///< by then others have been heard, or waited for
-    MonotonicTime load_since_;
-    std::uint64_t load_from_ = 0;  ///< Counter::Sent then
+    RelayWatch relays_;
+    SubnetLists subnets_;
+    OwnReport own_report_;
     std::string version_;
     bool leaving_ = false;
     RareLine wrong_keys_, send_failures_;
@@ -261,7 +259,8 @@ void GossipLoop::Loop::start(GossipStart start) {
     config_ = std::move(start.config);
     const MonotonicTime now = monotonic_now();
     settled_at_ = start.expects_others ? now + kWaitForOthers : now;
-    load_since_ = now;
+    own_report_ = OwnReport(now);
+    subnets_.set_own(config_.hash, config_.subnets);
     views_.emplace(config_.relationships, start.self.name, now, neighbours_.views);
     version_ = std::move(start.version);
     membership_.emplace(std::move(start.self), config_.timing, start.random);
@@ -274,6 +273,7 @@ void GossipLoop::Loop::start(GossipStart start) {
         const auto more_to_come = asio::make_work_guard(io_);
         io_.run();
     });
+    started_ = true;
 }
 
 void GossipLoop::Loop::listen() {
@@ -303,6 +303,9 @@ void GossipLoop::Loop::open(ByteView datagram, const Endpoint& from) {
     neighbours_.counters.add(Counter::GossipReceived);
     neighbours_.traces.learn(message->traces, now);
     send(membership_->receive(*message, from, now));
+    relays_.receive(*message, now);
+    const auto reply = subnets_.receive(*message, membership_->self().name, now);
+    if (reply) send({{*reply, from}});
 }
 
 void GossipLoop::Loop::refuse(GossipRefusal refusal, const Endpoint& from) {
@@ -345,6 +348,7 @@ void GossipLoop::Loop::after_work() {
     // Here, not only when the timer fires: datagrams that keep coming set it anew each time.
     if (membership_->next_due() <= now) send(membership_->tick(now));
     look(now);
+    compare_notes(now);
     bool somebody_new = false;
     for (const MemberEvent& event : membership_->take_events()) {
         log_.tell(event, membership_->self());
@@ -359,7 +363,8 @@ void GossipLoop::Loop::after_work() {
         ++works_done_;
     }
     condition_.notify_all();
-    const Duration wait = std::clamp(membership_->next_due() - now, kRest, kStateLook);
+    const MonotonicTime due = std::min(membership_->next_due(), relays_.next_due());
+    const Duration wait = std::clamp(due - now, kRest, kStateLook);
     timer_.expires_after(to_chrono(wait));
     timer_.async_wait([this](const boost::system::error_code& error) {
         if (!error) after_work();  // an error: it was set anew
@@ -395,30 +400,26 @@ MemberReport GossipLoop::Loop::report(MonotonicTime now) {
     report.version = version_.substr(0, kMemberVersionMax);
     report.parts = views_->parts();
     report.dhcp6_alone = !config_.relationships.contains(Family::V4);
-    const Duration offset = clock_.wall_ahead(wall_now(), now);
-    const Duration told = milliseconds(report.clock_offset_ms);
-    if (offset < told - kOffsetStep || told + kOffsetStep < offset) {
-        constexpr std::int64_t kMax = std::numeric_limits<std::int32_t>::max();
-        report.clock_offset_ms =
-            static_cast<std::int32_t>(std::clamp(offset.us / 1000, -kMax, kMax));
-    }
-    if (now - load_since_ >= kLoadTime) {
-        const std::uint64_t sent = neighbours_.counters.value(Counter::Sent);
-        const auto rate = static_cast<std::uint64_t>(static_cast<double>(sent - load_from_) * 1e6 /
-                                                     static_cast<double>((now - load_since_).us));
-        // About: so that it is no news all the time.
-        report.load = static_cast<std::uint32_t>(std::bit_floor(rate));
-        load_since_ = now;
-        load_from_ = sent;
-    }
+    own_report_.update(report, clock_.wall_ahead(wall_now(), now),
+                       neighbours_.counters.value(Counter::Sent), now);
     return report;
+}
+
+void GossipLoop::Loop::compare_notes(MonotonicTime now) {
+    const auto members = membership_->members();
+    const Member& self = membership_->self();
+    for (const auto& all :
+         {relays_.tick(members, self.name, now), subnets_.tick(members, self.name, now)}) {
+        for (const auto& [member, message] : all) send({{message, membership_->way_to(member)}});
+    }
+    views_->cover(relays_.heard(), subnets_);
+    for (const Member& member : members) log_.compare(member, subnets_.differs(member, self));
 }
 
 void GossipLoop::Loop::publish() {
     const auto members = membership_->members();
     if (leaving_ || !views_->is_due(members)) return;
-    for (const Member& member : members) log_.compare(member, membership_->self().report);
-    views_->publish(together(identifiers_, own_), members);
+    views_->publish(merge_identifiers(identifiers_, own_), members);
 }
 
 bool GossipLoop::Loop::alone() const {
@@ -464,6 +465,9 @@ void GossipLoop::reconfigure(GossipConfig config) {
     loop_->post([loop = loop_.get(), config = std::move(config)] { loop->reconfigure(config); });
 }
 void GossipLoop::note(const Unanswered& client) { loop_->note(client); }
+void GossipLoop::note(const RelayedMessage& relayed, MonotonicTime arrived) {
+    loop_->note(relayed, arrived);
+}
 
 Result<ClusterStatus> GossipLoop::status() {
     if (!loop_->started()) return fail("this frontend has not joined its cluster yet");

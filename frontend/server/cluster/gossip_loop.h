@@ -30,6 +30,7 @@ struct GossipConfig {
     FamilyRelationships relationships = {{Family::V4, relationships_of(Config())}};
     std::uint16_t weight = 100;
     std::uint64_t hash = 0;  ///< of the whole configuration: others compare it
+    std::vector<SubnetKey> subnets;
 };
 
 /// What the loop needs to begin. `self.endpoint` is replaced by the one it listens on.
@@ -82,6 +83,8 @@ class GossipLoop {
     void reconfigure(GossipConfig config);
     /// A client of a partner that does not answer.
     void note(const Unanswered& client);
+    /// RelayWatch::note().
+    void note(const RelayedMessage& relayed, MonotonicTime arrived);
     /// Says that this frontend leaves; the view stays as it is from then on.
     void leave();
 

@@ -104,6 +104,9 @@ bool WorkerGroup::another_answers(const Datagram& datagram, const ServedFamily& 
     // What cannot be read is the worker's to tell.
     if (!request) return false;
     if (const auto client = unanswered(*request, *cluster)) context_.unanswered(*client);
+    if (const auto relayed = relayed_message(*request); relayed && datagram.pings.empty()) {
+        context_.relayed(*relayed, datagram.received);
+    }
     auto answerer = answered_by_other(*request, *cluster);
     if (!answerer) return false;
     if (datagram.pings.empty()) context_.observer.received(datagram);

@@ -36,6 +36,8 @@ struct WorkerContext {
         return nullptr;
     };
     WaitForPing wait_for_ping = {};
+    /// Hears of messages that other frontends may have got too, with their arrival. Thread-safe.
+    std::function<void(const RelayedMessage&, MonotonicTime)> relayed = [](auto&, auto) {};
 };
 
 class Worker {

@@ -1,7 +1,7 @@
 """Reads gossip out of datagrams, and says so when anything else is in them. The grammar is that of
 frontend/cluster/gossip_codec.h.
 
-   datagram = "LHG" version:u8=1 type:u8 stamp:u64 sender:name body updates reports mac
+   datagram = "LHG" version:u8=1 type:u8 stamp:u64 sender:name body updates reports [ 0:u8 extra ] mac
    body     = nonce:u64 target:name             (Ping)
             | nonce:u64                         (Ack)
             | nonce:u64 target:name endpoint    (PingRequest)
@@ -10,6 +10,9 @@ frontend/cluster/gossip_codec.h.
    reports  = one for each update: length:u8, so many octets of
               flags:u8 weight:u16 configuration:u64 clock-offset-ms:i32 load:u32
               length:u8 version count:u8 count*( relationship:u32 name:u32 state:u8 maintains:u32 )
+   extra    = 1:u8 length:u16 *( message:u64 age-ms:u16 is-answer:u8 )
+            | 2:u8 length:u16 configuration:u64 first:u32
+            | 3:u8 length:u16 configuration:u64 first:u32 total:u32 *key:u64
    endpoint = family:u8 (4 or 6) address (4 or 16 octets) port:u16
    name     = length:u8 (1 to 255), so many octets of UTF-8
    mac      = 32 octets: HMAC-SHA256 with the cluster's key over all before it
@@ -109,6 +112,16 @@ class Cursor:
         if self.at - start != length:
             raise LabError(f"no gossip: a report of {length} octets has {self.at - start}: {self.octets.hex()}")
 
+    def extra(self) -> None:
+        """Skips hashes of relayed messages or of subnets, if the rest has their form."""
+        rest = self.octets[self.at:]
+        if len(rest) < 4:
+            return
+        traces, kind, length = struct.unpack("!BBH", rest[:4])
+        fits = {1: length % 11 == 0, 2: length == 12, 3: length >= 16 and length % 8 == 0}
+        if traces == 0 and fits.get(kind):
+            self.take(4 + length, "an extra")
+
 
 def message(datagram):
     """The message in a datagram; LabError when it is none, or when it is not all."""
@@ -128,6 +141,7 @@ def message(datagram):
     # A frontend of an earlier release sends none.
     for _ in updates if cursor.at < len(wire) - MAC else ():
         cursor.report()
+    cursor.extra()
     if cursor.at != len(wire) - MAC:
         raise LabError(f"{len(wire) - MAC - cursor.at} octets more than gossip are in {datagram}")
     return Gossip(datagram.time, datagram.source, datagram.destination, kind, sender, stamp, nonce, target,

@@ -136,8 +136,10 @@ class Lab:
 
     def start_frontends(self, count, **keywords):
         """`count` frontends that serve, over one database, and know each other. `keywords`: what their
-        configuration says besides, with _ for -."""
+        configuration says besides, with _ for -. Unless they say otherwise, frontends take for granted that relays
+        send to all of them, so that even the first message of a relay gets one answer."""
         settings = self.configuration()
+        keywords = {"relay_sends_to": "all", **keywords} if count > 1 else keywords
         next(iter(settings.values())).update({name.replace("_", "-"): value for name, value in keywords.items()})
         started = [self.frontend(settings).launch() for _ in range(count)]
         for frontend in started:

@@ -1,0 +1,32 @@
+#include "server/cluster/own_report.h"
+
+#include <algorithm>
+#include <bit>
+#include <limits>
+
+namespace leasehold {
+
+namespace {
+
+/// The time over which answers are counted, and how far the clocks must move to be reported again.
+constexpr Duration kLoadTime = seconds(10), kOffsetStep = seconds(1);
+
+}  // namespace
+
+void OwnReport::update(MemberReport& report, Duration offset, std::uint64_t sent,
+                       MonotonicTime now) {
+    const Duration told = milliseconds(report.clock_offset_ms);
+    if (offset < told - kOffsetStep || told + kOffsetStep < offset) {
+        constexpr std::int64_t kMax = std::numeric_limits<std::int32_t>::max();
+        report.clock_offset_ms =
+            static_cast<std::int32_t>(std::clamp(offset.us / 1000, -kMax, kMax));
+    }
+    if (now - load_since_ < kLoadTime) return;
+    const auto rate = static_cast<std::uint64_t>(static_cast<double>(sent - load_from_) * 1e6 /
+                                                 static_cast<double>((now - load_since_).us));
+    report.load = static_cast<std::uint32_t>(std::bit_floor(rate));
+    load_since_ = now;
+    load_from_ = sent;
+}
+
+}  // namespace leasehold
