@@ -2,6 +2,7 @@
 
 #include <string>
 #include <string_view>
+#include <utility>
 
 namespace leasehold {
 
@@ -9,7 +10,6 @@ namespace {
 
 /// Each is a path of keywords. A list on the way stands for all of its entries.
 constexpr std::string_view kOwnSettings[] = {
-    "server-tag",
     "server-id",
     "data-directory",
     "user-context/comment",
@@ -17,12 +17,6 @@ constexpr std::string_view kOwnSettings[] = {
     "cluster/weight",
     "cluster/port",
     "cluster/seeds",
-    "dhcp-ddns/sender-ip",
-    "subnet4/interface",
-    "subnet6/interface",
-    "shared-networks/interface",
-    "shared-networks/subnet4/interface",
-    "shared-networks/subnet6/interface",
     "hooks-libraries/parameters/path",
     "hooks-libraries/parameters/base-name",
     "hooks-libraries/parameters/advanced/lease-query-ip",
@@ -35,18 +29,34 @@ constexpr std::string_view kOwnSettings[] = {
     "hooks-libraries/parameters/high-availability/peers/key-file",
 };
 
-/// A map that has nothing else goes too, as if it had not been written.
-void erase_at(Json& json, std::string_view path) {
+/// These stand in every effective document. They get their default values, so that a plain file
+/// keeps the hash that it has in earlier releases.
+constexpr std::pair<std::string_view, const char*> kOwnDefaults[] = {
+    {"server-tag", ""},
+    {"dhcp-ddns/sender-ip", "0.0.0.0"},
+    {"subnet4/interface", ""},
+    {"subnet6/interface", ""},
+    {"shared-networks/interface", ""},
+    {"shared-networks/subnet4/interface", ""},
+    {"shared-networks/subnet6/interface", ""},
+};
+
+/// Gives the setting the value `standard`, or removes it if that is nullptr. A map that has nothing
+/// else goes too, as if it had not been written.
+void erase_at(Json& json, std::string_view path, const char* standard = nullptr) {
     if (json.is_array()) {
-        for (Json& entry : json) erase_at(entry, path);
+        for (Json& entry : json) erase_at(entry, path, standard);
         return;
     }
     const std::size_t slash = path.find('/');
     const auto found = json.find(std::string(path.substr(0, slash)));
     if (found == json.end()) return;
     if (slash != std::string_view::npos) {
-        erase_at(*found, path.substr(slash + 1));
+        erase_at(*found, path.substr(slash + 1), standard);
         if (!found->is_object() || !found->empty()) return;
+    } else if (standard != nullptr) {
+        *found = standard;
+        return;
     }
     json.erase(found);
 }
@@ -55,6 +65,7 @@ void erase_at(Json& json, std::string_view path) {
 
 void erase_own_settings(Json& dhcp) {
     for (const std::string_view path : kOwnSettings) erase_at(dhcp, path);
+    for (const auto& [path, standard] : kOwnDefaults) erase_at(dhcp, path, standard);
     for (const std::string databases : {"hosts-database/", "hosts-databases/"}) {
         for (const char* key : {"host", "port", "user", "password", "password-file", "trust-anchor",
                                 "cert-file", "key-file"}) {
