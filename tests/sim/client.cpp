@@ -114,7 +114,9 @@ void Client::receive(const Answer& answer, unsigned decline_per_mille) {
         case Answer::Kind::Refusal:
             if (selects) return;
             count("naks");
-            return enter(ClientState::Selecting);
+            if (!pauses_) return enter(ClientState::Selecting);
+            enter(ClientState::Off);
+            return start_after(kOffAfterRelease);
         case Answer::Kind::Lease:
             if (selects && !answer.at_once) return;
             if (selects) count("rapid commits");
@@ -173,6 +175,11 @@ bool Client::uses_leases() const { return is_leased() && timeline_.now() < lease
 
 bool Client::is_served() const {
     return uses_leases() && std::ranges::all_of(leases_, &Leased::is_any);
+}
+
+bool Client::lacks(LeaseKind kind) const {
+    if (std::ranges::find(wishes_, kind) == wishes_.end()) return false;
+    return !uses_leases() || !std::ranges::find(leases_, kind, &Leased::kind)->is_any();
 }
 
 void Client::release() {

@@ -23,6 +23,8 @@ class Client {
            Counts& counts, Transmit transmit);
 
     void start_after(Duration delay);
+    /// From now on it waits before it starts over, so that it cannot win by sheer repetition.
+    void pause_after_refusals() { pauses_ = true; }
     void receive(const Answer& answer, unsigned decline_per_mille);
     /// Gives the leases back and stays off for a while; nothing if there are none.
     void release();
@@ -36,6 +38,8 @@ class Client {
     bool uses_leases() const;
     /// And has all that it wants.
     bool is_served() const;
+    /// It wants a lease of this kind, and uses none.
+    bool lacks(LeaseKind kind) const;
     /// One for each wish.
     const std::vector<Leased>& leases() const { return leases_; }
     /// The end of the leases by the client's reckoning: counted from when it asked (RFC 2131
@@ -73,6 +77,8 @@ class Client {
     Transmit transmit_;
     bool says_how_long_;
     bool in_a_hurry_;  ///< asks for rapid commit (RFC 4039, RFC 9915 §18.2.1)
+
+    bool pauses_ = false;
 
     ClientState state_ = ClientState::Off;
     std::uint64_t generation_ = 0;  ///< counts state changes: timers of an older one are void

@@ -30,6 +30,7 @@ struct Leased {
     LeaseKind kind = LeaseKind::V4;
     Prefix space;                ///< length 0: its client wants one, and has none
     std::uint32_t lifetime = 0;  ///< seconds; only servers say it
+    std::uint32_t iaid = 1;      ///< in DHCPv6; each kind has its own numbers
 
     bool is_any() const { return space.length > 0; }
 };

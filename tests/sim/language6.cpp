@@ -13,8 +13,6 @@ namespace leasehold::sim {
 namespace {
 
 const Ip kRelay = *Ip::from_text("2001:db8:1::1"), kClient = *Ip::from_text("fe80::1");
-/// Each kind has its own numbers.
-constexpr std::uint32_t kIaid = 1;
 
 MessageType6 type_of(ClientState about) {
     switch (about) {
@@ -36,7 +34,7 @@ MessageType6 type_of(ClientState about) {
 }
 
 Ia association_of(const Leased& lease) {
-    Ia ia{lease.kind == LeaseKind::Pd ? Ia::Kind::Pd : Ia::Kind::Na, kIaid, 0, 0, {}, {}};
+    Ia ia{lease.kind == LeaseKind::Pd ? Ia::Kind::Pd : Ia::Kind::Na, lease.iaid, 0, 0, {}, {}};
     if (lease.is_any()) ia.addresses = {{lease.space.address, lease.space.length, 0, 0, {}}};
     return ia;
 }

@@ -14,7 +14,7 @@ namespace leasehold::sim {
 namespace {
 
 struct Arguments {
-    std::string scenario = "all";
+    std::vector<std::string> scenarios = {"all"};
     std::uint64_t first = 1, last = 100;
     RunOptions options;
     bool hash = false;
@@ -133,8 +133,9 @@ bool is_scenario(std::string_view name) {
 int run_all(const Arguments& arguments) {
     bool all_kept = true;
     for (const Row& scenario : all_rows()) {
-        const bool wanted = (arguments.scenario == "all" && !scenario.long_one) ||
-                            arguments.scenario == scenario.name;
+        const bool wanted = std::ranges::any_of(arguments.scenarios, [&](const std::string& name) {
+            return name == "all" ? !scenario.long_one : name == scenario.name;
+        });
         // Where there is no claim, nothing is broken: a failure there would be another one.
         const bool has_the_part = scenario.leases || !arguments.options.break_claim;
         if (wanted && has_the_part) all_kept = run_scenario(scenario, arguments) && all_kept;
@@ -163,12 +164,14 @@ int main(int argc, char** argv) {
         "and 50 members, and print how fast news travels and what it costs.\n"
         "Exit code: 0 every promise kept, 1 one broken (or a promised fault never happened), 2 "
         "usage."};
-    app.add_option("--scenario", arguments.scenario, "all, or the name of one: " + names_of_all())
+    app.add_option("--scenario", arguments.scenarios,
+                   "all, or names with commas: " + names_of_all())
+        ->delimiter(',')
         ->capture_default_str();
     app.add_option("--seed,--seeds", seeds, "one seed, or a range such as 1..1000")
         ->capture_default_str();
-    app.add_option("--break", broken_part, "removes a safety to show that the oracle sees: claim")
-        ->check(CLI::IsMember({"claim"}));
+    app.add_option("--break", broken_part, "removes a safety to show that the oracle sees")
+        ->check(CLI::IsMember({"claim", "revocation"}));
     app.add_option("--jobs", arguments.jobs, "seeds at once; each is one thread's own")
         ->check(CLI::Range(1, 256))
         ->capture_default_str();
@@ -177,9 +180,9 @@ int main(int argc, char** argv) {
     try {
         app.parse(argc, argv);
         read_seeds(seeds, arguments);
-        if (arguments.scenario != "all" && !is_scenario(arguments.scenario)) {
-            throw CLI::ValidationError("--scenario",
-                                       "there is no scenario '" + arguments.scenario + "'");
+        for (const std::string& name : arguments.scenarios) {
+            if (name == "all" || is_scenario(name)) continue;
+            throw CLI::ValidationError("--scenario", "there is no scenario '" + name + "'");
         }
     } catch (const CLI::Success& help) {
         return app.exit(help);
@@ -193,5 +196,6 @@ int main(int argc, char** argv) {
     }
     if (arguments.options.verbose) arguments.jobs = 1;
     arguments.options.break_claim = broken_part == "claim";
+    arguments.options.break_revocation = broken_part == "revocation";
     return run_all(arguments);
 }

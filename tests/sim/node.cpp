@@ -1,13 +1,16 @@
 #include "node.h"
 
+#include <algorithm>
 #include <utility>
 
+#include "server/database/pool_refresh.h"
 #include "server/sockets/answer_watch.h"
 
 namespace leasehold::sim {
 
 namespace {
 constexpr Duration kReclaimEvery = seconds(10);
+constexpr Duration kRefreshEvery = seconds(3), kRefreshOverlap = seconds(1);
 constexpr std::size_t kReclaimMax = 12;
 constexpr std::size_t kLaneSize = 256;
 constexpr std::uint64_t kClocksDiffer = 1'000'000;  ///< in seconds
@@ -123,7 +126,7 @@ void Node::reload() {
 
 void Node::read_config6() {
     const auto config = around_.config6.current();
-    pools6_.with([&](PoolView& view) { return view.serve(config->subnets); });
+    if (pools6_.with([&](PoolView& view) { return view.serve(config->subnets); })) refreshed_ = {};
     config6_.publish(config);
 }
 
@@ -191,9 +194,24 @@ void Node::answer(const std::vector<Datagram>& batch) {
     if (!of6.empty()) (void)responder6_.respond(of6, send_);
 }
 
+void Node::refresh_for(Fiber& fiber, Duration length) {
+    SharedPoolView* const views[] = {&pools_, &pools6_};
+    for (Duration done; done < length; done = done + kRefreshEvery) {
+        // A reload may clear refreshed_ while this waits for the database.
+        const DatabaseTime since = std::exchange(refreshed_, DatabaseTime::never());
+        const auto mark = learn_changes(housekeeping_store_, views, {since, kRefreshOverlap});
+        refreshed_ = std::min(refreshed_, mark ? mark->seen : since);
+        process_->sleep(fiber, kRefreshEvery);
+    }
+}
+
 void Node::keep_house(Fiber& fiber) {
     for (;;) {
-        process_->sleep(fiber, kReclaimEvery);
+        if (around_.scenario.hardships) {
+            refresh_for(fiber, kReclaimEvery);
+        } else {
+            process_->sleep(fiber, kReclaimEvery);
+        }
         const std::uint32_t hold = around_.config.current()->hold_reclaimed_s;
         const auto touched =
             housekeeping_store_.reclaim({identity_.number, identity_.nodes}, kReclaimMax, hold);

@@ -80,6 +80,7 @@ class Node {
     bool is_mute() const { return mute_; }
     /// As at SIGHUP.
     void reload();
+    bool has_reloaded() const { return config6_.current() == around_.config6.current(); }
 
     /// nullptr if it does not gossip, or not yet.
     const Membership* membership() const { return cluster_ ? cluster_->membership() : nullptr; }
@@ -93,6 +94,8 @@ class Node {
     void answer(const std::vector<Datagram>& batch);
     void read_config6();
     void keep_house(Fiber& fiber);
+    /// Tells the free maps of changed rows every few seconds, as Housekeeping does.
+    void refresh_for(Fiber& fiber, Duration length);
     void session_is(bool connected);
     void reconnect_later();
     void tell_serving();
@@ -116,6 +119,7 @@ class Node {
     Responder responder_;
     Responder6 responder6_;
     std::optional<MonotonicTime> waiting_since_;
+    DatabaseTime refreshed_;  ///< the free maps know the changes up to then
     bool mute_ = false, answers_ = true, watching_ = false;
     bool idle_ = false, connected_ = true, leaving_ = false, reading_ = true;
 };

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "domain/config.h"
+#include "domain/overlap.h"
 
 namespace leasehold::sim {
 
@@ -19,8 +19,6 @@ bool lives(const Lease& row, DatabaseTime now) {
                                               row.expires_at - seconds(row.valid_lifetime) <= now);
     return given && !row.owner.empty() && now < row.expires_at;
 }
-
-Prefix space_of(const Lease& row) { return {row.address, row.prefix_length}; }
 
 }  // namespace
 
@@ -66,7 +64,9 @@ void Oracle::check_owners(const std::vector<Lease>& rows, DatabaseTime now) {
         return twin == some.end() ? nullptr : *twin;
     };
     const auto owner = [](const Lease* row) -> const Bytes& { return row->owner; };
-    const auto client = [](const Lease* row) { return std::tie(row->kind, row->hwaddr); };
+    const auto client = [](const Lease* row) {
+        return std::tie(row->kind, row->hwaddr, row->iaid);
+    };
     if (const Lease* row = first_twin(owned, owner)) {
         broken("P4: an owner has two rows, one of them " + row->address.text());
     }
@@ -132,6 +132,37 @@ void Oracle::answered(const Answer& answer, const Client& client, const MemoryDa
     }
 }
 
+std::size_t Oracle::restored(const std::vector<Lease>& backup,
+                             const std::vector<Client*>& clients) {
+    last_.clear();
+    const std::size_t lost_before = lost_.size();
+    for (const Client* client : clients) {
+        if (!client->uses_leases()) continue;
+        for (const Leased& lease : client->leases()) {
+            if (!lease.is_any()) continue;
+            bool is_there = false, overlaps = false, changed_hands = false;
+            for (const Lease& row : backup) {
+                const Prefix space = space_of(row);
+                if (!space.contains(lease.space.address) && !lease.space.contains(row.address))
+                    continue;
+                const bool own = equal(row.hwaddr, client->hwaddr());
+                (own && space == lease.space ? is_there : overlaps) = true;
+                changed_hands = changed_hands || (!own && !row.owner.empty());
+            }
+            if (is_there && !overlaps) continue;
+            lost_.push_back({client, lease.space, client->lease_end(), changed_hands});
+        }
+    }
+    return lost_.size() - lost_before;
+}
+
+bool Oracle::was_lost(const Client& client, const Prefix& space, bool and_changed_hands) const {
+    return std::ranges::any_of(lost_, [&](const LostLease& lost) {
+        return lost.client == &client && lost.space == space && lost.end == client.lease_end() &&
+               (lost.changed_hands || !and_changed_hands);
+    });
+}
+
 void Oracle::clients_checked(const std::vector<Client*>& clients, const std::vector<Lease>& rows,
                              DatabaseTime now) {
     std::vector<std::pair<Prefix, const Client*>> uses;
@@ -139,11 +170,11 @@ void Oracle::clients_checked(const std::vector<Client*>& clients, const std::vec
         if (!client->uses_leases()) continue;
         for (const Leased& lease : client->leases()) {
             if (!lease.is_any()) continue;
-            uses.emplace_back(lease.space, client);
+            if (!was_lost(*client, lease.space, true)) uses.emplace_back(lease.space, client);
             const auto row = std::ranges::find(rows, lease.space, space_of);
             const bool kept = row != rows.end() && equal(row->hwaddr, client->hwaddr()) &&
                               lives(*row, now) && row->expires_at >= client->lease_end();
-            if (!kept) {
+            if (!kept && !was_lost(*client, lease.space, false)) {
                 broken("P3: " + client->name() + " uses " + lease.space.text() +
                        ", and the database does not say so");
             }

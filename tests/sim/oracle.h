@@ -3,7 +3,8 @@
 // change of the database, every answer that leaves a frontend, and what the clients believe. The
 // promises are the same for addresses of both families and for delegated prefixes.
 //
-// P6 (gossip never breaks the others) joins when there is gossip; P7 is a matter of benches.
+// P6 (gossip never breaks the others) joins when there is gossip; P7 is a matter of benches, and P8
+// of hardships/starvation_watch.h.
 
 #include <map>
 #include <optional>
@@ -37,6 +38,11 @@ class Oracle {
     void clients_checked(const std::vector<Client*>& clients, const std::vector<Lease>& rows,
                          DatabaseTime now);
 
+    /// The database was replaced by this backup. P3 no longer holds for leases that the backup
+    /// lacks, nor P1 for those that it gives to another client (docs/operations.md), until the
+    /// client renews. Returns how many leases in use it lacks.
+    std::size_t restored(const std::vector<Lease>& backup, const std::vector<Client*>& clients);
+
     void broken(std::string what);
     /// The first broken promise, with what and when.
     const std::optional<std::string>& verdict() const { return verdict_; }
@@ -47,6 +53,15 @@ class Oracle {
         DatabaseTime committed_at, expires_at;
     };
 
+    /// A lease that a client was using when a restore lost it.
+    struct LostLease {
+        const Client* client = nullptr;
+        Prefix space;
+        DatabaseTime end;
+        bool changed_hands = false;
+    };
+
+    bool was_lost(const Client& client, const Prefix& space, bool and_changed_hands) const;
     void check_owners(const std::vector<Lease>& rows, DatabaseTime now);
     void check_overlaps(const std::vector<Lease>& rows, DatabaseTime now);
     bool was_committed(const Leased& lease, const Client& client, DatabaseTime now) const;
@@ -54,6 +69,7 @@ class Oracle {
     bool one_network_ = false;
     std::map<Ip, Bytes> reserved_;
     std::map<Ip, Lease> last_;
+    std::vector<LostLease> lost_;
     /// Everything ever committed, by address and owner.
     std::map<Ip, std::map<Bytes, std::vector<Promise>>> promises_;
     std::optional<std::string> verdict_;

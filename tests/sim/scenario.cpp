@@ -274,6 +274,7 @@ std::vector<Scenario> of_all() {
     for (Scenario& one : of_bad_weather()) all.push_back(std::move(one));
     for (Scenario& one : of_hidden_faults()) all.push_back(std::move(one));
     for (Scenario& one : of_kea_s_modes()) all.push_back(std::move(one));
+    for (Scenario& one : hardship_scenarios()) all.push_back(std::move(one));
     for (Scenario& one : all) {
         for (const std::string_view promise : kOfIpv6) one.promises.push_back(promise);
     }

@@ -13,6 +13,22 @@
 
 namespace leasehold::sim {
 
+/// What only the scenarios in hardships/ have. In these runs no packet is lost, so promise P8 is
+/// checked every second. There may be more clients than the pools have room for, frontends keep
+/// their free maps up to date, and delegated-len always changes, beginning at its shortest.
+struct Hardships {
+    unsigned routers = 0;  ///< further clients of DHCPv6, who want only a prefix
+    /// The length of all pools of prefixes together. The default leaves room for every client: a
+    /// third of it may be leased, and each lease in the way of one that is larger.
+    std::uint8_t prefix_pool = 55;
+    std::uint8_t delegated_max = 61;
+    unsigned length_lasts_max = 60;  ///< seconds until delegated-len changes again
+    std::uint32_t lifetime = 40, renew_after = 12, rebind_after = 26;  ///< seconds
+    bool restores = false;       ///< every minute or so, from a backup of up to 40 s before
+    unsigned commit_stalls = 0;  ///< of 1,000 commits, for up to 25 s
+    bool greedy_clients = false;
+};
+
 struct Scenario {
     std::string_view name;
     std::string_view story;
@@ -64,6 +80,7 @@ struct Scenario {
     std::optional<HaMode> mode = std::nullopt;
     unsigned max_unacked_clients = 0;
     bool renewals_in_outage = false;  ///< serve-during-outage: renewals
+    std::optional<Hardships> hardships = std::nullopt;
     /// Names of counts that no run over many seeds may end without.
     std::vector<std::string_view> promises;
     /// Of 1,000 broadcasts in seeds with gossip, so many may be answered by several.
@@ -71,6 +88,8 @@ struct Scenario {
 };
 
 std::span<const Scenario> scenarios();
+/// Those of them that have hardships.
+std::vector<Scenario> hardship_scenarios();
 const Scenario* find_scenario(std::string_view name);
 /// With as many frontends as this seed draws: mostly small clusters, which take less time, and each
 /// twenty-fifth of the greatest size.

@@ -1,5 +1,7 @@
 #include "sim_config.h"
 
+#include "hardships/greed.h"
+
 namespace leasehold::sim {
 namespace {
 
@@ -14,9 +16,6 @@ const Plan kPlan6{{*Prefix::from_text("2001:db8:1::/64"), *Prefix::from_text("20
 /// Where reserved prefixes begin.
 const Ip kReservedPrefixes = *Ip::from_text("2001:db8:300::");
 constexpr std::uint32_t kPoolAt = 10, kReservedAt = 200;
-/// The pools of prefixes together. A third of it may be leased, and each lease in the way of one
-/// that is larger.
-constexpr std::uint8_t kPrefixPool = 55;
 
 Pool make_prefix_pool(const Prefix& all, std::uint8_t delegated_length) {
     Pool pool{{all.first(), all.last()}, 0, {}};
@@ -34,9 +33,10 @@ std::vector<Subnet> make_subnets(const Plan& plan, const Layout& layout, unsigne
         const Ip first = subnet.prefix.address.plus(kPoolAt);
         const unsigned size = i == 0 ? addresses - in_second : in_second;
         subnet.pools = {{{first, first.plus(size - 1)}, 0, {}}};
-        subnet.lifetimes = subnet.preferred = {40, 40, 40};
-        subnet.renewal_times.renew = 12;
-        subnet.renewal_times.rebind = 26;
+        const std::uint32_t lifetime = layout.hardships.lifetime;
+        subnet.lifetimes = subnet.preferred = {lifetime, lifetime, lifetime};
+        subnet.renewal_times.renew = layout.hardships.renew_after;
+        subnet.renewal_times.rebind = layout.hardships.rebind_after;
         subnet.rapid_commit = true;
         if (layout.shared) subnet.network = 0;
         for (const Reservation& host : layout.reservations) {
@@ -77,7 +77,9 @@ std::shared_ptr<const Config> make_config(const Scenario& scenario, const Layout
     config->subnets = std::move(subnets);
     if (config->subnets.size() > 1) config->shared_networks = {{"floor", {1, kSecondSubnet}}};
     config->reservations = Reservations(reservations_of(family, layout));
-    config->decline_probation_s = 30;
+    config->decline_probation_s = layout.hardships.greedy_clients ? 3600 : 30;
+    if (layout.hardships.greedy_clients)
+        config->client_limits = {kGreedLeasesMax, kGreedDeclinesMax};
     config->hold_reclaimed_s = 60;
     config->renewals_in_outage = family == Family::V4 && scenario.renewals_in_outage;
     config->cluster.max_ack_delay_ms = static_cast<std::uint32_t>(scenario.max_ack_delay.us / 1000);
@@ -91,10 +93,14 @@ std::shared_ptr<const Config> make_config(const Scenario& scenario, const Layout
 }  // namespace
 
 Layout::Layout(const Scenario& scenario, std::uint64_t seed)
-    : shared(seed % 3 == 2), addresses(scenario.addresses) {
+    : shared(seed % 3 == 2),
+      addresses(scenario.addresses),
+      hardships(scenario.hardships.value_or(Hardships())) {
+    if (scenario.hardships) delegated_length = kDelegatedMin;
     constexpr unsigned kSome = 4;
     // Who declined a reserved address is rightly given another for a while.
-    const unsigned some = seed % 5 == 4 && scenario.client_declines == 0 ? kSome : 0;
+    const bool reserves = seed % 5 == 4 && scenario.client_declines == 0 && !scenario.hardships;
+    const unsigned some = reserves ? kSome : 0;
     const unsigned count = scenario.reservations > 0 ? scenario.reservations : some;
     const auto reserve = [&](const Plan& plan, unsigned i, unsigned client) {
         Reservation host;
@@ -127,8 +133,9 @@ bool is_of_second_subnet(const Ip& address) {
 Configs make_configs(const Scenario& scenario, const Layout& layout) {
     std::vector<Subnet> subnets6 = make_subnets(kPlan6, layout, layout.addresses / 2);
     for (Subnet& subnet : subnets6) {
-        const Prefix all{kPlan6.prefixes[subnet.id - 1],
-                         static_cast<std::uint8_t>(layout.shared ? kPrefixPool + 1 : kPrefixPool)};
+        const Prefix all{
+            kPlan6.prefixes[subnet.id - 1],
+            static_cast<std::uint8_t>(layout.hardships.prefix_pool + (layout.shared ? 1 : 0))};
         subnet.pd_pools = {make_prefix_pool(all, layout.delegated_length)};
     }
     return {

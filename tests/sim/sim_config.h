@@ -15,15 +15,16 @@ namespace leasehold::sim {
 
 inline constexpr std::uint32_t kSecondSubnet = 2;
 
-/// delegated-len is one of these, and may change.
-inline constexpr std::uint8_t kDelegatedMin = 59, kDelegatedMax = 61;
+/// delegated-len may change, between this and Hardships::delegated_max.
+inline constexpr std::uint8_t kDelegatedMin = 59;
 
 struct Layout {
     Layout(const Scenario& scenario, std::uint64_t seed);
 
     bool shared = false;
     unsigned addresses = 0;
-    std::uint8_t delegated_length = (kDelegatedMin + kDelegatedMax) / 2;
+    Hardships hardships;  ///< the defaults, if the scenario has none
+    std::uint8_t delegated_length = kDelegatedMin + 1;
     /// Of the first clients of each family, by turns inside the pool and outside: of the second
     /// subnet, if there is one. In IPv6 each has a prefix as well.
     std::vector<Reservation> reservations;

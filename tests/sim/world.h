@@ -16,6 +16,8 @@ namespace leasehold::sim {
 struct RunOptions {
     /// The claim's condition is removed: the oracle must find out.
     bool break_claim = false;
+    /// A new prefix ignores an expired lease in its way, even if its renewal has only stalled.
+    bool break_revocation = false;
     /// Prints every event to stdout.
     bool verbose = false;
 };

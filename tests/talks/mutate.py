@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """Proves that talks can fail: switches off each rule of mutations.txt and plays its talk, which must fail.
+A rule that names a scenario in place of a talk must make the simulator fail.
 
 Prints a line for each fault, then "N passed, N failed"; exits with 1 if anything failed.
 """
@@ -39,7 +40,7 @@ def read_mutations():
     if block:
         mutations.append(block)
     for block in mutations:
-        missing = {"rule", "in", "line", "off", "talk"} - block.keys()
+        missing = {"rule", "in", "line", "off", "scenario" if "scenario" in block else "talk"} - block.keys()
         if missing:
             sys.exit(f"mutations.txt:{block['number']}: lacks {', '.join(sorted(missing))}")
     return mutations
@@ -48,11 +49,20 @@ def read_mutations():
 def source_of(mutation):
     """frontend/domain/v4/engine4.cpp for engine4.cpp, frontend/cluster/election.cpp for cluster/election.cpp"""
     name = mutation["in"]
+    if name.startswith("admin/"):
+        return ROOT / name
     return FRONTEND / name if "/" in name else FRONTEND / "domain" / name
 
 
 def talk_of(mutation):
     return HERE / (mutation["talk"] + ".talk")
+
+
+def test_of(mutation):
+    """The name of the test that must fail, its program, and the program's arguments."""
+    if "scenario" in mutation:
+        return f"simulator scenario {mutation['scenario']}", "simulate", ["--scenario", mutation["scenario"]]
+    return f"talk {mutation['talk']}", "talks", ["--store", "memory", talk_of(mutation)]
 
 
 def mutated(mutation):
@@ -89,14 +99,14 @@ def compile_like(entry, text, object_file):
 def rest_of_batch(build, source, folder):
     """Compiles the source's batch without it, once for all its mutations. Returns the entry and the object."""
     entry, others = unit_of(build, source)
-    object_file = folder / ("_".join(source.relative_to(FRONTEND).parts) + ".rest.o")
+    object_file = folder / ("_".join(source.relative_to(ROOT).parts) + ".rest.o")
     if errors := compile_like(entry, others, object_file):
         sys.exit(f"mutate: the batch of {source} does not compile without it:\n{errors}")
     return entry, object_file
 
 
-def link_command(build):
-    lines = subprocess.run(["ninja", "-C", str(build), "-t", "commands", "talks"], check=True,
+def link_command(build, target):
+    lines = subprocess.run(["ninja", "-C", str(build), "-t", "commands", target], check=True,
                            capture_output=True, text=True).stdout.splitlines()
     words = shlex.split(lines[-1])
     words = words[next(i for i, w in enumerate(words) if w.endswith(("c++", "g++", "clang++"))):]
@@ -107,26 +117,31 @@ def link_command(build):
 def fault_of_text(mutation):
     if mutated(mutation) is None:
         return f"its line does not stand exactly once in {mutation['in']}"
-    return "" if talk_of(mutation).exists() else f"there is no talk {talk_of(mutation).name}"
+    return "" if "scenario" in mutation or talk_of(mutation).exists() else f"there is no talk {talk_of(mutation).name}"
 
 
 def fault_of_run(mutation, build, entry, rest):
-    """Empty if the talk fails with the rule switched off, else what is wrong."""
+    """Empty if the test fails with the rule switched off, else what is wrong."""
+    test, target, arguments = test_of(mutation)
     object_file, program = (rest.parent / f"{mutation['number']}{end}" for end in (".o", ".talks"))
     if errors := compile_like(entry, mutated(mutation), object_file):
         return "the mutation does not compile:\n" + errors
-    words = link_command(build)
+    words = link_command(build, target)
     output = words.index("-o")
     # These objects define all that the batch does, so the linker does not take the batch from its library.
     words[output:output + 2] = [object_file, rest, "-o", program]
     done = subprocess.run(words, cwd=build, capture_output=True, text=True, timeout=SECONDS_MAX)
     if done.returncode:
         return "the mutation does not link:\n" + done.stderr
-    done = subprocess.run([program, "--store", "memory", talk_of(mutation)], cwd=ROOT, capture_output=True,
-                          timeout=SECONDS_MAX)
+    done = subprocess.run([program, *arguments], cwd=ROOT, capture_output=True, timeout=SECONDS_MAX)
     program.unlink()
     object_file.unlink()
-    return "" if done.returncode else f"the talk {mutation['talk']} passes without the rule"
+    if target == "simulate":
+        # Only a broken promise counts, not a mistake in the command or a trouble that never happened.
+        found = next((line for line in done.stdout.decode().splitlines() if ", seed " in line), "")
+        print(f"{mutation['rule']}: {found.removeprefix('FAIL ')}")
+        return "" if found else f"the {test} finds nothing without the rule"
+    return "" if done.returncode else f"the {test} passes without the rule"
 
 
 def faults_of_runs(mutations, build):
@@ -138,6 +153,7 @@ def faults_of_runs(mutations, build):
 
 def of_changed_files(mutations, count):
     """The rules whose talk changed, then those whose source did. Without any, the first rule proves the method."""
+    mutations = [mutation for mutation in mutations if "talk" in mutation]  # only `talks` is sure to be built
     changed = {ROOT / file for file in changed_files()}
     touched = [mutation for mutation in mutations if changed & {talk_of(mutation), source_of(mutation)}]
     return sorted(touched, key=lambda mutation: talk_of(mutation) not in changed)[:count] or mutations[:1]
@@ -151,7 +167,7 @@ def main():
     parser.add_argument("words", nargs="*", metavar="WORD", help="only the rules or talks that contain it")
     options = parser.parse_args()
     chosen = [m for m in read_mutations()
-              if not options.words or any(w in m["rule"] or w in m["talk"] for w in options.words)]
+              if not options.words or any(w in m["rule"] or w in test_of(m)[0] for w in options.words)]
     faults = {mutation["number"]: fault_of_text(mutation) for mutation in chosen}
     if not options.check:
         tried = [mutation for mutation in chosen if not faults[mutation["number"]]]

@@ -29,6 +29,30 @@ std::vector<Lease> MemoryDatabase::rows() const {
     return all;
 }
 
+void MemoryDatabase::overwrite(std::span<const Lease> rows) {
+    const std::lock_guard lock(mutex_);
+    // An owner may move from one of these rows to another.
+    for (const Lease& row : rows) {
+        if (rows_.contains(row.address)) remove(row.address);
+    }
+    for (const Lease& row : rows) {
+        put(row);
+        count(row.address, std::nullopt);
+    }
+}
+
+void MemoryDatabase::clear() {
+    const std::lock_guard lock(mutex_);
+    while (!rows_.empty()) remove(rows_.begin()->first);
+}
+
+/// erase(), and counts it.
+void MemoryDatabase::remove(const Ip& address) {
+    const Lease before = rows_.at(address);
+    erase(before.address);
+    count(before.address, before);
+}
+
 std::vector<Facts> MemoryDatabase::look_up(std::span<const Question> questions) const {
     const std::lock_guard lock(mutex_);
     const DatabaseTime now = clock_();

@@ -40,6 +40,10 @@ class MemoryDatabase {
     /// Every row, ascending by address: for oracles.
     std::vector<Lease> rows() const;
     DatabaseTime now() const;
+    /// Stores the rows as they are, like a restore: for the simulator. Each owner must be left with
+    /// one row (checked).
+    void overwrite(std::span<const Lease> rows);
+    void clear();
 
   private:
     bool write_all(std::span<const Writes> batch, std::span<const std::uint64_t> write_ids,
@@ -50,6 +54,7 @@ class MemoryDatabase {
     Lease take(const Lease& wanted, DatabaseTime now, std::uint64_t write_id);
     void put(Lease row);
     void erase(const Ip& address);
+    void remove(const Ip& address);
     void roll_back();
     /// What became of a row as it was; nothing: it is new.
     void count(const Ip& address, const std::optional<Lease>& before);

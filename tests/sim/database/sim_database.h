@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "database/stalled_commits.h"
 #include "process.h"
 #include "store/frontend_registry.h"
 #include "store/memory/memory_lease_store.h"
@@ -14,6 +15,7 @@ namespace leasehold::sim {
 
 struct SimDatabase {
     MemoryDatabase rows;
+    StalledCommits stalled;
     std::map<std::string, FrontendRow> frontends{};
     bool down = false;
     std::set<const Process*> cut_off{};  ///< whom it does not hear

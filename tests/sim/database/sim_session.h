@@ -28,6 +28,9 @@ class SimSession {
     void sleep(Duration duration) { process_.sleep(*fiber_, duration); }
     DatabaseTime now() const { return process_.timeline().now(); }
     Random& random() { return random_; }
+    Timeline& timeline() { return process_.timeline(); }
+    /// For how long the next commit stalls; mostly 0.
+    Duration draw_stall();
 
   private:
     Duration travel_time();
@@ -51,7 +54,7 @@ std::optional<Answer> SimSession::attempt(std::function<Answer()> at_the_databas
     process_.timeline().after(there, [request_arrives, answer, run = std::move(at_the_database),
                                       &database = database_, process = &process_] {
         const bool heard = !database.down && !database.cut_off.contains(process);
-        if (request_arrives && heard) *answer = run();
+        if (request_arrives && heard) answer->emplace(run());
     });
     sleep({there.us + back.us});
     if (!answer_arrives) answer->reset();

@@ -1,6 +1,7 @@
 #include "database/sim_store.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "store/write_id.h"
 
@@ -44,24 +45,67 @@ Result<std::vector<Facts>> SimStore::look_up(std::span<const Question> questions
         });
 }
 
+/// Runs at the database, whether or not the frontend still lives.
+struct SimStore::Transaction {
+    SimDatabase& database;
+    Timeline& timeline;
+    Oracle& oracle;
+    Counts& counts;
+    std::vector<Writes> batch;
+    std::vector<std::uint64_t> write_ids;
+    Duration stall;
+    bool applied_before = false, waited = false;
+
+    /// Nothing: it waits for a lock, or has stalled. Its repeat finds out what became of it.
+    std::optional<std::vector<Outcome>> run() {
+        if (database.stalled.block(batch)) {
+            if (!std::exchange(waited, true)) counts.add("commits that waited for a lock");
+            return std::nullopt;
+        }
+        if (std::exchange(applied_before, true)) counts.add("repeats applied before");
+        std::vector<Writes> allowed = batch;
+        for (Writes& writes : allowed) {
+            if (database.stalled.lost_to_renewal(writes)) writes = {};
+        }
+        if (stall > Duration{}) {
+            counts.add("commits stalled");
+            waited = true;
+            database.stalled.begin(database.rows, allowed, write_ids, timeline,
+                                   std::exchange(stall, {}),
+                                   [&rows = database.rows, &watcher = oracle] {
+                                       watcher.database_changed(rows.rows(), rows.now());
+                                   });
+            return std::nullopt;
+        }
+        auto outcomes = database.rows.apply(allowed, write_ids);
+        for (std::size_t i = 0; i < batch.size(); ++i) {
+            const auto lost = database.stalled.lost_to_renewal(batch[i]);
+            if (!lost) continue;
+            outcomes[i] = {Outcome::Kind::Conflict, {}, {}, lost};
+            counts.add("claims lost to a stalled renewal");
+        }
+        const std::vector<Lease> rows = database.rows.rows();
+        oracle.database_changed(rows, database.rows.now());
+        count_overlaps(outcomes, rows, counts);
+        return outcomes;
+    }
+};
+
 Result<std::vector<Outcome>> SimStore::commit(std::span<const Writes> batch) {
-    const std::vector<std::uint64_t> write_ids = new_write_ids(session_.random(), batch);
-    const auto applied_before = std::make_shared<bool>(false);
+    const auto transaction =
+        std::make_shared<Transaction>(Transaction{database_,
+                                                  session_.timeline(),
+                                                  oracle_,
+                                                  counts_,
+                                                  {batch.begin(), batch.end()},
+                                                  new_write_ids(session_.random(), batch),
+                                                  session_.draw_stall()});
     const DatabaseTime started = session_.now();
     do {
-        auto answer = session_.attempt<std::vector<Outcome>>(
-            [&database = database_, &counts = counts_, &oracle = oracle_, applied_before, write_ids,
-             copy = std::vector(batch.begin(), batch.end())] {
-                if (*applied_before) counts.add("repeats applied before");
-                *applied_before = true;
-                auto outcomes = database.rows.apply(copy, write_ids);
-                const std::vector<Lease> rows = database.rows.rows();
-                oracle.database_changed(rows, database.rows.now());
-                count_overlaps(outcomes, rows, counts);
-                return outcomes;
-            });
-        if (answer) return *std::move(answer);
-        counts_.add("in-doubt commits");
+        auto answer = session_.attempt<std::optional<std::vector<Outcome>>>(
+            [transaction] { return transaction->run(); });
+        if (answer && *answer) return **std::move(answer);
+        if (!answer) counts_.add("in-doubt commits");
         session_.sleep(kReconnect);
     } while (session_.now() - started < kDoubtMax);
     counts_.add("store errors");

@@ -21,6 +21,8 @@ class SimStore : public LeaseStore {
     Result<std::size_t> reclaim(Share share, std::size_t max, std::uint32_t hold_seconds) override;
 
   private:
+    struct Transaction;
+
     template <class Answer>
     Result<Answer> answer_to(std::function<Answer()> at_the_database);
 

@@ -1,0 +1,60 @@
+#include "scenario.h"
+
+namespace leasehold::sim {
+
+std::vector<Scenario> hardship_scenarios() {
+    return {
+        {.name = "restore",
+         .story = "the database is lost, and comes back from a backup by after-restore",
+         .frontends = 2,
+         .clients = 4,
+         .clients6 = 3,
+         .addresses = 12,
+         .client_releases = 20,
+         .client_declines = 10,
+         .crowds = 10,
+         .hardships = Hardships{.routers = 4, .prefix_pool = 56, .restores = true},
+         .promises = {"restores", "leases lost by a restore", "overlapping prefixes in a backup"}},
+        {.name = "stalled-commits",
+         .story = "commits stay invisible past the end of a lease, while others want its addresses",
+         .frontends = 3,
+         .clients = 2,
+         .clients6 = 2,
+         .addresses = 8,
+         .client_releases = 10,
+         .hardships = Hardships{.routers = 6,
+                                .prefix_pool = 58,
+                                .delegated_max = 62,
+                                .lifetime = 20,
+                                .renew_after = 17,
+                                .rebind_after = 19,
+                                .commit_stalls = 100},
+         .promises = {"commits stalled", "commits that waited for a lock",
+                      "claims lost to a stalled renewal"}},
+        {.name = "other-length",
+         .story = "the pool is full of large prefixes when delegated-len grows",
+         .frontends = 2,
+         .clients = 0,
+         .clients6 = 1,
+         .addresses = 8,
+         .frontend_dies = 2,
+         .client_releases = 5,
+         .hardships =
+             Hardships{
+                 .routers = 11, .prefix_pool = 56, .delegated_max = 64, .length_lasts_max = 150},
+         .promises = {"IPv6 pool exhausted", "IPv6 releases"}},
+        {.name = "greedy",
+         .story = "a router asks for ever more prefixes, and two hosts decline every address",
+         .frontends = 2,
+         .clients = 3,
+         .clients6 = 3,
+         .addresses = 32,
+         .frontend_dies = 2,
+         .client_releases = 20,
+         .crowds = 5,
+         .hardships = Hardships{.prefix_pool = 54, .greedy_clients = true},
+         .promises = {"declines", "IPv6 declines", "messages of the greedy router"}},
+    };
+}
+
+}  // namespace leasehold::sim
