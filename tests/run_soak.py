@@ -16,6 +16,7 @@ from runner.suites import PYTHON, unit_folders
 HOUR = 3600
 SYSTEM = [PYTHON, "tests/system/run.py", "--once"]
 FRESH_MACHINE = "tests/debian/fresh_machine.sh"
+RELEASES = ("4936358", "6d43541")
 Options = argparse.Namespace
 
 
@@ -76,11 +77,21 @@ def system(options: Options) -> Iterator[Step]:
                environment={"LEASEHOLD_KEA_LEASES": "10000"})
 
 
+def released(_: Options) -> Iterator[Step]:
+    """the transcripts and configurations of each release on today's programs, and an upgrade of its serving cluster"""
+    for commit in RELEASES:
+        tree = {"LEASEHOLD_RELEASE": str(ROOT / "build" / "released" / commit)}
+        yield Step(f"{commit}: build", ["tests/released/build.sh", commit])
+        yield Step(f"{commit}: transcripts", gtest(BIN / "control_tests", "*ReleasedTranscript*"), environment=tree)
+        yield Step(f"{commit}: configurations and upgrades", [*SYSTEM, "--suite", "released"], environment=tree)
+
+
 def kea3(_: Options) -> Iterator[Step]:
     """answers and speed beside the Kea 3 of Debian testing"""
     peer = {"LEASEHOLD_KEA": str(ROOT / "build" / "kea3")}
     yield Step("install Kea 3", ["tests/debian/install_kea.sh", "testing", peer["LEASEHOLD_KEA"]])
     yield Step("the same answers", [*SYSTEM, "diff_kea", "classes_kea"], environment=peer)
+    yield Step("the same rows for reports", [*SYSTEM, "--suite", "kea3"], environment=peer)
     yield Step("a short bench", ["./dev", "bench", "leases", "--runs", "1", "--seconds", "2", "--db", "postgresql,memfile"],
                environment=peer)
 
@@ -116,7 +127,7 @@ def fuzz(options: Options) -> Iterator[Step]:
 
 
 PARTS = {part.__name__: part
-         for part in (stores, mutations, simulator, system, kea3, debian13, testing, image, sanitizers, tidy, fuzz)}
+         for part in (stores, mutations, simulator, system, released, kea3, debian13, testing, image, sanitizers, tidy, fuzz)}
 # These build what they need by themselves.
 WITHOUT_RELEASE_BUILD = {"debian13", "testing", "sanitizers", "tidy", "fuzz"}
 

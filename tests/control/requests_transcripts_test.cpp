@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <set>
@@ -17,9 +18,9 @@ namespace {
 
 const std::filesystem::path kFolder = "tests/transcripts";
 
-std::vector<std::filesystem::path> transcripts() {
+std::vector<std::filesystem::path> transcripts(const std::filesystem::path& folder = kFolder) {
     std::vector<std::filesystem::path> files;
-    for (const auto& entry : std::filesystem::directory_iterator(kFolder)) {
+    for (const auto& entry : std::filesystem::directory_iterator(folder)) {
         if (entry.path().extension() == ".json") files.push_back(entry.path());
     }
     std::ranges::sort(files);
@@ -33,7 +34,8 @@ std::string sent(const Json& request) {
     return request.is_string() ? request.get<std::string>() : request.dump();
 }
 
-void play(const Json& step, test::SmallFrontend& frontend, std::unique_ptr<test::Bed>& bed) {
+/// Returns the HTTP status, which is 200 for a unix socket, and the answer.
+HttpAnswer play(const Json& step, test::SmallFrontend& frontend, std::unique_ptr<test::Bed>& bed) {
     if (step.contains("hosts")) {
         bed = test::make_bed(test::BedKind::Sqlite);
         frontend.hosts.emplace_back(bed->session());
@@ -48,18 +50,12 @@ void play(const Json& step, test::SmallFrontend& frontend, std::unique_ptr<test:
     Caller by{"a test"};
     if (step.contains("role")) {
         const auto* const role = std::ranges::find(kRoleNames, step["role"].get<std::string>());
-        ASSERT_NE(role, std::end(kRoleNames));
+        EXPECT_NE(role, std::end(kRoleNames));
         by.role = static_cast<Role>(role - std::begin(kRoleNames));
     }
-    std::string answer;
-    if (step.contains("unix")) {
-        answer = *answer_unix(sent(step["unix"]), by, frontend, &frontend.access);
-    } else {
-        const HttpAnswer http = *answer_http(sent(step.at("http")), by, frontend, &frontend.access);
-        EXPECT_EQ(http.status, step.value("status", 200U));
-        answer = http.body;
-    }
-    EXPECT_EQ(Json::parse(answer, nullptr, false), step.at("answer")) << answer;
+    if (step.contains("unix"))
+        return {200, *answer_unix(sent(step["unix"]), by, frontend, &frontend.access)};
+    return *answer_http(sent(step.at("http")), by, frontend, &frontend.access);
 }
 
 class Transcript : public testing::TestWithParam<std::filesystem::path> {};
@@ -72,9 +68,54 @@ TEST_P(Transcript, IsAnsweredAsWritten) {
     test::SmallFrontend frontend;
     for (const Json& step : steps) {
         SCOPED_TRACE(step.value("about", ""));
-        play(step, frontend, bed);
+        const HttpAnswer answer = play(step, frontend, bed);
+        EXPECT_EQ(answer.status, step.value("status", 200U));
+        EXPECT_EQ(Json::parse(answer.body, nullptr, false), step.at("answer")) << answer.body;
     }
 }
+
+/// A script that worked with `released` works with `today`: nothing is missing or different,
+/// except texts for people and hashes. A command that was refused may do anything now.
+bool keeps_promise(const Json& released, const Json& today) {
+    if (released.is_array()) {
+        return today.is_array() && std::ranges::equal(released, today, keeps_promise);
+    }
+    if (!released.is_object() || !today.is_object()) return released == today;
+    const Json result = released.value("result", Json(0));
+    if (result != 0 && result != 3) return true;
+    for (const auto& [key, value] : released.items()) {
+        if (!today.contains(key)) return false;
+        if (key != "text" && key != "hash" && !keeps_promise(value, today[key])) return false;
+    }
+    return true;
+}
+
+/// `./dev soak released` names the unpacked release in LEASEHOLD_RELEASE.
+class ReleasedTranscript : public testing::TestWithParam<std::filesystem::path> {};
+GTEST_ALLOW_UNINSTANTIATED_PARAMETERIZED_TEST(ReleasedTranscript);
+
+TEST_P(ReleasedTranscript, StillWorks) {
+    std::ifstream list("tests/released/corrected.txt");
+    const std::string corrected(std::istreambuf_iterator<char>(list), {});
+    std::ifstream file(GetParam());
+    std::unique_ptr<test::Bed> bed;
+    test::SmallFrontend frontend;
+    for (const Json& step : Json::parse(file)) {
+        const std::string answer = play(step, frontend, bed).body;
+        const std::string line = name_of(GetParam()) + ": " + step.value("about", "") + "\n";
+        if (corrected.find("\n" + line) != std::string::npos) continue;
+        EXPECT_TRUE(keeps_promise(step.at("answer"), Json::parse(answer, nullptr, false)))
+            << line << "was " << step.at("answer") << "\nnow " << answer;
+    }
+}
+
+std::vector<std::filesystem::path> released_transcripts() {
+    const char* release = std::getenv("LEASEHOLD_RELEASE");
+    return release == nullptr ? std::vector<std::filesystem::path>()
+                              : transcripts(release / kFolder);
+}
+
+INSTANTIATE_TEST_SUITE_P(Files, ReleasedTranscript, testing::ValuesIn(released_transcripts()));
 
 INSTANTIATE_TEST_SUITE_P(Files, Transcript, testing::ValuesIn(transcripts()),
                          [](const auto& about) {

@@ -3,8 +3,8 @@
 
     BIN=FOLDER tests/released/make.py schema-N
 
-FOLDER holds that release's leasehold and leasehold-admin. Needs root, as the system tests do. A folder that
-exists is never changed: what is in it is what people have."""
+FOLDER holds that release's leasehold and leasehold-admin, which build.sh makes.
+Needs root, as the system tests do. A folder that exists is never changed: what is in it is what people have."""
 import contextlib
 import hashlib
 import os
@@ -20,7 +20,10 @@ os.environ["LEASEHOLD_BIN"] = os.path.abspath(os.environ.get("BIN", HERE.parent.
 from lab import Lab  # noqa: E402 (the path and the folder of the programs come first)
 from lab.claims import expect  # noqa: E402
 from lab.conversation4 import Conversation4  # noqa: E402
-from lab.released import LIFETIMES, admin, configuration, save  # noqa: E402
+from lab.conversation6 import Conversation6  # noqa: E402
+from lab.control import ask_unix  # noqa: E402
+from lab.released import LIFETIMES, admin, configuration6, save  # noqa: E402
+from lab.speaker import speaker  # noqa: E402
 
 END = 4_000_000_000  # in 2096
 # What clients say to the frontend, and which answer they must get: 02 OFFER, 05 ACK.
@@ -32,6 +35,23 @@ TALK = [
       for kind, answer in (("DISCOVER", "02"), ("REQUEST requested=$own server=$server", "05"))),
     ("RELEASE client=4 ciaddr=$own server=$server", None),
     ("DECLINE client=5 requested=$own server=$server", None),
+]
+# The server that these clients knew before: `duid-add` makes its DUID one of the cluster's.
+EARLIER_SERVER = "000200007ed90a0b0c0d"
+TALK6 = [
+    *(line for client, more in enumerate(["na.1={0} pd.2={0}", "na.1={0} na.2={0} o.39=0004626f6236", "pd.9={0}",
+                                          "na.1={0} pd.1={0}", "na.1={0}", "na.1={0} pd.1={0}"], start=0x11)
+      for line in (f"SOLICIT client={client} {more.format('')}",
+                   f"REQUEST client={client} server=$server {more.format('$own')}")),
+    "RELEASE client=20 server=$server na.1=$own pd.1=$own",
+    "DECLINE client=21 server=$server na.1=$own",
+]
+RESERVED_BY_COMMAND = [
+    ("dhcp4", {"subnet-id": 1, "hw-address": "02:00:00:00:00:62", "ip-address": "192.0.2.51", "client-classes": ["gold"],
+               "boot-file-name": "boot.img", "user-context": {"room": 7}}),
+    ("dhcp6", {"subnet-id": 1, "duid": "00:03:00:01:02:00:00:00:00:16", "ip-addresses": ["2001:db8:3::16"],
+               "prefixes": ["2001:db8:200::/48"], "excluded-prefixes": ["2001:db8:200:1::/64"], "hostname": "router",
+               "option-data": [{"name": "dns-servers", "data": "2001:db8::53"}]}),
 ]
 LEASES4 = f"""address,hwaddr,client_id,valid_lifetime,expire,subnet_id,fqdn_fwd,fqdn_rev,hostname,state,user_context
 192.0.2.80,02:00:00:00:00:50,,86400,{END},1,1,1,uploaded.example,0,
@@ -59,8 +79,21 @@ def talk(conversation: Conversation4) -> None:
 
 
 def fill(lab: Lab) -> None:
-    """Leases of clients and of files, reservations by SQL; the frontend records a history meanwhile."""
-    frontend = lab.frontend(configuration(lab)).start()
+    """Leases of clients and of files, reservations by SQL and by command; the frontend records a history meanwhile."""
+    frontend = lab.frontend(configuration6(lab))
+    host = speaker(lab, frontend.host)
+    if lab.database_kind == "sqlite":
+        admin(lab.database, "db-init")
+    admin(lab.database, "duid-add", "--duid", EARLIER_SERVER)
+    frontend.start()
+    for service, reservation in RESERVED_BY_COMMAND:
+        answer = ask_unix(f"{lab.directory}/control", "reservation-add", service=[service],
+                          arguments={"reservation": reservation})
+        expect(answer["result"] == 0, f"{reservation}: {answer}")
+    conversation = lab.own(Conversation6(host, ()))
+    for line in TALK6:
+        conversation.say(line)
+        expect(conversation.hear(), f"no answer to {line}")
     talk(lab.own(Conversation4(*lab.load_host(), frontend.address, ["192.0.2.0/24"])))
     for family, leases in (("-4", LEASES4), ("-6", LEASES6)):
         file = pathlib.Path(lab.directory) / "leases.csv"

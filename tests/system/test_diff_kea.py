@@ -12,11 +12,11 @@ from lab import PATIENCE, Lab, kea_install, until
 from lab.cases import case
 from lab.claims import expect
 from lab.conversation4 import Conversation4
-from lab.conversation6 import CLIENT, RELAY, SERVER, SERVER_DUID, Conversation6
+from lab.conversation6 import SERVER, SERVER_DUID, Conversation6
 from lab.differential import ONE_THREAD, Conversation, differences
 from lab.kea import IN_MEMORY, Kea
-from lab.lab6 import configuration6, give_ipv6
-from lab.network import Link, Namespace
+from lab.lab6 import configuration6
+from lab.speaker import speaker
 
 FOLDER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "diff_kea")
 EXCHANGES_MIN = 150
@@ -46,18 +46,6 @@ def pair6(lab: Lab, more: Settings) -> list[Conversation]:
     kea.start()
     frontend.start()
     return [lab.own(Conversation6(host, scenarios6.POOLS)) for host in speakers]
-
-
-def speaker(lab: Lab, server: Namespace) -> Namespace:
-    """A host beside this server, on a link that nobody else is on."""
-    link = lab.own(Link(f"{server.name}-link", lab.directory))
-    host = lab.own(Namespace(f"by-{server.name}", lab.directory))
-    for one, device, addresses in ((server, "clients0", [SERVER]), (host, "eth0", [RELAY, CLIENT])):
-        link.plug_in(one, device)
-        give_ipv6(one, device)
-        for address in addresses:
-            one.address(device, f"{address}/64")
-    return host
 
 
 def let_released_leases_expire() -> None:

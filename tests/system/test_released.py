@@ -1,13 +1,16 @@
 """Stored data is a promise: what each release stored, this one opens, and nothing in it is lost."""
 import hashlib
+import itertools
 import pathlib
 
 from lab import Lab
 from lab.cases import case
 from lab.claims import expect, fails
 from lab.conversation4 import Conversation4
+from lab.conversation6 import Conversation6
 from lab.programs import ROOT
-from lab.released import LIFETIMES, admin, configuration, read, restore
+from lab.released import LIFETIMES, admin, configuration6, read, restore
+from lab.speaker import speaker
 
 RELEASED = pathlib.Path(ROOT) / "tests" / "released"
 ACK = "05"
@@ -15,7 +18,7 @@ ACK = "05"
 
 def folders():
     """One for each schema that was released."""
-    found = sorted(RELEASED.glob("schema-*"))
+    found = sorted(RELEASED.glob("schema-*"), key=lambda folder: int(folder.name.split("-")[1]))
     expect(found, f"no schema-* in {RELEASED}")
     return found
 
@@ -41,6 +44,23 @@ def renew(conversation, leases):
                f"the client {hwaddr} renews {address} and hears {heard}")
 
 
+def renew6(conversation, lab, table):
+    """Each DHCPv6 client renews at each DUID that the release stored. Returns the addresses and prefixes."""
+    query = ("SELECT encode(duid, 'hex') FROM leasehold.server_duid" if lab.database_kind == "postgres" else
+             "SELECT hex(duid) FROM server_duid")
+    rows = [dict(zip(table["columns"], row)) for row in table["rows"]]
+    # The others were uploaded from a file, and are in no pool.
+    leases = [row for row in rows if row["state"] == "0" and not row["duid"].endswith((":01", ":02"))]
+    for (server, ), lease in itertools.product(lab.database.rows(query), leases):
+        ia, text = f"na.{lease['iaid']}", lease["address"]
+        if lease["lease_type"] == "2":
+            ia, text = f"pd.{lease['iaid']}", f"{text}/{lease['prefix_len']}"
+        conversation.say(f"RENEW client=0 cid={lease['duid'].replace(':', '')} server={server} {ia}={text}")
+        heard = conversation.hear()
+        expect(heard.get(f"{ia} lease 1") == f"as named, {LIFETIMES[0]} of {LIFETIMES[0]} s", f"{lease} hears {heard}")
+    return [lease["address"] for lease in leases]
+
+
 @case()
 def test_what_releases_stored_is_never_edited():
     for folder in folders():
@@ -53,7 +73,8 @@ def test_what_releases_stored_is_never_edited():
 @case("sqlite", "postgres", "mariadb")
 def test_what_each_release_stored_opens_unchanged_and_its_clients_renew(database):
     with Lab(database, lifetimes=LIFETIMES) as lab:
-        frontend = lab.frontend(configuration(lab))
+        frontend = lab.frontend(configuration6(lab))
+        conversation6 = lab.own(Conversation6(speaker(lab, frontend.host), ()))
         conversation = lab.own(Conversation4(*lab.load_host(), frontend.address, []))
         for folder in folders():
             said = restore(lab.database, folder, database)
@@ -65,9 +86,11 @@ def test_what_each_release_stored_opens_unchanged_and_its_clients_renew(database
             expect(len(leases) > 4, f"{folder.name} has only {len(leases)} leases in use")
             frontend.start()
             renew(conversation, leases)
+            renewed6 = renew6(conversation6, lab, said["lease6"])
+            expect(len(renewed6) > 4 or folder.name == "schema-5", f"{folder.name} has few leases of DHCPv6")
             expect(frontend.stop() == 0, "did not end well")
-            unchanged(lab.database, said, but=[address for address, *_ in leases])
-            print(f"{folder.name}: {sum(len(table['rows']) for table in said.values())} rows, {len(leases)} renewals")
+            unchanged(lab.database, said, but=[*(address for address, *_ in leases), *renewed6])
+            print(f"{folder.name}: {sum(len(table['rows']) for table in said.values())} rows, {len(leases + renewed6)} renewals")
 
 
 @case("postgres")

@@ -31,16 +31,16 @@ class Case:
 
 
 def find_cases(directory, topic="*"):
-    """Every test_* function of test_<topic>.py, as cases named topic.function[database]."""
+    """Every test_* function of test_<topic>.py, here or in a subfolder, as cases named topic.function[database]."""
     found = []
-    for path in sorted(glob.glob(os.path.join(directory, f"test_{topic}.py"))):
-        module = importlib.import_module(os.path.basename(path)[:-3])
+    for path in sorted(glob.glob(f"**/test_{topic}.py", root_dir=directory, recursive=True)):
+        module = importlib.import_module(path[:-3].replace(os.sep, "."))
         functions = [
             function for name, function in inspect.getmembers(module, inspect.isfunction)
             if name.startswith("test_") and function.__module__ == module.__name__
         ]
         for function in sorted(functions, key=lambda one: one.__code__.co_firstlineno):
-            name = f"{module.__name__[5:]}.{function.__name__[5:]}"
+            name = f"{os.path.basename(path)[5:-3]}.{function.__name__[5:]}"
             found += [Case(f"{name}[{database}]" if database else name, function, database, function.seconds, suite)
                       for database, suite in function.suites.items()]
     return found

@@ -39,6 +39,7 @@ class Frontend:
         self.address, self.client_address = addresses[0], addresses[1] if len(addresses) > 1 else None
         self.file = os.path.join(host.directory, f"{self.name}.json")
         self.process, self.prefix = None, []  # what runs the program, with fewer rights, say
+        self.program = LEASEHOLD
         self.configure(settings)
 
     def configure(self, settings):
@@ -51,7 +52,7 @@ class Frontend:
 
     def launch(self):
         """Starts the program without waiting for anything."""
-        self.process = self.host.start("leasehold", [*self.prefix, LEASEHOLD, "-c", self.file],
+        self.process = self.host.start("leasehold", [*self.prefix, self.program, "-c", self.file],
                                        environment={"LEASEHOLD_NAME": self.name})
         return self
 

@@ -21,7 +21,8 @@ Table = dict[str, list]  # "columns" and "rows"
 # Leases that last 63 years, so that they are still in use when a test opens them.
 LIFETIMES = (2_000_000_000, 1_000_000_000, 1_500_000_000)
 # Views whose rows do not depend on the hour of the day, and by what those are ordered.
-KEPT = {"lease4": "address", "lease6": "address", "lease_history": "write_id", "reservation4": "identifier"}
+KEPT = {"lease4": "address", "lease6": "address", "lease_history": "write_id", "reservation4": "identifier",
+        "reservation6": "identifier, number"}
 
 
 def configuration(lab: Lab) -> dict:
@@ -37,6 +38,19 @@ def configuration(lab: Lab) -> dict:
     return settings
 
 
+def configuration6(lab: Lab) -> dict:
+    """The same with DHCPv6 beside it, for the clients of a speaker(), and with a control socket."""
+    settings = configuration(lab)
+    settings["Dhcp4"]["control-socket"] = {"socket-type": "unix", "socket-name": f"{lab.directory}/control"}
+    settings["Dhcp6"] = {
+        "interfaces-config": {"interfaces": ["clients0"]}, "valid-lifetime": LIFETIMES[0], "preferred-lifetime": LIFETIMES[0],
+        "hosts-databases": settings["Dhcp4"]["hosts-databases"], "decline-probation-period": LIFETIMES[0],
+        "expired-leases-processing": settings["Dhcp4"]["expired-leases-processing"], "cache-threshold": 0.0,
+        "subnet6": [{"id": 1, "subnet": "2001:db8::/32", "interface": "clients0", "pools": [{"pool": "2001:db8:2::/112"}],
+                     "pd-pools": [{"prefix": "2001:db8:100::", "prefix-len": 40, "delegated-len": 56}]}]}
+    return settings
+
+
 def admin(database: "Database", command: str, *more: object) -> str:
     """Runs leasehold-admin on the database; what it says."""
     if isinstance(database, Sqlite):
@@ -44,7 +58,7 @@ def admin(database: "Database", command: str, *more: object) -> str:
     else:
         kind, folder = ("pgsql", database.directory) if isinstance(database, Postgres) else ("mysql", database.socket)
         where = [kind, "-h", folder, "-u", database.user, "-p", database.password, "-n", database.name]
-    return run(LEASEHOLD_ADMIN, command, *where, *more)
+    return run(LEASEHOLD_ADMIN, *command.split(), *where, *more)
 
 
 def views(database: "Database") -> dict[str, list[str]]:
@@ -109,9 +123,6 @@ def restore(database: "Database", folder: pathlib.Path, kind: str) -> dict[str, 
         run(f"{database.binaries}/psql", "-X", "-q", "-v", "ON_ERROR_STOP=1", "-h", database.directory, "-U",
             database.user, "-d", database.name, "-f", unpacked)
     elif not isinstance(database, Sqlite):
-        # As docs/upgrading.md says for views that were made before MariaDB 11.5.
-        if database.rows("SHOW VARIABLES LIKE 'character_set_collations'"):
-            database.sql("SET GLOBAL character_set_collations = 'utf8mb4=utf8mb4_general_ci'")
         database.sql(f"DROP DATABASE {database.name}; CREATE DATABASE {database.name}", "")
         with open(unpacked, encoding="utf-8") as file:
             run("mariadb", "--no-defaults", f"--socket={database.socket}", f"--user={database.user}",

@@ -1,0 +1,1 @@
+"""System tests of leasehold-admin, and of people's own SQL."""

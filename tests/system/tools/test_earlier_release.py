@@ -1,0 +1,102 @@
+"""Today's programs beside those of the release in LEASEHOLD_RELEASE, which tests/released/build.sh has made."""
+import json
+import os
+import pathlib
+import re
+import subprocess
+from collections.abc import Iterator
+
+from lab import PATIENCE, Lab, until
+from lab.cases import case
+from lab.claims import acks, expect, nothing_lost
+from lab.control import ask_unix
+from lab.programs import LEASEHOLD, ROOT
+from lab.released import admin, restore
+
+
+def release() -> pathlib.Path:
+    expect("LEASEHOLD_RELEASE" in os.environ, "run this by ./dev soak released")
+    return pathlib.Path(os.environ["LEASEHOLD_RELEASE"])
+
+
+def configurations() -> Iterator[pathlib.Path]:
+    for pattern in ("tests/configurations*/*", "tests/released/interface/keywords-*", "tests/system/data/*.conf",
+                    "docker/**/*.yaml", "packaging/*.yaml"):
+        yield from sorted(release().glob(pattern))
+
+
+def loads(program: object, file: pathlib.Path) -> subprocess.CompletedProcess[str]:
+    return subprocess.run([str(program), "-t", file], capture_output=True, text=True, check=False, cwd=file.parent)
+
+
+@case(suite="released")
+def test_configurations_that_the_release_loads_still_load() -> None:
+    good = [file for file in configurations() if loads(release() / "bin" / "leasehold", file).returncode == 0]
+    expect(len(good) > 40, f"the release loads only {len(good)} configurations")
+    for file in good:
+        today = loads(LEASEHOLD, file)
+        expect(today.returncode == 0, f"{file}: {today.stdout}{today.stderr}")
+
+
+def documents() -> Iterator[dict]:
+    """Each configuration that is JSON apart from its comment lines, also with a log outside of Kea's folders."""
+    for file in configurations():
+        try:
+            document = json.loads(re.sub(r"(?m)^\s*//.*", "", file.read_text("utf-8")))
+        except ValueError:
+            continue
+        yield document
+        if "Dhcp4" in document:
+            log = {"name": "kea-dhcp4", "output_options": [{"output": "/var/log/dhcp.log"}]}
+            yield {**document, "Dhcp4": {**document["Dhcp4"], "loggers": [log]}}
+
+
+@case(suite="released")
+def test_configurations_that_pass_config_test_of_the_release_still_pass() -> None:
+    with Lab() as lab:
+        settings, socket = lab.configuration(), f"{lab.directory}/control"
+        settings["Dhcp4"]["control-socket"] = {"socket-type": "unix", "socket-name": socket}
+        pathlib.Path(lab.database.file).unlink(missing_ok=True)  # the release makes its own
+        frontend = lab.frontend(settings)
+        answers = []
+        for program in (release() / "bin" / "leasehold", LEASEHOLD):
+            frontend.program = program
+            frontend.start()
+            answers.append([ask_unix(socket, "config-test", arguments=document) for document in documents()])
+            frontend.stop()
+        passed = [today for then, today in zip(*answers) if then["result"] == 0]
+        expect(len(passed) > 40, f"only {len(passed)} pass with the release")
+        expect(all(today["result"] == 0 for today in passed), f"{[today for today in passed if today['result']][:5]}")
+
+
+@case("sqlite", "postgres", "mariadb", suite="released")
+def test_a_serving_cluster_is_upgraded_one_frontend_at_a_time(database: str) -> None:
+    schema = len(list(release().glob("migrations/0*"))) - 1
+    with Lab(database, clients="10.0.0.0/16", pool_size=20_000) as lab:
+        restore(lab.database, pathlib.Path(ROOT) / "tests" / "released" / f"schema-{schema}", database)
+        frontends = [lab.frontend() for _ in range(3)]
+        for frontend in frontends:
+            frontend.program = release() / "bin" / "leasehold"
+            frontend.start()
+        lab.start_relay()
+        capture = lab.capture()
+        load = lab.perfdhcp(rate=30, clients=15_000, patient=True)
+
+        def everybody_serves() -> None:
+            """Each frontend gives new leases, so they agree on who answers whom."""
+            before = len(acks(capture.messages()))
+            until(lambda: len({ack.server_id for ack in acks(capture.messages())[before:]}) == 3, PATIENCE,
+                  "an ACK of each frontend")
+
+        everybody_serves()
+        admin(lab.database, "db-upgrade")
+        everybody_serves()
+        for frontend in frontends:
+            expect(frontend.stop() == 0, f"{frontend.name} did not end well")
+            frontend.program = LEASEHOLD
+            frontend.start().knows(*(other for other in frontends if other is not frontend))
+            everybody_serves()
+        load.stop()
+        capture.stop()
+        ours = [lease for lease in lab.database.leases() if lab.in_pool(lease.address)]
+        print(f"{nothing_lost(capture.messages(), ours)} leases")
