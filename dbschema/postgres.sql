@@ -215,6 +215,10 @@ CREATE INDEX lease_index_hwaddr ON leasehold.lease_index USING btree (hwaddr_has
 
 CREATE INDEX lease_long_prefixes ON leasehold.lease USING btree (address) WHERE ((kind = 7) AND (prefix_length > 64));
 
+CREATE INDEX reservation6_by_subnet ON leasehold.reservation_ipv6 USING btree (subnet_id, identifier, identifier_type) WHERE ((identifier_type)::text <> ''::text);
+
+CREATE INDEX reservation_by_subnet ON leasehold.reservation USING btree (subnet_id, identifier, identifier_type) WHERE ((identifier_type)::text <> ''::text);
+
 CREATE VIEW frontend_pool AS
  SELECT p.frontend,
         CASE p.kind

@@ -256,7 +256,11 @@ CREATE UNIQUE INDEX lease_owner_key ON lease (owner);
 
 CREATE UNIQUE INDEX reservation6_address_key ON reservation_ipv6 (address, subnet_id, address_unique);
 
+CREATE INDEX reservation6_by_subnet ON reservation_ipv6 (subnet_id, identifier, identifier_type) WHERE identifier_type <> '';
+
 CREATE UNIQUE INDEX reservation_address_key ON reservation (address, subnet_id, address_unique);
+
+CREATE INDEX reservation_by_subnet ON reservation (subnet_id, identifier, identifier_type) WHERE identifier_type <> '';
 
 CREATE UNIQUE INDEX server_duid_key ON server_duid (duid);
 
@@ -545,6 +549,26 @@ SELECT subnet_id,
        option_data,
        user_context
   FROM reservation_ipv6;
+
+CREATE TRIGGER reservation6_address_insert BEFORE INSERT ON reservation_ipv6
+  WHEN ':' || NEW.address || ':' GLOB '*:0::*' OR ':' || NEW.address || ':' GLOB '*::0:*' OR EXISTS (
+        SELECT 1
+          FROM (SELECT substr('0:0:0:0:0:0:0:0:', 1, 2 * (8 - length(NEW.address) + length(replace(NEW.address, ':', ''))
+                                                          + (NEW.address GLOB '::*') + (NEW.address GLOB '*::'))) AS zeros)
+         WHERE ':' || NEW.address GLOB '*:' || zeros || '*::*' OR NEW.address || ':' GLOB '*::*:' || zeros || '0:*')
+BEGIN
+    SELECT RAISE(ABORT, 'CHECK constraint failed: reservation6_address_check: "::" must stand for the whole of the first longest run of zeros');
+END;
+
+CREATE TRIGGER reservation6_address_update BEFORE UPDATE OF address ON reservation_ipv6
+  WHEN ':' || NEW.address || ':' GLOB '*:0::*' OR ':' || NEW.address || ':' GLOB '*::0:*' OR EXISTS (
+        SELECT 1
+          FROM (SELECT substr('0:0:0:0:0:0:0:0:', 1, 2 * (8 - length(NEW.address) + length(replace(NEW.address, ':', ''))
+                                                          + (NEW.address GLOB '::*') + (NEW.address GLOB '*::'))) AS zeros)
+         WHERE ':' || NEW.address GLOB '*:' || zeros || '*::*' OR NEW.address || ':' GLOB '*::*:' || zeros || '0:*')
+BEGIN
+    SELECT RAISE(ABORT, 'CHECK constraint failed: reservation6_address_check: "::" must stand for the whole of the first longest run of zeros');
+END;
 
 CREATE VIEW subnet_utilisation AS
 SELECT family, lease_type_name, subnet_id, prefix, shared_network, pools, total, assigned, declined, remembered,

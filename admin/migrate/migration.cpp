@@ -249,6 +249,10 @@ Result<void> Migration::complete() {
 Result<void> Migration::run_statement(const Step& step, std::size_t index) {
     auto done = begin();
     if (done) done = execute(step.statements[index]);
+    // MySQL commits an index before it is recorded, and has no CREATE INDEX IF NOT EXISTS.
+    if (!done && session_.dialect() == Dialect::MySql &&
+        done.error().message.find("Duplicate key name") != std::string::npos)
+        done = {};
     if (done) done = execute(record_statement(step.name, index + 1));
     if (done) done = commit();
     if (done) return {};

@@ -50,6 +50,8 @@ std::size_t skip_to_start(std::string_view text, std::size_t at) {
 }
 
 std::size_t end_of_statement(std::string_view text, std::size_t at) {
+    // The body of a trigger has semicolons of its own.
+    if (text.substr(at).starts_with("CREATE TRIGGER")) at = after(text, "\nEND", at);
     while (at < text.size() && text[at] != ';') {
         std::size_t next = skip_comment(text, at);
         if (next == at) next = skip_quotation(text, at);

@@ -4,6 +4,7 @@
 //   statement = anything but ";" outside of:
 //     "--" … end of line      "/*" … "*/"      '…'  "…"  `…`  (doubled inside)      $tag$ … $tag$
 //
+// A statement that begins with CREATE TRIGGER goes on at least to a line that begins with END.
 // A backslash is a plain character, so the files do not escape with it.
 
 #include <string_view>
