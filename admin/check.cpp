@@ -7,6 +7,7 @@
 #include <chrono>
 #include <filesystem>
 
+#include "admin/check_reservations.h"
 #include "admin/command/advice.h"
 #include "admin/command/command.h"
 #include "admin/migrate/check_statements.h"
@@ -323,6 +324,12 @@ int check_database(const AdminOptions& options, std::ostream& out, std::ostream&
     std::vector<CheckLine> lines = {{"connection", true, place_of(options.database), ""}};
     const auto more = DatabaseCheck(**session, options.database).run();
     lines.insert(lines.end(), more.begin(), more.end());
+    const auto is_ok = [&](std::string_view what) {
+        return std::ranges::any_of(
+            more, [&](const CheckLine& line) { return line.what == what && line.ok; });
+    };
+    if (is_ok("schema") && is_ok("tables and indexes"))
+        std::ranges::move(check_reservations(options), std::back_inserter(lines));
     return print(lines, out);
 }
 

@@ -37,6 +37,10 @@ struct CheckStatements {
 
 const CheckStatements& check_statements(Dialect dialect);
 
+/// The subnets that frontends have published with their pools, in every dialect.
+inline constexpr std::string_view kPublishedSubnets =
+    "SELECT DISTINCT subnet_id, prefix FROM configured_pool";
+
 /// The rights of the runtime role on a table, by statements that touch no row.
 struct RightProbe {
     std::string_view right;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "config/check.h"
 #include "config/readers.h"
 
@@ -31,15 +32,20 @@ StoredOptions read_stored_options(std::string_view json, const OptionSchema& sch
 }
 
 ClassNames read_stored_classes(std::string_view text) {
+    text = trimmed(text);
+    // PostgreSQL writes an array in braces.
+    const bool is_list = (text.starts_with('[') && text.ends_with(']')) ||
+                         (text.starts_with('{') && text.ends_with('}'));
+    if (is_list) text = text.substr(1, text.size() - 2);
     ClassNames names;
     while (!text.empty()) {
-        const std::size_t comma = std::min(text.find(','), text.size());
-        std::string_view name = text.substr(0, comma);
-        text.remove_prefix(std::min(comma + 1, text.size()));
-        const std::size_t first = name.find_first_not_of(' ');
-        if (first == std::string_view::npos) continue;
-        name = name.substr(first, name.find_last_not_of(' ') + 1 - first);
-        names.emplace_back(name);
+        const std::size_t end = std::min(text.find_first_of(",\r\n"), text.size());
+        std::string_view name = trimmed(text.substr(0, end));
+        text.remove_prefix(std::min(end + 1, text.size()));
+        const bool in_quotes =
+            name.size() >= 2 && name.front() == name.back() && (name[0] == '"' || name[0] == '\'');
+        if (in_quotes) name = name.substr(1, name.size() - 2);
+        if (!name.empty()) names.emplace_back(name);
     }
     return names;
 }

@@ -20,7 +20,8 @@ struct StoredOptions {
 /// `json`: a list of maps, or empty. An entry that is wrong is left out, and told.
 StoredOptions read_stored_options(std::string_view json, const OptionSchema& schema);
 
-/// client-classes of a row: names with commas between them, and blanks around.
+/// The column client_classes: names that commas or line ends separate, or a JSON list of them.
+/// White space around a name does not count.
 ClassNames read_stored_classes(std::string_view text);
 
 }  // namespace leasehold

@@ -97,7 +97,7 @@ Frontend::Frontend(FrontendSetup setup, StoreMaker maker, ClusterService& cluste
       maker_(std::move(maker)),
       observer_(log, counters_, &cluster.traces()),
       plan_(ReconnectPlan::of(setup_.configs.main()->lease_database)),
-      hosts_(*setup_.configs.main(), current_schema(), log_, [this] { gave_up_ = true; }),
+      hosts_(*setup_.configs.main(), hosts_config(), log_, [this] { gave_up_ = true; }),
       workers_(worker_context(), worker_count(*setup_.configs.main()),
                setup_.configs.main()->lane_size),
       pinger_([this](std::vector<Datagram> done) { dispatch(std::move(done)); }, counters),
@@ -145,11 +145,8 @@ OpenStore Frontend::open_store() {
     };
 }
 
-CurrentSchema Frontend::current_schema() {
-    return [this](Family family) {
-        const std::shared_ptr<const Config> config = services_.of(family).config.current();
-        return std::shared_ptr<const OptionSchema>(config, &config->option_schema);
-    };
+HostsConfig Frontend::hosts_config() {
+    return [this](Family family) { return services_.of(family).config.current(); };
 }
 
 ServedFamily Frontend::context_of(FamilyService& service) {

@@ -58,7 +58,7 @@ class Frontend {
              Log& log);
 
     OpenStore open_store();
-    CurrentSchema current_schema();
+    HostsConfig hosts_config();
     ServedFamily context_of(FamilyService& service);
     WorkerContext worker_context();
     /// The database is given up: the tries that the configuration gives are used up.

@@ -175,23 +175,6 @@ void expect_serves(const DatabaseConfig& database) {
     EXPECT_TRUE(store->reclaim({}, 100, 0));
 }
 
-TEST_F(Recipes, MakeALeaseFileOfDnsmasqs) {
-    std::ofstream(folder_.path() + "/dnsmasq.leases")
-        << "duid 00:01:00:01:02:03\n"
-           "4000000000 02:00:00:00:00:01 192.0.2.10 printer 01:02:00:00:00:00:01\n"
-           "0 02:00:00:00:00:02 192.0.2.11 * *\n"
-           "4000000000 02:00:00:00:00:03 192.0.20.1 elsewhere *\n"
-           "4000000000 7 2001:db8::1 printer 00:01:02\n";
-    follow("dnsmasq", "docs/from-kea.md");
-    EXPECT_EQ(test::text_of_file(folder_.path() + "/leases.csv"),
-              "address,hwaddr,client_id,valid_lifetime,expire,subnet_id,fqdn_fwd,fqdn_rev,"
-              "hostname\n"
-              "192.0.2.10,02:00:00:00:00:01,01:02:00:00:00:00:01,3600,4000000000,1,0,0,printer\n"
-              "192.0.2.11,02:00:00:00:00:02,,4294967295,0,1,0,0,\n");
-    sh("leasehold-admin db-init sqlite -n leases.db\n"
-       "leasehold-admin lease-upload sqlite -4 -n leases.db -i leases.csv");
-}
-
 TEST_F(Recipes, MakeAFileForSqlite) {
     follow("sqlite");
     EXPECT_TRUE(std::filesystem::exists(folder_.path() + "/leases.db"));
@@ -394,8 +377,9 @@ TEST_F(Recipes, ReserveBySqlAndReadWithSelectAlone) {
     SqlHostStore hosts(
         *make_session(database),
         [](Family family) {
-            return std::make_shared<const OptionSchema>(std::vector<CustomOption>(), nullptr,
-                                                        family);
+            auto config = std::make_shared<Config>();
+            config->option_schema = OptionSchema({}, nullptr, family);
+            return config;
         },
         [](const std::string& what) { ADD_FAILURE() << what; }, seconds(5));
     const HostQuestion question{

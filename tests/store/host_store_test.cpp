@@ -32,9 +32,10 @@ class HostContract : public ::testing::TestWithParam<BedKind> {
   protected:
     void SetUp() override {
         bed_ = make_bed(GetParam());
+        config6_->option_schema = OptionSchema({}, nullptr, Family::V6);
         store_ = std::make_unique<SqlHostStore>(
             bed_->session(),
-            [this](Family family) { return family == Family::V4 ? schema_ : schema6_; },
+            [this](Family family) { return family == Family::V4 ? config_ : config6_; },
             [this](const std::string& what) { told_.push_back(what); }, seconds(5));
     }
 
@@ -54,9 +55,8 @@ class HostContract : public ::testing::TestWithParam<BedKind> {
     }
     Hosts found(const HostQuestion& question) { return look_up({question}).at(0); }
 
-    std::shared_ptr<OptionSchema> schema_ = std::make_shared<OptionSchema>();
-    std::shared_ptr<OptionSchema> schema6_ =
-        std::make_shared<OptionSchema>(std::vector<CustomOption>(), nullptr, Family::V6);
+    std::shared_ptr<Config> config_ = std::make_shared<Config>();
+    std::shared_ptr<Config> config6_ = std::make_shared<Config>();
     std::vector<std::string> told_;
     std::unique_ptr<Bed> bed_;
     std::unique_ptr<HostStore> store_;
@@ -129,7 +129,8 @@ TEST_P(HostContract, AnswersEachQuestionOfABatchWithItsOwn) {
 }
 
 TEST_P(HostContract, ReadsEveryColumn) {
-    *schema_ = OptionSchema({{"dhcp4", 222, "door", OptionType::Uint8, false, "", {}}});
+    config_->option_schema =
+        OptionSchema({{"dhcp4", 222, "door", OptionType::Uint8, false, "", {}}});
     reserve(mac(1), 1, "10.0.0.1",
             ", hostname, next_server, server_hostname, boot_file_name, client_classes, "
             "option_data, user_context",

@@ -122,9 +122,9 @@ DatabaseState look_at_hosts_database(const DatabaseConfig& database, Family fami
                    (is_v4 ? "reservation" : "reservation_ipv6") + " and schema_version");
 }
 
-HostDatabasesMaker::HostDatabasesMaker(const Config& config, CurrentSchema schema, const Log& log,
+HostDatabasesMaker::HostDatabasesMaker(const Config& config, HostsConfig current, const Log& log,
                                        const std::function<void()>& gave_up)
-    : databases_(config.hosts_databases), schema_(std::move(schema)) {
+    : databases_(config.hosts_databases), current_(std::move(current)) {
     for (std::size_t i = 0; i < databases_.size(); ++i) {
         const std::string name =
             "hosts-databases[" + std::to_string(i) + "] (" + databases_[i].name + ")";
@@ -142,7 +142,7 @@ std::unique_ptr<HostStore> HostDatabasesMaker::make() const {
         const TellRow tell = [watch = watches_[i]](const std::string& what) {
             watch->tell_row(what, monotonic_now());
         };
-        made.push_back({std::make_unique<SqlHostStore>(std::move(*session), schema_, tell,
+        made.push_back({std::make_unique<SqlHostStore>(std::move(*session), current_, tell,
                                                        StoreOptions().deadline),
                         watches_[i]});
     }

@@ -70,14 +70,14 @@ DatabaseState look_at_hosts_database(const DatabaseConfig& database, Family fami
 /// configuration allows are used up.
 class HostDatabasesMaker {
   public:
-    HostDatabasesMaker(const Config& config, CurrentSchema schema, const Log& log,
+    HostDatabasesMaker(const Config& config, HostsConfig current, const Log& log,
                        const std::function<void()>& gave_up);
     std::unique_ptr<HostStore> make() const;
 
   private:
     std::vector<DatabaseConfig> databases_;
     std::vector<std::shared_ptr<HostWatch>> watches_;
-    CurrentSchema schema_;
+    HostsConfig current_;
 };
 
 }  // namespace leasehold

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "base/text.h"
 #include "config/stored_options.h"
 #include "domain/hostname.h"
 
@@ -94,10 +95,11 @@ void read_prefix(const HostCells& cells, HostRow& row) {
     row.reservation.excluded = {excluded};
 }
 
-/// The columns count letters, messages bytes.
+/// A column's length counts characters, but a packet has room for octets. A blank or CR at either
+/// end comes from a pasted list, and is dropped.
 std::string text_of(const HostCells& cells, std::string_view column, std::size_t size_max,
                     HostRow& row) {
-    std::string text = cells.text(column);
+    std::string text(trimmed(cells.text(column)));
     if (text.size() <= size_max) return text;
     row.problems.push_back(std::string(column) + " has " + std::to_string(text.size()) +
                            " bytes, at most " + std::to_string(size_max) + " fit");
@@ -110,7 +112,7 @@ Result<HostRow> read_host(const Row& row, const OptionSchema& schema) {
     const HostCells cells(row, schema.family());
     HostRow read;
     Reservation& host = read.reservation;
-    const auto type = type_of(cells.text("identifier_type"));
+    const auto type = type_of(trimmed(cells.text("identifier_type")));
     const auto octets = octets_of(cells.text("identifier"));
     const std::int64_t subnet = cells.number("subnet_id");
     if (!type || !octets || subnet < 0 || subnet > 0xffffffff) {
@@ -135,6 +137,25 @@ Result<HostRow> read_host(const Row& row, const OptionSchema& schema) {
     for (std::string& problem : options.problems) read.problems.push_back(std::move(problem));
     host.user_context = cells.text("user_context");
     return read;
+}
+
+std::string misplacement(const Reservation& host, const Prefix& subnet) {
+    const std::string outside =
+        " is outside of the subnet " + subnet.text() + ", so nobody gets it";
+    if (host.address && !subnet.contains(*host.address))
+        return "address " + host.address->text() + outside + "; correct address or subnet_id";
+    for (const Prefix& prefix : host.prefixes) {
+        if (prefix.length == 128 && !subnet.contains(prefix.address)) {
+            return "address " + prefix.address.text() + outside +
+                   "; correct address or subnet_id, or set prefix_len if it is a prefix";
+        }
+    }
+    return "";
+}
+
+std::string describe_host_row(const Reservation& host) {
+    return "the reservation of " + host.identifier.text() + " in subnet " +
+           std::to_string(host.subnet_id);
 }
 
 std::string stored_identifier(const HostIdentifier& identifier) {

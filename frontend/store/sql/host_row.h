@@ -17,6 +17,12 @@ struct HostRow {
 /// is no reservation at all (a view of somebody else's, say). Says which.
 Result<HostRow> read_host(const Row& row, const OptionSchema& schema);
 
+/// Why the reserved address cannot be given in its subnet, and what to do. Empty if it can.
+std::string misplacement(const Reservation& host, const Prefix& subnet);
+
+/// How messages name a row: "the reservation of hw-address=… in subnet 7".
+std::string describe_host_row(const Reservation& host);
+
 /// The identifier as it stands in the table.
 std::string stored_identifier(const HostIdentifier& identifier);
 

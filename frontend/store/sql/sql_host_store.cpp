@@ -89,10 +89,10 @@ void sort_hosts6(std::vector<Row>& rows) {
 
 }  // namespace
 
-SqlHostStore::SqlHostStore(std::unique_ptr<Session> session, CurrentSchema schema, TellRow tell,
+SqlHostStore::SqlHostStore(std::unique_ptr<Session> session, HostsConfig config, TellRow tell,
                            Duration deadline)
     : session_(std::move(session)),
-      schema_(std::move(schema)),
+      config_(std::move(config)),
       tell_(std::move(tell)),
       deadline_(deadline) {}
 
@@ -125,17 +125,19 @@ Result<std::vector<std::vector<Reservation>>> SqlHostStore::look_up(
     if (!answer) return tl::unexpected(answer.error());
     if (answer->rows.empty()) return found;
     if (!is_v4) sort_hosts6(answer->rows);
-    const std::shared_ptr<const OptionSchema> schema = schema_(family);
+    const std::shared_ptr<const Config> config = config_(family);
     for (const Row& row : answer->rows) {
-        const auto host = read_host(row, *schema);
+        auto host = read_host(row, config->option_schema);
         if (!host) {
             tell_(host.error().message);
             continue;
         }
-        for (const std::string& problem : host->problems) {
-            tell_("the reservation of " + host->reservation.identifier.text() + " in subnet " +
-                  std::to_string(host->reservation.subnet_id) + ": " + problem);
+        if (const Subnet* subnet = config->subnet(host->reservation.subnet_id)) {
+            std::string problem = misplacement(host->reservation, subnet->prefix);
+            if (!problem.empty()) host->problems.push_back(std::move(problem));
         }
+        for (const std::string& problem : host->problems)
+            tell_(describe_host_row(host->reservation) + ": " + problem);
         for (std::size_t i = 0; i < questions.size(); ++i) {
             if (answers(questions[i], host->reservation)) add(host->reservation, found[i]);
         }

@@ -8,20 +8,20 @@
 #include <string>
 
 #include "base/time.h"
-#include "domain/option_schema.h"
+#include "domain/config.h"
 #include "store/host_store.h"
 #include "store/session.h"
 
 namespace leasehold {
 
-/// The option-defs that option-data is read with: those of today's configuration.
-using CurrentSchema = std::function<std::shared_ptr<const OptionSchema>(Family)>;
+/// The configuration in use: rows are read with its option-defs, and checked against its subnets.
+using HostsConfig = std::function<std::shared_ptr<const Config>(Family)>;
 /// Told of what a row has that cannot be used; the rest of the row counts.
 using TellRow = std::function<void(const std::string& what)>;
 
 class SqlHostStore final : public HostStore {
   public:
-    SqlHostStore(std::unique_ptr<Session> session, CurrentSchema schema, TellRow tell,
+    SqlHostStore(std::unique_ptr<Session> session, HostsConfig config, TellRow tell,
                  Duration deadline);
 
     Result<std::vector<std::vector<Reservation>>> look_up(
@@ -31,7 +31,7 @@ class SqlHostStore final : public HostStore {
     Result<Answer> run(const Statement& statement, std::span<const Argument> arguments);
 
     std::unique_ptr<Session> session_;
-    CurrentSchema schema_;
+    HostsConfig config_;
     TellRow tell_;
     Duration deadline_;
 };
