@@ -80,6 +80,7 @@ find_package(spdlog REQUIRED)
 find_package(nlohmann_json REQUIRED)
 find_package(CLI11 REQUIRED)
 find_package(OpenSSL REQUIRED)
+find_package(EXPAT REQUIRED)  # the XML that Windows DHCP exports
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(SQLITE REQUIRED IMPORTED_TARGET sqlite3)
 pkg_check_modules(PQXX REQUIRED IMPORTED_TARGET libpqxx)
@@ -117,7 +118,7 @@ leasehold_floor(store frontend/store leasehold_config PkgConfig::SQLITE PkgConfi
 leasehold_floor(cluster frontend/cluster leasehold_domain OpenSSL::Crypto)
 leasehold_floor(control frontend/control leasehold_store leasehold_cluster PkgConfig::PROMETHEUS)
 leasehold_floor(server frontend/server leasehold_control spdlog::spdlog OpenSSL::SSL Threads::Threads)
-leasehold_floor(admin admin leasehold_store CLI11::CLI11)
+leasehold_floor(admin admin leasehold_store CLI11::CLI11 EXPAT::EXPAT)
 
 # Migration steps are embedded: every program carries the whole history of the schema.
 file(GLOB LEASEHOLD_STEPS CONFIGURE_DEPENDS RELATIVE ${PROJECT_SOURCE_DIR} migrations/*/*.sql)

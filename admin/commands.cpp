@@ -12,6 +12,8 @@
 #include "admin/import/kea/import_kea_db.h"
 #include "admin/import/kea/lease_dump.h"
 #include "admin/import/kea/lease_upload.h"
+#include "admin/import/lists/import_lists.h"
+#include "admin/kea_views/kea_views.h"
 #include "base/text.h"
 
 namespace leasehold {
@@ -58,6 +60,19 @@ constexpr std::array kCommands = {
         "Brings the leases of a dhcpd.leases or dhcpd6.leases file (-i) of ISC's dhcpd, into "
         "the\nsubnets of a configuration (--config).",
         import_isc_leases},
+    AdminCommand{"import dnsmasq-leases",
+                 "Brings the leases of both families from dnsmasq's lease file (-i), into the\n"
+                 "subnets of a configuration (--config).",
+                 import_dnsmasq_leases},
+    AdminCommand{
+        "import windows-leases",
+        "Brings the leases and reservations that Export-DhcpServer -Leases or\n"
+        "Get-DhcpServerv4Lease wrote (-i), into the subnets of a configuration (--config).",
+        import_windows_leases},
+    AdminCommand{"kea-views",
+                 "Adds a schema or database (--schema) with read-only views that look like Kea's\n"
+                 "tables, for reports that were written for Kea (--dry-run: prints the SQL).",
+                 kea_views, true},
     AdminCommand{"lease-dump",
                  "Writes all leases of a family into a file that a Kea with a memfile reads:\n"
                  "lease-dump BACKEND -4|-6 -o FILE [-y]",

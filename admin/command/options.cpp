@@ -55,10 +55,10 @@ const std::map<std::string, DatabaseType> kBackends = {{"pgsql", DatabaseType::P
 struct Arguments {
     std::vector<std::string> words;
     std::string command, backend, host = "localhost", user = "leasehold", name, password;
-    std::string directory, input, output, duid;
+    std::string directory, input, output, duid, schema;
     std::vector<std::string> extra;
     std::string config, from_type, from_host = "localhost", from_user = "kea", from_name = "kea";
-    std::string from_password;
+    std::string from_password, from_utc_offset;
     std::int64_t from_shift = 0;
     std::uint16_t port = 0, from_port = 0;
     bool from_password_passed = false;
@@ -106,6 +106,8 @@ void declare(CLI::App& app, Arguments& into) {
     app.add_option("-x,--extra", into.extra, "No effect: no client program is called")->expected(1);
     app.add_option("-i,--input", into.input, "The file to read: lease-upload, import, duid-add");
     app.add_option("--duid", into.duid, "duid-add: the DUID in hexadecimal");
+    app.add_option("--schema", into.schema,
+                   "kea-views: their schema (pgsql: kea) or database (mysql: NAME_kea)");
     app.add_option("-o,--output", into.output, "The file to write: lease-dump");
     CLI::Option* v4 = app.add_flag("-4", into.v4, "IPv4 leases: lease-dump, lease-upload, import");
     app.add_flag("-6", into.v6, "IPv6 leases")->excludes(v4);
@@ -117,7 +119,7 @@ void declare_source(CLI::App& app, Arguments& into) {
     app.add_option(
         "--config", into.config,
         "A configuration, Leasehold's or Kea's: which subnets, pools and lifetimes there "
-        "are, for import and after-restore");
+        "are, for import, after-restore and check");
     app.add_option("--from-type", into.from_type, "import kea-db: pgsql or mysql");
     app.add_option("--from-host", into.from_host, "Its host (localhost)");
     app.add_option("--from-port", into.from_port, "Its TCP port (the server's default)");
@@ -130,6 +132,8 @@ void declare_source(CLI::App& app, Arguments& into) {
     app.add_option("--from-shift", into.from_shift,
                    "Seconds to add to the end of every lease, if Kea's host and its database have "
                    "different time zones");
+    app.add_option("--from-utc-offset", into.from_utc_offset,
+                   "import windows-leases: the time zone of the file's times, such as +01:00");
 }
 
 AdminAnswer refuse(const std::string& message) {
@@ -184,6 +188,7 @@ Result<void> take_source(const Arguments& arguments, const ReadFile& read_file,
     source.database.name = arguments.from_name;
     source.database.readonly = true;  // a standby will do
     source.shift_seconds = arguments.from_shift;
+    source.utc_offset = arguments.from_utc_offset;
     if (arguments.from_password_passed) {
         source.database.password = arguments.from_password;
         source.password_from_terminal = arguments.from_password.empty();
@@ -233,6 +238,7 @@ void take_files(const Arguments& arguments, AdminOptions& options) {
     options.input = arguments.input;
     options.output_file = arguments.output;
     options.duid = arguments.duid;
+    options.schema = arguments.schema;
     options.config_file = arguments.config;
     options.yes = arguments.yes;
     options.dry_run = arguments.dry_run;

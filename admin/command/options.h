@@ -15,11 +15,12 @@ namespace leasehold {
 /// -4, -6, or neither.
 enum class LeaseFamily : std::uint8_t { Unsaid, V4, V6 };
 
-/// Where import kea-db reads.
+/// The server that an import reads from.
 struct SourceOptions {
     DatabaseConfig database;
     bool password_from_terminal = false;  ///< --from-password stood alone: ask
     std::int64_t shift_seconds = 0;       ///< added to the end of every lease
+    std::string utc_offset;               ///< --from-utc-offset as typed; empty: not given
 };
 
 struct AdminOptions {
@@ -29,6 +30,7 @@ struct AdminOptions {
     std::string output_file;  ///< -o; empty: not given
     std::string duid;         ///< --duid; empty: not given
     std::string config_file;  ///< --config; empty: not given
+    std::string schema;       ///< --schema; empty: not given
     SourceOptions source;     ///< --from-…
     LeaseFamily family = LeaseFamily::Unsaid;
     bool yes = false;                     ///< -y: what would be asked is answered with yes

@@ -55,14 +55,13 @@ constexpr std::array kForms = {
     Form{"isc-leases", of_dhcpd,
          "this is a lease file of dhcpd: leasehold-admin import isc-leases"},
     Form{"kea-csv", of_kea, "this is a lease file of Kea: leasehold-admin import kea-csv"},
-    Form{"", of_dnsmasq,
-         "this is a lease file of dnsmasq: docs/from-kea.md has the command that makes it one of "
-         "Kea's"},
+    Form{"dnsmasq-leases", of_dnsmasq,
+         "this is a lease file of dnsmasq: leasehold-admin import dnsmasq-leases"},
     Form{"", of_socket,
          "this is JSON, such as Kea answers to lease4-get-all: take the lease file that its "
          "lease-database names, or its database (import kea-db)"},
-    Form{"", of_windows,
-         "this is a list of Windows DHCP: docs/from-kea.md tells which columns to write instead"},
+    Form{"windows-leases", of_windows,
+         "this is a list of Windows DHCP: leasehold-admin import windows-leases"},
 };
 
 }  // namespace

@@ -8,8 +8,8 @@
 
 namespace leasehold {
 
-/// What the file is, its line that shows it, and what to do. Empty: it is unknown, or what
-/// `import` (kea-csv, isc-leases) reads.
+/// Says which server wrote the file, which line shows that, and what to do. Empty if the file is
+/// of an unknown kind, or of the kind that `import` (such as "kea-csv") reads.
 std::string foreign_leases(const InputFile& file, std::string_view import);
 
 }  // namespace leasehold

@@ -32,6 +32,8 @@ class LeaseImport {
     Result<void> add(Lease lease, std::string where);
     /// Something that is no lease: said, counted, and the rest goes on.
     void add_wrong(const std::string& where, const std::string& why);
+    /// Warns of a lease that is loaded all the same.
+    void warn(const std::string& where, const std::string& what) { say(where + ": " + what); }
     /// Writes what is left. To be called before the summary.
     Result<void> finish();
 

@@ -27,13 +27,15 @@ ROOMS = (
     "control", "control/configuration", "control/statistics", "control/monitoring",
     "server/runtime", "server/observer", "server/sockets", "server/database", "server/packets", "server/queries",
     "server/control", "server/cluster", "server",
-    "admin/command", "admin/migrate", "admin/import", "admin/import/isc", "admin/import/kea", "admin",
+    "admin/command", "admin/migrate", "admin/import", "admin/import/isc", "admin/import/kea",
+    "admin/import/lists", "admin/kea_views", "admin",
 )
 
 # Third-party header → the files that adapt it. Tests may use any of them.
 THIRD_PARTY = {
     r"tl/": r"frontend/(base/result|store/session)\.h",
-    r"nlohmann/": r"frontend/(codec|control)/.*",
+    r"nlohmann/": r"frontend/(codec|control)/.*|admin/import/lists/windows_json\.cpp",
+    r"expat\.h": r"admin/import/lists/windows_xml\.cpp",
     r"yaml-cpp/": r"frontend/config/document/\w+\.(h|cpp)",
     r"sqlite3\.h": r"frontend/store/sqlite/\w+\.(h|cpp)",
     r"(pqxx/|libpq)": r"frontend/store/postgres/\w+\.(h|cpp)",
@@ -124,6 +126,7 @@ SQL = re.compile(r"\b(SELECT\s+(.*\s)?FROM\b|SELECT\s+[\w*(]|INSERT\s+(OR\s+\w+\
                  r"UPDATE\s+\w+\s+SET\s|DELETE\s+FROM\s|(CREATE|ALTER|DROP)\s+"
                  r"(TABLE|INDEX|UNIQUE|VIEW|SCHEMA|DATABASE)\b)")
 SQL_FILES = re.compile(r"frontend/store/statements/\w+\.(h|cpp)|admin/migrate/(schema|check)_statements\.(h|cpp)|tests/"
+                       r"|admin/kea_views/views_\w+\.cpp"
                        r"|admin/import/kea/kea_(database|hosts|tables)\.cpp")  # Kea's tables, told by their columns
 
 # What no committed file may name: this machine. Written in pieces, so that this file does not either.

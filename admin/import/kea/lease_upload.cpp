@@ -18,6 +18,17 @@ Result<void> check_family(const AdminOptions& options, const KeaFiles& files) {
                 (v4 ? "IPv4, not IPv6: -4" : "IPv6, not IPv4: -6"));
 }
 
+/// Ethernet addresses have 6 octets, EUI-64 has 8, and InfiniBand 20. Anything else is probably a
+/// client identifier in the wrong column. Empty if the lease looks right.
+std::string doubt_of(const Lease& lease) {
+    const std::size_t size = lease.hwaddr.size();
+    if (lease.state == LeaseState::Declined || size == 0 || size == 6 || size == 8) return "";
+    if (size == 20 && (lease.kind != LeaseKind::V4 || !lease.client_id.empty())) return "";
+    return "hwaddr has " + counted(size, "octet") +
+           " and is no usual hardware address, so the client may not be recognised; a client "
+           "identifier belongs into client_id, and lists of Windows into import windows-leases";
+}
+
 Result<LeaseImport> open_import(const AdminOptions& options, std::ostream& error) {
     if (options.dry_run) return LeaseImport::dry_run(error);
     return LeaseImport::open(options.database, error);
@@ -42,6 +53,8 @@ int load(const AdminOptions& options, std::vector<InputFile> opened, std::ostrea
                               return {};
                           }
                           progress.at(octets, import->total());
+                          if (const std::string doubt = doubt_of(line.lease); !doubt.empty())
+                              import->warn(where, doubt);
                           return import->add(std::move(line.lease), where);
                       },
                       .wrong = [&](const std::string& where,

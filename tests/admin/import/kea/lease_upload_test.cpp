@@ -152,9 +152,9 @@ TEST_F(LeaseFile, NamesTheServerThatAFileIsOf) {
     struct Case {
         std::string text, said;
     };
-    const std::string dnsmasq = "this is a lease file of dnsmasq: docs/from-kea.md";
+    const std::string dnsmasq = "this is a lease file of dnsmasq: leasehold-admin import dnsmasq";
     const std::string client = "this is a lease file of dhclient, which is a client";
-    const std::string windows = "this is a list of Windows DHCP: docs/from-kea.md";
+    const std::string windows = "this is a list of Windows DHCP: leasehold-admin import windows";
     const Case cases[] = {
         {"duid 00:01:00:01\n", "in:1: " + dnsmasq},
         {"lease {\n  interface \"eth0\";\n  fixed-address 192.0.2.10;\n}\n", "in:1: " + client},

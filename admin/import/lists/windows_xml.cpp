@@ -1,0 +1,93 @@
+// Reads the <Lease> and <Reservation> elements of Export-DhcpServer's file with Expat.
+#include <expat.h>
+
+#include <memory>
+
+#include "admin/import/lists/windows_records.h"
+#include "base/text.h"
+
+namespace leasehold {
+namespace {
+
+/// Export-DhcpServer nests its elements some ten deep.
+constexpr std::size_t kXmlDepthMax = 64;
+
+class WindowsXml {
+  public:
+    WindowsXml(XML_Parser parser, const TakeWindowsRecord& take) : parser_(parser), take_(take) {}
+
+    const std::string& refusal() const { return refusal_; }
+    void refuse(std::string why) {
+        refusal_ = std::move(why);
+        XML_StopParser(parser_, XML_FALSE);
+    }
+
+    void open(const std::string& name) {
+        if (++depth_ > kXmlDepthMax)
+            return refuse("elements are nested deeper than the limit of " +
+                          std::to_string(kXmlDepthMax));
+        if (depth_ == 1 && name != "dhcpserver")
+            return refuse("expected <DHCPServer>, as Export-DhcpServer -Leases writes it");
+        text_.clear();
+        if (record_depth_ != 0 || (name != "lease" && name != "reservation")) return;
+        record_depth_ = depth_;
+        record_ = {XML_GetCurrentLineNumber(parser_), {}};
+        if (name == "reservation") record_.fields["addressstate"] = "InactiveReservation";
+    }
+
+    void close(const std::string& name) {
+        if (depth_ == record_depth_) {
+            take_(std::move(record_));
+            record_depth_ = 0;
+        } else if (record_depth_ != 0 && depth_ == record_depth_ + 1) {
+            record_.fields.emplace(name == "name" ? "hostname" : name, trimmed(text_));
+        } else if (record_depth_ != 0 && name == "optionvalue") {
+            record_.fields["optionvalues"] = "some";
+        }
+        --depth_;
+    }
+
+    void add_text(std::string_view text) {
+        if (record_depth_ != 0) text_ += text;
+    }
+
+  private:
+    XML_Parser parser_;
+    const TakeWindowsRecord& take_;
+    std::size_t depth_ = 0, record_depth_ = 0;  ///< 0: outside of a record
+    WindowsRecord record_;
+    std::string text_, refusal_;
+};
+
+WindowsXml& xml_reader(void* data) { return *static_cast<WindowsXml*>(data); }
+
+}  // namespace
+
+Result<void> read_windows_xml(std::string_view text, const TakeWindowsRecord& take) {
+    // The text is UTF-8 by now, whatever its declaration says.
+    const std::unique_ptr<XML_ParserStruct, void (*)(XML_Parser)> parser(XML_ParserCreate("UTF-8"),
+                                                                         XML_ParserFree);
+    if (!parser) return fail("1: out of memory");
+    WindowsXml reader(parser.get(), take);
+    XML_SetUserData(parser.get(), &reader);
+    XML_SetElementHandler(
+        parser.get(),
+        [](void* data, const char* name, const char**) { xml_reader(data).open(lower_case(name)); },
+        [](void* data, const char* name) { xml_reader(data).close(lower_case(name)); });
+    XML_SetCharacterDataHandler(parser.get(), [](void* data, const char* part, int size) {
+        xml_reader(data).add_text({part, static_cast<std::size_t>(size)});
+    });
+    // Entities could expand without bound, and Windows declares none.
+    XML_SetStartDoctypeDeclHandler(parser.get(),
+                                   [](void* data, const char*, const char*, const char*, int) {
+                                       xml_reader(data).refuse("expected no <!DOCTYPE>");
+                                   });
+    const int size = static_cast<int>(text.size());
+    if (XML_Parse(parser.get(), text.data(), size, XML_TRUE) == XML_STATUS_OK) return {};
+    const std::string line = std::to_string(XML_GetCurrentLineNumber(parser.get())) + ": ";
+    if (!reader.refusal().empty()) return fail(line + reader.refusal());
+    return fail(line + "the XML is damaged (" + XML_ErrorString(XML_GetErrorCode(parser.get())) +
+                "): export it again");
+}
+
+}  // namespace leasehold
