@@ -188,9 +188,10 @@ struct Facts {
 };
 
 /// Takes the address for lease.owner if it is free, expired or the owner's own (may_claim), for
-/// lease.valid_lifetime seconds from the database's now. expires_at, changed_at and write_id of
-/// `lease` are not read: the store makes them. Without an owner, and Declined: nobody gets the
-/// address for that long.
+/// lease.valid_lifetime seconds from the database's now. The store makes expires_at, changed_at
+/// and write_id. Without an owner, and Declined: nobody gets the address for that long. The
+/// user_context of the owner's own row changes only if that row still has lease.write_id
+/// (lease_context.h); otherwise the claim conflicts.
 struct Claim {
     Lease lease;
     /// It keeps an offer: not even the owner's own lease is taken before it has ended, which would

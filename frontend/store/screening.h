@@ -10,6 +10,7 @@
 #include "base/result.h"
 #include "domain/exchange.h"
 #include "domain/hostname.h"
+#include "domain/lease_context.h"
 
 namespace leasehold {
 
@@ -18,7 +19,6 @@ inline constexpr std::size_t kClientIdMax = 255;
 inline constexpr std::size_t kRelayIdMax = 255;
 inline constexpr std::size_t kHwaddrMax = 20;
 inline constexpr std::size_t kOwnerMax = 300;
-inline constexpr std::size_t kUserContextMax = 65535;
 
 /// Error: names the field that cannot be stored, and why.
 Result<void> check_storable(const Lease& lease);

@@ -7,6 +7,7 @@
 #include "codec/client_fqdn.h"
 #include "codec/option_value.h"
 #include "domain/clients/classify.h"
+#include "domain/lease_context.h"
 #include "domain/lease_reuse.h"
 #include "domain/v4/engine4_rules.h"
 #include "domain/v4/owner.h"
@@ -138,13 +139,11 @@ Lease new_lease(const Request4& request, const Ip& address, const Facts& facts) 
     const bool keeps_information = request.config->stash_agent_options || subnet.stores_relay_data;
     // A renewal is unicast past the relay, and need not repeat the name: what it does not say has
     // not changed.
-    if (const Lease* own = own_row(request, facts); own != nullptr && own->address == address) {
+    const Lease* own = own_row(request, facts);
+    if (own != nullptr && own->address == address) {
         lease.hostname = own->hostname;
         lease.relay_id = own->relay_id;
         lease.remote_id = own->remote_id;
-        if (keeps_information && stashed_information(own->user_context)) {
-            lease.user_context = own->user_context;
-        }
     }
     if (auto name = client_name(request.packet.options, subnet.hostnames)) {
         lease.hostname = std::move(*name);
@@ -153,6 +152,7 @@ Lease new_lease(const Request4& request, const Ip& address, const Facts& facts) 
         lease.hostname = reserved_hostname(request.host->hostname, subnet.hostnames);
     }
     read_relay_information(request.packet, keeps_information, lease);
+    keep_user_context(lease, own, facts, keeps_information);
     lease.valid_lifetime = lifetime_of(request.packet, lifetimes_of(request, subnet));
     // RFC 951 has no times: what is given is given for ever.
     if (request.bootp) lease.valid_lifetime = kInfiniteLifetime;

@@ -8,6 +8,7 @@
 #include "domain/clients/classify.h"
 #include "domain/clients/hosts.h"
 #include "domain/clients/network.h"
+#include "domain/lease_context.h"
 #include "domain/overlap.h"
 #include "domain/v6/engine6_rules.h"
 
@@ -66,15 +67,15 @@ Lease new_lease(const Request6& request, std::size_t index, const Prefix& given,
     lease.client_id = request.client.value;
     lease.hwaddr = hwaddr_of(request);
     // A renewal need not repeat what it said before.
-    if (const Lease* own = own_row(request, index, facts);
-        own != nullptr && own->address == given.address) {
+    const Lease* own = own_row(request, index, facts);
+    if (own != nullptr && own->address == given.address) {
         lease.hostname = own->hostname;
         lease.relay_id = own->relay_id;
         lease.remote_id = own->remote_id;
-        if (subnet.stores_relay_data) lease.user_context = own->user_context;
         if (lease.hwaddr.empty()) lease.hwaddr = own->hwaddr;
     }
     tell_of_client(request, lease);
+    keep_user_context(lease, own, facts, subnet.stores_relay_data);
     const auto named = std::ranges::find(ia.addresses, given.address, &IaAddress::address);
     const auto wish = named != ia.addresses.end() ? named : ia.addresses.begin();
     const bool wishes = wish != ia.addresses.end();

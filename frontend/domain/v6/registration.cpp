@@ -8,6 +8,7 @@
 #include "domain/clients/hosts.h"
 #include "domain/clients/network.h"
 #include "domain/overlap.h"
+#include "domain/lease_context.h"
 #include "domain/v6/engine6_rules.h"
 #include "domain/v6/reply6.h"
 
@@ -134,10 +135,13 @@ Decision6 decide_registration(const Request6& request, Grant& grant) {
         }
         return decision;
     }
-    if (is_registered && !name_one_client(row->owner, owner_of(request, 0))) {
+    const bool is_own = row != nullptr && name_one_client(row->owner, owner_of(request, 0));
+    if (is_registered && !is_own) {
         grant.event.detail = "it was registered by duid=" + to_hex(row->client_id, ':');
     }
     decision.writes.claims.push_back({.lease = lease_of(request, told)});
+    keep_user_context(decision.writes.claims.back().lease, is_own ? row : nullptr, grant.facts,
+                      request.subnet->stores_relay_data);
     return decision;
 }
 

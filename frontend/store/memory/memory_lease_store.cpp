@@ -151,6 +151,10 @@ bool MemoryDatabase::may_take(const Claim& claim, DatabaseTime now, std::uint64_
     const auto there = rows_.find(wanted.address);
     if (there == rows_.end()) return true;
     const Lease& row = there->second;
+    if (!row.owner.empty() && row.owner == wanted.owner &&
+        row.user_context != wanted.user_context && row.write_id != wanted.write_id) {
+        return false;
+    }
     // A prefix of another length was given after what this claim goes by.
     const bool goes_by_another = claim.offers || row.prefix_length != wanted.prefix_length;
     if (goes_by_another && row.owner == wanted.owner && row.write_id != write_id) {

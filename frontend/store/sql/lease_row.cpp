@@ -117,7 +117,7 @@ Result<Lease> read_change(Row row, std::size_t first) {
 std::vector<Argument> claim_arguments(std::span<const ClaimRow> rows, Duration skew_margin,
                                       bool offers) {
     std::vector<Argument> arguments;
-    arguments.reserve(kClaimColumns + 2);
+    arguments.reserve(kClaimColumns + 3);
     const auto column = [&](auto value) {
         Argument list = Argument::list({});
         list.values.reserve(rows.size());
@@ -150,6 +150,10 @@ std::vector<Argument> claim_arguments(std::span<const ClaimRow> rows, Duration s
     arguments.push_back(std::move(write_ids));
     arguments.push_back(Argument::scalar(skew_margin.us));
     arguments.push_back(Argument::scalar(offers ? 1 : 0));
+    Argument& seen = arguments.emplace_back(Argument::list({}));
+    for (const ClaimRow& row : rows) {
+        if (row.lease->write_id != 0) seen.values.push_back(number(row.lease->write_id));
+    }
     return arguments;
 }
 

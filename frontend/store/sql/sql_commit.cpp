@@ -248,9 +248,11 @@ SessionResult<bool> SqlCommit::keep_apart(std::vector<Pending>& part, OverlapGua
 SessionResult<bool> SqlCommit::claim_at_once(std::span<const Pending> part) {
     const WriteKind kind = kind_of(part.front().writes->claims.front());
     const auto rows = claims_of(part, kind);
-    const auto done = session_.run(
-        statements::kClaimAll,
-        claim_arguments(filled_up(rows), margin_of(options_), kind == WriteKind::Offer));
+    std::vector<Argument> arguments =
+        claim_arguments(filled_up(rows), margin_of(options_), kind == WriteKind::Offer);
+    // Each length of this list would be prepared anew: a changing user_context takes the long way.
+    arguments.back().values.clear();
+    const auto done = session_.run(statements::kClaimAll, arguments);
     if (!done && done.error().kind == Kind::Refused) return false;
     if (!done) return tl::unexpected(done.error());
     // An error from here on does not undo them.

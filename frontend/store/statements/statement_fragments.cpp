@@ -122,6 +122,10 @@ std::string takeable(Dialect dialect) {
     const std::string number = dialect == Dialect::Postgres ? "::bigint" : "";
     const std::string expired = found("expires_at") + " <= " + brought("changed_at");
     std::string text = mysql ? same("address") + " AND CASE" : "CASE";
+    const std::string seen = dialect == Dialect::Postgres ? " = ANY($22::bigint[])" : " IN ($22*)";
+    text += " WHEN " + same("owner") + " AND " + found("user_context") + " <> " +
+            brought("user_context") + " AND NOT COALESCE(" + found("write_id") + seen +
+            ", FALSE) THEN FALSE";
     text += " WHEN " + ended(found(""), brought("changed_at")) + " THEN TRUE";
     text += " WHEN " + same("owner") + " THEN $21" + number + " = 0 AND " + same("prefix_length") +
             " OR " + expired + " OR " + same("write_id");

@@ -91,6 +91,7 @@ const Statement kRenew = {"renew",
          FROM unnest(@arrays) AS v(@names), (SELECT @now AS now) t
          WHERE l.address = v.address AND l.owner = v.owner AND l.state = v.state
          AND l.prefix_length = v.prefix_length AND l.expires_at > t.now
+         AND l.user_context = v.user_context
          RETURNING l.address, l.expires_at, l.changed_at)",
                           {},
                           {}};
@@ -205,16 +206,16 @@ const Statement kClaimApart = {"claim_apart",
              = v.address
        AND (SELECT count(*) = 0 FROM (
          SELECT f.address
-         FROM unnest($22::bytea[], $23::bytea[]) AS r(after, before)
+         FROM unnest($23::bytea[], $24::bytea[]) AS r(after, before)
          CROSS JOIN LATERAL (SELECT l.address FROM lease l
                              WHERE l.address > r.after AND l.address < r.before AND l.kind <> 4
                              AND @inwayofclaim ORDER BY l.address LIMIT 1) f
          UNION ALL SELECT l.address
-         FROM unnest($24::bytea[], $25::smallint[]) AS r(first, longest)
+         FROM unnest($25::bytea[], $26::smallint[]) AS r(first, longest)
          JOIN lease l ON l.address = r.first
          WHERE l.kind = 7 AND l.prefix_length <= r.longest AND @inwayofclaim
          UNION ALL SELECT f.address
-         FROM unnest($26::bytea[], $27::bytea[]) AS r(first, last)
+         FROM unnest($27::bytea[], $28::bytea[]) AS r(first, last)
          CROSS JOIN LATERAL (SELECT l.address FROM lease l
                              WHERE l.kind = 7 AND l.prefix_length > 64
                              AND l.address >= r.first AND l.address <= r.last

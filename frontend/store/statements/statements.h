@@ -77,10 +77,10 @@ std::span<const Statement* const> all();
 /// there for `now`.
 extern const Statement kLookUp;
 /// $1…$19 lists: the claim columns, sorted by address; $20 the skew margin in microseconds; $21 1
-/// if they keep offers (Claim), else 0.
+/// if they keep offers (Claim), else 0; $22 the write_ids of rows whose user_context may change.
 /// Returns address, expires_at, changed_at of each row taken.
 extern const Statement kClaim;
-/// MySQL only, where kClaim and its read-back need a transaction. $1…$21 as of kClaim: takes all of
+/// MySQL only, where kClaim and its read-back need a transaction. $1…$22 as of kClaim: takes all of
 /// these rows in a transaction of its own, or none, which is Refused. Tells how many rows it
 /// touched: as many as there are, if there was none of them before.
 extern const Statement kClaimAll;
@@ -100,8 +100,8 @@ extern const Statement kChange;
 /// addresses, and the prefixes that begin at one of the others.
 extern const Statement kAround;
 /// PostgreSQL only. As kClaim, but takes nothing if a lease may be in the way of any claim. Further
-/// lists: $22…$24 as $1…$3 of kAround; $25 the longest prefixes that count of those which begin at
-/// $24; $26 first and $27 last addresses of networks, in which every prefix longer than 64 counts.
+/// lists: $23…$25 as $1…$3 of kAround; $26 the longest prefixes that count of those which begin at
+/// $25; $27 first and $28 last addresses of networks, in which every prefix longer than 64 counts.
 extern const Statement kClaimApart;
 /// PostgreSQL only. Lists: $1 numbers, ascending; $2 1, or 0 for those that others may hold, too.
 /// Waits for them, and holds them until the transaction ends.

@@ -1,0 +1,20 @@
+#pragma once
+// The user_context of a lease stays for as long as its client keeps the address. A renewal replaces
+// only what relays said, and conflicts if a tool has written another context since the look-up.
+
+#include <cstddef>
+
+#include "domain/exchange.h"
+
+namespace leasehold {
+
+/// In bytes.
+inline constexpr std::size_t kUserContextMax = 65535;
+
+/// Gives `next` the context of its client's row at that address, if there is one. Before the call
+/// next.user_context is what the relays of this message said, or empty. `own`: a row that is the
+/// client's, perhaps under another key, or nullptr. `keeps_relay_data`: what relays said earlier
+/// stays if they say nothing now; otherwise it is outdated, and removed.
+void keep_user_context(Lease& next, const Lease* own, const Facts& facts, bool keeps_relay_data);
+
+}  // namespace leasehold
