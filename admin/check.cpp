@@ -15,6 +15,7 @@
 #include "admin/migrate/schema_shape.h"
 #include "base/text.h"
 #include "store/sql/session_factory.h"
+#include "store/standbys.h"
 
 namespace leasehold {
 namespace {
@@ -71,6 +72,7 @@ class DatabaseCheck {
     /// The last cell of the last row; empty, and a line that says so, if it cannot be asked.
     std::string ask(const std::string& what, std::string_view sql);
     void check_server();
+    void check_standbys();
     bool check_schema_version();
     void check_shape();
     void check_rights(const SchemaShape& expected);
@@ -116,6 +118,24 @@ void DatabaseCheck::check_server() {
         const bool fine = setting.wanted.find(" " + value + " ") != std::string_view::npos;
         lines_.push_back(
             {std::string(setting.name), fine, value, std::string(fine ? "" : setting.remedy)});
+    }
+}
+
+/// A standby for reports or backups may well be asynchronous, so this only warns.
+void DatabaseCheck::check_standbys() {
+    const auto standbys = read_standbys(session_);
+    if (!standbys) {
+        lines_.push_back({"standbys", true, standbys.error().message,
+                          "frontends cannot tell whether a failover loses leases: let this user "
+                          "ask that",
+                          true});
+    } else if (standbys->count > 0) {
+        const bool warns = !standbys->why_asynchronous.empty();
+        lines_.push_back({"standbys", true, describe_standbys(*standbys),
+                          warns ? "a failover can lose leases, and their addresses are then given "
+                                  "to other clients: make a standby synchronous (docs/database.md)"
+                                : "",
+                          warns});
     }
 }
 
@@ -223,6 +243,7 @@ void DatabaseCheck::check_file() {
 
 std::vector<CheckLine> DatabaseCheck::run() {
     check_server();
+    check_standbys();
     if (database_.type == DatabaseType::Sqlite) check_file();
     if (check_schema_version()) {
         check_shape();
@@ -235,19 +256,24 @@ std::vector<CheckLine> DatabaseCheck::run() {
 int print(const std::vector<CheckLine>& lines, std::ostream& out) {
     std::size_t width = 0;
     for (const CheckLine& line : lines) width = std::max(width, line.what.size());
-    std::size_t bad = 0;
+    std::size_t bad = 0, warnings = 0;
     for (const CheckLine& line : lines) {
         std::string what = line.what;
         what.resize(width, ' ');
-        out << (line.ok ? "ok      " : "not ok  ") << what << "  " << line.found << "\n";
-        if (line.ok) continue;
-        ++bad;
+        const char* verdict = line.warns ? "warning " : line.ok ? "ok      " : "not ok  ";
+        out << verdict << what << "  " << line.found << "\n";
+        if (line.ok && !line.warns) continue;
+        ++(line.warns ? warnings : bad);
         if (!line.remedy.empty()) out << std::string(width + 10, ' ') << line.remedy << "\n";
     }
-    if (bad == 0)
-        out << "All of " << lines.size() << " are ok.\n";
-    else
+    if (bad > 0) {
         out << bad << " of " << lines.size() << " not ok.\n";
+    } else if (warnings > 0) {
+        out << lines.size() - warnings << " of " << lines.size() << " are ok, with "
+            << counted(warnings, "warning") << ".\n";
+    } else {
+        out << "All of " << lines.size() << " are ok.\n";
+    }
     return bad == 0 ? 0 : 1;
 }
 

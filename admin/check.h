@@ -12,7 +12,7 @@
 
 namespace leasehold {
 
-/// Exit code 0 if all is ok, else 1.
+/// Exit code 0 if all is ok, even with warnings; else 1.
 int check_database(const AdminOptions& options, std::ostream& out, std::ostream& error);
 
 /// One line of the table.
@@ -21,6 +21,7 @@ struct CheckLine {
     bool ok = true;
     std::string found;   ///< what there is
     std::string remedy;  ///< what to do about it, if it is not ok
+    bool warns = false;  ///< it is ok, but has a risk that the remedy removes
     bool operator==(const CheckLine&) const = default;
 };
 

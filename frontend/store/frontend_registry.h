@@ -16,6 +16,7 @@
 #include "domain/config.h"
 #include "store/configured_pool.h"
 #include "store/session.h"
+#include "store/standbys.h"
 
 namespace leasehold {
 
@@ -52,6 +53,8 @@ struct Registered {
     /// The server's settings by which its crash would lose leases that clients have; "" if it would
     /// not. Of beat() only.
     std::string loses_commits{};
+    /// Only from beat(), and only if the server told.
+    std::optional<Standbys> standbys = std::nullopt;
 };
 
 /// Rows not seen for so long are removed by whoever beats next.

@@ -32,6 +32,8 @@ TESTS = {
         RowLocks.ATableHeldByOthersIsBusyAndTheSessionServesAtOnceAfterwards""",
     "`LEASEHOLD_DB_NOT_DURABLE`": """Registration.TellsOnceOfSettingsByWhichACrashLosesLeases
         RegistryOfAServer.TellsOfSettingsThatLoseCommitsInPostgres RegistryOfAServer.TellsOfSettingsThatLoseCommitsInMariaDb""",
+    "`LEASEHOLD_DB_STANDBY_ASYNCHRONOUS`": """failures_standby.check_and_the_log_warn_of_an_asynchronous_standby
+        mariadb.check_and_the_log_warn_of_a_replica_without_semi_sync""",
     "`LEASEHOLD_REGISTRATION_FAILED`": "Registration.LogsADatabaseThatIsAwayOnceAndItsReturn",
     "`LEASEHOLD_POOLS_NOT_WRITTEN`": "Registration.PoolsThatCannotBeWrittenStopNothingAndAreTriedWithEveryBeat",
     "`LEASEHOLD_CLOCK_SET_BACK`": """Housekeeping.ReadsTheTableAgainOnceTheClockWasSetBack

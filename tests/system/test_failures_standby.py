@@ -7,6 +7,7 @@ from lab.cases import case
 from lab.claims import expect
 from lab.lab import SERVER_NETWORK
 from lab.postgres_pair import Standby, hosts
+from lab.standby_warning import RELIEF, WARNING, checked_standbys
 from lab.trial import SESSIONS, WIDE, Trial, wait_for_all
 
 # From the end of the promotion to the first ACK.
@@ -105,3 +106,23 @@ def test_a_frontend_on_a_read_only_replica_says_so_and_serves_once_it_is_promote
         lab.start_relay()
         lab.client("udhcpc", "alice").start().wait_for("bound")
         expect(len(standby.leases()) == 1, f"{standby.leases()}")
+
+
+@case("postgres")
+def test_check_and_the_log_warn_of_an_asynchronous_standby(database: str) -> None:
+    def name_synchronous(name: str) -> None:
+        lab.database.sql(f"ALTER SYSTEM SET synchronous_standby_names = '{name}'")
+        lab.database.sql("SELECT pg_reload_conf()")
+
+    with Lab(database) as lab:
+        frontend, = lab.start_frontends(1)
+        expect(checked_standbys(frontend, lab.database) == "" and WARNING not in frontend.output(), "there is no standby yet")
+        standby_of(lab)
+        name_synchronous("")
+        frontend.process.wait_for(f"{WARNING}.*1 standby.*synchronous_standby_names is empty")
+        line = checked_standbys(frontend, lab.database)
+        expect(line.startswith("warning") and "no synchronous one" in line, f"check says: {line}")
+        name_synchronous("standby")
+        frontend.process.wait_for(RELIEF)
+        line = checked_standbys(frontend, lab.database)
+        expect(line.startswith("ok"), f"check says: {line}")

@@ -80,6 +80,7 @@ Result<ClusterNews> Registration::beat() {
         news.replaced = table->replaced;
     }
     tell_settings(table->loses_commits);
+    if (table->standbys) tell_standbys(*table->standbys);
     beaten_ = true;
     beat_due_ = now_() + kBeat;
     answered_at_us_ = answered.us;
@@ -200,6 +201,19 @@ void Registration::tell_settings(const std::string& lose_commits) {
               "the database's server has " + lose_commits +
                   ": if it crashes, leases that clients have may be lost, and their addresses "
                   "given to others; leasehold-admin check says what to set");
+}
+
+/// Promise P3 needs a synchronous standby, and standbys come and go.
+void Registration::tell_standbys(const Standbys& standbys) {
+    const std::string& why = standbys.why_asynchronous;
+    if (std::exchange(asynchronous_, why) == why || standbys.count == 0) return;
+    const std::string found = "the database has " + describe_standbys(standbys);
+    if (why.empty())
+        return log_.info(LogTopic::Database, "LEASEHOLD_DB_STANDBY_SYNCHRONOUS", found);
+    log_.warn(LogTopic::Database, "LEASEHOLD_DB_STANDBY_ASYNCHRONOUS",
+              found +
+                  ": a failover can lose leases, and their addresses are then given to other "
+                  "clients; make a standby synchronous (docs/database.md, Failover)");
 }
 
 Duration Registration::wait() const {

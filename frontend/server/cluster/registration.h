@@ -87,6 +87,7 @@ class Registration {
     Error tell_outdated(int schema_wanted);
     void tell_conflict(const FrontendRow& other);
     void tell_settings(const std::string& lose_commits);
+    void tell_standbys(const Standbys& standbys);
     ServerIdentifiers remember(const Registered& table);
     void read_keys(ClusterNews& news);
     void read_duids();
@@ -106,11 +107,12 @@ class Registration {
     MonotonicTime beat_due_, keys_due_;
     std::vector<ConfiguredPool> pools_;
     bool pools_due_ = false;
-    std::string pools_error_;  ///< empty: they were written the last time
-    DatabaseTime started_at_;  ///< as the table has it
-    bool beaten_ = false;      ///< this instance has its row
-    std::string settings_;     ///< that lose commits, as last told
-    std::string last_error_;   ///< empty: the last beat went well
+    std::string pools_error_;   ///< empty: they were written the last time
+    DatabaseTime started_at_;   ///< as the table has it
+    bool beaten_ = false;       ///< this instance has its row
+    std::string settings_;      ///< that lose commits, as last told
+    std::string asynchronous_;  ///< why no standby is synchronous, as last logged
+    std::string last_error_;    ///< empty: the last beat went well
     Duration retry_wait_;
     RareLine conflicts_;
     std::atomic<bool> hurried_ = false;

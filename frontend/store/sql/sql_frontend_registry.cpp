@@ -63,7 +63,13 @@ Result<Registered> SqlFrontendRegistry::beat(const FrontendRow& own) {
     const FrontendArguments columns(own);
     auto registered = call(
         [&] { return in_transaction([&] { return write_and_read(own, columns.arguments); }); });
-    if (registered) registered->replaced = std::exchange(replaced_, std::nullopt);
+    if (!registered) return registered;
+    registered->replaced = std::exchange(replaced_, std::nullopt);
+    if (may_read_standbys_) {
+        auto standbys = read_standbys(*session_);
+        if (standbys) registered->standbys = std::move(*standbys);
+        may_read_standbys_ = standbys || standbys.error().kind != Kind::Unusable;
+    }
     return registered;
 }
 

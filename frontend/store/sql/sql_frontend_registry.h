@@ -39,6 +39,8 @@ class SqlFrontendRegistry final : public FrontendRegistry {
     Duration deadline_;
     /// Seen by a beat whose commit is in doubt: its repeat finds our own row there.
     std::optional<FrontendRow> replaced_;
+    /// False once the server has refused: it would log an error for every beat.
+    bool may_read_standbys_ = true;
 };
 
 }  // namespace leasehold

@@ -37,6 +37,30 @@ inline constexpr std::string_view kDurableCommits =
 inline constexpr std::string_view kParameterTypes =
     "SELECT unnest(parameter_types)::oid FROM pg_prepared_statements WHERE name = ";
 
+/// Row: how many standbys there are, and why commits wait for none, or "". Backups and logical
+/// replication are no standbys; an unused physical slot stands for one that is away. sync_state is
+/// NULL without pg_monitor: the settings then decide, since a commit waits until it has a standby.
+inline constexpr std::string_view kPostgresStandbys = R"(SELECT
+    (SELECT count(*) FROM pg_stat_replication r
+     WHERE coalesce(application_name, '') NOT IN
+           ('pg_basebackup', 'pg_receivewal', 'barman_receive_wal', 'barman_streaming_backup')
+     AND NOT EXISTS (SELECT 1 FROM pg_replication_slots s
+                     WHERE s.active_pid = r.pid AND s.slot_type = 'logical'))
+    + (SELECT count(*) FROM pg_replication_slots WHERE slot_type = 'physical' AND NOT active),
+    CASE WHEN current_setting('synchronous_standby_names') = ''
+         THEN 'synchronous_standby_names is empty'
+         WHEN current_setting('synchronous_commit') = 'local' THEN 'synchronous_commit is local'
+         WHEN (SELECT bool_and(sync_state = 'async') FROM pg_stat_replication)
+         THEN 'synchronous_standby_names names none of them'
+         ELSE '' END)";
+
+/// Rows: name and value of those that the server knows. Only MariaDB counts its replicas here.
+inline constexpr std::string_view kMySqlReplication =
+    "SHOW GLOBAL STATUS WHERE Variable_name IN ('Slaves_connected', 'wsrep_cluster_size',"
+    " 'Rpl_semi_sync_master_status', 'Rpl_semi_sync_master_clients',"
+    " 'Rpl_semi_sync_source_status', 'Rpl_semi_sync_source_clients')";
+inline constexpr std::string_view kMySqlSessions = "SHOW PROCESSLIST";
+
 /// The server's settings, as "name = value, …", by which a crash loses what was committed; "" if
 /// there are none. They may change at any time, and a session has no say in them.
 constexpr std::string_view settings_that_lose_commits(Dialect dialect) {
