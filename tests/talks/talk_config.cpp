@@ -79,10 +79,16 @@ Json list_of(const std::string& text) {
 }
 
 bool is_list(const std::string& key) {
-    static constexpr std::string_view kLists[] = {
-        "client-classes",    "host-reservation-identifiers", "evaluate-additional-classes",
-        "ip-addresses",      "require-client-classes",       "prefixes",
-        "excluded-prefixes", "relay-supplied-options",       "mac-sources"};
+    static constexpr std::string_view kLists[] = {"client-classes",
+                                                  "host-reservation-identifiers",
+                                                  "evaluate-additional-classes",
+                                                  "ip-addresses",
+                                                  "require-client-classes",
+                                                  "prefixes",
+                                                  "requesters",
+                                                  "excluded-prefixes",
+                                                  "relay-supplied-options",
+                                                  "mac-sources"};
     return std::ranges::find(kLists, key) != std::end(kLists);
 }
 

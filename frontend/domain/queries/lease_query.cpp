@@ -130,8 +130,9 @@ std::vector<QueryAnswer> answers_to(const LeaseQuery& query, const FoundLeases& 
     return family_of(query) == Family::V4 ? answers4(query, found) : answers6(query, found);
 }
 
-QueryAnswer broken_off(const LeaseQuery& query, bool first) {
-    return family_of(query) == Family::V4 ? broken_off4(query, first) : broken_off6(query, first);
+QueryAnswer broken_off(const LeaseQuery& query, bool first, std::string_view why) {
+    return family_of(query) == Family::V4 ? broken_off4(query, first, why)
+                                          : broken_off6(query, first, why);
 }
 
 }  // namespace leasehold

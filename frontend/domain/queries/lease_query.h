@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <memory>
 #include <optional>
+#include <string_view>
 #include <variant>
 #include <vector>
 
@@ -67,7 +68,7 @@ std::optional<LeaseSearch> further_search(const LeaseQuery& query, const FoundLe
 
 /// Over UDP one message. In bulk as many as it takes, perhaps none for a page but the last.
 std::vector<QueryAnswer> answers_to(const LeaseQuery& query, const FoundLeases& found);
-/// In bulk: the database has failed, and this is the last message. `first` as in FoundLeases.
-QueryAnswer broken_off(const LeaseQuery& query, bool first);
+/// In bulk: QueryTerminated, the last message if a query cannot go on. `first` as in FoundLeases.
+QueryAnswer broken_off(const LeaseQuery& query, bool first, std::string_view why);
 
 }  // namespace leasehold

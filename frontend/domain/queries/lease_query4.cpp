@@ -155,14 +155,12 @@ Packet4 single_answer(const LeaseQuery& query, const FoundLeases& found) {
         const bool free = is_known_free(query, found);
         Packet4 reply =
             answer(query, free ? MessageType4::LeaseUnassigned : MessageType4::LeaseUnknown, true);
-        // So that it can be told which query this answers.
+        // The header names the query. RFC 4388 §6.4: the answer must have no further options.
         const Packet4& asked = question4(query);
         reply.ciaddr = asked.ciaddr;
         reply.htype = asked.htype;
         reply.hlen = asked.hlen;
         reply.chaddr = asked.chaddr;
-        const Bytes* id = asked.options.find(option4::kClientIdentifier);
-        if (id != nullptr) reply.options.set(option4::kClientIdentifier, *id);
         return reply;
     }
     Packet4 reply = lease_message(query, *leases.front(), found.now, true);
@@ -226,8 +224,8 @@ std::vector<QueryAnswer> answers4(const LeaseQuery& query, const FoundLeases& fo
     return answers;
 }
 
-QueryAnswer broken_off4(const LeaseQuery& query, bool first) {
-    return done(query, first, StatusCode4::QueryTerminated, "the database does not answer");
+QueryAnswer broken_off4(const LeaseQuery& query, bool first, std::string_view why) {
+    return done(query, first, StatusCode4::QueryTerminated, why);
 }
 
 }  // namespace leasehold

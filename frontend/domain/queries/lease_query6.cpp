@@ -267,9 +267,9 @@ std::vector<QueryAnswer> answers6(const LeaseQuery& query, const FoundLeases& fo
     return answers;
 }
 
-QueryAnswer broken_off6(const LeaseQuery& query, bool first) {
+QueryAnswer broken_off6(const LeaseQuery& query, bool first, std::string_view why) {
     return refusal(query, first ? MessageType6::LeaseQueryReply : MessageType6::LeaseQueryDone,
-                   {StatusCode6::QueryTerminated, "the database does not answer"});
+                   {StatusCode6::QueryTerminated, std::string(why)});
 }
 
 }  // namespace leasehold

@@ -31,7 +31,7 @@ tl::expected<void, Event> read_query6(const Arrival& arrival, const ServerIdenti
                                       LeaseQuery& query);
 std::vector<QueryAnswer> answers4(const LeaseQuery& query, const FoundLeases& found);
 std::vector<QueryAnswer> answers6(const LeaseQuery& query, const FoundLeases& found);
-QueryAnswer broken_off4(const LeaseQuery& query, bool first);
-QueryAnswer broken_off6(const LeaseQuery& query, bool first);
+QueryAnswer broken_off4(const LeaseQuery& query, bool first, std::string_view why);
+QueryAnswer broken_off6(const LeaseQuery& query, bool first, std::string_view why);
 
 }  // namespace leasehold

@@ -136,7 +136,10 @@ Lease new_lease(const Request4& request, const Ip& address, const Facts& facts) 
         request.client.kind == ClientId::Kind::ClientIdentifier) {
         lease.client_id = request.client.value;
     }
-    const bool keeps_information = request.config->stash_agent_options || subnet.stores_relay_data;
+    // RFC 4388 §6.4.2: a lease query is answered with the whole option 82 that came last.
+    const bool keeps_information = request.config->stash_agent_options ||
+                                   subnet.stores_relay_data ||
+                                   !request.config->lease_query.requesters.empty();
     // A renewal is unicast past the relay, and need not repeat the name: what it does not say has
     // not changed.
     const Lease* own = own_row(request, facts);

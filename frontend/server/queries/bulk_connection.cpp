@@ -28,6 +28,17 @@ void BulkConnection::close() {
     pause_.cancel();
     error_code ignored;
     socket_.close(ignored);
+    until_closed_.reset();
+}
+
+/// RFC 6926 §8.5, RFC 5460 §7.4. A page that is being written is finished first.
+void BulkConnection::terminate(std::shared_ptr<void> until_closed) {
+    if (!socket_.is_open()) return;
+    terminating_ = true;
+    until_closed_ = std::move(until_closed);
+    if (writing_) return;
+    if (!termination_) return close();
+    write({&*termination_, 1}, Next::Close);
 }
 
 /// Closes unless it is called again in time.
@@ -61,6 +72,7 @@ void BulkConnection::read_message(std::size_t size) {
 }
 
 void BulkConnection::answer() {
+    if (terminating_) return;
     auto query = context_.read(family_, message_, arrival_, /*bulk=*/true);
     if (!query) return close();
     if (!query->search) return send(std::vector{query->refusal}, true);
@@ -69,7 +81,11 @@ void BulkConnection::answer() {
 }
 
 void BulkConnection::ask(bool again) {
-    if (!again) expect_progress();
+    if (!again) {
+        expect_progress();
+        termination_ = run_->broken_off("the server stops");
+        if (terminating_) return write({&*termination_, 1}, Next::Close);
+    }
     const std::size_t limit = run_->query().config->lease_query.page_size;
     const bool posted =
         context_.post([self = shared_from_this(), limit](LeaseStore& store) mutable {
@@ -83,29 +99,36 @@ void BulkConnection::ask(bool again) {
     if (posted) return;
     pause_.expires_after(to_chrono(kPause));
     pause_.async_wait([self = shared_from_this()](const error_code& error) {
-        if (!error) self->ask(/*again=*/true);
+        if (!error && !self->terminating_) self->ask(/*again=*/true);
     });
 }
 
-/// RFC 6926 §8.5: who breaks off a query says so, and closes.
+/// RFC 6926 §8.5: a server that breaks off a query says so, and closes the connection.
 void BulkConnection::send(const Result<std::vector<QueryAnswer>>& answers, bool over) {
-    if (!answers) {
-        context_.not_answered(family_, Counter::ProcessingFailed, answers.error().message);
-    }
+    if (terminating_) return;  // the query has been ended already
+    termination_.reset();
+    if (answers) return write(*answers, over ? Next::Query : Next::Page);
+    context_.not_answered(family_, Counter::ProcessingFailed, answers.error().message);
+    write(std::vector{run_->broken_off("the database does not answer")}, Next::Close);
+}
+
+void BulkConnection::write(std::span<const QueryAnswer> answers, Next next) {
     Writer out;
-    for (const QueryAnswer& one : answers ? *answers : std::vector{run_->broken_off()}) {
+    for (const QueryAnswer& one : answers) {
         out.u16(static_cast<std::uint16_t>(one.wire.size()));
         out.bytes(one.wire);
         context_.sent(family_, one, arrival_.source);
     }
     out_ = out.take();
     expect_progress();
-    asio::async_write(
-        socket_, asio::buffer(out_),
-        [self = shared_from_this(), over, failed = !answers](const error_code& error, std::size_t) {
-            if (error || failed) return self->close();
-            over ? self->read() : self->ask();
-        });
+    writing_ = true;
+    asio::async_write(socket_, asio::buffer(out_),
+                      [self = shared_from_this(), next](const error_code& error, std::size_t) {
+                          self->writing_ = false;
+                          if (error || next == Next::Close) return self->close();
+                          if (next == Next::Page) return self->ask();
+                          self->terminating_ ? self->close() : self->read();
+                      });
 }
 
 }  // namespace leasehold

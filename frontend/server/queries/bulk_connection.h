@@ -6,6 +6,7 @@
 #include <array>
 #include <memory>
 #include <optional>
+#include <span>
 #include <utility>
 // Boost 1.74 needs <utility> before its own headers.
 #include <boost/asio/io_context.hpp>
@@ -33,12 +34,19 @@ class BulkConnection : public std::enable_shared_from_this<BulkConnection> {
     /// Waits for a query.
     void read();
     void close();
+    /// The frontend stops: a query that is under way ends with QueryTerminated, and the connection
+    /// is closed. `until_closed` is kept for so long.
+    void terminate(std::shared_ptr<void> until_closed);
 
   private:
+    /// What follows when a write is done.
+    enum class Next : std::uint8_t { Query, Page, Close };
+
     void read_message(std::size_t size);
     void answer();
     void ask(bool again = false);
     void send(const Result<std::vector<QueryAnswer>>& answers, bool over);
+    void write(std::span<const QueryAnswer> answers, Next next);
     void expect_progress();
 
     boost::asio::io_context& io_;
@@ -51,6 +59,10 @@ class BulkConnection : public std::enable_shared_from_this<BulkConnection> {
     Bytes message_, out_;
     /// The desk's, while it has it.
     std::optional<QueryRun> run_;
+    /// While a page is awaited: how the query ends at a stop. Made before the desk has `run_`.
+    std::optional<QueryAnswer> termination_;
+    bool writing_ = false, terminating_ = false;
+    std::shared_ptr<void> until_closed_;
 };
 
 }  // namespace leasehold

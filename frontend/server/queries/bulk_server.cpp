@@ -75,6 +75,7 @@ class BulkServer::Loop {
     ~Loop() { end(); }
 
     Result<void> listen(const Configs& configs);
+    void terminate(Duration patience);
     void end() {
         io_.stop();
         if (thread_.joinable()) thread_.join();
@@ -144,6 +145,19 @@ Result<void> BulkServer::Loop::open(BulkPlace& place) {
     return opened;
 }
 
+void BulkServer::Loop::terminate(Duration patience) {
+    // Never set: the future is ready once the last connection has dropped the promise.
+    auto open_ones = std::make_shared<std::promise<void>>();
+    const std::future<void> all_closed = open_ones->get_future();
+    asio::post(io_, [this, places = std::exchange(places_, {}), token = std::move(open_ones)] {
+        for (const auto& place : places) place->close();
+        for (const auto& known : connections_) {
+            if (const auto connection = known.lock()) connection->terminate(token);
+        }
+    });
+    all_closed.wait_for(to_chrono(patience));
+}
+
 void BulkServer::Loop::accept(const std::shared_ptr<BulkPlace>& place) {
     place->acceptor.async_accept([this, place](const error_code& error, tcp::socket socket) {
         if (!place->acceptor.is_open()) return;
@@ -195,6 +209,10 @@ Result<void> BulkServer::listen(const Configs& configs) {
         }
     }
     return loop_->listen(configs);
+}
+
+void BulkServer::terminate(Duration patience) {
+    if (loop_ != nullptr) loop_->terminate(patience);
 }
 
 void BulkServer::end() {

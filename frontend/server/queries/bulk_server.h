@@ -17,6 +17,9 @@ class BulkServer {
     /// Listens where these configurations say, and nowhere else. Error: the first place that cannot
     /// be had; nothing has changed.
     Result<void> listen(const Configs& configs);
+    /// Stops listening, and terminates all connections. Waits for requesters to take the last
+    /// message for `patience` at most.
+    void terminate(Duration patience);
     /// Ends the thread, and with it what it does. The connections are there until this is gone.
     void end();
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "server/runtime/clock.h"
+
 namespace leasehold {
 
 namespace {
@@ -10,6 +12,8 @@ namespace {
 /// Leases in one answer over UDP: it says so much of them that a datagram would have no room for
 /// many more.
 constexpr std::size_t kLeasesMax = 500;
+/// How long a stop waits for requesters to take their last message.
+constexpr Duration kTerminationMin = milliseconds(100), kTerminationMax = seconds(1);
 
 bool may_anybody_ask(const Config* config) {
     return config != nullptr && !config->lease_query.requesters.empty();
@@ -76,6 +80,12 @@ void LeaseQueries::send(const LeaseQuery& query, const Datagram& asked, const Qu
     send_({&outgoing, 1});
 }
 
-bool LeaseQueries::stop(Duration patience) { return !desk_ || desk_->stop(patience); }
+bool LeaseQueries::stop(Duration patience) {
+    if (!desk_) return true;
+    const MonotonicTime deadline = monotonic_now() + patience;
+    // Requesters are told even if waiting for the database has used up the time for the stop.
+    bulk_->terminate(std::clamp(patience, kTerminationMin, kTerminationMax));
+    return desk_->stop(deadline - monotonic_now());
+}
 
 }  // namespace leasehold

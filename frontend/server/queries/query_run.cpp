@@ -30,22 +30,18 @@ void QueryRun::plan() {
         for (const auto& [by, key] : kKeys) {
             if (by == search.by) filter.key = LeaseKey{key, search.value};
         }
-        // A range is quicker to search than the table.
-        const auto add_range = [&](const IpRange& range) {
-            filter.range = range;
+        // A prefix may lie anywhere: it may be reserved, or come from a pool that is gone. One
+        // search for a key covers all subnets of a link, and answers_to() drops those of others.
+        const bool anywhere = kind == LeaseKind::Pd;
+        if (search.subnets.empty() || (anywhere && filter.key && search.subnets.size() > 1)) {
             steps_.push_back(filter);
-        };
-        if (search.subnets.empty()) steps_.push_back(filter);
+            continue;
+        }
         for (const Subnet* subnet : search.subnets) {
-            if (kind != LeaseKind::Pd) {
-                add_range({subnet->prefix.first(), subnet->prefix.last()});
-            } else if (search.by == By::Subnet) {
-                // Some may have been delegated from a pool that is gone.
-                filter.subnet_id = subnet->id;
-                steps_.push_back(filter);
-            } else {
-                for (const Pool& pool : subnet->pd_pools) add_range(pool.range);
-            }
+            filter.subnet_id = subnet->id;
+            // A range is quicker to search than the table.
+            if (!anywhere) filter.range = IpRange{subnet->prefix.first(), subnet->prefix.last()};
+            steps_.push_back(filter);
         }
     }
 }

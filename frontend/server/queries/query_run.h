@@ -17,8 +17,10 @@ class QueryRun {
     Result<std::vector<QueryAnswer>> next(LeaseStore& store, std::size_t limit);
     /// All has been answered.
     bool over() const { return over_; }
-    /// What is said after an error, in bulk.
-    QueryAnswer broken_off() const { return leasehold::broken_off(query_, first_); }
+    /// The last message of a query in bulk that cannot go on.
+    QueryAnswer broken_off(std::string_view why) const {
+        return leasehold::broken_off(query_, first_, why);
+    }
 
   private:
     void plan();

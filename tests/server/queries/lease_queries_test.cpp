@@ -1,6 +1,7 @@
 #include "server/queries/lease_queries.h"
 
 #include <atomic>
+#include <thread>
 
 #include "tests/server/control_lab.h"
 #include "tests/server/lab.h"
@@ -138,6 +139,21 @@ TEST(LeaseQueries, SaysThatTheDatabaseIsAwayAndCloses) {
     ASSERT_EQ(desk.serve("127.0.0.1/32"), "");
     const std::string heard = ControlCaller(desk.port).say(kBulk).hear();
     EXPECT_NE(heard.find("the database does not answer"), std::string::npos);
+}
+
+// RFC 6926 §8.5
+TEST(LeaseQueries, EndsAQueryWithQueryTerminatedAtAStop) {
+    QueryDesk desk;
+    desk.endless = true;
+    ASSERT_EQ(desk.serve("127.0.0.1/32"), "");
+    ControlCaller idle(desk.port), requester(desk.port);
+    requester.say(kBulk);
+    ASSERT_TRUE(comes_true([&] { return requester.has_news(); }));
+    const std::jthread stopper([&] { EXPECT_TRUE(desk.queries.stop(seconds(60))); });
+    const std::string heard = requester.hear();
+    // Option 151 with the status 2.
+    EXPECT_NE(heard.find("\x97\x11\x02the server stops"), std::string::npos);
+    EXPECT_EQ(idle.hear(), "");
 }
 
 TEST(LeaseQueries, HangsUpOnStrangersAndNonsense) {

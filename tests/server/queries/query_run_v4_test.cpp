@@ -117,6 +117,13 @@ TEST_F(LeaseQuery4, FindsAClientByItsIdentifier) {
     EXPECT_EQ(answers[0].ciaddr, ip("192.0.2.10"));
 }
 
+// RFC 4388 §6.4: DHCPLEASEUNKNOWN has no other options.
+TEST_F(LeaseQuery4, DoesNotEchoTheIdentifierOfAnUnknownClient) {
+    const auto answers = ask(with(asking(), option4::kClientIdentifier, hex("0102")));
+    ASSERT_EQ(types_of(answers), std::vector{MessageType4::LeaseUnknown});
+    EXPECT_FALSE(answers[0].options.contains(option4::kClientIdentifier));
+}
+
 // RFC 4388 §6.3: exactly one of ciaddr, chaddr and option 61, and a giaddr to answer to.
 TEST_F(LeaseQuery4, DiscardsWhatNamesNothingOrTooMuch) {
     for (const Packet4& query :
@@ -258,7 +265,7 @@ TEST_F(LeaseQuery4, TellsTheStateOfEveryAddress) {
 // RFC 6926 §8.5: who has to break off says so.
 TEST_F(LeaseQuery4, SaysThatAQueryIsBrokenOff) {
     const auto query = read(encode(in_bulk(), 1472), true);
-    const std::vector<Packet4> end{decode4(broken_off(*query, true).wire).value()};
+    const std::vector<Packet4> end{decode4(broken_off(*query, true, "why").wire).value()};
     EXPECT_EQ(refusal(end), StatusCode4::QueryTerminated);
 }
 

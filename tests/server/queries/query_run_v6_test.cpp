@@ -107,6 +107,20 @@ TEST_F(LeaseQuery6, TellsAllLeasesOfTheClientThatHasAnAddress) {
     EXPECT_EQ(status_of(answers), std::nullopt);
 }
 
+TEST_F(LeaseQuery6, TellsOfAPrefixThatIsReservedOutsideThePools) {
+    Lease reserved = lease6("3fff:1::/48");
+    reserved.relay_id = duid(50);
+    give(reserved);
+    give(lease6("2001:db8:1::10"));
+    give(lease6("3fff:2::/48", 1, 2));
+    const std::string both = "2001:db8:1::10 3fff:1::";
+    EXPECT_EQ(leases_in(ask(asking_for("2001:db8:1::10")).at(0)), both);
+    EXPECT_EQ(leases_in(ask(asking_for_client(1, "2001:db8:1::1")).at(0)), both);
+    const Packet6 by_relay =
+        asking(QueryType6::RelayId, option(option6::kRelayId, duid(50)), "2001:db8:1::1");
+    EXPECT_EQ(leases_in(ask(by_relay, true).at(0)), "3fff:1::");
+}
+
 TEST_F(LeaseQuery6, TellsEachLeaseOnceWhenAQueryByAddressTakesSeveralPages) {
     give(lease6("2001:db8:100::/56"));
     give(lease6("2001:db8:1::10"));
@@ -252,7 +266,7 @@ TEST_F(LeaseQuery6, TellsTheLeasesOfALink) {
 TEST_F(LeaseQuery6, SaysThatAQueryIsBrokenOff) {
     const auto query = read(encode(asking_for_client(1)), true);
     for (const bool first : {true, false}) {
-        const std::vector end{decode6(broken_off(*query, first).wire).value()};
+        const std::vector end{decode6(broken_off(*query, first, "why").wire).value()};
         EXPECT_EQ(end[0].type,
                   first ? MessageType6::LeaseQueryReply : MessageType6::LeaseQueryDone);
         EXPECT_EQ(status_of(end), StatusCode6::QueryTerminated);
