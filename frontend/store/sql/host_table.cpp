@@ -102,7 +102,13 @@ Result<std::vector<HostRows>> HostTable::list(Family family, const HostSearch& s
                                               const Row& after, std::uint32_t skip) {
     std::vector<Argument> arguments = key_of(after);
     arguments.push_back(Argument::scalar(std::int64_t{skip}));
-    return read(family == Family::V4 ? statements::kHostList : statements::kHostList6, search,
+    const bool v4 = family == Family::V4;
+    if (!search.subnet_id) {
+        return read(v4 ? statements::kHostList : statements::kHostList6, search,
+                    std::move(arguments));
+    }
+    arguments.front() = Argument::scalar(std::int64_t{*search.subnet_id});
+    return read(v4 ? statements::kHostsOfSubnet : statements::kHostsOfSubnet6, search,
                 std::move(arguments));
 }
 

@@ -152,11 +152,16 @@ std::string host_columns(std::span<const std::string_view> columns, Dialect dial
     });
 }
 
-/// The end of kHostSearch and kHostList. `indexed`: their own condition, which an index serves.
-std::string hosts_where(const std::string& indexed, Dialect dialect) {
-    const std::string order = " ORDER BY identifier, identifier_type, subnet_id LIMIT $3";
+/// The end of the statements that find hosts. `indexed`: their own condition, which an index
+/// serves. `key`: the order of that index.
+std::string hosts_where(const std::string& indexed, Dialect dialect,
+                        const std::string& key = "identifier, identifier_type, subnet_id") {
+    const std::string order = " ORDER BY " + key + " LIMIT $3";
+    // CASE: PostgreSQL would take `$1 IN (-1, subnet_id)` for a condition that hardly any row
+    // meets, and sort the rest of the table for each page.
     if (dialect == Dialect::Postgres) {
-        return "WHERE $1::bigint IN (-1, subnet_id) AND $2::text IN ('', lower(hostname)) AND " +
+        return "WHERE CASE WHEN $1::bigint = -1 THEN TRUE ELSE subnet_id = $1::bigint END AND "
+               "CASE WHEN $2::text = '' THEN TRUE ELSE lower(hostname) = $2::text END AND " +
                indexed + order + "::bigint";
     }
     return "WHERE $1 IN (-1, subnet_id) AND $2 IN ('', lower(hostname)) AND " + indexed + order;
@@ -183,6 +188,41 @@ std::string hosts_behind(Dialect dialect) {
     }
     // MariaDB uses no index to compare rows.
     return hosts_where("identifier >= $5 AND " + key + " > ($5, $6, $4)", dialect) + " OFFSET $7";
+}
+
+/// The index by subnet is partial, so that only statements which repeat its condition use it.
+std::string hosts_of_subnet(Dialect dialect) {
+    const std::string key = "subnet_id, identifier, identifier_type";
+    // Not `subnet_id = $1`: PostgreSQL would expect few rows and sort them all, and MariaDB would
+    // begin each page at the subnet's first row.
+    if (dialect == Dialect::Postgres) {
+        return hosts_where("identifier_type <> '' AND (" + key +
+                               ") > ($4::bigint, $5::text, $6::text) AND subnet_id <= $1::bigint",
+                           dialect, key) +
+               " OFFSET $7::bigint";
+    }
+    return hosts_where(
+               "subnet_id >= $1 AND subnet_id <= $1 AND identifier >= $5 AND identifier_type <> '' "
+               "AND "
+               "(identifier, identifier_type) > ($5, $6)",
+               dialect, key) +
+           " OFFSET $7";
+}
+
+/// Joins the keys `found` with all rows of their clients, in that order of tables.
+std::string rows_of_hosts(Dialect dialect) {
+    const std::string same =
+        "identifier = found_identifier AND identifier_type = found_type AND subnet_id = "
+        "found_subnet";
+    const std::string order = " ORDER BY identifier, identifier_type, subnet_id, number";
+    if (dialect == Dialect::Postgres) {
+        // OFFSET keeps the subquery from being merged into a join.
+        return "CROSS JOIN LATERAL (SELECT * FROM reservation_ipv6 WHERE " + same + " OFFSET 0) r" +
+               order;
+    }
+    return (dialect == Dialect::MySql ? "STRAIGHT_JOIN reservation_ipv6 FORCE INDEX (PRIMARY) ON "
+                                      : "CROSS JOIN reservation_ipv6 ON ") +
+           same + order;
 }
 
 std::string kinds(Dialect dialect) {
@@ -231,6 +271,12 @@ std::string fragment(std::string_view name, Dialect dialect) {
     if (name == "alike") return alike(dialect);
     if (name == "hostsnamed") return hosts_named(dialect);
     if (name == "hostsbehind") return hosts_behind(dialect);
+    if (name == "hostsofsubnet") return hosts_of_subnet(dialect);
+    if (name == "hostkeys") {
+        return "DISTINCT subnet_id AS found_subnet, identifier AS found_identifier, "
+               "identifier_type AS found_type";
+    }
+    if (name == "rowsofhosts") return rows_of_hosts(dialect);
     if (name == "kinds") return kinds(dialect);
     if (name == "keyed") return keyed(dialect);
     if (name == "indexed") {

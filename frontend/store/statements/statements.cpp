@@ -398,21 +398,19 @@ const Statement kHeld = {"held", false,
 
 std::span<const Statement* const> all() {
     static constexpr const Statement* kAll[] = {
-        &kLookUp,        &kClaim,          &kChange,        &kList,
-        &kSearch,        &kChangedSince,   &kReclaimPage,   &kReclaimMark,
-        &kReclaimDelete, &kHeld,           &kFrontendRead,  &kFrontendLock,
-        &kFrontendBeat,  &kFrontendForget, &kFrontendLeave, &kPoolsClear,
-        &kPoolsWrite,    &kPoolsForget,    &kGossipKeys,    &kMakeGossipKey,
-        &kLoad,          &kRecord,         &kRecordChange,  &kReclaimChoose,
-        &kReclaimChosen, &kForgetChanges,  &kSchemaWanted,  &kClaimAll,
-        &kClaimedAt,     &kClaimed,        &kReservations,  &kReserve,
-        &kFrontendFirst, &kAround,         &kClaimApart,    &kHold,
-        &kServerDuids,   &kAddServerDuid,  &kRenew,         &kAnnounce,
-        &kAnnounced,     &kWithdraw,       &kReservations6, &kReserve6,
-        &kHostSearch,    &kHostSearch6,    &kHostForget,    &kHostForget6,
-        &kIndexState,    &kIndexRows,      &kIndexTurn,     &kIndexWrite,
-        &kIndexDelete,   &kCountAdd,       &kFind,          &kIndexBound,
-        &kHostList,      &kHostList6,      &kMove};
+        &kLookUp,        &kClaim,        &kChange,        &kList,           &kSearch,
+        &kChangedSince,  &kReclaimPage,  &kReclaimMark,   &kReclaimDelete,  &kHeld,
+        &kFrontendRead,  &kFrontendLock, &kFrontendBeat,  &kFrontendForget, &kFrontendLeave,
+        &kPoolsClear,    &kPoolsWrite,   &kPoolsForget,   &kGossipKeys,     &kMakeGossipKey,
+        &kLoad,          &kRecord,       &kRecordChange,  &kReclaimChoose,  &kReclaimChosen,
+        &kForgetChanges, &kSchemaWanted, &kClaimAll,      &kClaimedAt,      &kClaimed,
+        &kReservations,  &kReserve,      &kFrontendFirst, &kAround,         &kClaimApart,
+        &kHold,          &kServerDuids,  &kAddServerDuid, &kRenew,          &kAnnounce,
+        &kAnnounced,     &kWithdraw,     &kReservations6, &kReserve6,       &kHostSearch,
+        &kHostSearch6,   &kHostForget,   &kHostForget6,   &kIndexState,     &kIndexRows,
+        &kIndexTurn,     &kIndexWrite,   &kIndexDelete,   &kCountAdd,       &kFind,
+        &kIndexBound,    &kHostList,     &kHostList6,     &kHostsOfSubnet,  &kHostsOfSubnet6,
+        &kMove};
     return kAll;
 }
 

@@ -84,17 +84,21 @@ const Statement kHostSearch = {"host_search", false, kSearchHosts, kSearchHosts,
 constexpr std::string_view kListHosts = "SELECT @host FROM reservation @hostsbehind";
 const Statement kHostList = {"host_list", false, kListHosts, kListHosts, kListHosts};
 
-constexpr std::string_view kSearchHosts6 = R"(SELECT @hostsix
-       FROM (SELECT DISTINCT identifier, identifier_type, subnet_id FROM reservation_ipv6 @hostsnamed) found
-       JOIN reservation_ipv6 USING (identifier, identifier_type, subnet_id)
-       ORDER BY identifier, identifier_type, subnet_id, number)";
+constexpr std::string_view kListSubnet = "SELECT @host FROM reservation @hostsofsubnet";
+const Statement kHostsOfSubnet = {"hosts_of_subnet", false, kListSubnet, kListSubnet, kListSubnet};
+
+constexpr std::string_view kSearchHosts6 =
+    "SELECT @hostsix FROM (SELECT @hostkeys FROM reservation_ipv6 @hostsnamed) found @rowsofhosts";
 const Statement kHostSearch6 = {"host_search6", false, kSearchHosts6, kSearchHosts6, kSearchHosts6};
 
-constexpr std::string_view kListHosts6 = R"(SELECT @hostsix
-       FROM (SELECT DISTINCT identifier, identifier_type, subnet_id FROM reservation_ipv6 @hostsbehind) found
-       JOIN reservation_ipv6 USING (identifier, identifier_type, subnet_id)
-       ORDER BY identifier, identifier_type, subnet_id, number)";
+constexpr std::string_view kListHosts6 =
+    "SELECT @hostsix FROM (SELECT @hostkeys FROM reservation_ipv6 @hostsbehind) found @rowsofhosts";
 const Statement kHostList6 = {"host_list6", false, kListHosts6, kListHosts6, kListHosts6};
+
+constexpr std::string_view kListSubnet6 = R"(SELECT @hostsix
+       FROM (SELECT @hostkeys FROM reservation_ipv6 @hostsofsubnet) found @rowsofhosts)";
+const Statement kHostsOfSubnet6 = {"hosts_of_subnet6", false, kListSubnet6, kListSubnet6,
+                                   kListSubnet6};
 
 const Statement kHostForget = {
     "host_forget", true,
