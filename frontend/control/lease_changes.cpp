@@ -351,8 +351,7 @@ CommandAnswer bulk_apply(const LeaseCommand& command) {
 
 /// Both families lie in one table.
 CommandAnswer reclaim(const Json& given, ControlledFrontend& frontend, StoreAccess& access) {
-    constexpr unsigned kCalls = 32;  // each looks at some 30,000 rows
-    constexpr std::size_t kRowsMax = 100'000;
+    constexpr std::size_t kRowsMax = 1'000'000;
     Arguments arguments(given);
     const bool remove = arguments.flag("remove");
     if (arguments.wrong()) return *arguments.wrong();
@@ -361,9 +360,11 @@ CommandAnswer reclaim(const Json& given, ControlledFrontend& frontend, StoreAcce
     for (const Family family : configs.families()) {
         if (!remove) hold_seconds = std::max(hold_seconds, configs.of(family)->hold_reclaimed_s);
     }
-    for (unsigned call = 0; call < kCalls; ++call) {
-        const auto touched = access.leases.reclaim({}, kRowsMax, hold_seconds);
-        if (!touched) return failed(touched.error().message);
+    const auto touched = access.leases.reclaim_all(kRowsMax, hold_seconds);
+    if (!touched) return failed(touched.error().message);
+    if (*touched == kRowsMax) {
+        return failed("Reclaimed " + std::to_string(kRowsMax) +
+                      " leases, the limit of one command. There may be more: repeat the command");
     }
     return {CommandResult::Done, "Reclamation of expired leases is complete.", nullptr};
 }

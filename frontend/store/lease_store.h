@@ -146,6 +146,12 @@ class LeaseStore {
     /// and name no owner twice.
     virtual Result<std::size_t> move_leases(std::span<const LeaseMove> /*moves*/) { return 0; }
 
+    /// As reclaim(), for all shares and through the whole table. Fewer than `max` rows touched
+    /// means that none is left. The default suits stores whose reclaim() sees all rows.
+    virtual Result<std::size_t> reclaim_all(std::size_t max, std::uint32_t hold_seconds) {
+        return reclaim({}, max, hold_seconds);
+    }
+
     /// Deletes a bounded number of records of the history that are older than so many seconds, the
     /// oldest first; returns how many. Nothing where no history is written.
     virtual Result<std::size_t> forget_history(std::uint32_t /*retention_seconds*/) { return 0; }

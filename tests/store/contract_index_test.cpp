@@ -162,6 +162,35 @@ TEST_P(SqlContract, RowsThatPeopleDeleteAreCountedNoMore) {
     EXPECT_EQ(bed_->sql("SELECT address FROM lease_index").rows.size(), 0U);
 }
 
+TEST_P(SqlContract, ALockedIndexIsReportedAndDoesNotStopASearch) {
+    if (GetParam() != BedKind::Postgres) return;  // MariaDB would wait a second at each try
+    taken(named_wish(1, "printer"));
+    LeaseCounts counts = counted(*bed_, *store_);
+    const auto holder = bed_->session();
+    ASSERT_TRUE(holder->begin());
+    ASSERT_TRUE(holder->run_raw("LOCK TABLE lease_index"));
+    for (int turn = 0; turn < 2; ++turn) ASSERT_TRUE(store_->count_leases(counts, {}, {}));
+    EXPECT_NE(counts.trouble.find("holds a lock on lease_index"), std::string::npos);
+    EXPECT_EQ(named(*store_, "printer"), std::vector{address(1)});
+    holder->rollback();
+    ASSERT_TRUE(store_->count_leases(counts, {}, {}));
+    EXPECT_EQ(counts.trouble, "");
+}
+
+// One call of reclaim() looks at 32,768 rows.
+TEST(ReclaimAll, ReachesTheEndOfATableThatHousekeepingTakesInParts) {
+    const auto bed = make_bed(BedKind::Sqlite);
+    bed->sql(
+        "WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < 40000) INSERT "
+        "INTO lease SELECT CAST(printf('%04X', i) AS blob), 4, 32, 1, 0, 0, NULL, x'', x'', 0, "
+        "3600, "
+        "0, CASE WHEN i > 39990 THEN 0 ELSE 9223372036854775807 END, 0, '', 0, 0, x'', x'', '', i "
+        "FROM n");
+    EXPECT_EQ(bed->store()->reclaim({}, 100, 0), 0U);
+    EXPECT_EQ(bed->store()->reclaim_all(4, 0), 4U);
+    EXPECT_EQ(bed->store()->reclaim_all(100, 0), 6U);
+}
+
 class LargeIndex : public SqlContract {
   protected:
     static constexpr std::int64_t kRows = 2500;

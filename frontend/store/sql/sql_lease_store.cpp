@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bit>
 #include <iterator>
+#include <limits>
 #include <utility>
 
 #include "base/check.h"
@@ -237,7 +238,9 @@ Result<Answer> SqlLeaseStore::search(const LeaseFilter& filter, std::vector<Argu
         if (until.value_or(std::nullopt)) {
             arguments.push_back(Argument::scalar(std::int64_t{search_hash(filter.key->value)}));
             arguments.push_back(Argument::scalar((*until)->us));
-            return run(statements::kFind, arguments);
+            auto found = run(statements::kFind, arguments);
+            if (found || !busy_) return found;
+            arguments.resize(arguments.size() - 2);  // the index may be locked
         }
     }
     return run(statements::kSearch, arguments);
@@ -275,10 +278,20 @@ Result<Changes> SqlLeaseStore::changed_since(const Mark& mark) {
 
 Result<std::size_t> SqlLeaseStore::reclaim(Share share, std::size_t max,
                                            std::uint32_t hold_seconds) {
+    return reclaim_pages(share, max, hold_seconds, kReclaimPagesMax);
+}
+
+Result<std::size_t> SqlLeaseStore::reclaim_all(std::size_t max, std::uint32_t hold_seconds) {
+    reclaimed_up_to_.clear();
+    return reclaim_pages({}, max, hold_seconds, std::numeric_limits<unsigned>::max());
+}
+
+Result<std::size_t> SqlLeaseStore::reclaim_pages(Share share, std::size_t max,
+                                                 std::uint32_t hold_seconds, unsigned pages_max) {
     const Bytes start = reclaimed_up_to_;
     bool wrapped = false;
     std::size_t touched = 0;
-    for (unsigned pages = 0; touched < max && pages < kReclaimPagesMax; ++pages) {
+    for (unsigned pages = 0; touched < max && pages < pages_max; ++pages) {
         const std::vector<Argument> arguments = {
             Argument::scalar(ByteView(reclaimed_up_to_)), Argument::scalar(kReclaimPage),
             Argument::scalar(options_.skew_margin.us), Argument::scalar(seconds(hold_seconds).us),
@@ -351,6 +364,12 @@ Result<bool> SqlLeaseStore::count_leases(LeaseCounts& counts, const Configs& con
     // The session is whole, and others need it: a right is missing, say, or somebody has a lock.
     const bool is_whole = !more && session_->connected();
     counts.trouble = is_whole && !busy_ ? more.error().message : "";
+    // Once, it may have been another frontend's turn.
+    if (std::exchange(count_was_locked_, is_whole && busy_) && count_was_locked_) {
+        counts.trouble =
+            "another session holds a lock on lease_index, lease_index_state, lease_count or lease; "
+            "leases are counted again when it ends its transaction";
+    }
     if (!is_whole) return more;
     busy_ = false;
     return false;

@@ -25,6 +25,7 @@ class SqlLeaseStore final : public LeaseStore {
     Result<Changes> changed_since(const Mark& mark) override;
     Result<std::size_t> move_leases(std::span<const LeaseMove> moves) override;
     Result<std::size_t> reclaim(Share share, std::size_t max, std::uint32_t hold_seconds) override;
+    Result<std::size_t> reclaim_all(std::size_t max, std::uint32_t hold_seconds) override;
     Result<std::size_t> forget_history(std::uint32_t retention_seconds) override;
     Result<bool> count_leases(LeaseCounts& counts, const Configs& configs,
                               Duration patience) override;
@@ -39,12 +40,15 @@ class SqlLeaseStore final : public LeaseStore {
     bool renews(const Writes& writes) const;
     Result<void> connect();
     Result<Answer> search(const LeaseFilter& filter, std::vector<Argument> arguments);
+    Result<std::size_t> reclaim_pages(Share share, std::size_t max, std::uint32_t hold_seconds,
+                                      unsigned pages_max);
     Result<std::size_t> reclaim_rows(const std::vector<Ip>& addresses, std::uint32_t hold_seconds);
 
     std::unique_ptr<Session> session_;
     Random random_;
     StoreOptions options_;
     bool busy_ = false;
+    bool count_was_locked_ = false;  ///< the last count_leases() met locks
     /// Of IPv6, as the last look_up found them: a hint for what comes next.
     std::set<Ip> going_on_;
     Bytes reclaimed_up_to_;  ///< where reclaim() goes on; empty: at the start of the table
