@@ -14,17 +14,12 @@
 #include "admin/import/kea/lease_upload.h"
 #include "admin/import/lists/import_lists.h"
 #include "admin/kea_views/kea_views.h"
+#include "admin/stats_recount.h"
 #include "base/text.h"
 
 namespace leasehold {
 
 namespace {
-
-int stats_recount(const AdminOptions&, std::ostream& out, std::ostream&) {
-    out << "Nothing to recount: Leasehold keeps no counters beside the leases. The views "
-           "subnet_utilisation and pool_utilisation count the rows each time they are asked.\n";
-    return 0;
-}
 
 constexpr std::array kCommands = {
     AdminCommand{"db-init",
@@ -85,7 +80,8 @@ constexpr std::array kCommands = {
                  "Loads the lease file of a Kea server, and what its cleanup left beside it:\n"
                  "import kea-csv BACKEND -i /var/lib/kea/kea-leases4.csv [--dry-run]",
                  import_kea_csv, true},
-    AdminCommand{"stats-recount", "Nothing to do: views count the leases; says so.", stats_recount},
+    AdminCommand{"stats-recount", "Counts all leases again, and corrects the statistics.",
+                 stats_recount},
 };
 
 }  // namespace

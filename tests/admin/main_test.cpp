@@ -104,11 +104,12 @@ TEST_P(ProgramTest, PrintsTheSqlOfADryRunAndChangesNothing) {
     expect_refused(run("db-version", database_.config(), {"--dry-run"}), {"nothing was done"});
 }
 
-TEST(Program, SaysWhyThereIsNothingToRecount) {
-    const ProgramResult said =
-        run_program({"leasehold-admin", "stats-recount", "sqlite", "-n", "x"});
-    EXPECT_EQ(said.exit_code, 0);
-    expect_says(said.output, {"Nothing to recount", "subnet_utilisation"});
+TEST(Program, RecountsTheStatistics) {
+    ScratchDatabase database(DatabaseType::Sqlite);
+    ASSERT_EQ(run("db-init", database.config()).exit_code, 0);
+    database.run("INSERT INTO lease_count VALUES (4, 1, 0, 7, 0, 7, 0, 0, 1)");
+    expect_says(run("stats-recount", database.config()).output, {"the totals of 1 pool"});
+    expect_says(run("stats-recount", database.config()).output, {"The statistics were right"});
 }
 
 TEST(Program, SaysWhatIsWrongWithAFile) {

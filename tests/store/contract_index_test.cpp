@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "domain/configs.h"
+#include "store/sql/sql_lease_index.h"
 #include "tests/store/contract.h"
 
 namespace leasehold::test {
@@ -217,6 +218,30 @@ TEST_P(LargeIndex, LeasesOfBeforeTheUpgradeAreCountedInSmallParts) {
     EXPECT_FALSE(counts.complete);
     EXPECT_LT(counts.pools[kPool].assigned, kRows);
     EXPECT_EQ(counted(*bed_, *store_).pools[kPool].assigned, kRows);
+}
+
+TEST_P(LargeIndex, ARecountCorrectsTheIndexAndTheCounts) {
+    const auto session = bed_->session();
+    const auto recount = [&] {
+        const auto done = SqlLeaseIndex(*session).recount();
+        EXPECT_TRUE(done) << done.error().message;
+        return done.value_or(Recounted());
+    };
+    EXPECT_EQ(recount().leases_corrected, std::size_t{kRows}) << "nobody has counted yet";
+    LeaseCounts counts;
+    const auto read = [&] {
+        EXPECT_TRUE(store_->count_leases(counts, {}, seconds(3600)));
+        return counts.pools[kPool];
+    };
+    EXPECT_EQ(read().assigned, kRows);
+    EXPECT_TRUE(counts.complete);
+    bed_->sql("UPDATE lease_count SET assigned = 7, declined = 3");
+    ASSERT_TRUE(store_->commit(std::vector{change(release(*row_at(address(2400))))}));
+    const Recounted done = recount();
+    EXPECT_EQ(done.leases, std::size_t{kRows});
+    EXPECT_EQ(done.leases_corrected, 1U);
+    EXPECT_EQ(done.pools_corrected, 1U);
+    EXPECT_EQ(read(), (LeaseCount{kRows - 1, 0, kRows, 0, 0}));
 }
 
 // Such are also leases whose commit took long: their changed_at had passed by then.

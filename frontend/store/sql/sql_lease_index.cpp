@@ -1,9 +1,11 @@
 #include "store/sql/sql_lease_index.h"
 
+#include <algorithm>
 #include <iterator>
 #include <limits>
 #include <utility>
 
+#include "domain/configs.h"
 #include "store/lease_store.h"
 #include "store/sql/lease_row.h"
 #include "store/statements/statements_index.h"
@@ -70,21 +72,42 @@ std::vector<Argument> count_arguments(const PoolCounts& counted, std::int64_t ve
     return lists;
 }
 
+constexpr unsigned kRecountTriesMax = 50;
+
+/// Repeats a step of a recount while frontends are first.
+template <class Step>
+SessionResult<void> until_own_turn(Step step) {
+    SessionError error{SessionError::Kind::Retry, "frontends were counting each time; try again"};
+    for (unsigned tries = 0; tries < kRecountTriesMax; ++tries) {
+        const SessionResult<bool> done = step();
+        if (done.value_or(false)) return {};
+        if (!done) error = done.error();
+        if (error.kind != SessionError::Kind::Retry) break;
+    }
+    return tl::unexpected(std::move(error));
+}
+
 }  // namespace
+
+SessionResult<SqlLeaseIndex::State> SqlLeaseIndex::state_in(const Answer& answer) {
+    if (answer.rows.empty()) {
+        return tl::unexpected(SessionError{SessionError::Kind::Unusable,
+                                           "the table lease_index_state has no row: restore it"});
+    }
+    const Row& first = answer.rows.front();
+    return State{{number_of(first.at(0))},   number_of(first.at(1)), {number_of(first.at(2))},
+                 {number_of(first.at(3))},   bytes_of(first.at(4)),  bytes_of(first.at(5)),
+                 number_of(first.at(6)) != 0};
+}
 
 SessionResult<SqlLeaseIndex::State> SqlLeaseIndex::read_state(LeaseCounts& counts) {
     const bool reads_all = counts.version >= counts.whole_version + kReadAllAfter;
     const std::int64_t since = reads_all ? 0 : counts.version;
     const auto answer = session_.run(statements::kIndexState, std::vector{scalar(since)});
     if (!answer) return tl::unexpected(answer.error());
-    if (answer->rows.empty()) {
-        return tl::unexpected(SessionError{SessionError::Kind::Unusable,
-                                           "the table lease_index_state has no row: restore it"});
-    }
-    const Row& first = answer->rows.front();
-    State state{{number_of(first.at(0))},   number_of(first.at(1)), {number_of(first.at(2))},
-                {number_of(first.at(3))},   bytes_of(first.at(4)),  bytes_of(first.at(5)),
-                number_of(first.at(6)) != 0};
+    auto read = state_in(*answer);
+    if (!read) return read;
+    const State& state = *read;
     // Another database, or an older state of it.
     if (state.version < counts.version) {
         counts = {};
@@ -102,6 +125,15 @@ SessionResult<SqlLeaseIndex::State> SqlLeaseIndex::read_state(LeaseCounts& count
     }
     counts.version = state.version;
     counts.complete = state.is_complete;
+    return read;
+}
+
+/// The state without any counts, for a recount.
+SessionResult<SqlLeaseIndex::State> SqlLeaseIndex::read_turn() {
+    const std::vector arguments{scalar(std::numeric_limits<std::int64_t>::max())};
+    auto state = session_.run(statements::kIndexState, arguments).and_then(state_in);
+    // At the very first the walk finds all that was before.
+    if (state && state->version == 0) state->changed_at = state->now - kChangesOverlap;
     return state;
 }
 
@@ -222,6 +254,82 @@ SessionResult<bool> SqlLeaseIndex::write(const State& state, const PoolCounts& c
     return true;
 }
 
+PoolCounts SqlLeaseIndex::count_rows(const Configs& configs) {
+    PoolCounts counted;
+    for (auto& [address, seen] : rows_) {
+        if (seen.after) place(*seen.after, *Ip::from_bytes(address), seen.before, configs);
+        if (seen.before != seen.after) count_change(seen.before, seen.after, counted);
+    }
+    return counted;
+}
+
+/// False: another frontend was first.
+SessionResult<bool> SqlLeaseIndex::commit(const State& state, const PoolCounts& counted) {
+    if (auto begun = session_.begin(); !begun) return tl::unexpected(begun.error());
+    auto written = write(state, counted);
+    if (written.value_or(false)) return session_.commit().map([] { return true; });
+    session_.rollback();
+    return written;
+}
+
+/// Moves `after` to the end of the page, which is empty behind the last one. False: a frontend was
+/// first.
+SessionResult<bool> SqlLeaseIndex::recount_page(Bytes& after, Recounted& done) {
+    rows_.clear();
+    auto state = read_turn();
+    if (!state) return tl::unexpected(state.error());
+    State own = *state;
+    own.walked_address = after;
+    if (auto compared = compare(own, true); !compared) return tl::unexpected(compared.error());
+    // Without a configuration a lease stays in the pool where it is counted.
+    const PoolCounts counted = count_rows({});
+    std::size_t leases = 0, wrong = 0;
+    for (const auto& [address, seen] : rows_) {
+        if (seen.after) ++leases;
+        if (seen.before != seen.after) ++wrong;
+    }
+    const bool completes = own.is_complete != state->is_complete;
+    state->is_complete = own.is_complete;
+    if (wrong > 0 || completes) {
+        if (auto written = commit(*state, counted); !written.value_or(false)) return written;
+    }
+    done.leases += leases;
+    done.leases_corrected += wrong;
+    after = std::move(own.walked_address);
+    return true;
+}
+
+SessionResult<bool> SqlLeaseIndex::correct_counts(const PoolCounts& errors) {
+    rows_.clear();
+    return read_turn().and_then([&](const State& state) { return commit(state, errors); });
+}
+
+/// A turn changes index and counts alike, so their difference stays whatever frontends do. That of
+/// another recount at the same time is seen by looking again.
+SessionResult<Recounted> SqlLeaseIndex::recount() {
+    Recounted done;
+    Bytes after;
+    do {
+        const auto page = until_own_turn([&] { return recount_page(after, done); });
+        if (!page) return tl::unexpected(page.error());
+    } while (!after.empty());
+    for (unsigned looks = 0; looks < kRecountTriesMax; ++looks) {
+        const auto answer = session_.run(statements::kCountErrors, {});
+        if (!answer) return tl::unexpected(answer.error());
+        if (answer->rows.empty()) return done;
+        PoolCounts errors;
+        for (const Row& row : answer->rows) {
+            errors[{kind_of(row.at(0)), id_of(row.at(1)), id_of(row.at(2))}] = {
+                number_of(row.at(3)), number_of(row.at(4)), 0, 0, 0};
+        }
+        const auto corrected = until_own_turn([&] { return correct_counts(errors); });
+        if (!corrected) return tl::unexpected(corrected.error());
+        done.pools_corrected = std::max(done.pools_corrected, errors.size());
+    }
+    return tl::unexpected(SessionError{SessionError::Kind::Retry,
+                                       "somebody else keeps changing the table lease_count"});
+}
+
 SessionResult<bool> SqlLeaseIndex::turn(LeaseCounts& counts, const Configs& configs,
                                         Duration patience) {
     rows_.clear();
@@ -238,18 +346,8 @@ SessionResult<bool> SqlLeaseIndex::turn(LeaseCounts& counts, const Configs& conf
     if (const auto compared = compare(*state, *all); !compared) {
         return tl::unexpected(compared.error());
     }
-    PoolCounts counted;
-    for (auto& [address, seen] : rows_) {
-        if (seen.after) place(*seen.after, *Ip::from_bytes(address), seen.before, configs);
-        if (seen.before != seen.after) count_change(seen.before, seen.after, counted);
-    }
-    if (auto begun = session_.begin(); !begun) return tl::unexpected(begun.error());
-    const auto written = write(*state, counted);
-    if (!written.value_or(false)) {
-        session_.rollback();
-        return written;
-    }
-    if (auto committed = session_.commit(); !committed) return tl::unexpected(committed.error());
+    const PoolCounts counted = count_rows(configs);
+    if (auto written = commit(*state, counted); !written.value_or(false)) return written;
     for (const auto& [pool, count] : counted) counts.pools[pool] += count;
     counts.version = counts.own_version = state->version + 1;
     counts.complete = state->is_complete;

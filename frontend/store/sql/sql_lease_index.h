@@ -19,6 +19,13 @@
 
 namespace leasehold {
 
+/// What SqlLeaseIndex::recount() did.
+struct Recounted {
+    std::size_t leases = 0;            ///< rows of `lease` that it read
+    std::size_t leases_corrected = 0;  ///< that the index lacked, had wrong, or still had
+    std::size_t pools_corrected = 0;   ///< whose numbers differed from the index
+};
+
 class SqlLeaseIndex {
   public:
     /// The session outlives this, which is for one call.
@@ -28,6 +35,9 @@ class SqlLeaseIndex {
     SessionResult<bool> turn(LeaseCounts& counts, const Configs& configs, Duration patience);
     /// The index has all changes before this time; nothing: it still lacks leases of long ago.
     SessionResult<std::optional<DatabaseTime>> complete_until();
+    /// Compares the index with all leases, and the counts with the index, and corrects both.
+    /// Frontends may serve and count meanwhile.
+    SessionResult<Recounted> recount();
 
   private:
     /// The row of `lease_index_state`.
@@ -44,13 +54,19 @@ class SqlLeaseIndex {
         std::optional<IndexedLease> before, after;
     };
 
+    static SessionResult<State> state_in(const Answer& answer);
     SessionResult<State> read_state(LeaseCounts& counts);
+    SessionResult<State> read_turn();
     SessionResult<std::optional<Bytes>> read_leases(const Statement& statement,
                                                     std::vector<Argument> arguments,
                                                     std::int64_t page);
     SessionResult<bool> read_changes(State& state);
     SessionResult<void> compare(State& state, bool walk);
     SessionResult<bool> write(const State& state, const PoolCounts& counted);
+    PoolCounts count_rows(const Configs& configs);
+    SessionResult<bool> commit(const State& state, const PoolCounts& counted);
+    SessionResult<bool> recount_page(Bytes& after, Recounted& done);
+    SessionResult<bool> correct_counts(const PoolCounts& errors);
 
     Session& session_;
     std::map<Bytes, Seen> rows_;  ///< by address, in the order of the database

@@ -410,7 +410,7 @@ std::span<const Statement* const> all() {
         &kHostSearch6,   &kHostForget,   &kHostForget6,   &kIndexState,     &kIndexRows,
         &kIndexTurn,     &kIndexWrite,   &kIndexDelete,   &kCountAdd,       &kFind,
         &kIndexBound,    &kHostList,     &kHostList6,     &kHostsOfSubnet,  &kHostsOfSubnet6,
-        &kMove};
+        &kCountErrors,   &kMove};
     return kAll;
 }
 

@@ -91,6 +91,22 @@ const Statement kCountAdd = {
        reclaimed_declined = reclaimed_declined + VALUES(reclaimed_declined),
        version = VALUES(version))"};
 
+constexpr std::string_view kErrors = R"(SELECT kind, subnet_id, pool_id,
+              CAST(SUM(assigned) AS SIGNED), CAST(SUM(declined) AS SIGNED)
+       FROM (SELECT kind, subnet_id, pool_id, SUM(state = 0) AS assigned, SUM(state = 1) AS declined
+             FROM lease_index GROUP BY kind, subnet_id, pool_id
+             UNION ALL SELECT kind, subnet_id, pool_id, -assigned, -declined FROM lease_count) c
+       GROUP BY kind, subnet_id, pool_id HAVING SUM(c.assigned) <> 0 OR SUM(c.declined) <> 0)";
+
+const Statement kCountErrors = {"count_errors", false,
+                                R"(SELECT kind, subnet_id, pool_id,
+              sum(assigned)::bigint, sum(declined)::bigint
+       FROM (SELECT kind, subnet_id, pool_id, (state = 0)::integer AS assigned,
+                    (state = 1)::integer AS declined FROM lease_index
+             UNION ALL SELECT kind, subnet_id, pool_id, -assigned, -declined FROM lease_count) c
+       GROUP BY kind, subnet_id, pool_id HAVING sum(assigned) <> 0 OR sum(declined) <> 0)",
+                                kErrors, kErrors};
+
 // Each hash is looked for in all three columns: what another key has by chance is sorted out with
 // the lease. STRAIGHT_JOIN, CROSS JOIN: the few addresses that are found come first.
 const Statement kFind = {"find", false,

@@ -23,6 +23,9 @@ extern const Statement kIndexWrite;
 extern const Statement kIndexDelete;
 /// Lists: $1 kind, $2 subnet, $3 pool, $4…$8 what is added to each count; then $9 the new version.
 extern const Statement kCountAdd;
+/// Rows: kind, subnet and pool whose numbers of assigned and declined leases differ from the index,
+/// and what must be added to both.
+extern const Statement kCountErrors;
 /// As kSearch, by a key with a hash: $11 search_hash() of the key, $12 since when rows may have
 /// changed that the index does not know.
 extern const Statement kFind;
