@@ -1,6 +1,9 @@
 // Promise P1 for IPv6 where a write stalls until after the end of a lease (sql_overlap.h). A store
 // with a negative skew margin stands for a frontend that comes that much later.
 
+#include <barrier>
+#include <thread>
+
 #include "store/sql/lease_loader.h"
 #include "store/sql/lease_row.h"
 #include "store/sql/sql_lease_store.h"
@@ -136,6 +139,29 @@ TEST_P(ServerLog, HasNoErrorAfterClaimsAndRenewalsThatAreLost) {
     const std::string log = PrivatePostgres::server().log().substr(before);
     EXPECT_EQ(log.find("ERROR"), log.npos) << log;
     EXPECT_EQ(log.find("WARNING"), log.npos) << log;
+}
+
+TEST_P(ServerLog, HasNoDuplicateKeyWhereTwoFrontendsGiveOneClientALeaseAtOnce) {
+    constexpr unsigned kClients = 30;
+    const std::size_t before = PrivatePostgres::server().log().size();
+    std::barrier together(2);
+    const auto serve = [&](unsigned frontend, std::unique_ptr<LeaseStore> store) {
+        for (unsigned n = 1; n <= kClients; ++n) {
+            const unsigned place = 100 * frontend + n;
+            const Claim offer{wish(n, address(place)), /*offers=*/true};
+            const Claim rapid{delegation(n, "2001:db8::" + std::to_string(place) + "/128")};
+            for (const Claim& one : {offer, rapid}) {
+                together.arrive_and_wait();
+                EXPECT_TRUE(store->commit(std::vector<Writes>{{{}, {one}}}));
+            }
+        }
+    };
+    {
+        const std::jthread east(serve, 1U, bed_->store()), west(serve, 2U, bed_->store());
+    }
+    EXPECT_EQ(bed_->rows().size() + bed_->rows(LeaseKind::Na).size(), 2 * kClients);
+    const std::string log = PrivatePostgres::server().log().substr(before);
+    EXPECT_EQ(log.find("duplicate key"), log.npos) << log;
 }
 
 INSTANTIATE_TEST_SUITE_P(, ServerLog, ::testing::Values(BedKind::Postgres), bed_name);

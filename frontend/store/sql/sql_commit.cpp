@@ -63,12 +63,13 @@ bool may_overlap(std::span<const Pending> part) {
     });
 }
 
-std::vector<const Claim*> ipv6_claims(std::span<const Pending> part, bool with_renewals) {
+/// Those for which PostgreSQL takes advisory locks (sql_overlap.h).
+std::vector<const Claim*> claims_to_lock(std::span<const Pending> part, bool with_renewals) {
     std::vector<const Claim*> claims;
     for (const Pending& pending : part) {
         if (pending.renews && !with_renewals) continue;
         for (const Claim& claim : pending.writes->claims) {
-            if (claim.lease.kind != LeaseKind::V4) claims.push_back(&claim);
+            if (claim.lease.kind != LeaseKind::V4 || claim.offers) claims.push_back(&claim);
         }
     }
     return claims;
@@ -179,8 +180,12 @@ SessionResult<bool> SqlCommit::try_all(std::vector<Pending>& part, bool in_trans
     for (const WriteKind kind : {WriteKind::Claim, WriteKind::Offer}) {
         const auto rows = claims_of(part, kind);
         if (rows.empty()) continue;
-        auto answer = session_.run(statements::kClaim, claim_arguments(rows, margin_of(options_),
-                                                                       kind == WriteKind::Offer));
+        const bool offers = kind == WriteKind::Offer;
+        auto arguments = claim_arguments(rows, margin_of(options_), offers);
+        auto answer =
+            offers && !in_transaction && session_.dialect() == Dialect::Postgres
+                ? claim_offers(session_, std::move(arguments), claims_to_lock(part, false))
+                : session_.run(statements::kClaim, arguments);
         if (!answer) return tl::unexpected(answer.error());
         claimed.add(std::move(*answer));
     }
@@ -301,7 +306,7 @@ SessionResult<bool> SqlCommit::claim6_at_once(std::vector<Pending>& part) {
         done = stays_open ? session_.begin_with({&renew, 1})
                           : session_.run(*renew.statement, renew.arguments);
     } else {
-        done = claim_apart(session_, std::move(arguments), ipv6_claims(part, true), stays_open);
+        done = claim_apart(session_, std::move(arguments), claims_to_lock(part, true), stays_open);
     }
     if (stays_open && (!done || done->rows.size() < rows.size())) {
         session_.rollback();
@@ -360,7 +365,7 @@ SessionResult<void> SqlCommit::write_checked(std::vector<Pending> rest, bool wit
     OverlapGuard guard(session_, margin_of(options_), id, options_.recorded_as);
     // Every turn but the last takes an exchange out, or announces some.
     while (!rest.empty()) {
-        if (auto begun = guard.begin(ipv6_claims(rest, false)); !begun) return begun;
+        if (auto begun = guard.begin(claims_to_lock(rest, false)); !begun) return begun;
         auto no_half = try_all(rest, true);
         if (with_look && no_half.value_or(false)) no_half = keep_apart(rest, guard);
         if (no_half.value_or(false)) return guard.commit();

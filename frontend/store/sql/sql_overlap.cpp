@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "base/hash.h"
 #include "domain/overlap.h"
 #include "store/cells.h"
 #include "store/lease_store.h"
@@ -57,6 +58,7 @@ class Surroundings {
 
   private:
     void add(const Claim& claim) {
+        if (claim.lease.kind == LeaseKind::V4) return;
         const Prefix wanted = space_of(claim.lease);
         if (for_alone_ && wanted.length > kNetworkLength) {
             Bytes first = to_bytes(wanted.address.bytes());
@@ -110,10 +112,16 @@ std::int64_t number_of_block(std::uint64_t bits, unsigned length) {
 /// Nothing in PostgreSQL shows a row that is not committed. So a transaction locks the blocks that
 /// its new leases lie in: shared where it has a part of the block, exclusively where it has the
 /// whole. Blocks have 8, 16, … 64 bits, and a prefix of a length between counts as the larger one.
+/// It locks the owners too: otherwise two frontends that give one client a lease at once would meet
+/// at the unique key, which is an error in the server's log.
 BoundStatement hold_blocks(std::span<const Claim* const> claims) {
     constexpr unsigned kStep = 8, kLongest = 64;
     std::map<std::int64_t, bool> alone;
     for (const Claim* claim : claims) {
+        if (!claim->lease.owner.empty()) {
+            alone[std::bit_cast<std::int64_t>(hash64(claim->lease.owner, HashSeed::Known))] = true;
+        }
+        if (claim->lease.kind == LeaseKind::V4) continue;
         const std::uint64_t bits = Reader(claim->lease.address.bytes()).u64();
         const unsigned length = claim->lease.prefix_length;
         const unsigned whole = std::clamp(length / kStep * kStep, kStep, kLongest);
@@ -161,6 +169,13 @@ SessionResult<Answer> claim_apart(Session& session, std::vector<Argument> argume
     const BoundStatement steps[] = {hold_blocks(claims),
                                     {&statements::kClaimApart, std::move(arguments)}};
     return stays_open ? session.begin_with(steps) : session.run_together(steps);
+}
+
+SessionResult<Answer> claim_offers(Session& session, std::vector<Argument> arguments,
+                                   std::span<const Claim* const> offers) {
+    const BoundStatement steps[] = {hold_blocks(offers),
+                                    {&statements::kClaim, std::move(arguments)}};
+    return session.run_together(steps);
 }
 
 OverlapGuard::OverlapGuard(Session& session, Duration skew_margin, std::uint64_t id,

@@ -30,6 +30,11 @@ namespace leasehold {
 SessionResult<Answer> claim_apart(Session& session, std::vector<Argument> arguments,
                                   std::span<const Claim* const> claims, bool stays_open);
 
+/// PostgreSQL: kClaim for offers of IPv4, as a transaction that first locks their owners. Several
+/// frontends may offer one client different addresses at once.
+SessionResult<Answer> claim_offers(Session& session, std::vector<Argument> arguments,
+                                   std::span<const Claim* const> offers);
+
 /// Pairs of a claim's address and that of a lease which may overlap with it.
 using AllowedOverlaps = std::set<std::pair<Ip, Ip>>;
 
