@@ -20,9 +20,10 @@ TIMEOUT_MS = 10_000
 CHURN = 1000
 
 
-def storm(kind, relay_sends_to):
+def storm(kind, relay_sends_to, **settings):
     """All the clients at once, four frontends."""
-    with Bench(servers=4) as bench, bench.serving("ours", kind, 4, pools=[ADDRESSES], relay_sends_to=relay_sends_to) as servers:
+    settings["relay_sends_to"] = relay_sends_to
+    with Bench(servers=4) as bench, bench.serving("ours", kind, 4, pools=[ADDRESSES], **settings) as servers:
         return bench.measure(servers, PATIENCE, mode="new", clients=CLIENTS, window=CLIENTS, timeout_ms=TIMEOUT_MS, tries=5,
                              spread=relay_sends_to == "one")
 
@@ -35,6 +36,16 @@ def test_a_thousand_clients_at_once_get_a_thousand_of_1050_addresses(database):
               f"{counted['offered_to_two']} addresses offered to two, {counted['offers_missed']} offers missed")
         seen = {name: counted[name] for name in ("done", "held", "naks", "offered_to_two", "promises_broken")}
         expect(seen == {"done": CLIENTS, "held": CLIENTS, "naks": 0, "offered_to_two": 0, "promises_broken": []}, f"{seen}")
+
+
+@case("postgres", soak=("mariadb",))
+def test_four_frontends_that_fill_a_pool_in_order_seldom_collide(database: str) -> None:
+    """All of them prefer the lowest address. The load's clients do not start anew after a NAK."""
+    counted = storm({"postgres": "postgresql"}.get(database, database), "all", allocation_order="ascending")
+    print(f"{counted['done']} leases, {counted['naks']} NAKs, {counted['offers_missed']} offers missed")
+    expect(counted["naks"] <= CLIENTS // 10, f"{counted['naks']} clients heard NAK")
+    seen = {name: counted[name] for name in ("done", "acked_to_two", "promises_broken")}
+    expect(seen == {"done": CLIENTS - counted["naks"], "acked_to_two": 0, "promises_broken": []}, f"{seen}")
 
 
 @case("postgres", "mariadb")

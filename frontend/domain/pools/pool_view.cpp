@@ -179,8 +179,11 @@ void PoolView::search_pool(const Pool& pool, std::uint32_t first, std::uint64_t 
             index = next->prefixes_from(pool.range.first, pool.length());
             continue;
         }
-        if (!held_offers_.held_for_other(address, probing.owner_hash, now_)) {
+        const bool in_stripe = *number % probing.stripe.parts == probing.stripe.part;
+        if (in_stripe && !held_offers_.held_for_other(address, probing.owner_hash, now_)) {
             probing.found.push_back(address);
+        } else {
+            ++probing.passed;
         }
         index = std::uint64_t{*number} - first + 1;
     }
@@ -208,8 +211,7 @@ std::vector<Ip> PoolView::probes(std::span<const Pool> pools, const Bytes& owner
     // who lost one race do not meet in the next.
     const std::uint64_t start = probing.owner_hash + wish.turn * 0x9e3779b97f4a7c15ULL;
     if (wish.in_order && wish.turn < kTurnsInOrder) {
-        search_in_order(pools, wish, start, probing);
-        return std::move(probing.found);
+        if (auto lowest = search_in_order(pools, wish, start, probing)) return std::move(*lowest);
     }
     const auto search_around = [&](std::uint64_t from, std::uint64_t to) {
         if (from == to) return;
@@ -231,22 +233,32 @@ std::vector<Ip> PoolView::probes(std::span<const Pool> pools, const Bytes& owner
     return std::move(probing.found);
 }
 
-void PoolView::search_in_order(std::span<const Pool> pools, const ProbeWish& wish,
-                               std::uint64_t start, Probing& probing) const {
-    // After two turns in vain other frontends are taking the lowest addresses at this moment. Each
-    // frontend then leaves another number of them to the others; later clients fill the gap.
-    constexpr std::size_t kGap = 128;
-    if (wish.turn >= 2 && wish.share.parts > 1) probing.count += kGap * (wish.share.part + 1U);
-    for (const Pool& pool : pools) {
-        if (probing.done()) break;
-        const UnitNumbers::Run run = numbers_.of(pool);
-        search_pool(pool, run.first, 0, run.size, probing);
-        try_sparse({&pool, 1}, start, probing);
+std::optional<std::vector<Ip>> PoolView::search_in_order(std::span<const Pool> pools,
+                                                         const ProbeWish& wish, std::uint64_t start,
+                                                         const Probing& wanted) const {
+    constexpr std::size_t kPassedMax = 4096, kBusyOffers = 8;
+    const auto lowest_of = [&](Share stripe) {
+        Probing probing = wanted;
+        probing.stripe = stripe;
+        probing.passed_max = kPassedMax;
+        for (const Pool& pool : pools) {
+            const UnitNumbers::Run run = numbers_.of(pool);
+            search_pool(pool, run.first, 0, run.size, probing);
+            try_sparse({&pool, 1}, start, probing);
+        }
+        return probing;
+    };
+    Probing lowest = lowest_of({});
+    if (lowest.passed > kPassedMax) return std::nullopt;
+    // When many clients come at once, frontends would all choose the same units. Each of n
+    // frontends then takes every n-th unit, and later clients fill the gaps.
+    const bool busy = wish.turn >= 2 || lowest.passed >= kBusyOffers ||
+                      written_offers_.has_open(pools, kBusyOffers, now_);
+    if (wish.share.parts > 1 && busy) {
+        Probing own = lowest_of(wish.share);
+        if (!own.found.empty()) return std::move(own.found);
     }
-    std::vector<Ip>& found = probing.found;
-    if (found.size() > wish.count) {
-        found.erase(found.begin(), found.end() - static_cast<std::ptrdiff_t>(wish.count));
-    }
+    return std::move(lowest.found);
 }
 
 void PoolView::try_sparse(std::span<const Pool> pools, std::uint64_t start,

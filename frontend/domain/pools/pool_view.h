@@ -8,6 +8,7 @@
 // nothing. One view knows the pools of one family.
 
 #include <cstdint>
+#include <limits>
 #include <optional>
 #include <span>
 #include <vector>
@@ -118,8 +119,11 @@ class PoolView {
         const AddressSet& reserved;
         std::span<const ExcludedLink> links;
         std::vector<Ip> found = {};
+        Share stripe = {};  ///< only every `parts`-th unit will do
+        /// Free units that were held for others or of another stripe, and how many may be.
+        std::size_t passed = 0, passed_max = std::numeric_limits<std::size_t>::max();
 
-        bool done() const { return found.size() >= count; }
+        bool done() const { return found.size() >= count || passed > passed_max; }
     };
 
     void learn_unit(std::uint32_t number, const Lease& row, DatabaseTime free_at);
@@ -135,9 +139,10 @@ class PoolView {
     /// Searches the units [from, to) of one pool, whose numbers begin with `first`.
     void search_pool(const Pool& pool, std::uint32_t first, std::uint64_t from, std::uint64_t to,
                      Probing& probing) const;
-    /// Finds the lowest free units, one pool after the other.
-    void search_in_order(std::span<const Pool> pools, const ProbeWish& wish, std::uint64_t start,
-                         Probing& probing) const;
+    /// The lowest free units, one pool after the other; nullopt if too many are held for others.
+    std::optional<std::vector<Ip>> search_in_order(std::span<const Pool> pools,
+                                                   const ProbeWish& wish, std::uint64_t start,
+                                                   const Probing& wanted) const;
     /// Tries units at random in those pools that are too large to be counted.
     void try_sparse(std::span<const Pool> pools, std::uint64_t start, Probing& probing) const;
     std::optional<Ip> random_unit(const Pool& pool, std::uint64_t random,

@@ -33,6 +33,19 @@ void WrittenOffers::settle(const Ip& address) {
     if (found != own_.end()) drop(found);
 }
 
+bool WrittenOffers::has_open(std::span<const Pool> pools, std::size_t count,
+                             DatabaseTime now) const {
+    std::size_t found = 0;
+    for (const Pool& pool : pools) {
+        if (!pool.range.first.is_v4()) return false;
+        const auto end = open_.upper_bound(pool.range.last.number());
+        for (auto each = open_.lower_bound(pool.range.first.number()); each != end; ++each) {
+            if (each->second.until > now && ++found >= count) return true;
+        }
+    }
+    return false;
+}
+
 std::optional<Ip> WrittenOffers::next_in(std::uint32_t first, std::uint32_t last,
                                          const AddressSet& reserved, DatabaseTime now) {
     for (auto each = open_.lower_bound(first); each != open_.end() && each->first <= last;) {

@@ -33,6 +33,9 @@ class WrittenOffers {
     /// No offer stands there any more.
     void settle(const Ip& address);
 
+    /// Do at least so many offers of any frontends stand in these pools?
+    bool has_open(std::span<const Pool> pools, std::size_t count, DatabaseTime now) const;
+
     /// The address of an offer in these pools whose first client had time to request it; each time
     /// the next one. None that is `reserved`. nullopt: there is none.
     std::optional<Ip> share(std::span<const Pool> pools, const AddressSet& reserved,

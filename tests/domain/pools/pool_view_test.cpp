@@ -282,6 +282,18 @@ TEST(PoolView, TriesAddressesOfALargePoolAtRandom) {
     for (const Ip& address : first) EXPECT_TRUE(pools.front().range.contains(address));
 }
 
+TEST(PoolView, FillsAPoolInOrderAndInStripesWhenManyOffersAreOpen) {
+    const std::vector<Pool> pools = {{range("10.0.0.0", "10.0.255.255"), 0, {}}};
+    const ProbeWish wish{.count = 2, .share = {1, 4}, .in_order = true};
+    View view;
+    EXPECT_EQ(view.probes(pools, owner(1), wish), (std::vector{ip("10.0.0.0"), ip("10.0.0.1")}));
+    for (std::uint64_t i = 0; i < 8; ++i) view.hold(ip("10.0.0.0").plus(i), owner(2));
+    EXPECT_EQ(view.probes(pools, owner(1), wish), (std::vector{ip("10.0.0.9"), ip("10.0.0.13")}));
+    for (std::uint64_t i = 0; i <= 4096; ++i) view.hold(ip("10.0.0.0").plus(i), owner(2));
+    EXPECT_EQ(view.probes(pools, owner(1), wish),
+              view.probes(pools, owner(1), {.count = 2, .share = {1, 4}}));
+}
+
 /// What one of several frontends would offer, in its order.
 std::vector<Ip> in_order_of(const PoolView& view, const std::vector<Pool>& pool, Share share,
                             const Bytes& who = owner(1)) {
