@@ -34,6 +34,7 @@ TEST(ConfigLoad, LoadsAPlainKeaConfiguration) {
     Subnet subnet;
     subnet.id = 7;
     subnet.prefix = *Prefix::from_text("192.0.2.0/24");
+    subnet.written_address = subnet.prefix.address;
     subnet.lifetimes = {3600, 3600, 3600};
     subnet.hostnames.unwanted.set();  // Kea's hostname-char-set
     for (const char c : std::string_view("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
