@@ -109,6 +109,8 @@ class ControlledFrontend {
     /// Would this configuration be taken? Mostly an empty text; or why only after a restart. Error:
     /// all that is wrong with it.
     virtual Result<std::string> check(const std::string& document) const = 0;
+    /// The folders of data, logs and sockets, which Kea's variables may move. Each ends in "/".
+    virtual std::vector<std::string> own_folders() const = 0;
     /// Where reload() reads.
     virtual std::string config_file() const = 0;
     virtual Result<std::string> read_file(const std::string& path) const = 0;

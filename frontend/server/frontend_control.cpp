@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "config/document/section.h"
+#include "config/readers.h"
 #include "control/command_table.h"
 #include "server/file_guard.h"
 #include "server/host_facts.h"
@@ -188,6 +189,14 @@ Result<std::string> FrontendControl::check(const std::string& document) const {
     return check_files_to_read(document, running).and_then([&] {
         return check_document(document, source_, running);
     });
+}
+
+std::vector<std::string> FrontendControl::own_folders() const {
+    std::vector<std::string> folders;
+    for (const FileUse kind : {FileUse::Data, FileUse::Log, FileUse::ControlSocket}) {
+        folders.push_back(full_name("./", kind, environment));
+    }
+    return folders;
 }
 
 Result<std::string> FrontendControl::read_file(const std::string& path) const {

@@ -82,6 +82,7 @@ class FrontendControl : private ControlledFrontend {
     Result<void> reload() override;
     Result<void> use(const std::string& document) override;
     Result<std::string> check(const std::string& document) const override;
+    std::vector<std::string> own_folders() const override;
     std::string config_file() const override { return source_.file; }
     Result<std::string> read_file(const std::string& path) const override;
     Result<void> may_write_configuration(const std::string& path) const override;

@@ -21,6 +21,16 @@ TEST(NamedFiles, AreInTheFoldersOfKeaAndLeasehold) {
     EXPECT_FALSE(may_name(R"({"directory": "/etc/kea-old"})"));
 }
 
+TEST(NamedFiles, MayBeWrittenWhereKeasVariablesPoint) {
+    const auto allowed = [](const char* name) {
+        return check_named_files({{"socket-name", name}}, Json::object(), {"/srv/run/"})
+            .has_value();
+    };
+    EXPECT_TRUE(allowed("/srv/run/second"));
+    EXPECT_FALSE(allowed("/srv/run/../second"));
+    EXPECT_FALSE(allowed("/srv/running/second"));
+}
+
 TEST(NamedFiles, AreReadByARelativeNameOnlyInADirectory) {
     EXPECT_TRUE(may_name(R"({"directory": "/etc/kea", "clients": [{"user-file": "a"}]})"));
     EXPECT_FALSE(may_name(R"({"directory": "srv", "clients": [{"user-file": "a"}]})"));

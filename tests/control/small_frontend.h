@@ -67,6 +67,7 @@ class SmallFrontend : public ControlledFrontend {
         }
         return only_after;
     }
+    std::vector<std::string> own_folders() const override { return {"/data/"}; }
     std::string config_file() const override { return "test.conf"; }
     Result<std::string> read_file(const std::string& path) const override {
         if (path == config_file()) return file;

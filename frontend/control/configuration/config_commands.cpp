@@ -90,9 +90,10 @@ Result<SentDocument> document_in(const Json& arguments, const ControlledFrontend
 CommandAnswer config_set(const Json& arguments, ControlledFrontend& frontend, const Asked& asked) {
     const auto sent = document_in(arguments, frontend, asked);
     if (!sent) return failed(sent.error().message);
-    const auto done = check_named_files(sent->document, sent->in_use).and_then([&] {
-        return frontend.use(to_text(sent->document));
-    });
+    const auto done =
+        check_named_files(sent->document, sent->in_use, frontend.own_folders()).and_then([&] {
+            return frontend.use(to_text(sent->document));
+        });
     if (!done) return failed(done.error().message);
     return {CommandResult::Done, "Configuration successful.", hash_for(asked, frontend)};
 }
@@ -101,8 +102,8 @@ CommandAnswer config_set(const Json& arguments, ControlledFrontend& frontend, co
 CommandAnswer config_test(const Json& arguments, ControlledFrontend& frontend, const Asked& asked) {
     auto sent = document_in(arguments, frontend, asked);
     if (!sent) return failed(sent.error().message);
-    const auto allowed = check_named_files(sent->document, sent->in_use);
-    if (!allowed) avoid_refused_files(sent->document, sent->in_use);
+    const auto allowed = check_named_files(sent->document, sent->in_use, frontend.own_folders());
+    if (!allowed) avoid_refused_files(sent->document, sent->in_use, frontend.own_folders());
     const auto sane = frontend.check(to_text(sent->document));
     if (!sane) return failed(sane.error().message);
     const std::string objection =

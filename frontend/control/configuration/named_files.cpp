@@ -25,11 +25,12 @@ bool is_in(auto& folders, std::string_view path) {
 }
 
 /// Without a `directory`, a relative name is read in the working folder, which is / for a service.
-bool is_outside(const NamedFile& file) {
+bool is_outside(const NamedFile& file, const std::vector<std::string>& own_folders) {
     const bool writes = file.use != NamedFile::Use::Read;
     const std::string path = file.name + "/";
     if (path.starts_with("../") || path.find("/../") != std::string::npos) return true;
     if (!path.starts_with('/')) return !writes && file.directory.empty();
+    if (writes && is_in(own_folders, path)) return false;
     return !is_in(kWritten, path) && (writes || !is_in(kRead, path));
 }
 
@@ -73,13 +74,14 @@ void visit_files(Document& json, std::string_view parent, const std::string& dir
 /// A command may name files in the folders above, and the files of the configuration in use.
 class AllowedFiles {
   public:
-    explicit AllowedFiles(const Json& in_use) {
+    AllowedFiles(const Json& in_use, std::vector<std::string> own_folders)
+        : own_folders_(std::move(own_folders)) {
         for (const NamedFile& file : named_files(in_use)) known_.insert(key_of(file));
     }
 
     bool has(const NamedFile& file) const {
         if (file.path() != file.name && !has({"directory", file.directory})) return false;
-        return !is_outside(file) || known_.contains(key_of(file));
+        return !is_outside(file, own_folders_) || known_.contains(key_of(file));
     }
 
   private:
@@ -87,6 +89,7 @@ class AllowedFiles {
         return {file.path(), file.use == NamedFile::Use::Read};
     }
 
+    std::vector<std::string> own_folders_;
     std::set<std::pair<std::string, bool>> known_;
 };
 
@@ -114,8 +117,9 @@ std::vector<NamedFile> named_files(const Json& document) {
     return files;
 }
 
-Result<void> check_named_files(const Json& document, const Json& in_use) {
-    const AllowedFiles allowed(in_use);
+Result<void> check_named_files(const Json& document, const Json& in_use,
+                               const std::vector<std::string>& own_folders) {
+    const AllowedFiles allowed(in_use, own_folders);
     for (const NamedFile& file : named_files(document)) {
         if (allowed.has(file)) continue;
         return fail(
@@ -127,8 +131,9 @@ Result<void> check_named_files(const Json& document, const Json& in_use) {
     return {};
 }
 
-void avoid_refused_files(Json& document, const Json& in_use) {
-    const AllowedFiles allowed(in_use);
+void avoid_refused_files(Json& document, const Json& in_use,
+                         const std::vector<std::string>& own_folders) {
+    const AllowedFiles allowed(in_use, own_folders);
     visit_files(document, "", "", [&](Json& map, const NamedFile& file) {
         if (file.use != NamedFile::Use::Output && !allowed.has(file)) avoid_file(map, file);
     });

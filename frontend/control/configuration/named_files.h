@@ -28,10 +28,12 @@ std::vector<NamedFile> named_files(const Json& document);
 
 /// Error: a file outside the folders of Kea and Leasehold, which the configuration in use does not
 /// name for the same use, reading or writing. Says which, and under which keyword.
-Result<void> check_named_files(const Json& document, const Json& in_use);
+Result<void> check_named_files(const Json& document, const Json& in_use,
+                               const std::vector<std::string>& own_folders = {});
 
 /// Replaces the files that check_named_files() refuses and that loading would open, so that
 /// config-test can check the rest without revealing anything about them.
-void avoid_refused_files(Json& document, const Json& in_use);
+void avoid_refused_files(Json& document, const Json& in_use,
+                         const std::vector<std::string>& own_folders = {});
 
 }  // namespace leasehold
