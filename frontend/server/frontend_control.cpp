@@ -8,9 +8,9 @@
 #include "config/document/section.h"
 #include "config/readers.h"
 #include "control/command_table.h"
+#include "server/control/lease_file_writer.h"
 #include "server/file_guard.h"
 #include "server/host_facts.h"
-#include "server/control/lease_file_writer.h"
 #include "server/reload.h"
 #include "server/runtime/clock.h"
 #include "server/runtime/config_file.h"
@@ -64,8 +64,7 @@ std::vector<std::pair<std::string, std::uint64_t>> values_of(const Counters& cou
 FrontendControl::FrontendControl(ProgramVersion version, ConfigSource source,
                                  std::function<Configs()> configs, ClusterService& cluster,
                                  const Counters& counters, const Log& log, LoopActions actions,
-                                 OpenStore open_store, const SharedValue<LeaseCounts>& counts,
-                                 ServiceSwitch service)
+                                 OpenStore open_store, const SharedValue<LeaseCounts>& counts)
     : version_(std::move(version)),
       source_(std::move(source)),
       configs_(std::move(configs)),
@@ -76,7 +75,6 @@ FrontendControl::FrontendControl(ProgramVersion version, ConfigSource source,
       lease_counts_(counts),
       started_(monotonic_now()),
       configured_(started_),
-      service_(std::move(service)),
       names_(own_address_of, log),
       desk_(std::move(open_store), "commands", log),
       server_(std::in_place, static_cast<ControlledFrontend&>(*this), log) {}
@@ -102,13 +100,6 @@ bool FrontendControl::service_on() const {
 void FrontendControl::end_work() {
     calls_.end();
     desk_.join();
-}
-
-ServiceSwitch FrontendControl::end() {
-    end_work();
-    server_.reset();
-    const std::lock_guard lock(service_mutex_);
-    return service_;
 }
 
 FrontendStatus FrontendControl::status() const {

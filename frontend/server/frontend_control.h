@@ -40,7 +40,7 @@ class FrontendControl : private ControlledFrontend {
     FrontendControl(ProgramVersion version, ConfigSource source, std::function<Configs()> configs,
                     ClusterService& cluster, const Counters& counters, const Log& log,
                     LoopActions actions, OpenStore open_store,
-                    const SharedValue<LeaseCounts>& counts, ServiceSwitch service = {});
+                    const SharedValue<LeaseCounts>& counts);
     /// Nobody is answered any more.
     ~FrontendControl() override { end_work(); }
 
@@ -60,8 +60,6 @@ class FrontendControl : private ControlledFrontend {
     /// Takes no more commands that need leases. False: one still waits for the database after
     /// `patience`.
     bool end_store(Duration patience) { return desk_.stop(patience); }
-    /// Takes no more commands; who objected to DHCP, for the next FrontendControl.
-    ServiceSwitch end();
 
   private:
     /// The thread of the store gives its answers to the server, and must end before it.
