@@ -86,6 +86,10 @@ REQUESTS = [
     Request("user-context of a lease", lambda: command("lease4-add", {
         "ip-address": "192.0.2.9", "hw-address": "02:00:00:00:00:01", "user-context": context(65_536)}), "65535"),
     Request("user-context of a reservation", lambda: reservation(**{"user-context": context(65_536)}), "than 65535 octets"),
+    Request("host name", lambda: command("lease4-add", {
+        "ip-address": "192.0.2.9", "hw-address": "02:00:00:00:00:01", "hostname": "a" * 256}), "255"),
+    Request("hardware address", lambda: command("lease4-add", {"ip-address": "192.0.2.9", "hw-address": "02:" * 20 + "02"}), "20"),
+    Request("samples", lambda: command("statistic-sample-count-set-all", {"max-samples": 1001}), "1000"),
     Request("reservation", lambda: reservation(hostname="x" * 256 * KIB), "larger than 256 KiB"),
 ]
 
@@ -104,6 +108,29 @@ def including(*names: str) -> str:
     return "{" + "".join(f'<?include "{name}"?>\n' for name in names) + "}"
 
 
+def dhcp4(**settings: Any) -> dict[str, str]:
+    return {"main": json.dumps({"Dhcp4": {key.replace("_", "-"): value for key, value in settings.items()}})}
+
+
+def with_test(expression: str) -> dict[str, str]:
+    return dhcp4(client_classes=[{"name": "a", "test": expression}])
+
+
+def nested_options(levels: int) -> dict[str, str]:
+    spaces = ["dhcp4", *(f"s{level}" for level in range(levels))]
+    return dhcp4(option_def=[{"name": "o", "code": 224, "type": "empty", "space": space, "encapsulate": inner}
+                             for space, inner in zip(spaces, spaces[1:])]
+                 + [{"name": "o", "code": 224, "type": "empty", "space": spaces[-1]}],
+                 option_data=[{"name": "o", "space": space} for space in spaces])
+
+
+def relationships(count: int) -> dict[str, str]:
+    pairs = [{"this-server-name": f"a{n}", "mode": "hot-standby",
+              "peers": [{"name": f"{name}{n}", "role": role, "url": f"http://192.0.2.{last}:{8000 + n}/"}
+                        for name, role, last in (("a", "primary", 1), ("b", "standby", 2))]} for n in range(count)]
+    return dhcp4(hooks_libraries=[{"library": "libdhcp_ha.so", "parameters": {"high-availability": pairs}}])
+
+
 FILES = [
     File("size", lambda: {"main": "{}".ljust(64 * MIB + 1)}, "larger than 64 MiB"),
     File("size with includes", lambda: {"main": including(*["part"] * 64), "part": "1" * MIB}, "larger than 64 MiB"),
@@ -115,6 +142,17 @@ FILES = [
     File("includes", lambda: {"main": including(*["part"] * 1001), "part": ""}, "more than 1000 included files"),
     File("values of aliases", lambda: aliases(str([0] * 999), 1001), "more than 1000000 values"),
     File("text of aliases", lambda: aliases("x" * 64 * KIB, 1025), "more than 64 MiB"),
+    File("relationships", lambda: relationships(9), "at most 8 relationships"),
+    File("socket-name", lambda: dhcp4(control_socket={"socket-type": "unix", "socket-name": "/" + "a" * 107}), "107 octets"),
+    File("option", lambda: dhcp4(option_data=[{"code": 224, "csv-format": False, "data": "00" * 65_536}]), "65535 octets"),
+    File("sub-options", lambda: nested_options(33), "at most 32 levels"),
+    File("domain name", lambda: dhcp4(option_data=[{"name": "domain-search", "data": "a." * 126 + "bc"}]), "at most 253"),
+    File("boot-file-name", lambda: dhcp4(boot_file_name="a" * 128), "at most 127"),
+    File("server-hostname", lambda: dhcp4(server_hostname="a" * 64), "at most 63"),
+    File("expression", lambda: with_test("'' == '".ljust(65_535, "a") + "'"), "at most 65535"),
+    File("parentheses", lambda: with_test("(" * 65 + "'' == ''" + ")" * 65), "at most 64 parentheses"),
+    File("pattern", lambda: with_test(f"match('{'a' * 1001}', 'a')"), "at most 1000"),
+    File("repetitions", lambda: with_test("match('a{2001}', 'a')"), "at most 2000"),
 ]
 
 

@@ -7,8 +7,8 @@
 #include "codec/own_address.h"
 #include "domain/clients/hosts.h"
 #include "domain/clients/network.h"
-#include "domain/overlap.h"
 #include "domain/lease_context.h"
+#include "domain/overlap.h"
 #include "domain/v6/engine6_rules.h"
 #include "domain/v6/reply6.h"
 

@@ -148,6 +148,9 @@ def test_damaged_lists_are_named_and_give_no_address_away() -> None:
                 ("import dnsmasq-leases", "", "holds no lease")):
             code, said = target.load(command, content.encode())
             expect(code == 1 and words in said and not target.rows(), f"{content[:80]}: {said}")
+        os.truncate(target.folder / "in", (256 << 20) + 1)
+        code, said = target.run("import dnsmasq-leases", "-i", target.folder / "in", "--config", target.folder / "config")
+        expect(code == 1 and "the limit of 256 MiB" in said, said)
         csv = ("address,hwaddr,client_id,valid_lifetime,expire,subnet_id,fqdn_fwd,fqdn_rev,hostname\n"
                f"192.0.2.12,{octets(LINUX, '-')},,3600,{END},1,0,0,\n")
         code, said = target.load("lease-upload", csv.encode())
