@@ -199,6 +199,16 @@ bool others_serve(const std::string& self, std::span<const Member> members) {
     });
 }
 
+bool others_differ(const std::string& self, std::span<const Member> members) {
+    const auto own = std::ranges::find(members, self, &Member::name);
+    if (own == members.end()) return false;
+    return std::ranges::any_of(members, [&](const Member& other) {
+        return others_serve(self, {&other, 1}) &&
+               other.report.dhcp6_alone == own->report.dhcp6_alone &&
+               other.report.configuration != own->report.configuration;
+    });
+}
+
 namespace {
 
 /// The election that decides who answers this message; nullptr: nobody else could.

@@ -110,6 +110,8 @@ class Election {
 
 /// Is there another member than `self` that is not known to be gone and said last that it serves?
 bool others_serve(const std::string& self, std::span<const Member> members);
+/// Does one of those members report another configuration than `self`?
+bool others_differ(const std::string& self, std::span<const Member> members);
 
 /// By the name of a member, each list ascending: RelayedMessage::relay, and Subnet::id.
 using RelaysByMember = std::map<std::string, std::vector<std::uint64_t>>;
@@ -129,6 +131,8 @@ struct ClusterView {
     std::shared_ptr<const RelaysByMember> relays_heard = nullptr;
     /// Our subnets that others lack (subnet_lists.h); nullptr: none.
     std::shared_ptr<const SubnetsByMember> subnets_lacking = nullptr;
+    /// Another frontend serves with another configuration, so it may have subnets that we lack.
+    bool others_differ = false;
 
     /// The one that a client of this subnet is subject to; nullptr: this frontend answers by
     /// itself.

@@ -50,6 +50,7 @@ ClusterView Relationships::view(ServerIdentifiers identifiers,
                                 std::span<const Member> members) const {
     ClusterView view{std::move(identifiers), all_.front().election(),
                      leasehold::others_serve(self_, members)};
+    view.others_differ = others_differ(self_, members);
     if (all_.front().config().peers.empty()) return view;
     const Duration delay = milliseconds(all_.front().config().max_ack_delay_ms);
     view.election = Election(self_, members, delay);

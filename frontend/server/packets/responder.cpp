@@ -47,7 +47,7 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
     in_vain_ = !open.empty();
     find_hosts(open, *cluster);
     for (const Exchange& exchange : open) observer_.understood(exchange.request);
-    answer_without_store(open);
+    answer_without_store(open, *cluster);
     flush(send);
     const auto is_done = [](const Exchange& e) { return e.stage == Exchange::Stage::Done; };
     for (std::erase_if(open, is_done); !open.empty(); std::erase_if(open, is_done)) {
@@ -208,11 +208,27 @@ Result<void> ResponderBy<Rules>::find_reserved(std::span<const Place> asking) {
     return {};
 }
 
+/// All frontends share their server identifiers. A refusal for lack of a subnet needs no database,
+/// so it would always overtake the lease from a frontend that has that subnet. It waits until the
+/// client has tried in vain for max-ack-delay.
+static bool leaves_to_others(const Request& request, const Event& event,
+                             const ClusterView& cluster) {
+    const bool refuses = event.kind == EventKind::NoSubnet || event.kind == EventKind::Refused;
+    if (request.subnet != nullptr || !refuses || !cluster.others_differ) return false;
+    const Heard heard = request.heard();
+    return heard.by_all && heard.waited < milliseconds(request.config->cluster.max_ack_delay_ms);
+}
+
 template <class Rules>
-void ResponderBy<Rules>::answer_without_store(Exchanges& open) {
+void ResponderBy<Rules>::answer_without_store(Exchanges& open, const ClusterView& cluster) {
     for (Exchange& exchange : open) {
         if (needs_facts(exchange.request)) continue;
         exchange.decide();
+        if (Event& event = exchange.grants.front().event;
+            leaves_to_others(exchange.request, event, cluster)) {
+            event.kind = EventKind::NoSubnet;
+            exchange.reply.reset();
+        }
         queue_reply(exchange);
     }
 }

@@ -128,7 +128,7 @@ class ResponderBy {
     void find_hosts(Exchanges& open, const ClusterView& cluster);
     /// Asks them whose the addresses are that may be given now.
     Result<void> find_reserved(std::span<const Place> asking);
-    void answer_without_store(Exchanges& open);
+    void answer_without_store(Exchanges& open, const ClusterView& cluster);
     Result<void> look_up(Exchanges& open);
     /// Reads a renewal again if its lease knows more about it: the stashed option 82, or the
     /// subnet. Returns true if there was such a message.
