@@ -193,19 +193,20 @@ std::string hosts_behind(Dialect dialect) {
 /// The index by subnet is partial, so that only statements which repeat its condition use it.
 std::string hosts_of_subnet(Dialect dialect) {
     const std::string key = "subnet_id, identifier, identifier_type";
-    // Not `subnet_id = $1`: PostgreSQL would expect few rows and sort them all, and MariaDB would
-    // begin each page at the subnet's first row.
+    // Only SQLite gets `subnet_id = $1`. PostgreSQL would expect few rows and sort them all, and
+    // MariaDB would begin each page at the subnet's first row.
     if (dialect == Dialect::Postgres) {
         return hosts_where("identifier_type <> '' AND (" + key +
                                ") > ($4::bigint, $5::text, $6::text) AND subnet_id <= $1::bigint",
                            dialect, key) +
                " OFFSET $7::bigint";
     }
-    return hosts_where(
-               "subnet_id >= $1 AND subnet_id <= $1 AND identifier >= $5 AND identifier_type <> '' "
-               "AND "
-               "(identifier, identifier_type) > ($5, $6)",
-               dialect, key) +
+    const std::string subnet =
+        dialect == Dialect::MySql ? "subnet_id >= $1 AND subnet_id <= $1" : "subnet_id = $1";
+    return hosts_where(subnet +
+                           " AND identifier >= $5 AND identifier_type <> '' AND "
+                           "(identifier, identifier_type) > ($5, $6)",
+                       dialect, key) +
            " OFFSET $7";
 }
 
