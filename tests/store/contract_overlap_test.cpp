@@ -256,6 +256,17 @@ TEST_P(CountedLook, AndARenewalOfWhatWasJustSeenIsOneStatement) {
     EXPECT_EQ(log_.statements, (at_once ? Names{"renew"} : Names{"begin", "claim", "commit"}));
 }
 
+// Frontends of older releases notice a slow renewal only by its locks.
+TEST_P(CountedLook, AndALeaseThatEndsSoonIsRenewedUnderLocks) {
+    Writes brief = claim6(1, kHome);
+    brief.claims.front().lease.valid_lifetime = 20;
+    commit(brief);
+    facts(question(9, {prefix(kHome).address}));
+    log_.statements.clear();
+    EXPECT_EQ(kind_of(brief), kApplied);
+    EXPECT_EQ(log_.count("hold"), GetParam() == BedKind::Postgres ? 1U : 0U);
+}
+
 TEST_P(CountedLook, AndWhatWasSeenIsNotRenewedOnceOthersHaveAPartOfIt) {
     const std::vector<Writes> batch = {claim6(1, kHome), claim6(2, "2001:db8::2/128")};
     const Lease home = commit(batch)[0].claimed[0];

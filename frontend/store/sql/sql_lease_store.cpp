@@ -29,6 +29,9 @@ constexpr std::int64_t kReclaimPage = 2048;
 /// Statements of that kind in one call, so that its cost does not grow with the table (promise P7).
 /// An expired row can be claimed whether it is marked or not.
 constexpr unsigned kReclaimPagesMax = 16;
+/// An IPv6 lease that ends within this time is renewed under the locks of a new one. Frontends of
+/// older releases revoke nothing (sql_overlap.h), and only those locks make them wait for a commit.
+constexpr Duration kEndsSoon = seconds(30);
 
 /// The answers of kLookUp and kList: now, and the rows there are.
 struct Read {
@@ -142,7 +145,7 @@ Result<std::vector<Facts>> SqlLeaseStore::look_up(std::span<const Question> ques
         .and_then([&](const Read& read) {
             going_on_.clear();
             for (const Lease& row : read.rows) {
-                if (row.kind != LeaseKind::V4 && row.expires_at > read.now) {
+                if (row.kind != LeaseKind::V4 && row.expires_at > read.now + kEndsSoon) {
                     going_on_.insert(row.address);
                 }
             }
