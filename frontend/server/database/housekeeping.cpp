@@ -36,7 +36,7 @@ Housekeeping::Housekeeping(ReconnectingStore store, std::vector<ServedFamily> se
         views_.push_back(&each.view);
         checkers_.emplace_back(each.config, log);
         for (const LeaseKind kind : kinds_of(each.view.family())) {
-            kept_.push_back({kind, &each.view});
+            kept_.push_back({kind, &each.config, &each.view});
         }
     }
 }

@@ -44,6 +44,7 @@ class Housekeeping {
     /// Rows of one kind, and the view that is told of them.
     struct Kept {
         LeaseKind kind;
+        const ConfigHolder* config;
         SharedPoolView* view;
 
         /// Which rows the view wants to know; nothing: none.
