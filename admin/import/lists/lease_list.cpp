@@ -79,8 +79,13 @@ void LeaseList::add(Lease lease, const PlannedSubnet& subnet, Duration padding) 
         lease.prefix_length = 128;
         lease.preferred_lifetime = lease.valid_lifetime;
     }
-    const auto key = std::pair(lease.kind, lease.address);
-    leases_.insert_or_assign(key, std::move(lease));
+    const auto [known, is_new] = leases_.try_emplace({lease.kind, lease.address}, lease);
+    if (is_new) return;
+    if (known->second.expires_at < lease.expires_at) std::swap(known->second, lease);
+    if (lease.expires_at > written_ && lease.owner != known->second.owner) {
+        note("Two clients have " + lease.address.text() +
+             ": the lease that ends later is imported.");
+    }
 }
 
 void LeaseList::reserve(const Lease& client, const PlannedSubnet& subnet) {

@@ -30,8 +30,8 @@ class LeaseList {
     DatabaseTime written() const { return written_; }
     /// nullptr, and a problem is noted, if the configuration has no subnet for the address.
     const PlannedSubnet* subnet_of(const Ip& address, std::size_t line);
-    /// Fills in lifetimes and prefix length. A later lease of the same address replaces an earlier
-    /// one. `padding` was added to the lease's end, and so counts towards its lifetime.
+    /// Fills in lifetimes and prefix length. If an address has two leases, the one that ends later
+    /// counts. `padding` was added to the lease's end, and so counts towards its lifetime.
     void add(Lease lease, const PlannedSubnet& subnet, Duration padding = {});
     void reserve(const Lease& client, const PlannedSubnet& subnet);
     /// Something that a client may lose by: the import ends with exit code 1.

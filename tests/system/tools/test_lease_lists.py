@@ -113,6 +113,10 @@ def test_every_form_of_powershell_gives_the_same_leases() -> None:
         for name, content in forms.items():
             code, said = target.load("import windows-leases", content, "--from-utc-offset=+01:00")
             expect(code == 0 and target.rows() == WINDOWS_LEASES, f"{name}: {said}{target.rows()}")
+        stale = ("192.0.2.11", "192.0.2.0", "02-00-00-00-00-09", "", "Expired", "3/4/2090 1:00:00 AM")
+        joined = forms["CSV of the USA"] + as_csv([stale]).encode()
+        code, said = target.load("import windows-leases", joined, "--from-utc-offset=+01:00")
+        expect(code == 0 and target.rows() == WINDOWS_LEASES, f"an ended lease replaces a live one: {said}{target.rows()}")
         code, said = target.load("import windows-leases", forms["CSV of the USA"])
         expect(code == 0 and "--from-utc-offset" in said and target.rows()[0][5] == END + 13 * 3600,
                f"without a time zone a lease must end as late as it can: {said}{target.rows()}")
