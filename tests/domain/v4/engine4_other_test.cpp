@@ -71,7 +71,9 @@ TEST(Engine4Other, QuarantinesADeclinedAddress) {
     world.has(row("192.0.2.15")).config.decline_probation_s = 77;
     const Decision4 decision = world.hear(declining("192.0.2.15"));
     EXPECT_FALSE(decision.reply);
-    EXPECT_EQ(decision.writes, changed({ip("192.0.2.15"), 0xabc, LeaseState::Declined, false, 77}));
+    Writes expected = changed({ip("192.0.2.15"), 0xabc, LeaseState::Declined, false, 77});
+    expected.decliner = decliner_of(client_id());
+    EXPECT_EQ(decision.writes, expected);
     EXPECT_EQ(decision.event, (Event{EventKind::Declined, ip("192.0.2.15"), "", 77}));
 }
 
