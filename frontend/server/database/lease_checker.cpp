@@ -16,6 +16,19 @@ constexpr std::size_t kCheckedRows = 1000;
 /// Pages in one step. Clients wait for a fix, but nobody waits for a warning.
 constexpr int kPagesToWarn = 4, kPagesToFix = 50;
 
+/// Where the leases of a family are looked for. For IPv6 these are the global and the local unicast
+/// addresses, so that the database need not pass over millions of leases of IPv4 in the same table.
+std::vector<LeaseFilter> places_of_leases(Family family) {
+    if (family == Family::V4) return {LeaseFilter{LeaseKind::V4, {}, {}}};
+    std::vector<LeaseFilter> filters;
+    for (const char* text : {"2000::/3", "fc00::/6"}) {
+        const Prefix space = *Prefix::from_text(text);
+        filters.push_back({LeaseKind::Na, {}, IpRange{space.first(), space.last()}});
+        filters.back().with_prefixes = true;
+    }
+    return filters;
+}
+
 bool fixes_leases(const Config& config) {
     return config.lease_checks == LeaseChecks::Fix ||
            config.lease_checks == LeaseChecks::FixOrDelete;
@@ -73,21 +86,20 @@ Result<void> LeaseChecker::step(LeaseStore& store) {
         config_ = std::move(current);
         if (is_due && config_->lease_checks != LeaseChecks::None) pass_.emplace(*config_);
     }
-    LeaseFilter filter;
-    filter.kind = kinds_of(config_->family).front();
-    filter.with_prefixes = config_->family == Family::V6;
+    if (!pass_) return {};
+    const std::vector<LeaseFilter> places = places_of_leases(config_->family);
     const int pages_max = config_->lease_checks == LeaseChecks::Warn ? kPagesToWarn : kPagesToFix;
     for (int pages = 0; pass_ && pages < pages_max; ++pages) {
-        const auto page = store.list(filter, {pass_->after, kCheckedRows});
+        const auto page = store.list(places[pass_->place], {pass_->after, kCheckedRows});
         if (!page) return tl::unexpected(page.error());
         // After a reload the page may have leases of subnets that this pass does not know.
         if (configs_.current() != config_) break;
         if (auto checked = check_page(store, page->rows); !checked) return checked;
-        if (page->last || page->rows.empty()) {
+        if (!page->last && !page->rows.empty()) {
+            pass_->after = page->rows.back().address;
+        } else if (++pass_->place == places.size()) {
             report();
             pass_.reset();
-        } else {
-            pass_->after = page->rows.back().address;
         }
     }
     return {};

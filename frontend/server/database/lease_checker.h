@@ -29,6 +29,7 @@ class LeaseChecker {
         explicit Pass(const Config& config) : finder(config) {}
 
         SubnetFinder finder;
+        std::size_t place = 0;  ///< which of the ascending ranges of addresses is being read
         std::optional<Ip> after;
         std::size_t moved = 0, left = 0;
         std::string example;  ///< the first lease that was left in a wrong subnet

@@ -327,7 +327,9 @@ const Statement kMove = {
     R"(UPDATE IGNORE (SELECT NULL AS address, 0 AS seen, 0 AS subnet_id, NULL AS owner
                       FROM DUAL WHERE FALSE {+ UNION ALL SELECT $1,$2,$3,$4}) v
        STRAIGHT_JOIN lease l ON l.address = v.address AND l.write_id = v.seen
-       SET l.subnet_id = v.subnet_id, l.owner = v.owner, l.changed_at = @now)"};
+       LEFT JOIN lease o ON o.owner = v.owner AND o.address <> v.address
+       SET l.subnet_id = v.subnet_id, l.owner = v.owner, l.changed_at = @now
+       WHERE o.address IS NULL)"};
 
 const Statement kReclaimPage = {
     "reclaim_page", false,

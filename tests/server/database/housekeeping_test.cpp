@@ -214,6 +214,9 @@ TEST(Housekeeping, LearnsOfLeasesThatAreNoUnitsOfThePoolsThatTheyOverlap) {
 // A site may have millions of leases of IPv4, and few of IPv6.
 TEST(Housekeeping, PassesOverNoRowsOfTheOtherFamily) {
     House house;
+    Config unchecked = small_config6();
+    unchecked.lease_checks = LeaseChecks::None;
+    house.config6.publish(std::make_shared<const Config>(unchecked));
     std::vector<LeaseFilter> asked;
     Housekeeping work(ReconnectingStore(
                           [&]() -> Result<std::unique_ptr<LeaseStore>> {

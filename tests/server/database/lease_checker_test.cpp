@@ -89,8 +89,9 @@ TEST(LeaseChecker, KeepsWhatMayLieOutsideItsSubnetAndWhatIsDeclined) {
     table.add(LeaseKind::Na, ip("2001:db8:9::1"), 9, LeaseState::Declined);
     table.add(LeaseKind::Na, ip("2001:db8:100:100::5"), 1, LeaseState::Registered);
     table.add(LeaseKind::Pd, ip("2001:db8:900::"), 1);
+    table.add(LeaseKind::Pd, ip("fd00:900::"), 9);
     table.check(small_config6(), LeaseChecks::Delete);
-    EXPECT_EQ(table.subnets(), (SubnetIds{9, 1, 1}));
+    EXPECT_EQ(table.subnets(), (SubnetIds{9, 1, 1, 0}));
 }
 
 TEST(LeaseChecker, DeletesNothingFromADatabaseServer) {
