@@ -1,6 +1,7 @@
 #include "control/command_table.h"
 
 #include <algorithm>
+#include <new>
 #include <vector>
 
 #include "base/text.h"
@@ -133,6 +134,11 @@ std::optional<CommandAnswer> run_command(const Command& command, const Caller& c
     } catch (const Json::exception& error) {
         answer =
             failed("this is an error of Leasehold, please report it: " + std::string(error.what()));
+    } catch (const std::bad_alloc&) {
+        if (row->role == Role::ReadOnly) throw;
+        answer = failed(
+            "this frontend had too little memory to finish the command, which may have taken "
+            "effect: check that, and raise the frontend's limit");
     }
     if (row->role > Role::ReadOnly) {
         frontend.log_command(command.name + text_for_log(command.arguments) + " by " + caller.name +

@@ -22,7 +22,7 @@ struct RequestLimits {
     std::size_t memory_per_octet, memory_per_value;  ///< measured
 };
 constexpr RequestLimits kOfCommand{kCommandSizeMax, 500'000, 6, 250};
-constexpr RequestLimits kOfConfiguration{kSourceSizeMax, 4'000'000, 8, 350};
+constexpr RequestLimits kOfConfiguration{kSourceSizeMax, 4'000'000, 14, 260};
 
 /// The limit that the request is past, if any. A request within the limits has the memory it needs.
 std::optional<std::string> past_limit(std::string_view request, const Caller& caller) {

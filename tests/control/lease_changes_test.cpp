@@ -2,6 +2,8 @@
 // that are too long.
 #include <gtest/gtest.h>
 
+#include <new>
+
 #include "control/envelope.h"
 #include "control/requests.h"
 #include "tests/control/small_frontend.h"
@@ -77,6 +79,15 @@ TEST(LeaseCommands, GiveWayToAClientThatIsQuicker) {
     EXPECT_EQ(answer["result"], 4) << answer;
     EXPECT_EQ(desk.ask("lease4-get", {{"ip-address", "10.0.0.1"}})["arguments"]["hw-address"],
               "02:00:00:00:00:01");
+}
+
+TEST(LeaseCommands, AdmitThatAChangeWithoutMemoryIsInDoubt) {
+    Desk desk;
+    desk.store.before_commit = [] { throw std::bad_alloc(); };
+    const Json answer =
+        desk.ask("lease4-add", {{"ip-address", "10.0.0.1"}, {"hw-address", "02:00:00:00:00:02"}});
+    EXPECT_EQ(answer["result"], 1);
+    EXPECT_NE(desk.frontend.logged.at(0).find("may have taken effect"), std::string::npos);
 }
 
 TEST(LeaseCommands, MeanTheLeaseInUseOfADeviceThatHasTwo) {
