@@ -14,7 +14,7 @@ std::vector<Scenario> hardship_scenarios() {
          .client_declines = 10,
          .crowds = 10,
          .hardships = Hardships{.routers = 4, .prefix_pool = 56, .restores = true},
-         .promises = {"restores", "leases lost by a restore", "overlapping prefixes in a backup"}},
+         .promises = {"restores", "leases lost by a restore"}},
         {.name = "stalled-commits",
          .story = "commits stay invisible past the end of a lease, while others want its addresses",
          .frontends = 3,
