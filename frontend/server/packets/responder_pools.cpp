@@ -97,8 +97,10 @@ void ResponderBy<Rules>::block_overlapped(const Place& place, const PoolView& vi
             // Another frontend may have given it to this client since.
             const auto own = std::ranges::find(facts.mine, address, &Lease::address);
             if (own != facts.mine.end() && facts.claimed_since_arrival(*own)) continue;
-            // A row at the address explains one failure, but not two.
-            if (facts.at(address) != nullptr && std::ranges::count(lost, address) == 1) continue;
+            // A row at the address explains one failure, but not two. A tool may have changed the
+            // user_context of the client's own.
+            const bool has_row = own != facts.mine.end() || facts.at(address) != nullptr;
+            if (has_row && std::ranges::count(lost, address) == 1) continue;
             blocked.push_back(address);
         }
         for (const Ip& address : blocked) {
