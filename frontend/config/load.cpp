@@ -34,13 +34,6 @@ void read_globals(const Section& dhcp, Config& config) {
         config.compatibility.exclude_first_last_24 =
             rules->boolean("exclude-first-last-24").value_or(false);
     }
-    if (const auto checks = dhcp.map("sanity-checks")) {
-        const std::string name = checks->text("lease-checks").value_or("");
-        for (std::size_t i = 0; i < std::size(kLeaseChecksNames); ++i) {
-            if (!equal_ignoring_case(name, kLeaseChecksNames[i])) continue;
-            config.lease_checks = static_cast<LeaseChecks>(i);
-        }
-    }
     config.watches_relays = !equal_ignoring_case(dhcp.text("relay-sends-to").value_or(""), "all");
     config.renewals_in_outage =
         equal_ignoring_case(dhcp.text("serve-during-outage").value_or(""), "renewals");
@@ -50,6 +43,24 @@ void read_globals(const Section& dhcp, Config& config) {
     config.loggers = read_loggers(dhcp);
     if (config.family == Family::V6) config.server_id = read_server_id(dhcp);
     config.registers_addresses = dhcp.boolean("allow-address-registration").value_or(true);
+}
+
+/// Needs the lease database.
+void read_lease_checks(const Section& dhcp, Config& config) {
+    const auto checks = dhcp.map("sanity-checks");
+    if (!checks) return;
+    const std::string name = checks->text("lease-checks").value_or("");
+    for (std::size_t i = 0; i < std::size(kLeaseChecksNames); ++i) {
+        if (!equal_ignoring_case(name, kLeaseChecksNames[i])) continue;
+        config.lease_checks = static_cast<LeaseChecks>(i);
+    }
+    const bool deletes = config.lease_checks == LeaseChecks::Delete ||
+                         config.lease_checks == LeaseChecks::FixOrDelete;
+    if (deletes && config.lease_database.type != DatabaseType::Memory) {
+        checks->note("lease-checks",
+                     "the frontend warns instead of deleting leases, because frontends with other "
+                     "subnets may share this database");
+    }
 }
 
 void read_threads(const Section& dhcp, Config& config) {
@@ -189,6 +200,7 @@ class PartsReader {
         read_threads(setter(part, "multi-threading"), config);
         config.lease_database =
             read_database(setter(part, "lease-database"), read_file_, environment_, host_);
+        read_lease_checks(dhcp, config);
         const Section& hosts = setter(part, "hosts-databases", "hosts-database");
         config.hosts_databases = read_hosts_databases(hosts, read_file_, environment_, host_);
         // Each family says whether it looks for reservations there.

@@ -85,6 +85,8 @@ TEST(ConfigLoad, ReadsGlobalSettings) {
     EXPECT_EQ(loaded("Dhcp4: {}").lease_checks, LeaseChecks::Warn);
     EXPECT_EQ(loaded("Dhcp4: { sanity-checks: { lease-checks: fix-del } }").lease_checks,
               LeaseChecks::FixOrDelete);
+    EXPECT_NE(notes("Dhcp4: { sanity-checks: { lease-checks: del } }").find("instead of deleting"),
+              std::string::npos);
     EXPECT_FALSE(loaded("Dhcp4: { serve-during-outage: nothing }").renewals_in_outage);
     EXPECT_EQ(config.decline_probation_s, 60U);
     EXPECT_EQ(config.hold_reclaimed_s, 0U);

@@ -39,11 +39,9 @@ bool asks_to_delete(const Config& config) {
            config.lease_checks == LeaseChecks::FixOrDelete;
 }
 
-/// Frontends that share a database server may each know other subnets, above all during a change.
-/// Kea, too, deletes only from its own file.
+/// Frontends that share a database, even an SQLite file, may each know other subnets.
 bool has_own_database(const Config& config) {
-    const DatabaseType type = config.lease_database.type;
-    return type == DatabaseType::Sqlite || type == DatabaseType::Memory;
+    return config.lease_database.type == DatabaseType::Memory;
 }
 
 /// Would a pass under one configuration find the same as under the other?

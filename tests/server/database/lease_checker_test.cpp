@@ -32,8 +32,9 @@ struct CheckedTable {
     static Bytes key_in(std::uint32_t subnet_id, LeaseKind kind, const Ip& address) {
         return owner_key(kind, subnet_id, 0, {ClientId::Kind::Duid, to_bytes(address.bytes())});
     }
-    void check(Config values, LeaseChecks checks) {
+    void check(Config values, LeaseChecks checks, DatabaseType type = DatabaseType::Memory) {
         values.lease_checks = checks;
+        values.lease_database.type = type;
         config.publish(std::make_shared<const Config>(std::move(values)));
         ASSERT_TRUE(checker.step(lab.store));
     }
@@ -94,15 +95,15 @@ TEST(LeaseChecker, KeepsWhatMayLieOutsideItsSubnetAndWhatIsDeclined) {
     EXPECT_EQ(table.subnets(), (SubnetIds{9, 1, 1, 0}));
 }
 
-TEST(LeaseChecker, DeletesNothingFromADatabaseServer) {
-    CheckedTable table;
-    table.add(LeaseKind::V4, ip("203.0.113.1"), 9);
-    Config config = small_config();
-    config.lease_database.type = DatabaseType::Postgres;
-    table.check(config, LeaseChecks::FixOrDelete);
-    EXPECT_EQ(table.subnets(), SubnetIds{9});
-    EXPECT_TRUE(table.logged("203.0.113.1 has subnet id 9, but belongs to no subnet"));
-    EXPECT_TRUE(table.logged("deletes nothing"));
+TEST(LeaseChecker, DeletesNothingFromADatabaseThatOthersMayShare) {
+    for (const DatabaseType type : {DatabaseType::Postgres, DatabaseType::Sqlite}) {
+        CheckedTable table;
+        table.add(LeaseKind::V4, ip("203.0.113.1"), 9);
+        table.check(small_config(), LeaseChecks::FixOrDelete, type);
+        EXPECT_EQ(table.subnets(), SubnetIds{9});
+        EXPECT_TRUE(table.logged("203.0.113.1 has subnet id 9, but belongs to no subnet"));
+        EXPECT_TRUE(table.logged("deletes nothing"));
+    }
 }
 
 TEST(LeaseChecker, GoesOnAfterAnErrorAndReadsAgainOnlyForOtherSubnets) {
