@@ -74,8 +74,9 @@ void RestorePlanner::add(Lease row) {
     const Ip address = row.address, last = space_of(row).last();
     if (last < pool_.range.first || pool_.range.last < address) return;
     if (!group_.empty() && group_last_ < address) settle_group();
-    if (row.kind != pool_.kind) {
-        // An address may lie in a prefix: in the part that RFC 6603 excludes, or its router's own.
+    // An address may lie in a prefix: in the part that RFC 6603 excludes, or its router's own. A
+    // registration gives way to any claim, so a hold replaces it.
+    if (row.kind != pool_.kind || (next_ && row.state == LeaseState::Registered)) {
         if (next_) others_.emplace(address, std::move(row));
         return;
     }
@@ -140,16 +141,28 @@ void RestorePlanner::hold_until(const std::optional<Ip>& end) {
     while (next_ && fits(*next_)) {
         Prefix space{*next_, std::max(hold_length_min_, aligned_length(*next_))};
         while (!fits(space.last())) ++space.length;
-        hold(space);
+        if (const Lease* other = blocker_at(space.address)) {
+            // That row keeps every other lease from beginning here, but guards no further prefix.
+            space.length = std::max(space.length, pool_.length);
+            extend(*other);
+        } else {
+            hold(space);
+        }
         pass(space);
     }
+}
+
+/// The live row among others_ that a hold at this address must not replace, or nullptr.
+const Lease* RestorePlanner::blocker_at(const Ip& address) const {
+    const auto found = others_.find(address);
+    if (found == others_.end()) return nullptr;
+    const Lease& row = found->second;
+    return row.state != LeaseState::Registered && now_ < row.expires_at ? &row : nullptr;
 }
 
 void RestorePlanner::hold(const Prefix& space) {
     Lease lease;
     if (const auto other = others_.find(space.address); other != others_.end()) {
-        // Its row keeps every other lease from beginning here.
-        if (now_ < other->second.expires_at) return extend(other->second);
         lease.write_id = other->second.write_id;
     }
     lease.kind = pool_.kind;

@@ -69,6 +69,7 @@ class RestorePlanner {
     void settle_group();
     void extend(Lease row);
     void hold_until(const std::optional<Ip>& end);
+    const Lease* blocker_at(const Ip& address) const;
     void hold(const Prefix& space);
     void pass(const Prefix& space);
 
@@ -82,7 +83,7 @@ class RestorePlanner {
     /// Rows that all lie within one of them, which ends at group_last_.
     std::vector<Lease> group_;
     Ip group_last_;
-    /// Dropped rows, and those of another kind: a hold may begin at the same address.
+    /// Dropped rows, registrations and rows of another kind: a hold may begin at the same address.
     std::map<Ip, Lease> others_;
 };
 

@@ -130,6 +130,28 @@ TEST(RestorePlan, NeedsFewRowsForALargePoolOfPrefixes) {
         (Texts{"hold 2001:db8::/34", "extend 2001:db8:4000::/34", "hold 2001:db8:8000::/33"}));
 }
 
+TEST(RestorePlan, HoldsTheRestOfALargePoolBehindAnAddressAtItsStart) {
+    const Texts plan = plan_for(pool_of("2001:db8::/32", 56), {row_of("2001:db8::/128", 9)});
+    ASSERT_EQ(plan.size(), 25U);
+    EXPECT_EQ(plan[0], "extend 2001:db8::/128");
+    EXPECT_EQ(plan[1], "hold 2001:db8:0:100::/56");
+    EXPECT_EQ(plan.back(), "hold 2001:db8:8000::/33");
+}
+
+TEST(RestorePlan, ReplacesARegistrationWithAHold) {
+    for (const std::int64_t left : {-9, 9, 9000}) {
+        Lease row = row_of("2001:db8::/128", left);
+        row.state = LeaseState::Registered;
+        for (const RestoredPool& pool :
+             {pool_of("2001:db8::/128", 128), pool_of("2001:db8::/56", 56)}) {
+            const auto steps = steps_for(pool, {row});
+            ASSERT_EQ(steps.size(), 1U);
+            EXPECT_EQ(steps[0].kind, RestoreStep::Kind::Hold);
+            EXPECT_EQ(steps[0].lease.write_id, row.write_id);
+        }
+    }
+}
+
 TEST(RestorePlan, OnlyExtendsTheRowsOfAHugePool) {
     EXPECT_EQ(plan_for(pool_of("2001:db8::/32", 57), {row_of("2001:db8:4000::/57", 9)}),
               Texts{"extend 2001:db8:4000::/57"});
