@@ -255,8 +255,6 @@ SessionResult<bool> SqlCommit::claim_at_once(std::span<const Pending> part) {
     const auto rows = claims_of(part, kind);
     std::vector<Argument> arguments =
         claim_arguments(filled_up(rows), margin_of(options_), kind == WriteKind::Offer);
-    // Each length of this list would be prepared anew: a changing user_context takes the long way.
-    arguments.back().values.clear();
     const auto done = session_.run(statements::kClaimAll, arguments);
     if (!done && done.error().kind == Kind::Refused) return false;
     if (!done) return tl::unexpected(done.error());
@@ -287,6 +285,17 @@ SessionResult<bool> SqlCommit::claim_at_once(std::span<const Pending> part) {
         }
     }
     return true;
+}
+
+SessionResult<bool> SqlCommit::claim_unchanged_at_once(std::vector<Pending>& part) {
+    const auto changed = std::stable_partition(part.begin(), part.end(), [](const Pending& each) {
+        return std::ranges::all_of(each.writes->claims,
+                                   [](const Claim& claim) { return claim.lease.write_id == 0; });
+    });
+    if (changed == part.begin()) return true;
+    const auto done = claim_at_once({part.begin(), changed});
+    if (done.value_or(false)) part.erase(part.begin(), changed);
+    return done;
 }
 
 /// PostgreSQL: claims leases of IPv6 in one round trip, and takes the exchanges that it has written
@@ -348,10 +357,10 @@ SessionResult<void> SqlCommit::transact(std::vector<Pending>& part) {
     const bool with_look = may_overlap(part);
     const Dialect has_shortcut = with_look ? Dialect::Postgres : Dialect::MySql;
     if (at_once_ && session_.dialect() == has_shortcut && are_claims_of_one_kind(part)) {
-        const auto done = with_look ? claim6_at_once(part) : claim_at_once(part);
+        const auto done = with_look ? claim6_at_once(part) : claim_unchanged_at_once(part);
         at_once_ = done.value_or(false);
         if (!done) return tl::unexpected(done.error());
-        if (*done) return {};
+        if (part.empty()) return {};
     }
     if (!with_look && !options_.recorded_as && is_one_statement(part)) {
         return try_all(part, false).map([](bool) {});

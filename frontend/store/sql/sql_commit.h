@@ -44,6 +44,10 @@ class SqlCommit {
     SessionResult<void> transact(std::vector<Pending>& part);
     SessionResult<void> write_checked(std::vector<Pending> rest, bool with_look);
     SessionResult<bool> claim_at_once(std::span<const Pending> part);
+    /// claim_at_once() for the exchanges that change no user_context; takes them out of `part` if
+    /// they are written. The others would add a list to the statement, which would be prepared anew
+    /// for each length of that list.
+    SessionResult<bool> claim_unchanged_at_once(std::vector<Pending>& part);
     SessionResult<bool> claim6_at_once(std::vector<Pending>& part);
     SessionResult<bool> try_all(std::vector<Pending>& part, bool in_transaction);
     SessionResult<bool> keep_apart(std::vector<Pending>& part, OverlapGuard& guard);
