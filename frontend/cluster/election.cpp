@@ -235,8 +235,10 @@ std::uint64_t hash_with(ByteView bytes, std::uint64_t number) {
 
 }  // namespace
 
-/// Relays may change their own fields for each server, so only those of the client are hashed. The
-/// time that it has waited tells a retransmission from a copy.
+/// Two relays on one link forward the same message, maybe with the same giaddr or link-address, and
+/// the copy of one says nothing about the other. So the hash covers the way that the message took.
+/// It leaves out options that a relay may vary by server. The time that the client has waited tells
+/// a retransmission from a copy.
 std::optional<RelayedMessage> relayed_message(const Request& request) {
     const Config& config = *request.config;
     const bool watches =
@@ -246,7 +248,7 @@ std::optional<RelayedMessage> relayed_message(const Request& request) {
     std::uint64_t relay = 0, transaction = 0;
     if (const Packet4* v4 = packet.v4()) {
         if (v4->giaddr.is_unspecified()) return std::nullopt;
-        relay = v4->giaddr.number();
+        relay = hash_with(request.arrival.source.bytes(), v4->giaddr.number());
         const auto type = static_cast<const Request4&>(request).type;
         transaction = std::uint64_t{v4->xid} << 8 | static_cast<std::uint8_t>(type);
     } else {
@@ -254,14 +256,19 @@ std::optional<RelayedMessage> relayed_message(const Request& request) {
         const Ip& to = request.arrival.destination;
         if (v6.relays.empty() || to == kAllRelaysAndServers6 || to == kAllServers6) return {};
         // A router may have other servers for each of its links.
-        relay = hash_with(request.arrival.source.bytes(),
-                          hash64(v6.relays.front().link.bytes(), HashSeed::Known));
+        for (const Relay6& hop : v6.relays) {
+            relay = hash_with(hop.link.bytes(), relay);
+            // The peer is the relay before this one, or else the client.
+            if (&hop != &v6.relays.back()) relay = hash_with(hop.peer.bytes(), relay);
+        }
+        relay = hash_with(request.arrival.source.bytes(), relay);
         transaction = std::uint64_t{v6.transaction} << 8 | static_cast<std::uint8_t>(v6.type);
     }
     const Heard heard = request.heard();
     if (!heard.by_all) return std::nullopt;
     const auto waited_ms = static_cast<std::uint64_t>(heard.waited.us / 1000);
-    return RelayedMessage{relay, hash_with(request.client.value, waited_ms << 40 | transaction)};
+    return RelayedMessage{relay,
+                          hash_with(request.client.value, relay ^ (waited_ms << 40 | transaction))};
 }
 
 std::optional<std::string> answered_by_other(const Request& request, const ClusterView& cluster) {

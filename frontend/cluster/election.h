@@ -141,8 +141,8 @@ struct ClusterView {
 
 /// A client's message that a relay may have sent to all frontends, or to this one alone.
 struct RelayedMessage {
-    std::uint64_t relay = 0;    ///< a hash, used only within this frontend
-    std::uint64_t message = 0;  ///< a hash that is the same at every frontend that got a copy
+    std::uint64_t relay = 0;    ///< a hash of the way that it took
+    std::uint64_t message = 0;  ///< a hash, equal at all frontends that this relay sent it to
 };
 /// Nothing: it was not relayed, or its destination or the configuration settles who got it.
 std::optional<RelayedMessage> relayed_message(const Request& request);

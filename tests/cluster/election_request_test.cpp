@@ -70,12 +70,26 @@ std::size_t answered_by_c(World& world, const ElectionRules& rules, const Relays
     return count;
 }
 
+TEST(Election, TakesNoMessageOfAnotherRelayForACopy) {
+    World world;
+    world.config.subnets[1].watches_relays = true;
+    const auto hash = [&](std::string_view source, std::string_view giaddr) {
+        world.heard(by_unicast(source));
+        return relayed_message(world.read(relayed(discover(), giaddr))).value().message;
+    };
+    const std::uint64_t first = hash("198.51.100.1", "198.51.100.1");
+    EXPECT_EQ(hash("198.51.100.1", "198.51.100.1"), first);
+    EXPECT_NE(hash("198.51.100.2", "198.51.100.2"), first);
+    EXPECT_NE(hash("198.51.100.2", "198.51.100.1"), first) << "both write their shared address";
+}
+
 TEST(Election, LeavesClientsOnlyToMembersThatHearTheirRelay) {
     World world;
     const std::size_t third = answered_by_c(world, {}, {});
     EXPECT_LT(third, 50U) << "relay-sends-to: all";
     world.config.subnets[1].watches_relays = true;
-    const std::uint64_t relay = ip("198.51.100.1").number();
+    const std::uint64_t relay =
+        relayed_message(world.read(relayed(discover(), "198.51.100.1"))).value().relay;
     EXPECT_EQ(answered_by_c(world, {}, {{"a", {relay + 1}}}), 100U);
     EXPECT_EQ(answered_by_c(world, {}, {{"a", {relay}}, {"b", {relay}}}), third);
     const std::size_t half = answered_by_c(world, {}, {{"a", {relay}}});

@@ -165,6 +165,21 @@ def test_frontends_find_out_which_of_them_a_relay_sends_to() -> None:
 
 
 @case()
+def test_the_message_of_a_second_relay_is_not_taken_for_a_copy() -> None:
+    with Lab6() as lab:
+        frontends, _ = start_three(lab)
+        for family in (4, 6):
+            # They send equal octets from different addresses, and a balancer parts their messages.
+            relay, twin = RelaySocket(lab, family), RelaySocket(lab, family, server_link=True)
+            twin.address = relay.address
+            for client in range(1, 25):
+                relay.send(client, frontends[:1])
+                twin.send(client, frontends[1:2])
+                time.sleep(0.02)  # gossip has its turn meanwhile
+            relay.wait_for([relay.send(client, frontends[:1]) for client in range(25, 49)])
+
+
+@case()
 def test_no_client_waits_while_a_subnet_is_rolled_out() -> None:
     with Lab6() as lab:
         frontends, configure = start_three(lab, relay_sends_to="all")
