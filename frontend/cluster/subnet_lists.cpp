@@ -122,6 +122,9 @@ void SubnetLists::follow(List& list, std::uint64_t configuration, MonotonicTime 
     if (configuration == configuration_) {
         list.keys = own_keys_;
         list.is_current = true;
+        list.wait = kFirstListWait;
+    } else if (!list.answers) {
+        list.is_current = false;  // our own hash has changed: find out whether it answers
     }
     changed_ = changed_ || list.keys != before;
 }
@@ -161,14 +164,23 @@ std::shared_ptr<const SubnetsByMember> SubnetLists::lacking(Family family) const
     return found == lacking_.end() ? nullptr : found->second;
 }
 
-bool SubnetLists::differs(const Member& member, const Member& self) const {
+const SubnetLists::List* SubnetLists::with_other_hash(const Member& member,
+                                                      const Member& self) const {
     const auto found = lists_.find(member.name);
-    if (found == lists_.end() || member.state != MemberState::Alive) return false;
-    const List& list = found->second;
+    if (found == lists_.end() || member.state != MemberState::Alive) return nullptr;
     // kea-dhcp4 and kea-dhcp6 each have a file of their own.
-    if (member.report.dhcp6_alone != self.report.dhcp6_alone) return false;
-    if (!list.is_current || list.configuration == configuration_) return false;
-    return member.report.version == self.report.version || *list.keys != *own_keys_;
+    if (member.report.dhcp6_alone != self.report.dhcp6_alone) return nullptr;
+    return found->second.configuration == configuration_ ? nullptr : &found->second;
+}
+
+bool SubnetLists::differs(const Member& member, const Member& self) const {
+    const List* list = with_other_hash(member, self);
+    return list != nullptr && list->answers && list->is_current;
+}
+
+bool SubnetLists::cannot_compare(const Member& member, const Member& self) const {
+    const List* list = with_other_hash(member, self);
+    return list != nullptr && !list->answers && list->wait == kLastListWait;
 }
 
 }  // namespace leasehold

@@ -45,9 +45,11 @@ class SubnetLists {
 
     /// nullptr: no member lacks a subnet. A change makes a new object.
     std::shared_ptr<const SubnetsByMember> lacking(Family family) const;
-    /// Is the member known to be configured differently? Releases hash equal files differently, so
-    /// between releases only the subnets count.
+    /// Is the member known to be configured differently? Only the hash of a member that tells its
+    /// subnets counts: earlier releases, which do not, hash equal files differently.
     bool differs(const Member& member, const Member& self) const;
+    /// Has the member another hash, and left every question about its subnets unanswered?
+    bool cannot_compare(const Member& member, const Member& self) const;
 
   private:
     using Keys = std::vector<std::uint64_t>;  ///< ascending
@@ -66,6 +68,8 @@ class SubnetLists {
     static GossipMessage question(List& list, const std::string& self, MonotonicTime now);
     void follow(List& list, std::uint64_t configuration, MonotonicTime now);
     void compare();
+    /// The member's list if it lives, serves the same families and has another hash; else nullptr.
+    const List* with_other_hash(const Member& member, const Member& self) const;
 
     std::uint64_t configuration_ = 0;
     std::vector<SubnetKey> own_;  ///< ascending by id in each family

@@ -71,15 +71,21 @@ TEST_F(SubnetListsTest, AsksAgainForAPageThatWasLost) {
     EXPECT_EQ(lists_[0].lacking(Family::V4), nullptr);
 }
 
-TEST_F(SubnetListsTest, TakesTheHashOfAnotherReleaseForNoDifference) {
+TEST_F(SubnetListsTest, TakesTheHashOfAnEarlierReleaseForNoDifference) {
+    const auto cannot_compare = [&] { return lists_[0].cannot_compare(members_[1], members_[0]); };
     configure(0, 1, 3);
-    configure(1, 2, 3);
+    configure(1, 1, 3);
+    gossip(0);
+    configure(0, 2, 3);
     gossip(0);
     EXPECT_FALSE(differs()) << "an earlier release tells no list";
-    gossip();
-    EXPECT_TRUE(differs());
-    members_[1].report.version = "9.0";
+    EXPECT_FALSE(cannot_compare()) << "its answer may be on its way";
+    for (int i = 0; i < 40; ++i) gossip(0);
     EXPECT_FALSE(differs());
+    EXPECT_TRUE(cannot_compare());
+    for (int i = 0; i < 41; ++i) gossip();
+    EXPECT_TRUE(differs());
+    EXPECT_FALSE(cannot_compare());
     EXPECT_TRUE(lacking(0).empty());
 }
 

@@ -66,4 +66,12 @@ void GossipLog::compare(const Member& member, bool configured_differently) {
                   "do; mend its time service");
 }
 
+void GossipLog::tell_not_compared(const Member& member) {
+    if (!not_compared_.insert(member.name).second) return;
+    log_.info(LogTopic::Cluster, "LEASEHOLD_CLUSTER_CONFIG_UNKNOWN",
+              "the configuration of \"" + member.name + "\" at " + member.endpoint.text() +
+                  " cannot be compared with this frontend's, because it seems to run an earlier "
+                  "release: keep the files equal until it is upgraded");
+}
+
 }  // namespace leasehold

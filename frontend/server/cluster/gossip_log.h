@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <map>
+#include <set>
 #include <string>
 
 #include "cluster/member.h"
@@ -19,10 +20,13 @@ class GossipLog {
     void tell(const MemberEvent& event, const Member& self);
     /// Warns of another configuration, once for each, and of a wrong clock.
     void compare(const Member& member, bool configured_differently);
+    /// Says once for each member that its configuration cannot be compared with ours.
+    void tell_not_compared(const Member& member);
 
   private:
     const Log& log_;
     std::map<std::string, std::uint64_t> told_;  ///< configurations that were said to differ
+    std::set<std::string> not_compared_;
     RareLine skews_;
 };
 

@@ -413,7 +413,10 @@ void GossipLoop::Loop::compare_notes(MonotonicTime now) {
         for (const auto& [member, message] : all) send({{message, membership_->way_to(member)}});
     }
     views_->cover(relays_.heard(), subnets_);
-    for (const Member& member : members) log_.compare(member, subnets_.differs(member, self));
+    for (const Member& member : members) {
+        log_.compare(member, subnets_.differs(member, self));
+        if (subnets_.cannot_compare(member, self)) log_.tell_not_compared(member);
+    }
 }
 
 void GossipLoop::Loop::publish() {
