@@ -11,10 +11,10 @@ namespace {
 /// A switch, and a list or map without entries, tell no secret.
 bool can_be_secret(const Json& value) { return !value.is_boolean() && !value.empty(); }
 
-void hide_passwords_of_urls(std::string& text) {
+void hide_within_text(std::string& text) {
     std::string hidden;
     std::size_t done = 0;
-    for (const std::string_view password : passwords_of_urls(text)) {
+    for (const std::string_view password : secrets_in_value(text)) {
         const auto at = static_cast<std::size_t>(password.data() - text.data());
         hidden.append(text, done, at - done).append(kHiddenSecret);
         done = at + password.size();
@@ -37,7 +37,7 @@ Within behind(const std::string& key, Within outer) {
 
 void hide(Json& json, Within where) {
     if (json.is_string() && where != Within::Answer) {
-        hide_passwords_of_urls(json.get_ref<std::string&>());
+        hide_within_text(json.get_ref<std::string&>());
     } else if (json.is_array()) {
         for (Json& item : json) hide(item, where);
     } else if (json.is_object()) {
@@ -66,8 +66,9 @@ Json without_likely_secrets(Json json) {
 
 bool has_hidden_secrets(const Json& json) {
     if (json.is_string()) {
-        const auto passwords = passwords_of_urls(json.get_ref<const std::string&>());
-        return std::ranges::count(passwords, kHiddenSecret) > 0;
+        const auto passwords = secrets_in_value(json.get_ref<const std::string&>());
+        return std::ranges::any_of(passwords,
+                                   [](auto one) { return one.starts_with(kHiddenSecret); });
     }
     return json.is_structured() && std::ranges::any_of(json.items(), [&](const auto& item) {
                return has_hidden_secrets(item.value()) ||

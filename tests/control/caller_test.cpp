@@ -15,6 +15,16 @@ Json configuration_with(const std::string& secret) {
                        {"key", {{secret, 1}}},
                        {"db_password", secret},
                        {"Password", secret},
+                       {"dbpass", secret},
+                       {"dbpwd", secret},
+                       {"apitoken", secret},
+                       {"db_pass_prod", secret},
+                       {"api_key_prod", secret},
+                       {"token_v2", secret},
+                       {"dsn", "host=db password = 'a " + secret + "' port=1"},
+                       {"uri", "postgresql://u:" + secret + "@h/db?password=" + secret},
+                       {"odd", "https://u:" + secret + "_pw=" + secret + "@h/"},
+                       {"quoted", R"({"token": ")" + secret + R"("})"},
                        {"ipam", {"https://dhcp:" + secret + "@ipam.example/"}},
                        {"street", "High Street"}};
     const Json subnet{{"id", 1}, {"subnet", "192.0.2.0/24"}, {"user-context", context}};

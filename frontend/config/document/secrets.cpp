@@ -9,13 +9,19 @@
 namespace leasehold {
 namespace {
 
-/// A key that ends in one of these words, or in its plural, holds a secret.
-constexpr std::string_view kSecretWords[] = {"key",    "pass",    "passwd",     "pwd",
-                                             "pw",     "psk",     "token",      "credential",
-                                             "apikey", "authkey", "privatekey", "tsigkey"};
-/// A key that has one of these anywhere holds a secret too, unless it ends in a word of
-/// kPlaceWords.
+/// A key holds a secret if one of its words is one of these or its plural,
+constexpr std::string_view kSecretWords[] = {"key", "cred"};
+/// or ends in one of these, as dbpass does, and is no ordinary word,
+constexpr std::string_view kSecretEndings[] = {
+    "pass",    "passwd",    "pwd",        "pw",      "psk",       "token",  "credential", "apikey",
+    "authkey", "accesskey", "privatekey", "privkey", "sharedkey", "sshkey", "tsigkey"};
+constexpr std::string_view kOrdinaryWords[] = {"bypass", "compass", "overpass", "underpass"};
+/// unless its last word describes the secret, as in key_id.
+constexpr std::string_view kPropertyWords[] = {"id",    "type",   "cache",
+                                               "count", "length", "lifetime"};
+/// A key that has one of these anywhere holds a secret too.
 constexpr std::string_view kSecretParts[] = {"password", "passphrase", "secret"};
+/// A key that ends in one of these never does.
 constexpr std::string_view kPlaceWords[] = {"file", "path", "name"};
 constexpr std::string_view kHidden = "(hidden)";
 /// Shorter ones protect nothing, and would blot out half of every message.
@@ -34,8 +40,9 @@ bool is_of_key(char c) { return is_word(c) || c == '-' || c == '_'; }
 bool is_lower(char c) { return c >= 'a' && c <= 'z'; }
 bool is_upper(char c) { return c >= 'A' && c <= 'Z'; }
 
-/// In lower case: "password" of db_password, dbPassword, DB-PASSWORD and password2.
-std::string last_word(std::string_view key) {
+/// Cuts the last word off `key` and returns it in lower case: "password" of db_password,
+/// dbPassword, DB-PASSWORD and password2. Empty if no word is left.
+std::string take_last_word(std::string_view& key) {
     std::size_t end = key.size();
     while (end > 0 && !is_lower(key[end - 1]) && !is_upper(key[end - 1])) --end;
     std::size_t start = end;
@@ -45,7 +52,29 @@ std::string last_word(std::string_view key) {
         --start;
         if (!capitals) break;
     }
-    return lower_case(key.substr(start, end - start));
+    std::string word = lower_case(key.substr(start, end - start));
+    key = key.substr(0, start);
+    return word;
+}
+
+bool is_secret_word(std::string_view word) {
+    if (word.ends_with('s') && !word.ends_with("ss")) word.remove_suffix(1);
+    if (std::ranges::count(kOrdinaryWords, word) > 0) return false;
+    return std::ranges::count(kSecretWords, word) > 0 ||
+           std::ranges::any_of(kSecretEndings, [&](auto end) { return word.ends_with(end); });
+}
+
+/// Where the value of the first `password=…` or `"token": …` in a text begins; npos: nowhere.
+std::size_t first_assigned_secret(std::string_view text) {
+    for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+        for (end = at; end < text.size() && is_of_key(text[end]);) ++end;
+        if (end == at) continue;
+        const std::size_t sign = text.find_first_not_of(" \t\"'", end);
+        if (sign == std::string_view::npos || (text[sign] != '=' && text[sign] != ':')) continue;
+        if (names_secret(text.substr(at, end - at)))
+            return text.find_first_not_of(kSpace, sign + 1);
+    }
+    return std::string_view::npos;
 }
 
 /// Do so many slips turn one word into the other? A slip is a letter that is missing, added or
@@ -130,22 +159,6 @@ void add_value(std::string_view text, std::size_t at, const Lines& lines,
     }
 }
 
-}  // namespace
-
-bool names_secret(std::string_view key) {
-    const std::string last = last_word(key);
-    std::string_view word = last;
-    if (std::ranges::any_of(kPlaceWords, [&](auto place) { return word.ends_with(place); })) {
-        return false;
-    }
-    if (is_within(word, "password", 2) || is_within(word, "secret", 1)) return true;
-    if (word.ends_with('s') && !word.ends_with("ss")) word.remove_suffix(1);
-    if (std::ranges::count(kSecretWords, word) > 0) return true;
-    const std::string lower = lower_case(key);
-    return std::ranges::any_of(kSecretParts,
-                               [&](auto part) { return lower.find(part) != std::string::npos; });
-}
-
 /// scheme "://" user ":" password "@" …
 std::vector<std::string_view> passwords_of_urls(std::string_view text) {
     std::vector<std::string_view> passwords;
@@ -160,6 +173,41 @@ std::vector<std::string_view> passwords_of_urls(std::string_view text) {
         passwords.push_back(user.substr(colon + 1, end - colon - 1));
     }
     return passwords;
+}
+
+}  // namespace
+
+bool names_secret(std::string_view key) {
+    std::string_view rest = key;
+    std::string word = take_last_word(rest);
+    if (std::ranges::any_of(kPlaceWords, [&](auto place) { return word.ends_with(place); })) {
+        return false;
+    }
+    if (is_within(word, "password", 2) || is_within(word, "secret", 1)) return true;
+    if (std::ranges::count(kPropertyWords, word) > 0) word.clear();
+    for (; !word.empty(); word = take_last_word(rest)) {
+        if (is_secret_word(word)) return true;
+    }
+    const std::string lower = lower_case(key);
+    return std::ranges::any_of(kSecretParts,
+                               [&](auto part) { return lower.find(part) != std::string::npos; });
+}
+
+/// Connection strings differ in how they quote and separate values, so all that follows the name of
+/// a secret counts as a part of it.
+std::vector<std::string_view> secrets_in_value(std::string_view text) {
+    std::size_t rest = first_assigned_secret(text);
+    std::vector<std::string_view> secrets;
+    for (const std::string_view password : passwords_of_urls(text)) {
+        const auto at = static_cast<std::size_t>(password.data() - text.data());
+        if (at + password.size() < rest) {
+            secrets.push_back(password);
+        } else {
+            rest = std::min(rest, at);
+        }
+    }
+    if (rest != std::string_view::npos) secrets.push_back(text.substr(rest));
+    return secrets;
 }
 
 std::vector<std::string_view> find_secrets(std::string_view text) {

@@ -15,8 +15,9 @@ constexpr std::string_view kHiddenSecret = "*****";
 /// and pasword do; password-file names a file.
 bool names_secret(std::string_view key);
 
-/// The passwords of the URLs in `text`: parts of it, in their order.
-std::vector<std::string_view> passwords_of_urls(std::string_view text);
+/// The secrets within one value: passwords of URLs, and the rest of a connection string from
+/// `password=` on. They are parts of `text`, in their order.
+std::vector<std::string_view> secrets_in_value(std::string_view text);
 
 /// What stands behind the keywords of secrets (password, secret, key …), the longest first: parts
 /// of `text`.

@@ -65,8 +65,9 @@ TEST(ConfigSecrets, AreKnownByTheirKeysInEverySpelling) {
           "secert", "previous-key", "apiKey", "API_TOKEN", "keys"}) {
         EXPECT_TRUE(names_secret(key)) << key;
     }
-    for (const char* key : {"", "password-file", "passwordFile", "key-name", "monkey", "street",
-                            "bypass", "passive", "hw-address", "keyboard"}) {
+    for (const char* key :
+         {"", "password-file", "passwordFile", "key-name", "monkey", "street", "bypass", "passive",
+          "hw-address", "keyboard", "key_id", "credentials-cache", "tkey-lifetime"}) {
         EXPECT_FALSE(names_secret(key)) << key;
     }
 }
