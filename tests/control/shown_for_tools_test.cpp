@@ -79,6 +79,9 @@ TEST(ShownForTools, HasOneSecondaryAndThisServerAmongThePeers) {
                                         {name: one, role: primary, url: 'http://192.0.2.4/'}]}]}}])",
                       {});
     EXPECT_EQ(extra.roles(), "two=secondary three=backup one=primary a*=backup");
+    // An earlier release, which would take "three" for a backup, refuses this url.
+    EXPECT_NE(extra.ask("config-get").dump().find(R"("gossip+http://192.0.2.3/")"),
+              std::string::npos);
     extra.expect_that_it_comes_back_unchanged();
 }
 

@@ -51,6 +51,10 @@ void restore_role(ConfigNode& peer) {
     if (mark == nullptr) return;
     ConfigNode* const role = child_of(&peer, "role");
     if (role != nullptr && role->text == "backup") role->text = mark->text;
+    ConfigNode* const url = child_of(&peer, "url");
+    if (url != nullptr && url->text.starts_with(kToolViewScheme)) {
+        url->text.erase(0, kToolViewScheme.size());
+    }
     erase_key(*context, kToolViewKey);
     if (context->empty()) erase_key(peer, "user-context");
 }

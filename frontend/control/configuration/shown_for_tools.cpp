@@ -67,6 +67,7 @@ void show_as_pair(Json& relationship, const HaRelationship& loaded, const std::s
         }
         peer["user-context"][std::string(kToolViewKey)] = peer["role"];
         peer["role"] = name_of(HaRole::Backup);
+        peer["url"] = std::string(kToolViewScheme) + known->url;
     }
     if (loaded.peer(own) != nullptr) return;
     Json self = status == nullptr
