@@ -60,7 +60,7 @@ Result<void> Listener::tick(MonotonicTime now) {
     });
     if (!wanted) {
         log_.warn(LogTopic::Server, "DHCPSRV_OPEN_SOCKET_FAIL", wanted.error().message);
-        return settle(wanted.error().message, now);
+        return settle(wanted.error().message, {}, now);
     }
     const auto listens = open(*wanted, now);
     find_deaf(by_name(interfaces_));
@@ -92,7 +92,13 @@ void Listener::look(const std::vector<Interface>& all) {
 }
 
 bool Listener::is_chosen(const std::string& interface) const {
-    return is_named(interface) || is_named("*");
+    return is_named(interface) || star_covers(interface);
+}
+
+bool Listener::star_covers(const std::string& interface) const {
+    if (!is_named("*")) return false;
+    const auto loopback = std::ranges::find(interfaces_, true, &Interface::loopback);
+    return loopback == interfaces_.end() || loopback->name != interface;
 }
 
 /// Unless it is not wanted, or is served already.
@@ -104,7 +110,7 @@ void Listener::keep_open(const std::string& name, std::span<const Interface> all
                          const InterfacesByName& named) {
     std::vector<InterfaceChoice> choices;
     if (const auto found = choices_.find(name); found != choices_.end()) choices = found->second;
-    if (is_named("*")) choices.push_back({name, std::nullopt});
+    if (star_covers(name)) choices.push_back({name, std::nullopt});
     const auto wanted = choose_interfaces(all, named, choices);
     if (!wanted) {
         errors_.push_back(wanted.error().message);
@@ -152,33 +158,39 @@ Result<void> Listener::open(std::span<const Interface> wanted, MonotonicTime now
     const OpenReport report = sockets_.open(wanted, config_);
     tell(report, log_);
     errors_ = report.failed;
-    if (!report.failed.empty()) return settle(report.failed.front(), now);
+    if (!report.failed.empty()) return settle(report.failed.front(), wanted, now);
     if (config_.choices.empty()) {
         log_.warn(LogTopic::Server, "DHCPSRV_NO_SOCKETS_OPEN",
                   "interfaces-config.interfaces is empty: this frontend serves nobody");
-        return settle("", now);
+        return settle("", wanted, now);
     }
-    if (!sockets_.addresses().empty()) return settle("", now);
+    if (!sockets_.addresses().empty()) return settle("", wanted, now);
     return settle("\"*\" matches no interface that is up and has an " +
                       std::string(name_of(sockets_.family())) + " address",
-                  now);
+                  wanted, now);
 }
 
 std::string Listener::no_address() const {
     return "no " + std::string(name_of(sockets_.family())) + " address";
 }
 
-Result<void> Listener::settle(const std::string& problem, MonotonicTime now) {
+Result<void> Listener::settle(const std::string& problem, std::span<const Interface> wanted,
+                              MonotonicTime now) {
     due_.reset();
     if (problem.empty()) return {};
     if (retries_left_ > 0) {
         due_ = now + milliseconds(config_.socket_retry_wait_ms);
         return {};
     }
-    // It is followed, and opened as soon as its address may be used.
-    if (std::ranges::any_of(interfaces_, &Interface::settles)) return {};
-    if (sockets_.addresses().empty()) return fail("no interface can be served: " + problem);
-    if (!config_.require_all_sockets) return {};
+    // An interface with a tentative address is followed, and opened as soon as that may be used.
+    const bool waits = std::ranges::any_of(wanted, &Interface::settles);
+    if (!waits && sockets_.addresses().empty())
+        return fail("no interface can be served: " + problem);
+    const auto has_failed = [&](const Interface& one) {
+        return !one.settles && !sockets_.serves(one.name);
+    };
+    if (!config_.require_all_sockets || (waits && std::ranges::none_of(wanted, has_failed)))
+        return {};
     return fail("service-sockets-require-all: not every interface can be served: " + problem);
 }
 

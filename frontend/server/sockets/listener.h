@@ -47,11 +47,14 @@ class Listener {
     void keep_open(const std::string& name, std::span<const Interface> all,
                    const InterfacesByName& named);
     bool is_chosen(const std::string& interface) const;
+    /// "*" stands for every interface but the loopback.
+    bool star_covers(const std::string& interface) const;
     bool is_named(const std::string& interface) const { return choices_.contains(interface); }
     void find_deaf(const InterfacesByName& all);
     Result<void> open(std::span<const Interface> wanted, MonotonicTime now);
     /// After a try that met this problem (empty: none): the next one, or the end.
-    Result<void> settle(const std::string& problem, MonotonicTime now);
+    Result<void> settle(const std::string& problem, std::span<const Interface> wanted,
+                        MonotonicTime now);
     std::string no_address() const;
 
     Sockets& sockets_;

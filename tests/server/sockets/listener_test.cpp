@@ -196,6 +196,27 @@ TEST(Listener, WaitsForANamedAddressThatIsBeingChecked) {
     EXPECT_EQ(host.sockets.addresses(), std::vector{ip("127.0.0.2")});
 }
 
+TEST(Listener, WaitsOnlyForInterfacesThatAreWantedAndBeingChecked) {
+    Host host;
+    host.fit.settles = true;
+    host.config.choices = {{"broken0", {}}};
+    EXPECT_FALSE(host.listen());
+    host.config.choices = {{"lo", {}}, {"broken0", {}}};
+    host.config.require_all_sockets = true;
+    EXPECT_FALSE(host.listen());
+    host.broken.settles = true;
+    EXPECT_TRUE(host.listen());
+}
+
+TEST(Listener, KeepsToTheNamedAddressOfTheLoopbackBesideAStar) {
+    Host host;
+    host.fit = loopback({"127.0.0.1", "127.0.0.2"});
+    host.config.choices = {{"*", {}}, {"lo", ip("127.0.0.2")}};
+    EXPECT_TRUE(host.listen());
+    host.look();
+    EXPECT_EQ(host.sockets.addresses(), std::vector{ip("127.0.0.2")});
+}
+
 TEST(Listener, TellsWhereNobodyCanBeHeard) {
     Host host;
     host.config.choices = {{"lo", {}}};
