@@ -349,7 +349,7 @@ CommandAnswer bulk_apply(const LeaseCommand& command) {
             failures.empty() ? Json() : failures};
 }
 
-/// Both families lie in one table.
+/// The store reclaims both families together, whichever service was asked.
 CommandAnswer reclaim(const Json& given, ControlledFrontend& frontend, StoreAccess& access) {
     constexpr std::size_t kRowsMax = 1'000'000;
     Arguments arguments(given);
@@ -366,7 +366,10 @@ CommandAnswer reclaim(const Json& given, ControlledFrontend& frontend, StoreAcce
         return failed("Reclaimed " + std::to_string(kRowsMax) +
                       " leases, the limit of one command. There may be more: repeat the command");
     }
-    return {CommandResult::Done, "Reclamation of expired leases is complete.", nullptr};
+    std::string text = "Reclamation of expired leases is complete.";
+    if (configs.v4 != nullptr && configs.v6 != nullptr)
+        text += " It covered both DHCPv4 and DHCPv6.";
+    return {CommandResult::Done, std::move(text), nullptr};
 }
 
 template <Family family>

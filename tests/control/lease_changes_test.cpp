@@ -123,6 +123,12 @@ TEST(LeaseCommands, RefuseAMisspeltArgumentAndOverlookAStrangeOne) {
               "deleted-leases[0]: unsupported argument 'tyep': write 'type'");
 }
 
+TEST(LeaseCommands, SayThatReclaimingCoversBothFamilies) {
+    const Json answer = Desk().ask("leases-reclaim", {{"remove", true}});
+    EXPECT_EQ(answer["result"], 0);
+    EXPECT_TRUE(answer.value("text", "").ends_with("both DHCPv4 and DHCPv6.")) << answer;
+}
+
 TEST(LeaseCommands, RefuseAPrefixWithoutItsType) {
     Desk desk;
     Json lease{{"ip-address", "2001:db8:0:100::"}, {"duid", "00:01:02"}, {"iaid", 1}};
