@@ -50,6 +50,9 @@ class ControlConnection::Errand {
     void begin() const {
         guarded([&] {
             if (ask(nullptr)) return;
+            boost::asio::post(loop_, [known = connection_] {
+                if (const auto connection = known.lock()) connection->end_after(kStoreMax);
+            });
             const bool taken = frontend_.use_store([*this](LeaseStore& leases) {
                 StoreAccess access{leases};
                 guarded([&] { ask(&access); });
@@ -118,12 +121,12 @@ void ControlConnection::answer(Ask ask) {
     answering_ = true;
     ask_ = std::make_shared<const Ask>(std::move(ask));
     // The timer keeps the connection alive meanwhile.
-    end_after(kAnswerWaitMax);
+    end_after(kCommandMax);
     boost::asio::post(terms_->commands, [errand = Errand(*this)] { errand.begin(); });
 }
 
 void ControlConnection::fetch_more() {
-    end_after(kAnswerWaitMax);
+    end_after(kStoreMax);
     const auto read = [errand = Errand(*this)](LeaseStore& leases) { errand.read_piece(leases); };
     if (!terms_->frontend.use_store(read)) close();
 }

@@ -32,8 +32,10 @@ constexpr Duration time_for(std::uint64_t size) {
 /// How long a connection may be silent between two requests. Kea's 30 s are Stork's interval, too:
 /// its request would meet the end of the connection. Proxies keep theirs for 60 s.
 inline constexpr Duration kIdleMax = seconds(75);
-/// How long a command may wait for its turn, and for its answer.
-inline constexpr Duration kAnswerWaitMax = seconds(60);
+/// How long a command may wait for the lease store, and for its answer.
+inline constexpr Duration kStoreMax = seconds(60);
+/// The same on the thread for commands, where a large configuration takes its time.
+inline constexpr Duration kCommandMax = seconds(600);
 /// A caller that was refused may still be sending. That is read and dropped for so long, because
 /// closing a socket with unread data can destroy the answer.
 inline constexpr Duration kLingerMax = seconds(5);
