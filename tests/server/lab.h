@@ -61,7 +61,7 @@ class DirectedStore : public LeaseStore {
   public:
     explicit DirectedStore(LeaseStore& store) : store_(store) {}
 
-    std::size_t look_ups = 0, commits = 0, lists = 0;
+    std::size_t look_ups = 0, commits = 0, lists = 0, change_reads = 0;
     bool fail_look_up = false, fail_commit = false, fail_list = false;
     /// Every commit is answered Conflict, as if another client were always first.
     bool always_conflict = false;
@@ -87,7 +87,10 @@ class DirectedStore : public LeaseStore {
         if (fail_list) return fail("the database is away");
         return store_.list(filter, cursor);
     }
-    Result<Changes> changed_since(const Mark& mark) override { return store_.changed_since(mark); }
+    Result<Changes> changed_since(const Mark& mark) override {
+        ++change_reads;
+        return store_.changed_since(mark);
+    }
     Result<std::size_t> move_leases(std::span<const LeaseMove> moves) override {
         return store_.move_leases(moves);
     }

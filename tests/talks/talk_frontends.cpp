@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "codec/duid.h"
+#include "server/database/pool_refresh.h"
 #include "talk_message.h"
 
 namespace leasehold::talks {
@@ -164,6 +165,13 @@ std::string Frontends::database(const Step& step) {
 
 std::string Frontends::hear(const Step& step, const Datagram& datagram,
                             std::vector<Outgoing>& answers) {
+    // A real frontend has read the declined rows at its start. Other talks want it to know less.
+    for (const auto& frontend : frontends_) {
+        const bool is_new = frontend->view.with(
+            [](PoolView& pools) { return pools.search_times().changes_seen() == DatabaseTime{}; });
+        if (is_new && step.subject == "DECLINE")
+            (void)look_at_changes(frontend->store, frontend->view);
+    }
     if (elects_) return hear_all(step, datagram, answers);
     const auto named = step.value("to");
     const std::size_t chosen = named ? std::stoul(*named) - 1 : turn_++;

@@ -1,8 +1,8 @@
 #pragma once
-// How many different leases a frontend has seen of each DUID, up to kCountMax. It is a hint that
-// says which clients are worth counting in the database, where a search by DUID is too slow for
-// every new lease. The table has a fixed size, and forgets clients with few leases first. Not
-// thread-safe.
+// How many different leases a frontend has seen of each DUID in each network, up to kCountMax. It
+// is a hint that says which clients are worth counting in the database, where a search by DUID is
+// too slow for every new lease. The table has a fixed size, and forgets clients with few leases
+// first. Not thread-safe.
 
 #include <array>
 #include <cstdint>
@@ -17,9 +17,10 @@ class LeasesSeen {
   public:
     /// A row of the store. It may be told more than once. Needs only its state and owner.
     void learn(const Lease& row);
-    /// `state`: Assigned for leases, Registered for addresses that the client made itself. Leases
-    /// that have ended since still count.
-    std::size_t count(ByteView duid, LeaseState state) const;
+    /// `subnet_id`: as in the client's owner keys. `state`: Assigned for leases, Registered for
+    /// addresses that the client made itself. Leases that have ended count until forget().
+    std::size_t count(ByteView duid, std::uint32_t subnet_id, LeaseState state) const;
+    void forget(ByteView duid, std::uint32_t subnet_id, LeaseState state);
 
     static constexpr std::size_t kCountMax = 4;
 

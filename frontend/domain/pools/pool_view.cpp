@@ -87,6 +87,7 @@ bool PoolView::serve(std::span<const Subnet> subnets) {
     const bool changed = numbers_.serve(subnets);
     if (changed) {
         taken_ = {};
+        registered_ = {};
         misfits_ = {};
     }
     return changed;
@@ -95,8 +96,8 @@ bool PoolView::serve(std::span<const Subnet> subnets) {
 void PoolView::learn(const Lease& row) {
     leases_seen_.learn(row);
     declines_.learn(row, now_);
-    if (!row.address.is_v4()) leases_.learn(row);     // also in pools that are not counted
-    if (row.state == LeaseState::Registered) return;  // it takes no room
+    if (!row.address.is_v4()) leases_.learn(row);  // also in pools that are not counted
+    if (row.state == LeaseState::Registered) return learn_registration(row);
     const DatabaseTime free_at = free_from(row, now_, kSkewMargin);
     const Prefix space = space_of(row);
     const bool is_misfit = !row.address.is_v4() && free_at > now_ && numbers_.is_misfit(space);
@@ -104,6 +105,31 @@ void PoolView::learn(const Lease& row) {
     numbers_.for_each_at(row.address,
                          [&](std::uint32_t number) { learn_unit(number, row, free_at); });
     if (is_misfit && misfits_.add(space)) mark_misfit(space, true);
+}
+
+/// A registration takes no room, but probes pass over it.
+void PoolView::learn_registration(const Lease& row) {
+    numbers_.for_each_at(row.address, [&](std::uint32_t number) {
+        registered_.take(number, row.expires_at);
+        has_registered_ = true;
+    });
+}
+
+void PoolView::note_unwanted(const ClientId& client, const Ip& address, DatabaseTime declined_at) {
+    const std::uint32_t decliner = decliner_of(client);
+    if (unwanted_.count(decliner, now_) >= kUnwantedMax) return;
+    unwanted_.add(decliner, address, declined_at, now_);
+}
+
+bool PoolView::is_unwanted_by(const ClientId& client, const Ip& address) const {
+    return !unwanted_.empty() && unwanted_.contains(decliner_of(client), address, now_);
+}
+
+bool PoolView::skips(const Probing& probing, std::uint32_t number, const Ip& address) const {
+    if (held_offers_.held_for_other(address, probing.owner_hash, now_)) return true;
+    if (!probing.skips_unwanted) return false;
+    return registered_.contains(number, now_) ||
+           (probing.decliner != 0 && unwanted_.contains(probing.decliner, address, now_));
 }
 
 void PoolView::learn_unit(std::uint32_t number, const Lease& row, DatabaseTime free_at) {
@@ -146,7 +172,10 @@ void PoolView::mark_free(const Ip& address) {
     leases_.forget(address);
     if (address.is_v4()) written_offers_.settle(address);
     forget_misfit(address);
-    numbers_.for_each_at(address, [&](std::uint32_t number) { taken_.free(number); });
+    numbers_.for_each_at(address, [&](std::uint32_t number) {
+        taken_.free(number);
+        if (has_registered_) registered_.free(number);
+    });
 }
 
 bool PoolView::believed_taken(const Ip& address) const {
@@ -180,7 +209,7 @@ void PoolView::search_pool(const Pool& pool, std::uint32_t first, std::uint64_t 
             continue;
         }
         const bool in_stripe = *number % probing.stripe.parts == probing.stripe.part;
-        if (in_stripe && !held_offers_.held_for_other(address, probing.owner_hash, now_)) {
+        if (in_stripe && !skips(probing, *number, address)) {
             probing.found.push_back(address);
         } else {
             ++probing.passed;
@@ -205,6 +234,12 @@ void PoolView::search(std::span<const Pool> pools, std::uint64_t from, std::uint
 std::vector<Ip> PoolView::probes(std::span<const Pool> pools, const Bytes& owner,
                                  const ProbeWish& wish, const AddressSet& reserved) const {
     Probing probing{hash64(owner, HashSeed::Probe), wish.count, reserved, wish.links};
+    probing.skips_unwanted = !wish.with_unwanted && may_have_unwanted();
+    if (!unwanted_.empty() && owner.size() > kOwnerKeyHeader) {
+        // An owner key ends with the client's identifier, and its kind does not matter here.
+        const ByteView identifier = ByteView(owner).subspan(kOwnerKeyHeader);
+        probing.decliner = decliner_of({ClientId::Kind::Duid, to_bytes(identifier)});
+    }
     const Share share = first_searched(wish);
     const std::uint64_t total = size_of(pools);
     // 2^64 divided by the golden ratio: later turns start far from the earlier ones, so that those

@@ -39,6 +39,7 @@ struct ProbeWish {
     Share share = {};                          ///< of the pools, what this frontend tries first
     std::span<const ExcludedLink> links = {};  ///< free although a delegated prefix covers them
     bool in_order = false;                     ///< the lowest first, whoever the owner is
+    bool with_unwanted = false;  ///< also addresses that are only a last resort (note_unwanted)
 };
 
 class PoolView {
@@ -73,13 +74,22 @@ class PoolView {
     }
     const MisfitLeases& misfits() const { return misfits_; }
 
+    /// Two kinds of free addresses are probably in use, and so only a client's last resort: those
+    /// that are registered (RFC 9686), and those that it declined beyond max-declines-per-hour.
+    /// This notes one of the second kind, unless the client has kUnwantedMax already.
+    void note_unwanted(const ClientId& client, const Ip& address, DatabaseTime declined_at);
+    bool is_unwanted_by(const ClientId& client, const Ip& address) const;
+    /// False if ProbeWish::with_unwanted makes no difference.
+    bool may_have_unwanted() const { return has_registered_ || !unwanted_.empty(); }
+    static constexpr std::uint32_t kUnwantedMax = 1024;
+
     HeldOffers& held_offers() { return held_offers_; }
     const HeldOffers& held_offers() const { return held_offers_; }
     /// The offers that stand in the database.
     WrittenOffers& written_offers() { return written_offers_; }
     /// The leases among the rows learnt, for when no database answers.
     KnownLeases& leases() { return leases_; }
-    const LeasesSeen& leases_seen() const { return leases_seen_; }
+    LeasesSeen& leases_seen() { return leases_seen_; }
     RecentDeclines& declines() { return declines_; }
     SearchTimes& search_times() { return search_times_; }
 
@@ -118,14 +128,18 @@ class PoolView {
         std::size_t count;
         const AddressSet& reserved;
         std::span<const ExcludedLink> links;
+        bool skips_unwanted = false;
+        std::uint32_t decliner = 0;  ///< decliner_of() the client; 0: it has declined nothing
         std::vector<Ip> found = {};
         Share stripe = {};  ///< only every `parts`-th unit will do
-        /// Free units that were held for others or of another stripe, and how many may be.
+        /// Free units that were held, unwanted or of another stripe, and how many may be.
         std::size_t passed = 0, passed_max = std::numeric_limits<std::size_t>::max();
 
         bool done() const { return found.size() >= count || passed > passed_max; }
     };
 
+    bool skips(const Probing& probing, std::uint32_t number, const Ip& address) const;
+    void learn_registration(const Lease& row);
     void learn_unit(std::uint32_t number, const Lease& row, DatabaseTime free_at);
     /// Marks the prefixes that a misfit overlaps, so that searches pass them 64 at a time.
     void mark_misfit(const Prefix& lease, bool taken);
@@ -155,13 +169,14 @@ class PoolView {
     UnitNumbers numbers_;
     unsigned setbacks_ = 0;
     std::optional<ClockOffset> offset_min_;  ///< of the database's clock, at least
-    TakenAddresses taken_;
+    TakenAddresses taken_, registered_;
+    bool has_registered_ = false;
     MisfitLeases misfits_;
     HeldOffers held_offers_;
     WrittenOffers written_offers_;
     KnownLeases leases_;
     LeasesSeen leases_seen_;
-    RecentDeclines declines_;
+    RecentDeclines declines_, unwanted_;
     SearchTimes search_times_;
 };
 

@@ -7,18 +7,20 @@ namespace leasehold {
 void RecentDeclines::learn(const Lease& row, DatabaseTime now) {
     if (row.state != LeaseState::Declined) return;
     const auto decliner = static_cast<std::uint32_t>(row.write_id >> kDeclinerShift);
-    add({decliner, row.address}, row.changed_at, now);
+    add(decliner, row.address, row.changed_at, now);
 }
 
 void RecentDeclines::learn(const Writes& writes, DatabaseTime now) {
     if (writes.decliner == 0) return;
     for (const Change& change : writes.changes) {
-        if (change.state == LeaseState::Declined) add({writes.decliner, change.address}, now, now);
+        if (change.state == LeaseState::Declined) add(writes.decliner, change.address, now, now);
     }
 }
 
-void RecentDeclines::add(const Key& key, DatabaseTime declined_at, DatabaseTime now) {
+void RecentDeclines::add(std::uint32_t decliner, const Ip& address, DatabaseTime declined_at,
+                         DatabaseTime now) {
     if (declined_at + kPeriod <= now) return;
+    const Key key{decliner, address};
     const auto [entry, is_new] = declined_at_.try_emplace(key, declined_at);
     entry->second = std::max(entry->second, declined_at);
     if (is_new) order_.push_back(key);
@@ -35,6 +37,11 @@ std::uint32_t RecentDeclines::count(std::uint32_t decliner, DatabaseTime now) co
         if (now < entry->second + kPeriod) ++recent;
     }
     return recent;
+}
+
+bool RecentDeclines::contains(std::uint32_t decliner, const Ip& address, DatabaseTime now) const {
+    const auto entry = declined_at_.find({decliner, address});
+    return entry != declined_at_.end() && now < entry->second + kPeriod;
 }
 
 }  // namespace leasehold

@@ -19,7 +19,10 @@ class RecentDeclines {
     /// Writes that this frontend has committed.
     void learn(const Writes& writes, DatabaseTime now);
     /// `decliner`: decliner_of() the client.
+    void add(std::uint32_t decliner, const Ip& address, DatabaseTime declined_at, DatabaseTime now);
     std::uint32_t count(std::uint32_t decliner, DatabaseTime now) const;
+    bool contains(std::uint32_t decliner, const Ip& address, DatabaseTime now) const;
+    bool empty() const { return order_.empty(); }
 
     static constexpr Duration kPeriod = seconds(3600);
     /// Beyond this many declines, the oldest are forgotten early.
@@ -27,8 +30,6 @@ class RecentDeclines {
 
   private:
     using Key = std::pair<std::uint32_t, Ip>;
-
-    void add(const Key& key, DatabaseTime declined_at, DatabaseTime now);
 
     std::map<Key, DatabaseTime> declined_at_;
     std::deque<Key> order_;  ///< as they were learnt

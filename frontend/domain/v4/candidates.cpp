@@ -50,11 +50,13 @@ std::vector<Ip> candidates4(const Request4& request, const PoolView& view, unsig
     }
     const std::size_t count = probes_in(attempt, request.config->asks_hosts_databases);
     std::size_t found = 0;
+    bool with_unwanted = false;
     const auto probe = [&](const Subnet& subnet, std::span<const Pool> pools) {
         const ProbeWish wish{.count = count - found,
                              .turn = attempt,
                              .share = share,
-                             .in_order = subnet.fills_in_order};
+                             .in_order = subnet.fills_in_order,
+                             .with_unwanted = with_unwanted};
         for (const Ip& address : view.probes(pools, owner, wish, subnet.reserved)) {
             ++found;
             if (std::ranges::find(candidates, address) == candidates.end()) {
@@ -68,6 +70,10 @@ std::vector<Ip> candidates4(const Request4& request, const PoolView& view, unsig
     const std::vector<OpenSubnet> open = open_subnets(request);
     for (std::size_t i = 1; i < open.size() && found < count; ++i) {
         probe(*open[i].subnet, open[i].pools);
+    }
+    with_unwanted = view.may_have_unwanted();
+    for (const OpenSubnet& each : open) {
+        if (with_unwanted && found == 0) probe(*each.subnet, each.pools);
     }
     return candidates;
 }

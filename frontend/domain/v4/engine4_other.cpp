@@ -40,8 +40,10 @@ Decision4 decide_decline(const Request4& request, const Facts& facts, const Conf
         return silence({EventKind::DeclineIgnored, address, "the client holds no such lease"});
     }
     if (request.declines_left == 0) {
-        // The client no longer uses the address, so it goes back to the pool.
+        // The client no longer uses the address, so it goes back to the pool. The row's write_id
+        // tells all frontends to offer this client another.
         Decision4 decision = silence({EventKind::DeclineLimit, address, {}});
+        decision.writes.decliner = decliner_of(request.client);
         decision.writes.changes.push_back(
             {address, lease->write_id, LeaseState::Released, /*keep_owner=*/false, 0});
         return decision;

@@ -26,6 +26,40 @@ bool is_reserved_for(const Request6& request, std::size_t index, const Ip& addre
     return std::ranges::find(reserved, address, &Prefix::address) != reserved.end();
 }
 
+/// Calls `add` with up to wish.count addresses of the pools that are open to the association.
+/// Returns how many it found.
+template <class Add>
+std::size_t probe_pools(const Request6& request, std::size_t index, const Bytes& owner,
+                        const PoolView& view, ProbeWish wish, const Add& add) {
+    const Ia& ia = request.ias[index];
+    const LeaseKind kind = kind_of(ia);
+    const std::uint8_t length =
+        kind == LeaseKind::Pd && !ia.addresses.empty() ? ia.addresses.front().length : 0;
+    const std::size_t count = wish.count;
+    std::size_t found = 0;
+    for (OpenSubnet& open : open_subnets(request, kind)) {
+        if (found >= count) break;
+        if (length != 0) order_by_length(open.pools, length);
+        const std::span<const Pool> pools = open.pools;
+        wish.links = request.links_in(*open.subnet);
+        wish.in_order = open.subnet->fills_in_order;
+        // Pools of different lengths are searched one after the other, so that a client without a
+        // wish gets the length of the first pool while it lasts.
+        const auto other_length =
+            std::ranges::adjacent_find(pools, std::ranges::not_equal_to{}, &Pool::length);
+        const bool apart = other_length != pools.end();
+        for (std::size_t i = 0; i < pools.size() && found < count; i += apart ? 1 : pools.size()) {
+            wish.count = count - found;
+            const auto some = pools.subspan(i, apart ? 1 : pools.size());
+            for (const Ip& address : view.probes(some, owner, wish, open.subnet->reserved)) {
+                add(address);
+                ++found;
+            }
+        }
+    }
+    return found;
+}
+
 }  // namespace
 
 std::vector<Ip> candidates6(const Request6& request, std::size_t index, const PoolView& view,
@@ -54,31 +88,12 @@ std::vector<Ip> candidates6(const Request6& request, std::size_t index, const Po
     const bool names_any = !candidates.empty();
     if (attempt == 0 && names_any && request.packet.type != MessageType6::Solicit)
         return candidates;
-    const std::size_t count = attempt == 0 ? kProbesAtFirst : kProbesPerAttempt;
-    const std::uint8_t wish =
-        kind == LeaseKind::Pd && !ia.addresses.empty() ? ia.addresses.front().length : 0;
-    std::size_t found = 0;
-    for (OpenSubnet& open : open_subnets(request, kind)) {
-        if (found >= count) break;
-        if (wish != 0) order_by_length(open.pools, wish);
-        const std::span<const Pool> pools = open.pools;
-        // One after the other where lengths differ, so that who wishes for none gets that of the
-        // first pool while it lasts; else all of them together.
-        const auto other_length =
-            std::ranges::adjacent_find(pools, std::ranges::not_equal_to{}, &Pool::length);
-        const bool apart = other_length != pools.end();
-        for (std::size_t i = 0; i < pools.size() && found < count; i += apart ? 1 : pools.size()) {
-            const ProbeWish probe{.count = count - found,
-                                  .turn = attempt,
-                                  .share = share,
-                                  .links = request.links_in(*open.subnet),
-                                  .in_order = open.subnet->fills_in_order};
-            const auto some = pools.subspan(i, apart ? 1 : pools.size());
-            for (const Ip& address : view.probes(some, owner, probe, open.subnet->reserved)) {
-                add(address);
-                ++found;
-            }
-        }
+    ProbeWish wish{.count = attempt == 0 ? kProbesAtFirst : kProbesPerAttempt,
+                   .turn = attempt,
+                   .share = share};
+    if (probe_pools(request, index, owner, view, wish, add) == 0 && view.may_have_unwanted()) {
+        wish.with_unwanted = true;
+        probe_pools(request, index, owner, view, wish, add);
     }
     return candidates;
 }

@@ -288,14 +288,15 @@ class Ending {
 
     void end(const Lease& row, Grant& grant) {
         const std::uint32_t probation = request_.config->decline_probation_s;
+        if (declines_) decision_.writes.decliner = decliner_of(request_.client);
         if (declines_ && declines_left_ == 0) {
-            // The client no longer uses the address, so it goes back to the pool.
+            // The client no longer uses the address, so it goes back to the pool. The row's
+            // write_id tells all frontends to give this client another.
             decision_.writes.changes.push_back(
                 {row.address, row.write_id, LeaseState::Released, /*keep_owner=*/false, 0});
             grant.event = {EventKind::DeclineLimit, row.address, {}};
         } else if (declines_) {
             --declines_left_;
-            decision_.writes.decliner = decliner_of(request_.client);
             decision_.writes.changes.push_back({row.address, row.write_id, LeaseState::Declined,
                                                 /*keep_owner=*/false, probation});
             grant.event = {EventKind::Declined, row.address, {}, probation};

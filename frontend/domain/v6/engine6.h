@@ -47,4 +47,7 @@ std::optional<Ip> chosen_offer(const Request6& request, std::size_t index);
 /// The key of the lease of request.ias[index], wherever in the network it is.
 Bytes owner_of(const Request6& request, std::size_t index);
 
+/// For a message without a subnet: its link has subnets here, but none lets the client in.
+bool is_on_closed_link(const Request6& request);
+
 }  // namespace leasehold

@@ -168,16 +168,13 @@ class Choosing {
         if (own_ != nullptr) {
             if (auto lease = own()) return lease;
         }
-        std::optional<Lease> last_resort;
         for (const Ip& address : grant_.question.candidates) {
             const PoolPlace place = place_of(request_, kind_, address);
             if (place.pool == nullptr) continue;
             const Prefix prefix{address, place.pool->length()};
-            if (!is_free(prefix, place)) continue;
-            if (!is_registered(address)) return lease_at(prefix, place);
-            if (!last_resort && grant_.attempt > 0) last_resort = lease_at(prefix, place);
+            if (is_free(prefix, place)) return lease_at(prefix, place);
         }
-        return last_resort;
+        return std::nullopt;
     }
 
   private:
@@ -189,13 +186,6 @@ class Choosing {
         if (!extends || own_ == nullptr || !is_live(*own_, grant_.facts)) return std::nullopt;
         auto lease = reserved();
         return lease && space_of(*lease) == space_of(*own_) ? lease : own();
-    }
-
-    /// RFC 9686 §4.2.1: such an address is given only if a second look finds no other.
-    bool is_registered(const Ip& address) const {
-        const Lease* row = grant_.facts.at(address);
-        return row != nullptr && row->state == LeaseState::Registered &&
-               grant_.facts.now < row->expires_at;
     }
 
     std::optional<Lease> reserved() const {

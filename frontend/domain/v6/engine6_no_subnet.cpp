@@ -2,19 +2,17 @@
 // names this one (RFC 9915 §16), so silence would leave its client waiting.
 
 #include "domain/clients/closed_link.h"
+#include "domain/v6/engine6.h"
 #include "domain/v6/engine6_rules.h"
 #include "domain/v6/reply6.h"
 #include "domain/v6/subnet_select6.h"
 
 namespace leasehold {
-namespace {
 
 bool is_on_closed_link(const Request6& request) {
     return select_subnet6(request.packet, request.arrival, *request.config,
                           classes_passing_all_guards(request)) != nullptr;
 }
-
-}  // namespace
 
 bool is_answered_without_subnet(const Request6& request) {
     switch (request.packet.type) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "domain/clients/network.h"
 #include "domain/v6/engine6_rules.h"
 
 namespace leasehold {
@@ -39,7 +40,7 @@ bool may_reach_lease_limit(const Request6& request, std::span<const Grant> grant
     if (wanted == 0 || limit == 0) return false;
     constexpr std::uint32_t kFrontends = 8;
     const std::size_t uncounted = std::min<std::size_t>(LeasesSeen::kCountMax, limit / kFrontends);
-    return seen.count(request.client.value, state) + wanted > uncounted;
+    return seen.count(request.client.value, owner_subnet_id(request), state) + wanted > uncounted;
 }
 
 bool counts_toward_lease_limit(const Request6& request, const Lease& row, DatabaseTime now) {
@@ -49,6 +50,12 @@ bool counts_toward_lease_limit(const Request6& request, const Lease& row, Databa
                                      request.config->network_of(*subnet) == request.network);
     return is_here && row.state == counted_state(request) && now < row.expires_at &&
            !is_reserved_for_client(request, row);
+}
+
+void correct_leases_seen(const Request6& request, std::span<const Lease> counted,
+                         LeasesSeen& seen) {
+    seen.forget(request.client.value, owner_subnet_id(request), counted_state(request));
+    for (const Lease& row : counted) seen.learn(row);
 }
 
 }  // namespace leasehold

@@ -20,4 +20,8 @@ bool may_reach_lease_limit(const Request6& request, std::span<const Grant> grant
 /// Does this row of the client's DUID count? Reserved and ended leases do not.
 bool counts_toward_lease_limit(const Request6& request, const Lease& row, DatabaseTime now);
 
+/// After a count in the database: replaces what was seen of the client with these rows, so that its
+/// ended leases cause no further count.
+void correct_leases_seen(const Request6& request, std::span<const Lease> counted, LeasesSeen& seen);
+
 }  // namespace leasehold

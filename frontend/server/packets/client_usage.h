@@ -15,13 +15,14 @@ class ClientUsage {
   public:
     ClientUsage(LeaseStore& store, SharedPoolView& view) : store_(store), view_(view) {}
 
-    /// `grants` have their facts. Error: the store's.
-    Result<void> read(Request4& request, std::span<const Grant> grants);
-    Result<void> read(Request6& request, std::span<const Grant> grants);
+    /// `grants` have their facts. Returns false if the request still needs count_leases().
+    bool read(Request4& request, std::span<const Grant> grants);
+    bool read(Request6& request, std::span<const Grant> grants);
+    /// Searches the database by DUID. Error: the store's.
+    Result<void> count_leases(Request6& request, DatabaseTime now);
 
   private:
-    Result<void> count_declines(Request& request, DatabaseTime now);
-    Result<void> count_leases(Request6& request, DatabaseTime now);
+    void count_declines(Request& request, DatabaseTime now);
 
     LeaseStore& store_;
     SharedPoolView& view_;

@@ -1,6 +1,7 @@
 #include "server/packets/responder.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "base/check.h"
@@ -8,7 +9,6 @@
 #include "domain/v4/stashed_information.h"
 #include "domain/v4/subnet_select.h"
 #include "server/database/pool_refresh.h"
-#include "server/packets/client_usage.h"
 #include "server/packets/responder_exchange.h"
 
 namespace leasehold {
@@ -50,17 +50,17 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
     answer_without_store(open, *cluster);
     flush(send);
     const auto is_done = [](const Exchange& e) { return e.stage == Exchange::Stage::Done; };
-    for (std::erase_if(open, is_done); !open.empty(); std::erase_if(open, is_done)) {
-        Result<void> round = learn_from_conflicts(open);
-        if (round) round = catch_up_with_others(open);
-        if (round) round = look_up(open);
-        while (round && recall(open, *cluster)) {
-            find_hosts(open, *cluster);
-            round = look_up(open);
-        }
-        ClientUsage usage(store_, view_);
-        for (Exchange& exchange : open) {
-            if (round) round = usage.read(exchange.request, exchange.grants);
+    // A count of leases may be slow, and its failure costs the session, so those come last.
+    Exchanges uncounted;
+    for (std::erase_if(open, is_done); !open.empty() || !uncounted.empty();
+         std::erase_if(open, is_done)) {
+        Result<void> round;
+        if (open.empty()) {
+            std::swap(open, uncounted);
+            round = count_leases(open);
+        } else {
+            round = gather_facts(open, *cluster);
+            if (round) read_usage(open, uncounted);
         }
         if (round) {
             decide_all(open);
@@ -69,7 +69,10 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
             flush(send);
         }
         if (round) round = search_full_pools(open);
-        if (!round) renew_in_outage(open, *cluster);
+        if (!round) {
+            std::ranges::move(uncounted, std::back_inserter(open));
+            renew_in_outage(open, *cluster);
+        }
         flush(send);
         if (!round) {
             // RFC 2131 §4.3.2 allows silence; whoever has not been answered needed the store.
@@ -83,6 +86,18 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
         }
     }
     return {};
+}
+
+template <class Rules>
+Result<void> ResponderBy<Rules>::gather_facts(Exchanges& open, const ClusterView& cluster) {
+    Result<void> done = learn_from_conflicts(open);
+    if (done) done = catch_up_with_others(open);
+    if (done) done = look_up(open);
+    while (done && recall(open, cluster)) {
+        find_hosts(open, cluster);
+        done = look_up(open);
+    }
+    return done;
 }
 
 /// Such a message touches no lease, so it may share a batch with others of its client. An
@@ -208,15 +223,21 @@ Result<void> ResponderBy<Rules>::find_reserved(std::span<const Place> asking) {
     return {};
 }
 
+/// Without a relay the subnet also depends on the frontend's interfaces, which may differ between
+/// frontends with one configuration. DHCPv4 refuses nothing on an unknown link.
+static bool is_on_unknown_local_link(const Request4&) { return false; }
+static bool is_on_unknown_local_link(const Request6& request) {
+    return request.packet.relays.empty() && !is_on_closed_link(request);
+}
+
 /// All frontends share their server identifiers. A refusal for lack of a subnet needs no database,
-/// so it would always overtake the lease from a frontend that has that subnet. It waits until the
-/// client has tried in vain for max-ack-delay.
-static bool leaves_to_others(const Request& request, const Event& event,
+/// so it would overtake the lease from a frontend that has that subnet, at every retransmission.
+template <class AnyRequest>
+static bool leaves_to_others(const AnyRequest& request, const Event& event,
                              const ClusterView& cluster) {
     const bool refuses = event.kind == EventKind::NoSubnet || event.kind == EventKind::Refused;
-    if (request.subnet != nullptr || !refuses || !cluster.others_differ) return false;
-    const Heard heard = request.heard();
-    return heard.by_all && heard.waited < milliseconds(request.config->cluster.max_ack_delay_ms);
+    if (request.subnet != nullptr || !refuses) return false;
+    return cluster.others_differ || (cluster.others_serve && is_on_unknown_local_link(request));
 }
 
 template <class Rules>
@@ -225,7 +246,7 @@ void ResponderBy<Rules>::answer_without_store(Exchanges& open, const ClusterView
         if (needs_facts(exchange.request)) continue;
         exchange.decide();
         if (Event& event = exchange.grants.front().event;
-            leaves_to_others(exchange.request, event, cluster)) {
+            exchange.reply && leaves_to_others(exchange.request, event, cluster)) {
             event.kind = EventKind::NoSubnet;
             exchange.reply.reset();
         }
@@ -292,6 +313,7 @@ Result<void> ResponderBy<Rules>::look_up(Exchanges& open) {
             facts.waited = now_ - asking[i].exchange->received;
             facts.reservations = asking[i].exchange->hosts_found;
             block_overlapped(asking[i], view);
+            block_unwanted(asking[i], view);
         }
     });
     return hosts_ == nullptr ? Result<void>() : find_reserved(asking);
@@ -339,6 +361,10 @@ void ResponderBy<Rules>::decide_all(Exchanges& open) {
                     Decision4 decision = decline_offer(exchange.request, grant.facts);
                     grant.event = std::move(decision.event);
                     exchange.writes = std::move(decision.writes);
+                    if (grant.event.kind == EventKind::DeclineLimit) {
+                        view.note_unwanted(exchange.request.client, grant.event.address,
+                                           view.now());
+                    }
                 }
             }
         }

@@ -129,11 +129,16 @@ class ResponderBy {
     /// Asks them whose the addresses are that may be given now.
     Result<void> find_reserved(std::span<const Place> asking);
     void answer_without_store(Exchanges& open, const ClusterView& cluster);
+    Result<void> gather_facts(Exchanges& open, const ClusterView& cluster);
     Result<void> look_up(Exchanges& open);
     /// Reads a renewal again if its lease knows more about it: the stashed option 82, or the
     /// subnet. Returns true if there was such a message.
     static bool recall(Exchanges& open, const ClusterView& cluster);
     static bool is_known_newcomer(const Place& place, const PoolView& view);
+    /// Tells each DECLINE how much of its client's limit is left, and moves the exchanges that need
+    /// count_leases() to `uncounted`.
+    void read_usage(Exchanges& open, Exchanges& uncounted);
+    Result<void> count_leases(Exchanges& open);
     void decide_all(Exchanges& open);
     void choose_stage(Exchange& exchange);
     Result<void> commit(Exchanges& open);
@@ -146,6 +151,9 @@ class ResponderBy {
     Result<void> learn_from_conflicts(Exchanges& open);
     /// Adds to the facts of an IPv6 grant that certain candidates overlap other leases.
     static void block_overlapped(const Place& place, const PoolView& view);
+    /// Makes candidates look taken that are registered, or that the client has declined, unless the
+    /// pools were searched and have nothing else.
+    static void block_unwanted(const Place& place, PoolView& view);
     Result<void> search_full_pools(Exchanges& open);
     /// Has it an address for each of its grants, or is something left for those without?
     Result<bool> search_for(Exchange& exchange, Searched& searched);
@@ -156,7 +164,7 @@ class ResponderBy {
     Result<bool> find_excluded_links(const Place& place);
     Result<void> look_at_changes(const Place& place);
     /// Is there an address that the view believes free?
-    static bool believes_left(const Place& place, const PoolView& view);
+    static bool believes_left(const Place& place, const PoolView& view, bool with_unwanted = true);
     /// An address to try once the pools seemed full: found in the search, or offered to another.
     bool something_left(const Place& place);
     bool held_by_other(Exchange& exchange);

@@ -12,10 +12,37 @@
 #include "domain/v4/ping_check.h"
 #include "domain/v4/reserved.h"
 #include "domain/v6/candidates6.h"
+#include "domain/v6/engine6_rules.h"
 #include "server/database/pool_refresh.h"
+#include "server/packets/client_usage.h"
 #include "server/packets/responder_exchange.h"
 
 namespace leasehold {
+namespace {
+
+/// Puts a row into the facts that keeps every client from the address.
+void block_candidate(const Ip& address, Facts& facts) {
+    Lease row;
+    row.address = address;
+    row.owner = {0};  // nobody's
+    row.expires_at = DatabaseTime::never();
+    facts.at_candidates.insert(facts.at_candidates.begin(), row);
+}
+
+/// Does the server choose the address for this message?
+bool lets_server_choose(const Request4& request) { return request.type == MessageType4::Discover; }
+bool lets_server_choose(const Request6& request) { return asks_for_leases(request); }
+
+bool is_reserved_for_sender(const Request4& request, const Ip& address) {
+    return reserved_address(request) == address;
+}
+
+bool is_reserved_for_sender(const Request6& request, const Ip& address) {
+    return request.host != nullptr &&
+           std::ranges::count(request.host->prefixes, address, &Prefix::address) > 0;
+}
+
+}  // namespace
 
 template <class Rules>
 void ResponderBy<Rules>::after_conflict(Exchange& exchange, const Outcome& outcome) {
@@ -103,14 +130,60 @@ void ResponderBy<Rules>::block_overlapped(const Place& place, const PoolView& vi
             if (has_row && std::ranges::count(lost, address) == 1) continue;
             blocked.push_back(address);
         }
-        for (const Ip& address : blocked) {
-            Lease row;
-            row.address = address;
-            row.owner = {0};  // nobody's
-            row.expires_at = DatabaseTime::never();
-            facts.at_candidates.insert(facts.at_candidates.begin(), row);
+        for (const Ip& address : blocked) block_candidate(address, facts);
+    }
+}
+
+template <class Rules>
+void ResponderBy<Rules>::block_unwanted(const Place& place, PoolView& view) {
+    const auto& request = place.exchange->request;
+    if (!lets_server_choose(request)) return;
+    Facts& facts = place.grant().facts;
+    std::vector<Ip> unwanted;
+    for (const Ip& address : place.grant().question.candidates) {
+        const Lease* row = facts.at(address);
+        // A DECLINE beyond the client's limit leaves such a row.
+        if (row != nullptr && row->state == LeaseState::Released && row->owner.empty() &&
+            row->write_id >> kDeclinerShift == decliner_of(request.client)) {
+            view.note_unwanted(request.client, address, row->changed_at);
+        }
+        const bool is_registered =
+            row != nullptr && row->state == LeaseState::Registered && facts.now < row->expires_at;
+        if (!is_registered && !view.is_unwanted_by(request.client, address)) continue;
+        // A client that got the address as its last resort keeps it.
+        const bool is_leased =
+            row != nullptr && row->state == LeaseState::Assigned && facts.now < row->expires_at;
+        if (!is_leased && !is_reserved_for_sender(request, address)) unwanted.push_back(address);
+    }
+    if (unwanted.empty()) return;
+    const bool has_searched = place.exchange->searches_left < kSearchesMax;
+    if (has_searched && !believes_left(place, view, /*with_unwanted=*/false)) return;
+    for (const Ip& address : unwanted) block_candidate(address, facts);
+}
+
+template <class Rules>
+void ResponderBy<Rules>::read_usage(Exchanges& open, Exchanges& uncounted) {
+    ClientUsage usage(store_, view_);
+    for (auto each = open.begin(); each != open.end();) {
+        if (usage.read(each->request, each->grants)) {
+            ++each;
+        } else {
+            uncounted.push_back(std::move(*each));
+            each = open.erase(each);
         }
     }
+}
+
+template <class Rules>
+Result<void> ResponderBy<Rules>::count_leases(Exchanges& open) {
+    if constexpr (Rules::kFamily == Family::V6) {
+        ClientUsage usage(store_, view_);
+        for (Exchange& exchange : open) {
+            auto counted = usage.count_leases(exchange.request, exchange.grants.front().facts.now);
+            if (!counted) return counted;
+        }
+    }
+    return {};
 }
 
 template <class Rules>
@@ -223,13 +296,15 @@ Result<void> ResponderBy<Rules>::look_at_changes(const Place& place) {
 }
 
 template <class Rules>
-bool ResponderBy<Rules>::believes_left(const Place& place, const PoolView& view) {
+bool ResponderBy<Rules>::believes_left(const Place& place, const PoolView& view,
+                                       bool with_unwanted) {
     const auto subnets = Rules::open_subnets(place.exchange->request, place.index);
     const Bytes owner = place.exchange->owner(place.index);
     return std::ranges::any_of(subnets, [&](const OpenSubnet& each) {
         const ProbeWish one{.count = 1,
                             .turn = place.grant().attempt,
-                            .links = place.exchange->links_in(*each.subnet)};
+                            .links = place.exchange->links_in(*each.subnet),
+                            .with_unwanted = with_unwanted};
         AddressSet scratch;
         const AddressSet& not_left =
             place.exchange->not_left_for(place.index, each.subnet->reserved, scratch);

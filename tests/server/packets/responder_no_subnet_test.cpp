@@ -7,7 +7,8 @@ namespace leasehold {
 namespace {
 
 /// Does frontend "a", which has no subnet, answer a REQUEST? Frontend "b" serves beside it.
-bool refuses_request(std::uint64_t configuration_of_b, std::uint16_t elapsed_centiseconds) {
+bool refuses_request(std::uint64_t configuration_of_b, std::uint16_t elapsed_centiseconds,
+                     bool others_serve = false) {
     const Bytes duid = make_duid_ll(1, Bytes{2, 0, 0, 0, 0xff, 1});
     Config config = small_config6();
     config.subnets.clear();
@@ -15,7 +16,7 @@ bool refuses_request(std::uint64_t configuration_of_b, std::uint16_t elapsed_cen
     const std::vector<Member> members{
         {"a", {}, 1, MemberState::Alive, true, {.configuration = 1}},
         {"b", {}, 1, MemberState::Alive, true, {.configuration = configuration_of_b}}};
-    ClusterView view{{{}, {duid}}, {}};
+    ClusterView view{{{}, {duid}}, {}, others_serve};
     view.others_differ = others_differ("a", members);
     lab.cluster.publish(std::make_shared<const ClusterView>(view));
 
@@ -33,11 +34,14 @@ bool refuses_request(std::uint64_t configuration_of_b, std::uint16_t elapsed_cen
     return answered;
 }
 
-TEST(ResponderWithoutSubnet, LeavesARequestToAFrontendWithAnotherConfigurationAtFirst) {
+TEST(ResponderWithoutSubnet, LeavesARequestToAFrontendWithAnotherConfiguration) {
     EXPECT_TRUE(refuses_request(1, 0));
     EXPECT_FALSE(refuses_request(2, 0));
-    EXPECT_FALSE(refuses_request(2, 999));
-    EXPECT_TRUE(refuses_request(2, 1000));
+    EXPECT_FALSE(refuses_request(2, 60000));
+}
+
+TEST(ResponderWithoutSubnet, LeavesAnUnknownLocalLinkToOtherFrontends) {
+    EXPECT_FALSE(refuses_request(1, 0, /*others_serve=*/true));
 }
 
 }  // namespace
