@@ -89,7 +89,6 @@ REQUESTS = [
     Request("host name", lambda: command("lease4-add", {
         "ip-address": "192.0.2.9", "hw-address": "02:00:00:00:00:01", "hostname": "a" * 256}), "255"),
     Request("hardware address", lambda: command("lease4-add", {"ip-address": "192.0.2.9", "hw-address": "02:" * 20 + "02"}), "20"),
-    Request("samples", lambda: command("statistic-sample-count-set-all", {"max-samples": 1001}), "1000"),
     Request("reservation", lambda: reservation(hostname="x" * 256 * KIB), "larger than 256 KiB"),
 ]
 

@@ -175,8 +175,10 @@ def test_a_client_is_traced_by_whichever_frontend_hears_it(database):
     with Lab(database) as lab:
         path = os.path.join(lab.directory, "socket")
         settings = lab.configuration()
+        settings["Dhcp4"]["relay-sends-to"] = "all"  # so that one frontend leaves the client to the other at once
+        other = lab.frontend(settings).start()
         settings["Dhcp4"]["control-sockets"] = [{"socket-type": "unix", "socket-name": path}]
-        asked, other = lab.frontend(settings).start(), lab.frontend().start()
+        asked = lab.frontend(settings).start()
         asked.knows(other)
         other.knows(asked)
         sender = lab.sender()
