@@ -15,6 +15,7 @@
 #include "server/runtime/clock.h"
 #include "server/runtime/config_file.h"
 #include "server/sockets/host_interfaces.h"
+#include "server/sockets/socket_address.h"
 #include "store/sql/session_factory.h"
 
 namespace leasehold {
@@ -31,8 +32,11 @@ AllowedCommands ha_commands() {
     return names;
 }
 
+/// Debian lists a host's own name under 127.0.1.1, which no partner can reach.
 Result<Ip> own_address_of(const std::string& name) {
-    return addresses_of_name(name).and_then([](const std::vector<Ip>& all) -> Result<Ip> {
+    return addresses_of_name(name).and_then([](std::vector<Ip> all) -> Result<Ip> {
+        std::stable_partition(all.begin(), all.end(),
+                              [](const Ip& one) { return !is_loopback(one); });
         const auto own = std::ranges::find_if(all, is_own_address);
         if (own == all.end()) return fail("the name has no address of this host");
         return *own;

@@ -20,10 +20,6 @@ namespace {
 constexpr std::string_view kSqliteStart = "SQLite format 3";
 constexpr std::string_view kKeaStart = "address,";
 
-bool is_loopback(const Ip& address) {
-    return address.is_v4() ? address.bytes()[0] == 127 : address == Ip::from_text("::1").value();
-}
-
 bool is_same_file(const std::string& one, const std::string& other) {
     std::error_code missing;
     return std::filesystem::equivalent(one, other, missing);

@@ -211,6 +211,25 @@ def test_peers_named_by_dns_serve_even_if_the_resolver_hangs(database: str) -> N
 
 
 @case("sqlite")
+def test_an_own_url_by_dns_avoids_the_loopback_or_warns(database: str) -> None:
+    with Lab(database) as lab:
+        first, second = lab.frontend(), lab.frontend()
+        hosts = pathlib.Path(lab.directory) / "hosts"
+        hosts.write_text(f"127.0.1.1 frontend1.test frontend2.test\n{first.address} frontend1.test\n")
+        (resolver := hosts.with_name("host.conf")).write_text("multi on\n")
+        for frontend in (first, second):
+            one = pair("load-balancing", "frontend1", "frontend2", frontend.name)
+            for peer in one["peers"]:
+                peer["url"] = f"http://{peer['name']}.test:8000/"
+            frontend.configure(in_relationships(frontend, lab.configuration(), one))
+            frontend.prefix = ["env", f"RESOLV_HOST_CONF={resolver}", "unshare", "--mount", "sh", "-c",
+                               'mount --bind "$0" /etc/hosts && exec "$@"', str(hosts)]
+            frontend.start()
+        first.process.wait_for(f"takes commands at http://{first.address}:8000/")
+        second.process.wait_for("WARN.*other hosts cannot reach the url at frontend2.test")
+
+
+@case("sqlite")
 def test_rbac_is_warned_of_until_every_user_has_a_role(database: str) -> None:
     with Lab(database) as lab:
         user = {"user": "ops", "password": "secret"}

@@ -63,6 +63,13 @@ bool ControlNames::tick(const std::vector<ControlSocketConfig>& sockets, Monoton
         if (const auto address = name.answer.get()) {
             name.address = *address;
             learnt = true;
+            if (is_loopback(*address) && socket.host != "localhost") {
+                log_.warn(LogTopic::Server, "LEASEHOLD_CONTROL_NOT_OPEN",
+                          "other hosts cannot reach the url at " + socket.host +
+                              ", because here the name stands only for the loopback address " +
+                              address->text() +
+                              ": correct /etc/hosts and restart, or write an address in the url");
+            }
             if (!is_taken(*address, socket.port, sockets)) continue;
             log_.warn(LogTopic::Server, "LEASEHOLD_CONTROL_NOT_OPEN",
                       "the url at " + socket.host +

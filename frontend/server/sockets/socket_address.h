@@ -41,6 +41,8 @@ Ip ip_of(const in6_addr& address);
 
 /// RFC 4291 §2.5.6: it means something on one link alone, and many links have the same.
 bool is_link_local(const Ip& address);
+/// RFC 1122 §3.2.1.3, RFC 4291 §2.5.3.
+bool is_loopback(const Ip& address);
 /// RFC 4291 §2.7.
 bool is_multicast6(const Ip& address);
 
