@@ -117,7 +117,7 @@ TEST_P(CheckPostgres, TellsSettingsThatLoseLeases) {
         change("ALTER SYSTEM SET " + std::string(setting) + " = off");
     reload();
     expect_not_ok({"not ok  synchronous_commit", "not ok  default isolation", "serializable",
-                   "not ok  fsync", "not ok  full_page_writes", "set it to on", "4 of 14 not ok"});
+                   "not ok  fsync", "not ok  full_page_writes", "set it to on", "4 of 15 not ok"});
     for (const char* setting : {"fsync", "full_page_writes"})
         change("ALTER SYSTEM RESET " + std::string(setting));
     reload();
@@ -161,7 +161,7 @@ TEST_P(CheckMariaDb, TellsSettingsThatLoseLeases) {
     change("SET GLOBAL innodb_strict_mode = OFF");
     change("SET GLOBAL max_connections = 10");
     expect_not_ok({"not ok  innodb_flush_log_at_trx_commit", "not ok  innodb_strict_mode",
-                   "not ok  connections", "of 10 in use", "3 of 15 not ok"});
+                   "not ok  connections", "of 10 in use", "3 of 16 not ok"});
     change("SET GLOBAL innodb_flush_log_at_trx_commit = 1");
     change("SET GLOBAL innodb_strict_mode = ON");
     change("SET GLOBAL max_connections = 151");
@@ -185,7 +185,7 @@ TEST_P(CheckMariaDb, TellsAServerThatWasStartedBadly) {
     expect_says(result.output,
                 {"not ok  version", "too old: MariaDB 10.11 or later is needed",
                  "not ok  sync_binlog", "loses what its replicas were to have: set it to 1",
-                 "not ok  innodb_doublewrite", "set it to ON", "3 of 15 not ok"});
+                 "not ok  innodb_doublewrite", "set it to ON", "3 of 16 not ok"});
 }
 
 // Such a server logs nothing that a transaction of READ COMMITTED writes, and refuses it.

@@ -35,6 +35,7 @@ TEST(ConfigLoad, LoadsAPlainKeaConfiguration) {
     subnet.id = 7;
     subnet.prefix = *Prefix::from_text("192.0.2.0/24");
     subnet.written_address = subnet.prefix.address;
+    subnet.watches_relays = true;
     subnet.lifetimes = {3600, 3600, 3600};
     subnet.hostnames.unwanted.set();  // Kea's hostname-char-set
     for (const char c : std::string_view("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
@@ -44,6 +45,7 @@ TEST(ConfigLoad, LoadsAPlainKeaConfiguration) {
     subnet.pools = {{{*Ip::from_text("192.0.2.10"), *Ip::from_text("192.0.2.20")}, 0, {}}};
     Config expected;
     expected.subnets = {subnet};
+    expected.watches_relays = true;
     expected.lease_database.name = "/var/lib/leasehold/leases.sqlite";
     expected.document =
         R"({"Dhcp4":{"subnet4":[{"id":7,"pools":[{"pool":"192.0.2.10 - 192.0.2.20"}],)"

@@ -63,7 +63,7 @@ TEST(Secrets, LeaveTheHashSensitiveToWhatStandsBesideThem) {
             .at("arguments");
     };
     Json changed = configuration_with("winter26");
-    changed["Dhcp4"]["hosts-databases"][0]["user"] = "another";
+    changed["Dhcp4"]["hosts-databases"][0]["name"] = "another";
     EXPECT_NE(hash_of(changed), hash_of(configuration_with("winter26")));
 }
 

@@ -88,7 +88,7 @@ REQUESTS = [
     Request("user-context of a reservation", lambda: reservation(**{"user-context": context(65_536)}), "than 65535 octets"),
     Request("host name", lambda: command("lease4-add", {
         "ip-address": "192.0.2.9", "hw-address": "02:00:00:00:00:01", "hostname": "a" * 256}), "255"),
-    Request("hardware address", lambda: command("lease4-add", {"ip-address": "192.0.2.9", "hw-address": "02:" * 20 + "02"}), "20"),
+    Request("hardware address", lambda: command("lease4-add", {"ip-address": "192.0.2.9", "hw-address": "02" * 21}), "20"),
     Request("reservation", lambda: reservation(hostname="x" * 256 * KIB), "larger than 256 KiB"),
 ]
 

@@ -75,8 +75,9 @@ constexpr const char* indexes_of(DatabaseType type) {
                "FROM pg_index x JOIN pg_class t ON t.oid = x.indrelid "
                "CROSS JOIN LATERAL unnest(x.indkey) WITH ORDINALITY k(number, place) "
                "JOIN pg_attribute a ON a.attrelid = t.oid AND a.attnum = k.number "
-               // A part of the rows has an index in PostgreSQL alone.
-               "WHERE t.relnamespace = 'leasehold'::regnamespace AND x.indpred IS NULL "
+               // Only PostgreSQL has an index of long prefixes.
+               "WHERE t.relnamespace = 'leasehold'::regnamespace "
+               "AND x.indexrelid <> 'leasehold.lease_long_prefixes'::regclass "
                "GROUP BY t.relname, x.indexrelid, x.indisprimary, x.indisunique ORDER BY 1, 2, 3";
     if (type == DatabaseType::MySql)
         return "SELECT TABLE_NAME, CASE WHEN INDEX_NAME = 'PRIMARY' THEN 'primary' "
