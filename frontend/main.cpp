@@ -21,6 +21,7 @@
 #include "server/frontend.h"
 #include "server/health.h"
 #include "server/own_identifiers.h"
+#include "server/reload.h"
 #include "server/runtime/clock.h"
 #include "server/startup_control.h"
 #include "version.h"
@@ -149,14 +150,15 @@ ExitCode serve(const Arguments& arguments) {
         wait_for_addresses([&] { return gossip_interfaces_of(configs); }, config, signalled, *log);
     if (!addresses) return gave_up(arguments.config_file + ": " + addresses.error().message);
     if (!*addresses) return ExitCode::Done;
-    const DatabaseConfig& database = config.lease_database;
     Random random = system_random();
     Counters counters(configs.families());
-    auto cluster =
-        ClusterService::make({name, kVersion, database, config.cluster, gossip_config_of(configs),
-                              own_identifiers(configs, **addresses), first_of(**addresses),
-                              configured_pools(configs), random.split()},
-                             counters, *log);
+    auto cluster = within_memory([&] {
+        return ClusterService::make(
+            {name, kVersion, config.lease_database, config.cluster, gossip_config_of(configs),
+             own_identifiers(configs, **addresses), first_of(**addresses),
+             configured_pools(configs), random.split()},
+            counters, *log);
+    });
     if (!cluster) return gave_up(cluster.error().message);
     auto control = std::make_unique<StartupControl>(program_version(), source, configs, name,
                                                     **cluster, counters, *log);

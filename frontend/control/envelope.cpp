@@ -90,6 +90,15 @@ void require_memory(std::size_t octets) {
     ::operator delete(room);
 }
 
+bool has_memory_for(const std::function<void()>& work) {
+    try {
+        work();
+        return true;
+    } catch (const std::bad_alloc&) {
+        return false;
+    }
+}
+
 Result<Command> read_command(Json message) {
     if (!message.is_object()) return fail("expected a map with the key 'command'");
     const auto name = message.find("command");

@@ -71,6 +71,8 @@ Json stored_json(std::string_view text);
 /// building a large tree of values: if memory ran out halfway, any thread might be the one to fail,
 /// and the JSON library needs memory even to destroy a tree.
 void require_memory(std::size_t octets);
+/// Runs `work`. False: it threw std::bad_alloc.
+[[nodiscard]] bool has_memory_for(const std::function<void()>& work);
 /// Error: what of the envelope is missing or has the wrong type.
 Result<Command> read_command(Json message);
 Json to_json(CommandAnswer answer);

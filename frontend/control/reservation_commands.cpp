@@ -17,8 +17,8 @@ namespace {
 /// The most in a page, or in the answer to a search.
 constexpr std::size_t kHostsMax = 10'000;
 
-/// Read at once for a list of all. Each may be large.
-constexpr std::size_t kHostsAtOnce = 250;
+/// The most reservations in a page of the list of all, and the most octets unless it has only one.
+constexpr std::size_t kHostsAtOnce = 250, kOctetsAtOnce = 512U << 10U;
 /// Kea's limit, unless there are more databases.
 constexpr std::size_t kSourceIndexMax = 10;
 /// Kea's words. It has no result code for this, so programs look for them in the text.
@@ -205,7 +205,7 @@ class HostList final : public LongList {
 
     std::optional<CommandAnswer> read(LeaseStore&, const Take& take) override {
         const Config& config = *walk_.config;
-        auto page = walk_.next_page();
+        auto page = next_small_page();
         if (!page) return failed(page.error().message);
         for (Json& host : *page) take(std::move(host));
         count_ += page->size();
@@ -217,6 +217,24 @@ class HostList final : public LongList {
     }
 
   private:
+    /// A walk can pause only between pages, and a client that stalls would keep a whole page in
+    /// memory. So a page that is too large is read again with fewer reservations.
+    Result<std::vector<Json>> next_small_page() {
+        for (;;) {
+            HostWalk ahead = walk_;
+            auto page = ahead.next_page();
+            if (!page) return page;
+            std::size_t size = 1;
+            for (const Json& host : *page) size += to_text(host).size();
+            const bool fits = size <= kOctetsAtOnce || page->size() == 1;
+            if (fits) walk_ = std::move(ahead);
+            // Aims at half the limit, so that a page is seldom read twice.
+            walk_.search.limit =
+                std::clamp<std::size_t>(page->size() * (kOctetsAtOnce / 2) / size, 1, kHostsAtOnce);
+            if (fits) return page;
+        }
+    }
+
     HostWalk walk_;
     std::size_t count_ = 0;
 };

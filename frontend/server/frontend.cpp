@@ -304,19 +304,25 @@ Result<void> Frontend::reload() {
     if (const auto reopened = log_.reopen(setup_.configs.main()->loggers); !reopened) {
         log_.error(LogTopic::Server, "DHCP4_CONFIG_LOAD_FAIL", reopened.error().message);
     }
-    return take(read_again(setup_.source, setup_.configs, setup_.given_name, log_));
+    return take([&] { return read_again(setup_.source, setup_.configs, setup_.given_name, log_); });
 }
 
 Result<void> Frontend::use(const std::string& document) {
-    return take(read_document(document, setup_.source, setup_.configs, setup_.given_name, log_));
+    return take([&] {
+        return read_document(document, setup_.source, setup_.configs, setup_.given_name, log_);
+    });
 }
 
-Result<void> Frontend::take(Result<Configs> wanted) {
-    const auto adopted = wanted.and_then([&](const Configs& configs) {
-        const auto done = adopt(configs);
-        if (!done) log_.error(LogTopic::Server, "DHCP4_CONFIG_LOAD_FAIL", done.error().message);
-        return done;
+Result<void> Frontend::take(const std::function<Result<Configs>()>& read_configs) {
+    bool logged = false;
+    const auto adopted = within_memory([&] {
+        const auto wanted = read_configs();
+        logged = !wanted;
+        return wanted.and_then([&](const Configs& configs) { return adopt(configs); });
     });
+    if (!adopted && !logged) {
+        log_.error(LogTopic::Server, "DHCP4_CONFIG_LOAD_FAIL", adopted.error().message);
+    }
     if (adopted) {
         tell_started("DHCP4_DYNAMIC_RECONFIGURATION_SUCCESS");
     } else {
@@ -328,17 +334,20 @@ Result<void> Frontend::take(Result<Configs> wanted) {
 /// What can fail comes first; what is queued is answered by the configuration of its batch.
 Result<void> Frontend::adopt(const Configs& configs) {
     const Config& config = *configs.main();
+    ClusterChange change = cluster_.prepare(configs);
     const auto commands = control_->open(config);
     if (!commands) return tl::unexpected(commands.error());
-    auto done = services_.listen(configs);
-    if (done) done = start_pinger(configs);
-    if (done) done = log_.reopen(config.loggers);
-    if (done) done = queries_.serve(configs);
+    const auto done = within_memory([&] {
+        return services_.listen(configs)
+            .and_then([&] { return start_pinger(configs); })
+            .and_then([&] { return log_.reopen(config.loggers); })
+            .and_then([&] { return queries_.serve(configs); });
+    });
     if (!done) (void)services_.listen(setup_.configs);
     if (done) setup_.configs = configs;
     tell_identifiers();
     if (!done) return done;
-    cluster_.reconfigure(configs);
+    cluster_.reconfigure(std::move(change));
     control_->use(*commands);
     publish(configs);
     return {};

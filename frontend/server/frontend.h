@@ -83,8 +83,8 @@ class Frontend {
     Result<void> reload();
     /// config-set.
     Result<void> use(const std::string& document);
-    /// The end of both.
-    Result<void> take(Result<Configs> wanted);
+    /// The common part of both. `read_configs` logs its own errors.
+    Result<void> take(const std::function<Result<Configs>()>& read_configs);
     /// What of status-get this loop knows.
     void tell_status(FrontendStatus& status);
     /// The names of those where clients are heard.

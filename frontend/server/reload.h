@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "control/envelope.h"
 #include "server/startup.h"
 
 namespace leasehold {
@@ -31,5 +32,14 @@ Result<Configs> read_document(const std::string& document, const ConfigSource& s
 
 /// The last line of a reload that failed.
 void tell_reload_failed(const ConfigSource& source, const Log& log);
+
+/// Runs a step of loading a configuration, which returns a Result. Lack of memory is its error.
+template <class Step>
+auto within_memory(const Step& step) -> decltype(step()) {
+    decltype(step()) result =
+        fail("this frontend has too little memory for the configuration: raise its limit");
+    (void)has_memory_for([&] { result = step(); });
+    return result;
+}
 
 }  // namespace leasehold

@@ -57,6 +57,8 @@ TEST_F(TwoServices, HaveTheirOwnInterfacesAndHashes) {
     EXPECT_EQ(frontend.configs().v6->interfaces.choices.size(), 1U);
     EXPECT_EQ(ask("config-hash-get", {"dhcp6"})["arguments"]["hash"],
               ask("config-get", {"dhcp6"})["arguments"]["hash"]);
+    const Json reloaded = ask("config-reload", {"dhcp4"})["arguments"];
+    EXPECT_EQ(reloaded, ask("config-hash-get", {"dhcp4"})["arguments"]);
 }
 
 TEST_F(TwoServices, TakeNoOrderForDhcp6InTheRelationshipOfDhcp4) {

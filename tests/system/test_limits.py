@@ -10,6 +10,7 @@ import json
 import os
 import re
 import resource
+import signal
 import socket
 import sqlite3
 import subprocess
@@ -336,6 +337,46 @@ def long_lists(database: str, count: int, context_size: int) -> None:
 @case("sqlite")
 def test_long_lists_are_sent_in_pieces(database: str) -> None:
     long_lists(database, 2500, context_size=4000)
+
+
+@case("sqlite")
+def test_stalled_readers_of_a_long_list_share_the_memory_for_answers(database: str) -> None:
+    request = command("reservation-get-all", {"subnet-id": 1})
+    with controlled(database) as (frontend, path), contextlib.ExitStack() as stalled:
+        with contextlib.closing(sqlite3.connect(database_file(frontend), timeout=PATIENCE)) as tables, tables:
+            tables.executemany("INSERT INTO reservation (subnet_id, identifier_type, identifier, user_context)"
+                               " VALUES (1, 'hw-address', ?, ?)",
+                               ((number.to_bytes(6, "big").hex(":"), json.dumps(context(60_000))) for number in range(200)))
+        response = exchange(PORT, post(request)).partition("\r\n\r\n")[2]
+        expect(response.count('"hw-address"') == 200, "reservations are missing")
+        expect(int(response.partition("\r\n")[0], 16) < 9 * MIB, "the first piece is larger than 9 MiB")
+
+        def is_refused(octets: int) -> bool:
+            """Reads so much of the list, and stalls."""
+            connection = stalled.enter_context(connect(path))
+            connection.sendall(request)
+            return b"fill the 32 MiB" in stalled.enter_context(connection.makefile("rb")).read(octets)
+
+        expect(not is_refused(KIB) and not is_refused(KIB), "two first pieces do not fit")
+        expect(any(is_refused(9 * MIB) for _ in range(6)), "later pieces do not count")
+
+
+@case("sqlite")
+def test_a_reload_without_enough_memory_changes_nothing(database: str) -> None:
+    with controlled(database) as (frontend, path):
+        before = ask(path, "config-hash-get")
+        with open(frontend.file, encoding="utf-8") as file:
+            settings = json.load(file)
+        # There is room to load this, but not to hash it.
+        settings["Dhcp4"]["user-context"] = context(4 * MIB)
+        frontend.configure(settings)
+        with open(f"/proc/{frontend.process.pid}/status", encoding="ascii") as status:
+            size = next(int(line.split()[1]) for line in status if line.startswith("VmSize")) * KIB
+        resource.prlimit(frontend.process.pid, resource.RLIMIT_AS, (size + 70 * MIB, size + 70 * MIB))
+        frontend.process.send(signal.SIGHUP)
+        frontend.process.wait_for("DHCP4_CONFIG_LOAD_FAIL.*too little memory")
+        expect("too little memory" in ask(path, "config-reload")["text"], "config-reload is not refused")
+        expect(ask(path, "config-hash-get") == before, "the configuration has changed")
 
 
 @case("sqlite", seconds=900, suite="soak")

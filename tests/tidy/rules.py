@@ -100,9 +100,9 @@ BANS = [
      "dice are a Random (base/random.h) that main seeds"),
     ("catch", r"(frontend|admin)/",
      r"frontend/store/(postgres|mysql|sqlite)/|frontend/config/|main\.cpp|"
-     r"frontend/server/(observer/|packets/observer_|control/(control_server|control_connection|loop_calls)\."
+     r"frontend/server/(observer/|packets/observer_|control/(control_server|loop_calls)\."
      r"|queries/bulk_server\.)"
-     r"|frontend/control/command_table\.|frontend/domain/expression/pattern\.|admin/command/options\.cpp",
+     r"|frontend/control/(command_table|envelope)\.|frontend/domain/expression/pattern\.|admin/command/options\.cpp",
      r"\bcatch\s*\(",
      "only the file that adapts a driver or library catches: return Result<T>"),
     ("singleton", r"(frontend|admin|tests)/", r"", r"\binstance\s*\(\s*\)",

@@ -42,6 +42,15 @@ CommandAnswer config_hash_get(const Json&, ControlledFrontend& frontend, const A
     return {CommandResult::Done, "", hash_for(asked, frontend)};
 }
 
+/// The configuration is in use by now, so the command has succeeded even without its hash.
+CommandAnswer configured(const Asked& asked, const ControlledFrontend& frontend) {
+    CommandAnswer answer{CommandResult::Done, "Configuration successful.", nullptr};
+    if (!has_memory_for([&] { answer.arguments = hash_for(asked, frontend); })) {
+        answer.text += " There is too little memory to compute its hash.";
+    }
+    return answer;
+}
+
 /// A configuration from a command.
 struct SentDocument {
     Json document;
@@ -95,7 +104,7 @@ CommandAnswer config_set(const Json& arguments, ControlledFrontend& frontend, co
             return frontend.use(to_text(sent->document));
         });
     if (!done) return failed(done.error().message);
-    return {CommandResult::Done, "Configuration successful.", hash_for(asked, frontend)};
+    return configured(asked, frontend);
 }
 
 /// Scripts test a file before they reload it, so a valid one passes even if config-set refuses it.
@@ -115,11 +124,10 @@ CommandAnswer config_test(const Json& arguments, ControlledFrontend& frontend, c
             nullptr};
 }
 
-CommandAnswer config_reload(const Json&, ControlledFrontend& frontend) {
+CommandAnswer config_reload(const Json&, ControlledFrontend& frontend, const Asked& asked) {
     const auto done = frontend.reload();
     if (!done) return failed("Config reload failed: " + done.error().message);
-    return {CommandResult::Done, "Configuration successful.",
-            hash_for({frontend.configs()}, frontend)};
+    return configured(asked, frontend);
 }
 
 constexpr CommandRow kConfigCommands[] = {

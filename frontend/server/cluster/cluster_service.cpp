@@ -264,13 +264,18 @@ void ClusterService::serve_by(ServerIdentifiers identifiers) {
     hurry();
 }
 
-void ClusterService::reconfigure(const Configs& configs) {
+ClusterChange ClusterService::prepare(const Configs& configs) const {
+    if (!gossip_) return {};
+    return {configs.main()->cluster, gossip_config_of(configs), configured_pools(configs)};
+}
+
+void ClusterService::reconfigure(ClusterChange change) {
     if (!gossip_) return;
-    gossip_->reconfigure(gossip_config_of(configs));
+    gossip_->reconfigure(std::move(change.gossip));
     {
         const std::lock_guard lock(mutex_);
-        config_ = configs.main()->cluster;
-        new_pools_ = configured_pools(configs);
+        config_ = std::move(change.config);
+        new_pools_ = std::move(change.pools);
     }
     hurry();
 }

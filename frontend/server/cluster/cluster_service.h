@@ -33,10 +33,17 @@ struct ClusterSetup {
     Random random{0};
 };
 
-/// What gossip needs to know of them.
+/// The settings of gossip. Throws std::bad_alloc if there is no memory to hash the configuration.
 GossipConfig gossip_config_of(const Configs& configs);
 /// What reports count against: the pools of both families.
 std::vector<ConfiguredPool> configured_pools(const Configs& configs);
+
+/// The part of a configuration that the cluster takes while it runs.
+struct ClusterChange {
+    ClusterConfig config;
+    GossipConfig gossip;
+    std::vector<ConfiguredPool> pools;
+};
 
 /// How long a start waits for another frontend to tell who is there.
 inline constexpr Duration kJoinWait = milliseconds(500);
@@ -69,8 +76,10 @@ class ClusterService {
     std::optional<Endpoint> endpoint() const;
     /// By what clients name this frontend now; it is ours at once.
     void serve_by(ServerIdentifiers identifiers);
-    /// What of the configuration may change while it runs: timings, seeds, the key, the pools.
-    void reconfigure(const Configs& configs);
+    /// The step of a reload that can fail, as gossip_config_of() does. Changes nothing.
+    ClusterChange prepare(const Configs& configs) const;
+    /// Takes new timings, seeds, keys and pools.
+    void reconfigure(ClusterChange change);
 
     /// A client of a partner that does not answer.
     void note(const Unanswered& client);

@@ -1,20 +1,11 @@
 #include "server/control/control_connection.h"
 
+#include <algorithm>
 #include <boost/asio/post.hpp>
-#include <new>
 
 #include "server/control/control_socket.h"
 
 namespace leasehold {
-
-bool has_memory_for(const std::function<void()>& work) {
-    try {
-        work();
-        return true;
-    } catch (const std::bad_alloc&) {
-        return false;
-    }
-}
 
 void RefusedCallers::had_wrong_password(const std::string& address,
                                         const ControlSocketConfig& socket) {
@@ -69,6 +60,8 @@ class ControlConnection::Errand {
         const bool read = has_memory_for([&] {
             hand_over([piece = (*rest)(leases)](ControlConnection& connection) mutable {
                 if (piece.empty()) connection.rest_ = nullptr;
+                if (!connection.hold_answer(std::max(piece.size(), kPieceRoom)))
+                    return connection.close();
                 connection.tell_more(std::move(piece));
             });
         });

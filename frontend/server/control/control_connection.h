@@ -42,9 +42,6 @@ inline constexpr Duration kLingerMax = seconds(5);
 /// Of all endpoints together; the next one takes the place of another.
 inline constexpr std::size_t kConnectionsMax = 64;
 
-/// Runs `work`. False: it threw std::bad_alloc.
-[[nodiscard]] bool has_memory_for(const std::function<void()>& work);
-
 /// Tells people why programs are not let in, which may try it all day long.
 class RefusedCallers {
   public:
@@ -114,6 +111,9 @@ class ControlConnection : public std::enable_shared_from_this<ControlConnection>
         rest_ = nullptr;
         return false;
     }
+    /// A piece has been sent. An answer that goes on keeps room for its next piece, because it can
+    /// no longer be refused.
+    void release_piece() { (void)share_.hold(has_rest() ? kPieceRoom : 0); }
     /// Refuses the command for now, because too many wait or memory is short.
     virtual void turn_away(const std::string& why) = 0;
     /// `sender`: for the log.

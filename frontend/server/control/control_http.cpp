@@ -336,7 +336,7 @@ class HttpConnection : public ControlConnection {
                           [this, self = shared_from_this()](const error_code& error, std::size_t) {
                               if (error) return close();
                               outgoing_.reset();
-                              (void)share_.hold(0);
+                              release_piece();
                               has_rest() ? fetch_more() : end_answer();
                           });
     }

@@ -11,6 +11,9 @@ namespace leasehold {
 inline constexpr std::size_t kControlMemory = 32U << 20U;
 /// What is not longer than this always has room.
 inline constexpr std::size_t kSmallCommand = 64U << 10U;
+/// Held by an answer that is sent in pieces, after the first. A piece has 1 MiB, and the rest of
+/// the page of items that filled it.
+inline constexpr std::size_t kPieceRoom = 2U << 20U;
 /// What is said where there is no room.
 inline constexpr char kNoRoom[] =
     "other commands and answers fill the 32 MiB of memory for them: try again in a few seconds";

@@ -87,7 +87,7 @@ class UnixConnection : public ControlConnection {
 
     void go_on() {
         std::string().swap(answer_);
-        (void)share_.hold(0);
+        release_piece();
         if (has_rest()) return fetch_more();
         state_ == JsonScan::State::Complete ? close() : linger();
     }

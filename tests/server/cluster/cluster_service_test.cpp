@@ -131,7 +131,7 @@ TEST(ClusterService, TellsReportsItsPoolsAtStartAndAfterAReload) {
     a.cluster->join();
     EXPECT_TRUE(comes_true([&] { return addresses() == Cell(std::int64_t{10}); }));
     config.subnets[0].pools[0].range.last = Ip::v4(0xc0000214);
-    a.cluster->reconfigure({std::make_shared<const Config>(config), nullptr});
+    a.cluster->reconfigure(a.cluster->prepare({std::make_shared<const Config>(config), nullptr}));
     EXPECT_TRUE(comes_true([&] { return addresses() == Cell(std::int64_t{20}); }));
 }
 
