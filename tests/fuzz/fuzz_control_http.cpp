@@ -62,14 +62,23 @@ std::vector<int> statuses_for(ByteView stream, bool guarded, std::size_t piece_s
     test::SmallFrontend frontend;
     std::size_t memory_used = 0;
     RefusedCallers refused(log_without_output());
-    const auto terms = std::make_shared<const ControlTerms>(ControlTerms{
-        {socket, {}}, Credentials(socket.clients), nullptr, frontend, "a", memory_used, refused});
     boost::asio::io_context io;
+    boost::asio::thread_pool commands(1);
+    const auto terms =
+        std::make_shared<const ControlTerms>(ControlTerms{{socket, {}},
+                                                          Credentials(socket.clients),
+                                                          nullptr,
+                                                          frontend,
+                                                          "a",
+                                                          memory_used,
+                                                          refused,
+                                                          commands});
     const std::string sent = converse(io, stream, piece_size, [&](int descriptor) {
         auto connection = http_connection(io, descriptor, terms);
         connection->start();
         return connection;
     });
+    commands.join();
     check(memory_used == 0, "a connection gives its memory back");
 
     const std::string asked = to_string(stream);

@@ -13,9 +13,10 @@ bool refuses_request(std::uint64_t configuration_of_b, std::uint16_t elapsed_cen
     Config config = small_config6();
     config.subnets.clear();
     Lab lab(config);
-    const std::vector<Member> members{
-        {"a", {}, 1, MemberState::Alive, true, {.configuration = 1}},
-        {"b", {}, 1, MemberState::Alive, true, {.configuration = configuration_of_b}}};
+    std::vector<Member> members{{"a", {}, 1, MemberState::Alive, true, {}},
+                                {"b", {}, 1, MemberState::Alive, true, {}}};
+    members[0].report.configuration = 1;
+    members[1].report.configuration = configuration_of_b;
     ClusterView view{{{}, {duid}}, {}, others_serve};
     view.others_differ = others_differ("a", members);
     lab.cluster.publish(std::make_shared<const ClusterView>(view));
