@@ -37,6 +37,7 @@ void name_windows_client(Bytes id, Lease& lease) {
 Result<Bytes> windows_octets(std::string_view text, const std::string& column, std::size_t most) {
     if (text.ends_with("...") || text.ends_with("…"))
         return fail(column + " is cut off: write the leases with Export-Csv instead of a table");
+    if (text.empty()) return fail("expected a column " + column + " that names the client");
     std::string digits(text);
     std::ranges::replace(digits, '-', ':');
     const auto octets = from_hex(digits);
@@ -82,7 +83,7 @@ class WindowsLeases {
         bool expired = false;
     };
 
-    void identify(const WindowsRecord& record, Waiting& one);
+    bool identify(const WindowsRecord& record, Waiting& one);
     void add_without_end(Waiting& one);
 
     LeaseList& list_;
@@ -92,16 +93,16 @@ class WindowsLeases {
     std::size_t with_options_ = 0;
 };
 
-/// The address of an unknown client stays out of use, so that nobody else gets it meanwhile.
-void WindowsLeases::identify(const WindowsRecord& record, Waiting& one) {
+/// False: the lease is left out. Holding its address instead would block the corrected import.
+bool WindowsLeases::identify(const WindowsRecord& record, Waiting& one) {
     const Result<void> client = read_windows_client(record, one.lease);
     if (client) one.lease.owner = windows_owner(one.lease, *one.subnet);
-    if (!one.lease.owner.empty()) return;
-    one.lease.state = LeaseState::Declined;
+    if (!one.lease.owner.empty()) return true;
     const std::string why = client ? "Windows knows this client only by its identifier, so its "
                                      "subnet needs match-client-id: true"
                                    : client.error().message;
-    list_.complain(one.line, why + "; " + one.lease.address.text() + " is held for nobody");
+    list_.complain(one.line, why + "; " + one.lease.address.text() + " is left out");
+    return false;
 }
 
 void WindowsLeases::add_without_end(Waiting& one) {
@@ -110,6 +111,8 @@ void WindowsLeases::add_without_end(Waiting& one) {
 }
 
 void WindowsLeases::take(const WindowsRecord& record) {
+    if (std::ranges::all_of(record.fields, [](const auto& field) { return field.second.empty(); }))
+        return;
     const std::string state = lower_case(record["addressstate"]);
     if (state == "offered" || lower_case(record["addresstype"]) == "iata") return;
     const auto address = Ip::from_text(record["ipaddress"].substr(0, 64));
@@ -126,7 +129,7 @@ void WindowsLeases::take(const WindowsRecord& record) {
         const std::string name(record["hostname"]);
         if (!name.ends_with("...") && !name.ends_with("…"))
             lease.hostname = client_hostname(name, false, {}).value_or("");
-        identify(record, one);
+        if (!identify(record, one)) return;
     }
     const bool reserved = state.find("reserv") != state.npos;
     if (reserved && !lease.client_id.empty()) list_.reserve(lease, *one.subnet);
@@ -166,6 +169,14 @@ void WindowsLeases::finish() {
         one.lease.expires_at = times_[i].is_local ? *end - utc_offset_.value_or(kLatestZone) : *end;
         if (one.expired) one.lease.expires_at = std::min(one.lease.expires_at, list_.written());
         list_.add(std::move(one.lease), *one.subnet, pads ? kSpanOfZones : Duration{});
+    }
+    const auto is_ambiguous = [](const WindowsTime& time) {
+        return time.month_first && time.day_first && time.month_first != time.day_first;
+    };
+    if (std::ranges::any_of(times_, is_ambiguous)) {
+        list_.note(std::string("Dates are read with the ") + (day_first ? "day" : "month") +
+                   " first. If that is wrong, import the XML of Export-DhcpServer, or give the "
+                   "file the time of its export (touch -d).");
     }
     if (padded)
         list_.note(

@@ -43,8 +43,11 @@ void read_windows_csv(WindowsLines lines, std::size_t header, const TakeWindowsR
             continue;
         const KeaCsvValues values(line, separator);
         const auto size = std::min({names.all().size(), values.all().size(), kWindowsColumnsMax});
-        for (std::size_t i = 0; i < size; ++i)
-            record.fields.emplace(lower_case(trimmed(names.all()[i])), trimmed(values.all()[i]));
+        for (std::size_t i = 0; i < size; ++i) {
+            std::string name = lower_case(trimmed(names.all()[i]));
+            std::erase_if(name, [](char c) { return c == ' ' || c == '_'; });
+            record.fields.emplace(std::move(name), trimmed(values.all()[i]));
+        }
         take(std::move(record));
     }
 }

@@ -137,10 +137,14 @@ def test_windows_reservations_and_leases_of_ipv6_come_too() -> None:
 
 
 @case()
-def test_damaged_lists_are_named_and_give_no_address_away() -> None:
+def test_damaged_lists_are_named_and_can_be_imported_again() -> None:
     with new_target() as target:
         code, said = target.load("import windows-leases", as_table(windows_rows("2090-03-04 20:05:06Z"), 24).encode())
-        expect(code == 1 and "in:5: ClientId is cut off" in said and [row[4] for row in target.rows()] == [0, 1, 1, 1], said)
+        expect(code == 1 and "in:5: ClientId is cut off" in said and [row[4] for row in target.rows()] == [0, 1], said)
+        (target.folder / "in").write_text(as_csv(windows_rows("2090-03-04 20:05:06Z")), "utf-8")
+        os.utime(target.folder / "in", (END - 3600, END - 3600))
+        code, said = target.run("import windows-leases", "-i", target.folder / "in", "--config", target.folder / "config")
+        expect(code == 0 and target.rows() == WINDOWS_LEASES, f"the corrected file does not bring the rest: {said}")
         for command, content, words in (
                 ("import windows-leases", as_xml(windows_rows(""))[:-20], "the XML is damaged"),
                 ("import windows-leases", "<DHCPServer>" + "<a>" * 100_000, "the limit of 64"),
