@@ -22,7 +22,8 @@ struct KeaViewDialect {
     /// The names of the tables in the schema, and of its views with " view" appended.
     std::string_view list_tables;
     std::string_view create_schema;
-    std::string_view create_view;  ///< the words before the view's name
+    std::string_view create_function;  ///< colonSeparatedHex, which reports call; may be empty
+    std::string_view create_view;      ///< the words before the view's name
     /// The rows of a reservation table with a host_id: odd for DHCPv4, even for DHCPv6.
     std::string_view hosts4, hosts6;
     std::string_view pd_pool;  ///< a column that only the options of DHCPv6 have

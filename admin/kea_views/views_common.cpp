@@ -49,6 +49,7 @@ std::string KeaViewPlace::fill(std::string_view text) const {
 std::vector<std::string> kea_view_statements(const KeaViewDialect& dialect,
                                              const KeaViewPlace& place) {
     std::vector<std::string> all = {place.fill(dialect.create_schema)};
+    if (!dialect.create_function.empty()) all.push_back(place.fill(dialect.create_function));
     for (const KeaView& view : dialect.views) {
         all.push_back(place.fill(view_statement(dialect, view, Family::V4)));
         if (view.name.find("{46}") != view.name.npos)

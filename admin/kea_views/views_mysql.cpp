@@ -110,6 +110,7 @@ constexpr KeaViewDialect kMySqlKeaViews = {
     .list_tables = R"(SELECT CONCAT(TABLE_NAME, IF(TABLE_TYPE = 'VIEW', ' view', ''))
         FROM information_schema.TABLES WHERE TABLE_SCHEMA = '{name}')",
     .create_schema = "CREATE DATABASE IF NOT EXISTS {kea}",
+    .create_function = "",  // with a binary log, only an administrator may create one
     .create_view = "CREATE OR REPLACE ALGORITHM = TEMPTABLE VIEW",
     .hosts4 =
         R"(SELECT 2 * ROW_NUMBER() OVER (ORDER BY identifier, identifier_type, subnet_id) - 1 AS host_id, r.*

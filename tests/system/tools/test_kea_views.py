@@ -81,6 +81,8 @@ def test_reports_give_the_rows_that_they_give_on_kea(database: str) -> None:
             expect("GRANT SELECT" in admin(lab.database, "kea-views"), "it does not say how to let a user read")
         place = ("leasehold", "kea") if database == "postgres" else ("leasehold_kea", )
         expect_recorded(database, reports(lab, *place))
+        if database == "postgres":
+            expect(lab.database.rows("SELECT kea.colonSeparatedHex('A0BCD')") == [["0a:0b:cd"]], "colonSeparatedHex")
         for write in ("DELETE FROM {}.lease4", "UPDATE {}.lease6 SET subnet_id = 9", "DELETE FROM {}.hosts"):
             refusal(lab.database.sql, write.format(place[-1]))
         said = refusal(admin, lab.database, "kea-views", "--schema", "leasehold")
