@@ -104,7 +104,8 @@ constexpr KeaViewDialect kPostgresKeaViews = {
     .create_schema = R"(DO $$ BEGIN
     IF NOT EXISTS (SELECT FROM pg_namespace WHERE nspname = '{name}') THEN CREATE SCHEMA {kea}; END IF;
 END $$)",
-    .create_function = R"(CREATE OR REPLACE FUNCTION {kea}.colonSeparatedHex(hex text) RETURNS text LANGUAGE sql IMMUTABLE
+    .create_function =
+        R"(CREATE OR REPLACE FUNCTION {kea}.colonSeparatedHex(hex text) RETURNS text LANGUAGE sql IMMUTABLE
     AS $$ SELECT lower(regexp_replace(repeat('0', length(hex) % 2) || hex, '(..)(?!$)', '\1:', 'g')) $$)",
     .create_view = "CREATE OR REPLACE VIEW",
     .hosts4 =
