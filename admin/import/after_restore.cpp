@@ -39,7 +39,7 @@ class Examples {
     std::string names_;
 };
 
-/// What was done with a pool, or would be.
+/// Describes the hold on a pool, also for a dry run.
 struct RestoreCounts {
     std::uint64_t held = 0, extended = 0, kept = 0;
     Examples dropped;

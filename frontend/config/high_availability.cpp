@@ -54,7 +54,7 @@ bool parse_url(std::string_view url, HaPeer& peer) {
     if (!url.starts_with('[') && url.find(':') != url.rfind(':')) return false;
     const std::string name = lower_case(url.substr(0, url.find(':')));
     const bool named = is_dns_name(name);
-    // RFC 6761 §6.3: localhost needs no resolver. Of other names only the port is read here.
+    // RFC 6761 §6.3: localhost needs no resolver. Other names are resolved later.
     const auto endpoint =
         endpoint_of(named ? "127.0.0.1" + std::string(url.substr(name.size())) : std::string(url),
                     kStandardPort);

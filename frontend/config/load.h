@@ -37,7 +37,7 @@ enum class FileKind : std::uint8_t {
     Other,
 };
 
-/// What is at the path of a log or control socket, and whether this user could put one there.
+/// Whether the path of a log or control socket exists, and whether this user could create it.
 struct OutputPlace {
     enum class Kind : std::uint8_t { Missing, File, Socket, Other };
     Kind kind = Kind::Missing;

@@ -87,7 +87,7 @@ class PoolReader {
         Pool pool;
         Section entry;
     };
-    /// What a pool gives away, and where it stands.
+    /// The range of a pool, and its place in the file.
     struct Units {
         IpRange range;
         std::uint8_t length = 0;

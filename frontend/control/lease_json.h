@@ -24,7 +24,7 @@ struct WantedLease {
     const Subnet* subnet = nullptr;
     /// When it is to end, in seconds since 1970 by the database's clock; 0: after its lifetime.
     std::int64_t expire = 0;
-    /// Of a lease that has ended: ExpiredReclaimed or Released, if it is to be marked so.
+    /// ExpiredReclaimed or Released, if a lease that has ended is to be marked so.
     std::optional<LeaseState> ended_as;
     bool create = false;  ///< force-create
 };

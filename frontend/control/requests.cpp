@@ -16,7 +16,7 @@ std::string malformed(const Error& error) {
     return "Error during command processing: " + error.message;
 }
 
-/// What a request may have, and the memory that its command needs at most.
+/// The limits of a request, and the memory that its command needs at most.
 struct RequestLimits {
     std::size_t size_max, values_max;
     std::size_t memory_per_octet, memory_per_value;  ///< measured

@@ -60,7 +60,7 @@ class OptionLayers {
     }
 
   private:
-    /// What all sets together say of one option.
+    /// One option, merged from all sets.
     struct Settled {
         const OptionValue* value = nullptr;
         bool never_sent = false;

@@ -39,7 +39,7 @@ class ClusterViews {
     bool is_due(std::span<const Member> members);
     void publish(const ServerIdentifiers& identifiers, std::span<const Member> members);
 
-    /// What the next views say about the relays and subnets of the others.
+    /// The relays and subnets of the other members, for the next views.
     void cover(const std::shared_ptr<const RelaysByMember>& relays, const SubnetLists& subnets);
 
     /// Those that commands speak of: of DHCPv4, if that is served.

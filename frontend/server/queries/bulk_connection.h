@@ -39,7 +39,7 @@ class BulkConnection : public std::enable_shared_from_this<BulkConnection> {
     void terminate(std::shared_ptr<void> until_closed);
 
   private:
-    /// What follows when a write is done.
+    /// The next step after a write.
     enum class Next : std::uint8_t { Query, Page, Close };
 
     void read_message(std::size_t size);

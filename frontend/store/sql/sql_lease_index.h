@@ -19,7 +19,7 @@
 
 namespace leasehold {
 
-/// What SqlLeaseIndex::recount() did.
+/// The result of SqlLeaseIndex::recount().
 struct Recounted {
     std::size_t leases = 0;            ///< rows of `lease` that it read
     std::size_t leases_corrected = 0;  ///< that the index lacked, had wrong, or still had
