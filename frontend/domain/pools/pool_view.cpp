@@ -84,13 +84,24 @@ void PoolView::set_back(DatabaseTime now) {
 }
 
 bool PoolView::serve(std::span<const Subnet> subnets) {
-    const bool changed = numbers_.serve(subnets);
-    if (changed) {
-        taken_ = {};
-        registered_ = {};
-        misfits_ = {};
+    if (!numbers_.serve(subnets)) return false;
+    taken_ = {};
+    registered_ = {};
+    // Misfits are kept by address, so those that still overlap a pool survive the renumbering.
+    const MisfitLeases known = std::exchange(misfits_, {});
+    if (const auto range = numbers_.range_of_leases(LeaseKind::Pd)) {
+        for (const Ip& address : known.overlapping(*range, MisfitLeases::kMax)) {
+            const auto lease = known.at(address);
+            if (lease && numbers_.is_misfit(*lease) && misfits_.add(*lease)) {
+                mark_misfit(*lease, true);
+            }
+        }
     }
-    return changed;
+    // The results of earlier searches are gone, so the next search must not have to wait.
+    const DatabaseTime changes_seen = search_times_.changes_seen();
+    search_times_ = {};
+    search_times_.saw_changes(changes_seen);
+    return true;
 }
 
 void PoolView::learn(const Lease& row) {
