@@ -66,7 +66,11 @@ Json without_likely_secrets(Json json) {
 
 bool has_hidden_secrets(const Json& json) {
     if (json.is_string()) {
-        const auto passwords = secrets_in_value(json.get_ref<const std::string&>());
+        const auto& text = json.get_ref<const std::string&>();
+        // A URL is cut off at its password if that looks like the start of another secret.
+        if (text.find("://") != text.npos && text.ends_with(":" + std::string(kHiddenSecret)))
+            return true;
+        const auto passwords = secrets_in_value(text);
         return std::ranges::any_of(passwords,
                                    [](auto one) { return one.starts_with(kHiddenSecret); });
     }

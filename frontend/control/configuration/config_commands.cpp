@@ -125,9 +125,10 @@ CommandAnswer config_test(const Json& arguments, ControlledFrontend& frontend, c
 }
 
 CommandAnswer config_reload(const Json&, ControlledFrontend& frontend, const Asked& asked) {
+    const bool is_for_all = asked.configs.families() == frontend.configs().families();
     const auto done = frontend.reload();
     if (!done) return failed("Config reload failed: " + done.error().message);
-    return configured(asked, frontend);
+    return configured(is_for_all ? Asked{frontend.configs()} : asked, frontend);
 }
 
 constexpr CommandRow kConfigCommands[] = {
