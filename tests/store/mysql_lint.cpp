@@ -143,7 +143,8 @@ class Linter {
 
     /// What one of them runs and the other one skips stands in pairs.
     void read_comment() {
-        static const std::regex pair(R"(^/\*!80000 ('[^'/]*') \*/ /\*M!100000 ('[^'/]*') \*/)");
+        static const std::regex pair(
+            R"(^/\*!80000 (_latin1)?'[^'/]*' \*/ /\*M!100000 (_latin1)?'[^'/]*' \*/)");
         std::cmatch found;
         if (std::regex_search(rest().data(), rest().data() + rest().size(), found, pair)) {
             add(Token::Kind::Text, "''");
@@ -226,7 +227,8 @@ class Linter {
             return find(token.line, token.text + ": reserved in " + server +
                                         ", so no name; keywords are written in capitals");
         }
-        constexpr std::string_view kWords[] = {"utf8mb4", "utf8mb4_bin", "ascii", "ascii_bin"};
+        constexpr std::string_view kWords[] = {"utf8mb4", "utf8mb4_bin", "ascii", "ascii_bin",
+                                               "_latin1"};
         if (!names.contains(token.text) &&
             std::ranges::find(kWords, token.text) == std::end(kWords))
             find(token.line, token.text + ": a name that nobody makes");

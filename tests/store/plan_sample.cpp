@@ -32,7 +32,7 @@ std::string literal(const Argument& argument) {
     if (!argument.is_list) return literal(argument.values.front());
     std::string list;
     for (const Scalar& value : argument.values) list += (list.empty() ? "" : ",") + literal(value);
-    return "ARRAY[" + list + "]";
+    return list.empty() ? "'{}'" : "ARRAY[" + list + "]";
 }
 
 }  // namespace
