@@ -117,6 +117,8 @@ void Oracle::answered(const Answer& answer, const Client& client, const MemoryDa
         if (is_offer || given || !asked.is_any() || answer.transaction != client.transaction())
             continue;
         for (const Lease& row : database.rows()) {
+            const bool is_just_given = now - row.changed_at < seconds(1);
+            if (row.kind == LeaseKind::Pd && is_just_given && now < lengths_agree_at_) continue;
             if (space_of(row) == asked.space && equal(row.hwaddr, client.hwaddr()) &&
                 lives(row, now)) {
                 broken("P3: " + client.name() + " holds " + asked.space.text() + " and hears " +

@@ -34,6 +34,10 @@ class Oracle {
     void answered(const Answer& answer, const Client& client, const MemoryDatabase& database,
                   DatabaseTime now);
 
+    /// Until then, frontends may have different values of delegated-len. One of them may refuse a
+    /// REQUEST for a prefix that another is granting at that moment.
+    void lengths_differ_until(DatabaseTime end) { lengths_agree_at_ = end; }
+
     /// P1 as clients see it, and P3: what a client was promised is still in the database.
     void clients_checked(const std::vector<Client*>& clients, const std::vector<Lease>& rows,
                          DatabaseTime now);
@@ -73,6 +77,7 @@ class Oracle {
     /// Everything ever committed, by address and owner.
     std::map<Ip, std::map<Bytes, std::vector<Promise>>> promises_;
     std::optional<std::string> verdict_;
+    DatabaseTime lengths_agree_at_;
 };
 
 }  // namespace leasehold::sim

@@ -159,6 +159,7 @@ void World::change_delegated_length() {
             if (nodes_[i]) nodes_[i]->reload();
         });
     }
+    oracle_.lengths_differ_until(timeline_.now() + seconds(31));
     starvation_.excuse();
     timeline_.after(up_to(layout_.hardships.length_lasts_max),
                     [this] { change_delegated_length(); });
