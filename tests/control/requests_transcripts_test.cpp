@@ -75,7 +75,8 @@ TEST_P(Transcript, IsAnsweredAsWritten) {
 }
 
 /// A script that worked with `released` works with `today`: nothing is missing or different,
-/// except texts for people and hashes. A command that was refused may do anything now.
+/// except texts for people, hashes, and preferred-lft, whose default was not Kea's. A command that
+/// was refused may do anything now.
 bool keeps_promise(const Json& released, const Json& today) {
     if (released.is_array()) {
         return today.is_array() && std::ranges::equal(released, today, keeps_promise);
@@ -85,7 +86,8 @@ bool keeps_promise(const Json& released, const Json& today) {
     if (result != 0 && result != 3) return true;
     for (const auto& [key, value] : released.items()) {
         if (!today.contains(key)) return false;
-        if (key != "text" && key != "hash" && !keeps_promise(value, today[key])) return false;
+        if (key == "text" || key == "hash" || key == "preferred-lft") continue;
+        if (!keeps_promise(value, today[key])) return false;
     }
     return true;
 }
@@ -100,8 +102,12 @@ TEST_P(ReleasedTranscript, StillWorks) {
     std::ifstream file(GetParam());
     std::unique_ptr<test::Bed> bed;
     test::SmallFrontend frontend;
-    for (const Json& step : Json::parse(file)) {
+    for (Json step : Json::parse(file)) {
+        // A command that was refused may succeed today, which would change the later answers.
+        const Json& released = step["answer"].is_array() ? step["answer"][0] : step["answer"];
+        if (released.value("result", 0) == 1) step["unix"] = {{"command", "version-get"}};
         const std::string answer = play(step, frontend, bed).body;
+        if (released.value("result", 0) == 1) continue;
         const std::string line = name_of(GetParam()) + ": " + step.value("about", "") + "\n";
         if (corrected.find("\n" + line) != std::string::npos) continue;
         EXPECT_TRUE(keeps_promise(step.at("answer"), Json::parse(answer, nullptr, false)))

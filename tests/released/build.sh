@@ -8,6 +8,9 @@ tree=$PWD/build/released/$commit
 [[ ! -x $tree/bin/leasehold || ! -x $tree/bin/leasehold-admin ]] || exit 0
 mkdir -p "$tree"
 git archive "$commit" | tar -x -C "$tree"
+# The first release compiles only file by file.
+unity=ON
+grep -q UNITY "$tree/CMakeLists.txt" || unity=OFF
 cmake -S "$tree" -B "$tree/build" -G Ninja -DBUILD_TESTING=OFF -DCMAKE_BUILD_TYPE=Debug -DCMAKE_CXX_FLAGS_DEBUG=-O0 \
-    -DCMAKE_UNITY_BUILD=ON -DCMAKE_RUNTIME_OUTPUT_DIRECTORY="$tree/bin" >/dev/null
+    -DCMAKE_UNITY_BUILD="$unity" -DCMAKE_RUNTIME_OUTPUT_DIRECTORY="$tree/bin" >/dev/null
 cmake --build "$tree/build" --parallel "$(nproc)" --target leasehold leasehold-admin
