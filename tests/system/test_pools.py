@@ -56,7 +56,8 @@ def test_a_pool_that_stays_99_9_percent_full_serves_everybody(database):
         series = bench.load.next_series()
         held = prefill.leases(POOL, POOL * 999 // 1000, series)
         prefill.fill(bench, "ours", kind, held)
-        with bench.serving("ours", kind, 2, pools=(prefill.pool(POOL),)) as servers:
+        # With `auto` both frontends would answer the first clients, which takes two of the few free addresses each.
+        with bench.serving("ours", kind, 2, pools=(prefill.pool(POOL),), relay_sends_to="all") as servers:
             for server in servers:
                 server.knows_its_pools()
             counted = bench.measure(servers, PATIENCE, series, mode="churn", window=8, skip=len(held),
