@@ -64,7 +64,9 @@ def test_configurations_that_pass_config_test_of_the_release_still_pass() -> Non
             frontend.start()
             answers.append([ask_unix(socket, "config-test", arguments=document) for document in documents()])
             frontend.stop()
-        passed = [today for then, today in zip(*answers) if then["result"] == 0]
+        # The first release wrongly passed interfaces and addresses that the host lacks, which config-set refused.
+        passed = [today for then, today in zip(*answers)
+                  if then["result"] == 0 and not today["text"].startswith("interfaces-config.interfaces: ")]
         expect(len(passed) > 40, f"only {len(passed)} pass with the release")
         expect(all(today["result"] == 0 for today in passed), f"{[today for today in passed if today['result']][:5]}")
 
