@@ -211,7 +211,7 @@ const PlannedSubnet* SubnetPlan::narrowest(const Networks& networks, const Ip& a
     auto at = static_cast<std::size_t>(behind - networks.begin()) - 1;
     while (at != kNone && !networks[at].prefix.contains(address)) at = networks[at].outer;
     if (at == kNone) return nullptr;
-    // Of subnets with one prefix, the one whose pool has the address comes first.
+    // If several subnets have this prefix, prefer the one whose pool has the address.
     for (std::size_t same = at; same != kNone && networks[same].prefix == networks[at].prefix;
          same = networks[same].outer) {
         const PlannedSubnet& subnet = subnets_[networks[same].subnet];

@@ -1,5 +1,5 @@
 #pragma once
-// The arguments that each command knows. One that looks like a misspelling of them is refused,
+// The arguments that each command knows. An argument that looks misspelt is refused,
 // because the command would otherwise do something else than was meant. All others are overlooked,
 // as in Kea: programs send back what they were shown, with fields of their own.
 

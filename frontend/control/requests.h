@@ -1,8 +1,8 @@
 #pragma once
 // What comes in by a control socket, answered: over a unix socket one map for one map, over HTTP a
 // list of answers, as Kea has both (and as its control agent had). No answer: the command needs
-// leases, and must be asked again with `access`, on the thread of their store. Of a long list only
-// the start is returned, and StoreAccess::rest gives what follows.
+// leases, and must be asked again with `access`, on the thread of their store. A long list returns
+// only its start, and StoreAccess::rest gives what follows.
 
 #include <optional>
 #include <string>

@@ -40,7 +40,7 @@ class OptionFinder {
     Family family() const { return family_; }
     /// The first option with this code.
     std::optional<FoundOption> find(const OptionMap& options, std::uint16_t code) const;
-    /// The first sub-option with this code. One that runs over the end ends the search.
+    /// The first sub-option with this code. The search stops at a truncated sub-option.
     std::optional<FoundOption> find(SubOptionField field, std::int64_t code) const;
     /// Takes the first sub-option off the field. Nothing: there is none, or it runs over the end.
     std::optional<FoundOption> take(SubOptionField& field) const;

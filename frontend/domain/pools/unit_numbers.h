@@ -3,7 +3,7 @@
 // serves both families. An IPv4 address is its own number. IPv6 pools of up to kCountedMax units
 // are numbered when they are served, and pools that overlap share their numbers. Larger pools are
 // sparse: they have no numbers and cost no memory, and a frontend tries their units at random.
-// Of a sparse pool that is filled in order, the first units are numbered.
+// If a sparse pool is filled in order, its first units are numbered.
 
 #include <cstdint>
 #include <optional>

@@ -9,7 +9,7 @@
 //
 // Two new leases: one waits for the other's lock. The nodes of a Galera cluster do not see each
 // other's locks, but all commit in one order. So a frontend there announces new leases first, by a
-// commit of its own, and withdraws the announcement in the commit that has the leases. Of two that
+// commit of its own, and withdraws the announcement in the commit that has the leases. If two
 // overlap, the later one finds the other's announcement or its lease. After some seconds it may
 // withdraw the other's announcement, as that frontend may be dead. The other can then not commit.
 

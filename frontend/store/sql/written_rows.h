@@ -1,5 +1,5 @@
 #pragma once
-// What the database answers to claims and changes, and the leases that this stands for.
+// The rows that the database returns for claims and changes, and the leases made from them.
 
 #include <vector>
 

@@ -1,4 +1,4 @@
-// What a tool writes into the user_context of a lease, and what clients then do to it.
+// A user_context that a tool writes stays with its client's lease, and reaches no other client.
 
 #include "tests/server/lab.h"
 #include "tests/server/lab6.h"
