@@ -30,7 +30,7 @@ bool answers_in(HaState state) {
     }
 }
 
-std::string quoted(std::string_view name) { return "\"" + std::string(name) + "\""; }
+std::string in_quotes(std::string_view name) { return "\"" + std::string(name) + "\""; }
 
 }  // namespace
 
@@ -173,7 +173,7 @@ void Relationship::look(std::span<const Member> members, const UnansweredCounts&
             (known == before.end() || known->standing != Standing::Held)) {
             news_.push_back(
                 {"HA_COMMUNICATION_INTERRUPTED", true,
-                 quoted(partner.name) + " does not answer; its clients are left to it for now"});
+                 in_quotes(partner.name) + " does not answer; its clients are left to it for now"});
         }
     }
     for (unsigned step = 0; step < kStepsMax && !paused_; ++step) {
@@ -207,7 +207,7 @@ HaState Relationship::next_state(std::span<const Member> members, bool settled) 
 bool Relationship::keeps_maintaining() {
     if (maintained_.empty()) return false;
     const Partner* partner = find_partner(maintained_);
-    why_ = "ha-maintenance-start: " + quoted(maintained_) + " may be shut down";
+    why_ = "ha-maintenance-start: " + in_quotes(maintained_) + " may be shut down";
     const bool same_life =
         partner != nullptr && partner->incarnation < maintained_incarnation_ + kStartedAnew;
     if (partner != nullptr && partner->lives && same_life) {
@@ -240,16 +240,16 @@ HaState Relationship::state_beside_partners() {
     const auto counts = [](const Partner& partner) { return partner.standing != Standing::Away; };
     const auto found = std::ranges::find_if(partners_, counts);
     if (found != partners_.end()) {
-        why_ = quoted(found->name) + " is there";
+        why_ = in_quotes(found->name) + " is there";
         return normal;
     }
     if (!partners_.empty()) {
-        why_ = quoted(partners_.front().name) + " " + partners_.front().trouble;
+        why_ = in_quotes(partners_.front().name) + " " + partners_.front().trouble;
         return HaState::PartnerDown;
     }
     const std::vector<const HaPeer*> absent = absent_peers();
     why_ = absent.empty() ? "it has no partner"
-                          : quoted(absent.front()->name) + " has not been heard of";
+                          : in_quotes(absent.front()->name) + " has not been heard of";
     const bool waits = never_takes_over() && std::ranges::any_of(absent, [&](const HaPeer* peer) {
                            return !given_up_.contains(peer->name);
                        });
@@ -259,13 +259,14 @@ HaState Relationship::state_beside_partners() {
 void Relationship::enter(HaState state, MonotonicTime now) {
     const bool answered = answers_in(state_), answers = answers_in(state);
     news_.push_back({"HA_STATE_TRANSITION", false,
-                     quoted(own_name()) + " goes from " + std::string(leasehold::name_of(state_)) +
-                         " to " + std::string(leasehold::name_of(state)) + ": " + why_});
+                     in_quotes(own_name()) + " goes from " +
+                         std::string(leasehold::name_of(state_)) + " to " +
+                         std::string(leasehold::name_of(state)) + ": " + why_});
     if (answered != answers) {
         news_.push_back({answers ? "HA_LOCAL_DHCP_ENABLE" : "HA_LOCAL_DHCP_DISABLE", false,
-                         quoted(own_name()) + (answers ? " answers clients in this state"
-                                                       : " leaves clients to others in this "
-                                                         "state")});
+                         in_quotes(own_name()) + (answers ? " answers clients in this state"
+                                                          : " leaves clients to others in this "
+                                                            "state")});
     }
     state_ = state;
     since_ = now;
@@ -280,7 +281,7 @@ void Relationship::pause_in(HaState state) {
     if (pause->second == HaPause::Once && !paused_once_.insert(state).second) return;
     paused_ = true;
     news_.push_back({"HA_STATE_MACHINE_PAUSED", false,
-                     quoted(own_name()) + " stays in the state " +
+                     in_quotes(own_name()) + " stays in the state " +
                          std::string(leasehold::name_of(state)) + " until ha-continue"});
 }
 
@@ -389,7 +390,7 @@ HaAnswer Relationship::reset(MonotonicTime now) {
 HaAnswer Relationship::resume() {
     if (!paused_) return {0, "HA state machine is not paused."};
     paused_ = false;
-    news_.push_back({"HA_STATE_MACHINE_CONTINUED", false, quoted(own_name()) + " goes on"});
+    news_.push_back({"HA_STATE_MACHINE_CONTINUED", false, in_quotes(own_name()) + " goes on"});
     return {0, "HA state machine continues."};
 }
 
@@ -403,7 +404,7 @@ HaAnswer Relationship::take_scopes(const std::vector<std::string>& names) {
         const auto place = peer == nullptr ? Candidate::kNoPlace
                                            : static_cast<std::size_t>(peer - config_.peers.data());
         if (place < config_.scope_count()) continue;
-        return {1, "no clients belong to " + quoted(name) + "; 'scopes' may name " +
+        return {1, "no clients belong to " + in_quotes(name) + "; 'scopes' may name " +
                        (known.empty() ? "nobody without high-availability" : known)};
     }
     ordered_scopes_ = names;
@@ -430,16 +431,16 @@ HaAnswer Relationship::maintain(const std::string& partner) {
     const Partner* found = partner.empty() ? (partners_.empty() ? nullptr : &partners_.front())
                                            : find_partner(partner);
     if (found == nullptr && !partner.empty() && config_.peer(partner) == nullptr) {
-        return {1, "no partner is called " + quoted(partner) + "; there are: " + names};
+        return {1, "no partner is called " + in_quotes(partner) + "; there are: " + names};
     }
     const HaPeer* peer = config_.peer(partner);
     if (found == nullptr && peer != nullptr && peer->role == HaRole::Backup) {
-        return {0, quoted(partner) +
+        return {0, in_quotes(partner) +
                        " is a backup, which answers nobody: it can be safely shut "
                        "down."};
     }
     if (found != nullptr && !maintained_.empty() && maintained_ != found->name) {
-        return {1, quoted(maintained_) +
+        return {1, in_quotes(maintained_) +
                        " is being maintained: one at a time (end that by "
                        "ha-maintenance-cancel)."};
     }
