@@ -3,20 +3,16 @@
 
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "control/envelope.h"
 #include "domain/config.h"
 
 namespace leasehold {
 
-/// The commands that an endpoint takes; empty: all.
-using AllowedCommands = std::vector<std::string>;
-
 struct Caller {
     std::string name;  ///< for the log: "ops at 192.0.2.7"
     Role role = Role::Admin;
-    AllowedCommands allowed = {};
+    bool is_restricted = false;  ///< the socket takes only the commands for HA partners
 };
 
 /// Puts "*****" in place of every password, secret and key, also of one that is a list or a map,
@@ -25,7 +21,7 @@ Json without_secrets(Json json);
 /// For the log. In a configuration it also hides the value of every unknown keyword, which may be a
 /// misspelt "password".
 Json without_likely_secrets(Json json);
-/// Would the stars become a password?
+/// Whether the arguments have "*****" in place of a secret, which would then be stored as such.
 bool has_hidden_secrets(const Json& json);
 
 }  // namespace leasehold

@@ -1,7 +1,7 @@
 #pragma once
-// The arguments that each command knows. An argument that looks misspelt is refused,
-// because the command would otherwise do something else than was meant. All others are overlooked,
-// as in Kea: programs send back what they were shown, with fields of their own.
+// Refuses an argument that looks misspelt, because the command would do something other than its
+// sender meant. Other unknown arguments are ignored, as in Kea: programs send back what they were
+// shown, with fields of their own.
 
 #include <string>
 #include <string_view>
@@ -10,9 +10,20 @@
 
 namespace leasehold {
 
-/// Names an argument that is misspelt, or a list that is too long. Empty: there is none.
-std::string argument_fault(std::string_view command, const Json& arguments);
-/// False of a command that takes no arguments, or checks all of their names itself.
-bool has_known_arguments(std::string_view command);
+/// The argument names of a command, separated by spaces.
+struct KnownArguments {
+    /// Empty if the command takes no arguments, or checks their names itself.
+    std::string_view known = {};
+    /// Names that the command ignores, but that related commands take or show.
+    std::string_view related = {};
+};
+
+/// Shorthand for the rows of commands.
+constexpr KnownArguments takes(std::string_view known, std::string_view related = {}) {
+    return {known, related};
+}
+
+/// Describes a misspelt argument or a list that is too long. Empty if there is neither.
+std::string argument_fault(const KnownArguments& names, const Json& arguments);
 
 }  // namespace leasehold

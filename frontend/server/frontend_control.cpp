@@ -7,8 +7,6 @@
 
 #include "config/document/section.h"
 #include "config/readers.h"
-#include "control/command_table.h"
-#include "server/control/lease_file_writer.h"
 #include "server/file_guard.h"
 #include "server/host_facts.h"
 #include "server/reload.h"
@@ -16,21 +14,12 @@
 #include "server/runtime/config_file.h"
 #include "server/sockets/host_interfaces.h"
 #include "server/sockets/socket_address.h"
-#include "store/sql/session_factory.h"
 
 namespace leasehold {
 
 namespace {
 
 constexpr Duration kLookMax = seconds(3);
-
-/// What a partner of Kea's, and a script that watches one, sends to a server's own url.
-AllowedCommands ha_commands() {
-    AllowedCommands names{"dhcp-disable", "dhcp-enable", "list-commands", "status-get",
-                          "version-get"};
-    for (const CommandRow& row : ha_command_rows()) names.emplace_back(row.name);
-    return names;
-}
 
 /// Debian lists a host's own name under 127.0.1.1, which no partner can reach.
 Result<Ip> own_address_of(const std::string& name) {
@@ -80,15 +69,11 @@ FrontendControl::FrontendControl(ProgramVersion version, ConfigSource source,
       started_(monotonic_now()),
       configured_(started_),
       names_(own_address_of, log),
-      desk_(std::move(open_store), "commands", log),
+      stores_(configs_, std::move(open_store), log),
       server_(std::in_place, static_cast<ControlledFrontend&>(*this), log) {}
 
 Result<std::shared_ptr<ControlServer::Opened>> FrontendControl::open(const Config& config) {
-    std::vector<ControlEndpoint> endpoints;
-    for (const ControlSocketConfig& socket : names_.resolved(config.control_sockets)) {
-        endpoints.push_back({socket, socket.restricted ? ha_commands() : AllowedCommands{}});
-    }
-    return server_->open(endpoints);
+    return server_->open(names_.resolved(config.control_sockets));
 }
 
 void FrontendControl::use(const std::shared_ptr<ControlServer::Opened>& opened) {
@@ -103,7 +88,7 @@ bool FrontendControl::service_on() const {
 
 void FrontendControl::end_work() {
     calls_.end();
-    desk_.join();
+    stores_.join();
 }
 
 FrontendStatus FrontendControl::status() const {
@@ -242,7 +227,7 @@ Result<HaAnswer> FrontendControl::order(
     return cluster_.order(server_name, std::move(what));
 }
 
-bool FrontendControl::comes_true(const std::function<bool(const ClusterStatus&)>& holds) {
+bool FrontendControl::wait_until(const std::function<bool(const ClusterStatus&)>& holds) {
     for (const MonotonicTime end = monotonic_now() + kLookMax; monotonic_now() < end;) {
         const auto status = cluster_.status();
         if (!status) return false;
@@ -250,22 +235,6 @@ bool FrontendControl::comes_true(const std::function<bool(const ClusterStatus&)>
         cluster_.wait_for_news();
     }
     return false;
-}
-
-std::vector<HostTable*> FrontendControl::host_tables() {
-    if (host_tables_.empty()) {
-        for (const DatabaseConfig& database : configs_().main()->hosts_databases) {
-            auto session = make_session(database);
-            if (session) host_tables_.emplace_back(std::move(*session), database.readonly);
-        }
-    }
-    std::vector<HostTable*> tables;
-    for (HostTable& table : host_tables_) tables.push_back(&table);
-    return tables;
-}
-
-Result<std::string> FrontendControl::write_leases(const LeaseFile& file) {
-    return replace_lease_file(file, *configs_().main(), environment);
 }
 
 void FrontendControl::log_command(const std::string& text) const {

@@ -11,10 +11,10 @@
 #include "control/service_switch.h"
 #include "control/statistics/statistic_history.h"
 #include "server/cluster/cluster_service.h"
+#include "server/command_stores.h"
 #include "server/control/control_names.h"
 #include "server/control/control_server.h"
 #include "server/control/loop_calls.h"
-#include "server/database/store_desk.h"
 #include "server/observer/counters.h"
 #include "server/runtime/shared_value.h"
 #include "server/startup.h"
@@ -59,7 +59,7 @@ class FrontendControl : private ControlledFrontend {
     bool service_on() const;
     /// Takes no more commands that need leases. False: one still waits for the database after
     /// `patience`.
-    bool end_store(Duration patience) { return desk_.stop(patience); }
+    bool end_store(Duration patience) { return stores_.stop(patience); }
 
   private:
     /// The thread of the store gives its answers to the server, and must end before it.
@@ -94,10 +94,10 @@ class FrontendControl : private ControlledFrontend {
     Result<ClusterStatus> cluster() override { return cluster_.status(); }
     Result<HaAnswer> order(const std::string& server_name,
                            std::function<HaAnswer(Relationship&, MonotonicTime)> what) override;
-    bool comes_true(const std::function<bool(const ClusterStatus&)>& holds) override;
-    bool use_store(StoreDesk::Job job) override { return desk_.post(std::move(job)); }
-    std::vector<HostTable*> host_tables() override;
-    Result<std::string> write_leases(const LeaseFile& file) override;
+    bool wait_until(const std::function<bool(const ClusterStatus&)>& holds) override;
+    bool use_store(std::function<void(StoreAccess&)> job) override {
+        return stores_.post(std::move(job));
+    }
     void log_command(const std::string& text) const override;
 
     const ProgramVersion version_;
@@ -122,8 +122,7 @@ class FrontendControl : private ControlledFrontend {
     ControlNames names_;  ///< the loop's
 
     mutable LoopCalls calls_;
-    std::vector<HostTable> host_tables_;  ///< the desk's
-    StoreDesk desk_;
+    CommandStores stores_;
     std::optional<ControlServer> server_;  ///< ends first: its thread calls all the others
 };
 

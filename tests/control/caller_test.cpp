@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "control/requests.h"
+#include "control/requests/requests.h"
 #include "tests/control/small_frontend.h"
 
 namespace leasehold {

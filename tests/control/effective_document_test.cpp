@@ -11,7 +11,7 @@
 #include "control/effective_document.h"
 #include "control/envelope.h"
 #include "control/host_json.h"
-#include "control/requests.h"
+#include "control/requests/requests.h"
 #include "tests/config/parsing.h"
 #include "tests/control/small_frontend.h"
 

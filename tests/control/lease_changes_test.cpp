@@ -5,7 +5,7 @@
 #include <new>
 
 #include "control/envelope.h"
-#include "control/requests.h"
+#include "control/requests/requests.h"
 #include "tests/control/small_frontend.h"
 
 namespace leasehold {
@@ -50,7 +50,7 @@ struct Desk {
         EXPECT_TRUE(frontend.reload());
     }
     Json ask(const std::string& command, const Json& arguments) {
-        StoreAccess access{store};
+        StoreAccess access{store, frontend};
         const Json request{{"command", command}, {"arguments", arguments}};
         return Json::parse(*answer_unix(request.dump(), {"ops"}, frontend, &access));
     }
@@ -190,7 +190,7 @@ TEST(LeaseCommands, GiveALongAnswerInPieces) {
     for (std::uint8_t client = 1; client <= 170; ++client)
         desk.lease(kTen + client, client, context);
     const auto whole = [&](bool loses_database) {
-        StoreAccess access{desk.store};
+        StoreAccess access{desk.store, desk.frontend};
         std::string text = *answer_unix(R"({"command": "lease4-get-all"})", {"ops", Role::ReadOnly},
                                         desk.frontend, &access);
         desk.store.is_lost = loses_database;

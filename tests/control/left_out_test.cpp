@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "control/configuration/config_hash.h"
-#include "control/requests.h"
+#include "control/requests/requests.h"
 #include "tests/config/parsing.h"
 #include "tests/control/small_frontend.h"
 

@@ -7,9 +7,8 @@
 #include <fstream>
 #include <set>
 
-#include "control/command_table.h"
-#include "control/known_arguments.h"
-#include "control/requests.h"
+#include "control/requests/command_table.h"
+#include "control/requests/requests.h"
 #include "tests/control/small_frontend.h"
 #include "tests/store/bed.h"
 
@@ -228,9 +227,18 @@ TEST(CommandTable, KnowsTheArgumentsOfEachCommand) {
                           "subnet6-select-test", "subnet4o6-select-test", "statistic-remove-all",
                           "statistic-reset-all"};
     for (const CommandRow& row : commands()) {
-        EXPECT_NE(has_known_arguments(row.name),
+        EXPECT_NE(!row.arguments.known.empty(),
                   kWithoutArguments.contains(row.name) || others.contains(row.name))
             << row.name;
+    }
+}
+
+TEST(CommandTable, GivesEachCommandTheFamilyInItsName) {
+    for (const CommandRow& row : commands()) {
+        const std::size_t at = row.name.find_first_of("46");
+        const char digit = at == row.name.npos ? ' ' : row.name[at];
+        EXPECT_EQ(row.family == CommandFamily::V4, digit == '4') << row.name;
+        EXPECT_EQ(row.family == CommandFamily::V6, digit == '6') << row.name;
     }
 }
 
@@ -400,7 +408,7 @@ TEST(Requests, NamesTheServiceThatDhcpDisableStops) {
 
 TEST(Requests, TakesOnlyTheCommandsThatAnEndpointAllows) {
     test::SmallFrontend frontend;
-    const Caller allowed{"ops", Role::Admin, {"version-get"}};
+    const Caller allowed{"ops", Role::Admin, /*is_restricted=*/true};
     EXPECT_EQ(answer_http(R"({"command": "version-get"})", allowed, frontend)->status, 200U);
     const HttpAnswer refused = *answer_http(R"({"command": "build-report"})", allowed, frontend);
     EXPECT_EQ(refused, (HttpAnswer{403, R"({"result":403,"text":"Forbidden"})"}));

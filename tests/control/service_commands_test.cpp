@@ -1,7 +1,7 @@
 // A command that names a service leaves the other family alone.
 #include <gtest/gtest.h>
 
-#include "control/requests.h"
+#include "control/requests/requests.h"
 #include "tests/control/small_frontend.h"
 
 namespace leasehold {

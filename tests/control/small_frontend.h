@@ -8,14 +8,14 @@
 
 #include "cluster/relationships.h"
 #include "config/load.h"
-#include "control/controlled_frontend.h"
+#include "control/requests/requests.h"
 #include "control/service_switch.h"
 #include "control/statistics/statistic_history.h"
 #include "store/memory/memory_lease_store.h"
 
 namespace leasehold::test {
 
-class SmallFrontend : public ControlledFrontend {
+class SmallFrontend : public ControlledFrontend, public StoreTopic {
   public:
     const ProgramVersion& version() const override { return version_; }
     FrontendStatus status() const override {
@@ -113,12 +113,16 @@ class SmallFrontend : public ControlledFrontend {
         look();
         return answer;
     }
-    bool comes_true(const std::function<bool(const ClusterStatus&)>& holds) override {
+    bool wait_until(const std::function<bool(const ClusterStatus&)>& holds) override {
         return holds(*cluster());
     }
-    bool use_store(std::function<void(LeaseStore&)> job) override {
-        if (desk) return desk(std::move(job));
-        job(leases);
+    bool use_store(std::function<void(StoreAccess&)> job) override {
+        const auto run = [this, job](LeaseStore& store) {
+            StoreAccess given{store, *this};
+            job(given);
+        };
+        if (store_thread) return store_thread(run);
+        run(leases);
         return true;
     }
     std::vector<HostTable*> host_tables() override {
@@ -185,10 +189,10 @@ class SmallFrontend : public ControlledFrontend {
     std::shared_ptr<MemoryDatabase> database =
         std::make_shared<MemoryDatabase>([this] { return DatabaseTime{host_time().us}; });
     MemoryLeaseStore leases{database, Random(1)};
-    StoreAccess access{leases};
+    StoreAccess access{leases, *this};
     std::vector<HostTable> hosts;
-    /// Does what needs the store, instead of doing it at once.
-    std::function<bool(std::function<void(LeaseStore&)>)> desk;
+    /// If set, it receives the jobs for the store, which otherwise run at once.
+    std::function<bool(std::function<void(LeaseStore&)>)> store_thread;
     mutable std::vector<std::string> logged;
 
   private:
@@ -215,3 +219,31 @@ class SmallFrontend : public ControlledFrontend {
 };
 
 }  // namespace leasehold::test
+
+namespace leasehold {
+
+// The request handlers for a request given as text. Like the server, they try without the store
+// first.
+
+inline std::optional<HttpAnswer> answer_with(RequestHandler handler, ControlRequest request,
+                                             ControlledFrontend& frontend, StoreAccess* access) {
+    auto answer = handler(request, frontend, nullptr);
+    if (answer || access == nullptr) return answer;
+    return handler(request, frontend, access);
+}
+
+inline std::optional<HttpAnswer> answer_http(std::string_view text, const Caller& caller,
+                                             ControlledFrontend& frontend,
+                                             StoreAccess* access = nullptr) {
+    return answer_with(answer_http, {caller, std::string(text)}, frontend, access);
+}
+
+inline std::optional<std::string> answer_unix(std::string_view text, const Caller& caller,
+                                              ControlledFrontend& frontend,
+                                              StoreAccess* access = nullptr) {
+    auto answer = answer_with(answer_unix, {caller, std::string(text)}, frontend, access);
+    if (!answer) return std::nullopt;
+    return std::move(answer->body);
+}
+
+}  // namespace leasehold

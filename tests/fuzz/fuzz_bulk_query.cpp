@@ -43,8 +43,8 @@ struct BulkService {
     SharedPoolView view;
     ClusterHolder cluster{ClusterView{server.identifiers, {}}};
     Counters counters;
-    StoreDesk desk{[this]() -> Result<std::unique_ptr<LeaseStore>> { return server.store(); },
-                   "lease queries", log_without_output()};
+    StoreThread desk{[this]() -> Result<std::unique_ptr<LeaseStore>> { return server.store(); },
+                     "lease queries", log_without_output()};
     QueryContext context{
         {config, view, cluster}, {config, view, cluster}, desk, counters, log_without_output()};
 };

@@ -7,8 +7,8 @@
 
 #include "base/check.h"
 #include "base/random.h"
-#include "control/command_table.h"
-#include "control/requests.h"
+#include "control/requests/command_table.h"
+#include "control/requests/requests.h"
 #include "store/statements/statements_hosts.h"
 #include "tests/control/small_frontend.h"
 

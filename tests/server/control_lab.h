@@ -99,10 +99,7 @@ inline const std::string kTold = R"({"result":0,"text":"compiled by a"})";
 struct ControlLab {
     /// Opens and uses them; the error if one cannot be had.
     std::string listen(const std::vector<ControlSocketConfig>& sockets) {
-        std::vector<ControlEndpoint> endpoints;
-        endpoints.reserve(sockets.size());
-        for (const ControlSocketConfig& socket : sockets) endpoints.push_back({socket, {}});
-        const auto opened = server.open(endpoints);
+        const auto opened = server.open(sockets);
         if (!opened) return opened.error().message;
         server.use(*opened);
         return "";

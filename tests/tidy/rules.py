@@ -24,7 +24,8 @@ ROOMS = (
     "domain", "domain/expression", "domain/pools", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
     "config/keywords", "config/document", "config",
     "store", "store/statements", "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/sql",
-    "control", "control/configuration", "control/statistics", "control/monitoring",
+    "control", "control/service", "control/configuration", "control/stores", "control/statistics",
+    "control/monitoring", "control/requests", "control/http",
     "server/runtime", "server/observer", "server/sockets", "server/database", "server/packets", "server/queries",
     "server/control", "server/cluster", "server",
     "admin/command", "admin/migrate", "admin/import", "admin/import/isc", "admin/import/kea",
@@ -102,7 +103,7 @@ BANS = [
      r"frontend/store/(postgres|mysql|sqlite)/|frontend/config/|main\.cpp|"
      r"frontend/server/(observer/|packets/observer_|control/(control_server|loop_calls)\."
      r"|queries/bulk_server\.)"
-     r"|frontend/control/(command_table|envelope)\.|frontend/domain/expression/pattern\.|admin/command/options\.cpp",
+     r"|frontend/control/(requests/command_table|envelope)\.|frontend/domain/expression/pattern\.|admin/command/options\.cpp",
      r"\bcatch\s*\(",
      "only the file that adapts a driver or library catches: return Result<T>"),
     ("singleton", r"(frontend|admin|tests)/", r"", r"\binstance\s*\(\s*\)",

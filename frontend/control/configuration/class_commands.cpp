@@ -2,7 +2,7 @@
 #include <set>
 
 #include "control/arguments.h"
-#include "control/command_table.h"
+#include "control/command.h"
 #include "control/effective_document.h"
 
 namespace leasehold {
@@ -20,7 +20,8 @@ Json classes_of(const Configs& configs) {
     return all;
 }
 
-CommandAnswer class_list(const Json&, ControlledFrontend&, const Asked& asked) {
+CommandAnswer class_list(const CommandContext& context) {
+    const Asked& asked = context.asked;
     Json names = Json::array();
     for (const Json& one : classes_of(asked.configs)) names.push_back({{"name", one["name"]}});
     const std::size_t count = names.size();
@@ -29,7 +30,9 @@ CommandAnswer class_list(const Json&, ControlledFrontend&, const Asked& asked) {
             {{"client-classes", std::move(names)}}};
 }
 
-CommandAnswer class_get(const Json& given, ControlledFrontend&, const Asked& asked) {
+CommandAnswer class_get(const CommandContext& context) {
+    const Json& given = context.arguments;
+    const Asked& asked = context.asked;
     Arguments arguments(given);
     const std::string name = arguments.text("name");
     if (arguments.wrong()) return *arguments.wrong();
@@ -43,8 +46,9 @@ CommandAnswer class_get(const Json& given, ControlledFrontend&, const Asked& ask
 }
 
 constexpr CommandRow kClassCommands[] = {
-    {"class-list", "lists the client classes", class_list},
-    {"class-get", "shows a client class, by its `name`", class_get},
+    {"class-list", "lists the client classes", class_list, CommandFamily::ByService},
+    {"class-get", "shows a client class, by its `name`", class_get, CommandFamily::ByService,
+     Role::ReadOnly, RunsOn::CommandThread, takes("name")},
 };
 
 }  // namespace

@@ -1,6 +1,6 @@
 // The configuration: config-get, config-hash-get, config-test, config-set, config-reload.
 #include "config/document/section.h"
-#include "control/command_table.h"
+#include "control/command.h"
 #include "control/configuration/config_hash.h"
 #include "control/configuration/left_out.h"
 #include "control/configuration/named_files.h"
@@ -10,7 +10,9 @@
 namespace leasehold {
 namespace {
 
-CommandAnswer config_get(const Json&, ControlledFrontend& frontend, const Asked& asked) {
+CommandAnswer config_get(const CommandContext& context) {
+    ControlledFrontend& frontend = context.frontend();
+    const Asked& asked = context.asked;
     const Configs& configs = asked.configs;
     Json document = Json::object();
     for (const Family family : configs.families()) {
@@ -38,7 +40,9 @@ Json hash_for(const Asked& asked, const ControlledFrontend& frontend) {
     return {{"hash", config_hash(configs)}};
 }
 
-CommandAnswer config_hash_get(const Json&, ControlledFrontend& frontend, const Asked& asked) {
+CommandAnswer config_hash_get(const CommandContext& context) {
+    ControlledFrontend& frontend = context.frontend();
+    const Asked& asked = context.asked;
     return {CommandResult::Done, "", hash_for(asked, frontend)};
 }
 
@@ -96,7 +100,10 @@ Result<SentDocument> document_in(const Json& arguments, const ControlledFrontend
     return SentDocument{std::move(document), std::move(before)};
 }
 
-CommandAnswer config_set(const Json& arguments, ControlledFrontend& frontend, const Asked& asked) {
+CommandAnswer config_set(const CommandContext& context) {
+    const Json& arguments = context.arguments;
+    ControlledFrontend& frontend = context.frontend();
+    const Asked& asked = context.asked;
     const auto sent = document_in(arguments, frontend, asked);
     if (!sent) return failed(sent.error().message);
     const auto done =
@@ -108,7 +115,10 @@ CommandAnswer config_set(const Json& arguments, ControlledFrontend& frontend, co
 }
 
 /// Scripts test a file before they reload it, so a valid one passes even if config-set refuses it.
-CommandAnswer config_test(const Json& arguments, ControlledFrontend& frontend, const Asked& asked) {
+CommandAnswer config_test(const CommandContext& context) {
+    const Json& arguments = context.arguments;
+    ControlledFrontend& frontend = context.frontend();
+    const Asked& asked = context.asked;
     auto sent = document_in(arguments, frontend, asked);
     if (!sent) return failed(sent.error().message);
     const auto allowed = check_named_files(sent->document, sent->in_use, frontend.own_folders());
@@ -124,7 +134,9 @@ CommandAnswer config_test(const Json& arguments, ControlledFrontend& frontend, c
             nullptr};
 }
 
-CommandAnswer config_reload(const Json&, ControlledFrontend& frontend, const Asked& asked) {
+CommandAnswer config_reload(const CommandContext& context) {
+    ControlledFrontend& frontend = context.frontend();
+    const Asked& asked = context.asked;
     const bool is_for_all = asked.configs.families() == frontend.configs().families();
     const auto done = frontend.reload();
     if (!done) return failed("Config reload failed: " + done.error().message);
@@ -132,15 +144,17 @@ CommandAnswer config_reload(const Json&, ControlledFrontend& frontend, const Ask
 }
 
 constexpr CommandRow kConfigCommands[] = {
-    {"config-get", "shows the configuration in use, and its hash", config_get},
+    {"config-get", "shows the configuration in use, and its hash", config_get,
+     CommandFamily::ByService},
     {"config-hash-get",
      "shows only the hash, which is the same on frontends that are configured alike",
-     config_hash_get},
-    {"config-test", "checks a configuration, and does not use it", config_test, Role::Admin},
+     config_hash_get, CommandFamily::ByService},
+    {"config-test", "checks a configuration, and does not use it", config_test,
+     CommandFamily::ByService, Role::Admin, RunsOn::CommandThread, takes(""), kTakesConfiguration},
     {"config-set", "serves by a configuration until the file is read again", config_set,
-     Role::Admin},
+     CommandFamily::ByService, Role::Admin, RunsOn::CommandThread, takes(""), kTakesConfiguration},
     {"config-reload", "reads the configuration file again, as SIGHUP does", config_reload,
-     Role::Admin},
+     CommandFamily::ByService, Role::Admin},
 };
 
 }  // namespace

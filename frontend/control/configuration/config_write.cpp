@@ -2,7 +2,7 @@
 #include <filesystem>
 
 #include "config/document/tree.h"
-#include "control/command_table.h"
+#include "control/command.h"
 #include "control/configuration/config_hash.h"
 
 namespace leasehold {
@@ -45,7 +45,9 @@ std::string others_in(const std::string& text, const std::string& path, const Re
     return others;
 }
 
-CommandAnswer config_write(const Json& arguments, ControlledFrontend& frontend) {
+CommandAnswer config_write(const CommandContext& context) {
+    const Json& arguments = context.arguments;
+    ControlledFrontend& frontend = context.frontend();
     const auto path = path_in(arguments, frontend.config_file());
     if (!path) return failed(path.error().message);
     if (const auto free = frontend.may_write_configuration(*path); !free) {
@@ -69,7 +71,7 @@ CommandAnswer config_write(const Json& arguments, ControlledFrontend& frontend) 
             {{"size", text.size()}, {"filename", *path}}};
 }
 
-CommandAnswer backend_pull(const Json&, ControlledFrontend&) {
+CommandAnswer backend_pull(const CommandContext&) {
     return {CommandResult::Empty, "No config backend.", nullptr};
 }
 
@@ -77,7 +79,7 @@ constexpr CommandRow kConfigWrite[] = {
     {"config-backend-pull", "has no effect: configurations are not kept in the database yet",
      backend_pull},
     {"config-write", "makes the configuration in use the file, or another `filename` beside it",
-     config_write, Role::Admin},
+     config_write, CommandFamily::Any, Role::Admin, RunsOn::CommandThread, takes("filename")},
 };
 
 }  // namespace

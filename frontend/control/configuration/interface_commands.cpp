@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "config/document/section.h"
-#include "control/command_table.h"
+#include "control/command.h"
 #include "control/configuration/config_hash.h"
 
 namespace leasehold {
@@ -30,11 +30,13 @@ CommandAnswer listed(const Result<std::vector<HostInterface>>& interfaces) {
     return {CommandResult::Done, count + " interfaces detected.", {{"interfaces", std::move(all)}}};
 }
 
-CommandAnswer interface_list(const Json&, ControlledFrontend& frontend) {
+CommandAnswer interface_list(const CommandContext& context) {
+    ControlledFrontend& frontend = context.frontend();
     return listed(frontend.interfaces(false));
 }
 
-CommandAnswer interface_redetect(const Json&, ControlledFrontend& frontend) {
+CommandAnswer interface_redetect(const CommandContext& context) {
+    ControlledFrontend& frontend = context.frontend();
     return listed(frontend.interfaces(true));
 }
 
@@ -58,8 +60,10 @@ Result<Json> document_with(const Json& arguments, const Configs& configs, const 
     return document;
 }
 
-CommandAnswer interface_add(const Json& arguments, ControlledFrontend& frontend,
-                            const Asked& asked) {
+CommandAnswer interface_add(const CommandContext& context) {
+    const Json& arguments = context.arguments;
+    ControlledFrontend& frontend = context.frontend();
+    const Asked& asked = context.asked;
     const auto document = document_with(arguments, frontend.configs(), asked);
     if (!document) return failed(document.error().message);
     const auto used = frontend.use(to_text(*document));
@@ -70,9 +74,9 @@ CommandAnswer interface_add(const Json& arguments, ControlledFrontend& frontend,
 constexpr CommandRow kInterfaceCommands[] = {
     {"interface-list", "lists this host's network interfaces", interface_list},
     {"interface-redetect", "looks for new interfaces at once, and lists all", interface_redetect,
-     Role::Admin},
+     CommandFamily::Any, Role::Admin},
     {"interface-add", "serves `interfaces` too, until the file is read again", interface_add,
-     Role::Admin},
+     CommandFamily::ByService, Role::Admin, RunsOn::CommandThread, takes("interfaces")},
 };
 
 }  // namespace

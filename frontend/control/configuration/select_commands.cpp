@@ -5,7 +5,7 @@
 #include "codec/option_defs.h"
 #include "codec/option_defs6.h"
 #include "control/arguments.h"
-#include "control/command_table.h"
+#include "control/command.h"
 #include "domain/v4/subnet_select.h"
 #include "domain/v6/subnet_select6.h"
 
@@ -73,9 +73,10 @@ class Place {
     const Family family_;
 };
 
-CommandAnswer select4(const Json& given, ControlledFrontend& frontend) {
-    const auto config = frontend.configs().v4;
-    if (config == nullptr) return not_served(Family::V4);
+CommandAnswer select4(const CommandContext& context) {
+    const Config& config = context.config;
+    const Json& given = context.arguments;
+    ControlledFrontend& frontend = context.frontend();
     Place place(given,
                 {"interface", "address", "relay", "local", "remote", "link", "subnet", "classes"},
                 Family::V4);
@@ -97,12 +98,13 @@ CommandAnswer select4(const Json& given, ControlledFrontend& frontend) {
     arrival.destination = unicast ? Ip::v4(0x7f000001) : Ip::v4(0xffffffff);
     const ClassSet classes = place.classes();
     if (place.arguments.wrong()) return *place.arguments.wrong();
-    return selected(select_subnet4(packet, arrival, *config, classes), *config);
+    return selected(select_subnet4(packet, arrival, config, classes), config);
 }
 
-CommandAnswer select6(const Json& given, ControlledFrontend& frontend) {
-    const auto config = frontend.configs().v6;
-    if (config == nullptr) return not_served(Family::V6);
+CommandAnswer select6(const CommandContext& context) {
+    const Config& config = context.config;
+    const Json& given = context.arguments;
+    ControlledFrontend& frontend = context.frontend();
     Place place(given, {"interface", "interface-id", "remote", "link", "classes"}, Family::V6);
     Relay6 relay;
     relay.link = place.address("link");
@@ -113,19 +115,20 @@ CommandAnswer select6(const Json& given, ControlledFrontend& frontend) {
     const Arrival arrival = place.arrival(frontend);
     const ClassSet classes = place.classes();
     if (place.arguments.wrong()) return *place.arguments.wrong();
-    return selected(select_subnet6(packet, arrival, *config, classes), *config);
+    return selected(select_subnet6(packet, arrival, config, classes), config);
 }
 
-CommandAnswer select4o6(const Json&, ControlledFrontend&) {
+CommandAnswer select4o6(const CommandContext&) {
     return {CommandResult::Unsupported, "There is no DHCPv4 over DHCPv6 (RFC 7341) yet.", nullptr};
 }
 
 constexpr CommandRow kSelectCommands[] = {
     {"subnet4-select-test", "shows the subnet of a client that is heard as the arguments say",
-     select4},
+     select4, CommandFamily::V4},
     {"subnet6-select-test", "shows the subnet of a client that is heard as the arguments say",
-     select6},
-    {"subnet4o6-select-test", "is refused: there is no DHCPv4 over DHCPv6 yet", select4o6},
+     select6, CommandFamily::V6},
+    {"subnet4o6-select-test", "is refused: there is no DHCPv4 over DHCPv6 yet", select4o6,
+     CommandFamily::V4, Role::ReadOnly, RunsOn::CommandThread, takes(""), kPlaceholder},
 };
 
 }  // namespace

@@ -5,7 +5,7 @@
 #include "config/document/section.h"
 #include "config/document/tool_view.h"
 #include "control/configuration/config_relationships.h"
-#include "control/ha_status.h"
+#include "control/service/ha_status.h"
 
 namespace leasehold {
 namespace {

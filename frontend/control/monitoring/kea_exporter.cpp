@@ -51,7 +51,7 @@ constexpr PacketMetric kPackets[] = {
     {"kea_dhcp6_packets_received_total", "Packets received", kReceived6},
 };
 
-void add_packets(Exposition& page, const ControlledFrontend& frontend) {
+void add_packets(Exposition& page, const StatisticsTopic& frontend) {
     const auto counters = frontend.counters();
     for (const PacketMetric& metric : kPackets) {
         page.begin(metric.name, metric.help, MetricType::Counter);
@@ -156,7 +156,7 @@ struct SubnetCounter {
 };
 
 /// "subnet[7].v4-lease-reuses"
-std::vector<SubnetCounter> counted_in_subnets(const ControlledFrontend& frontend) {
+std::vector<SubnetCounter> counted_in_subnets(const StatisticsTopic& frontend) {
     constexpr std::string_view kBegin = "subnet[";
     std::vector<SubnetCounter> all;
     for (const auto& [name, value] : frontend.counters()) {
@@ -169,7 +169,7 @@ std::vector<SubnetCounter> counted_in_subnets(const ControlledFrontend& frontend
     return all;
 }
 
-void add_subnets(Exposition& page, const ControlledFrontend& frontend) {
+void add_subnets(Exposition& page, const StatisticsTopic& frontend) {
     const std::vector<SubnetCounter> counters = counted_in_subnets(frontend);
     std::map<std::pair<Family, std::uint32_t>, std::string> prefixes;
     const Configs configs = frontend.configs();
@@ -193,7 +193,7 @@ void add_subnets(Exposition& page, const ControlledFrontend& frontend) {
 
 }  // namespace
 
-std::string kea_exporter_page(ControlledFrontend& frontend) {
+std::string kea_exporter_page(StatisticsTopic& frontend) {
     Exposition page;
     add_packets(page, frontend);
     const PoolLevels levels = pool_levels(frontend);

@@ -8,6 +8,6 @@
 
 namespace leasehold {
 
-std::string kea_exporter_page(ControlledFrontend& frontend);
+std::string kea_exporter_page(StatisticsTopic& frontend);
 
 }  // namespace leasehold

@@ -5,9 +5,9 @@
 #include <cstdio>
 #include <optional>
 
-#include "control/health.h"
 #include "control/monitoring/exposition.h"
 #include "control/monitoring/pool_levels.h"
+#include "control/service/health.h"
 
 namespace leasehold {
 namespace {
@@ -136,7 +136,7 @@ std::optional<Labels> labels_of(std::string_view statistic, const CountedMetric&
     return std::nullopt;
 }
 
-void add_counters(Exposition& page, const ControlledFrontend& frontend) {
+void add_counters(Exposition& page, const StatisticsTopic& frontend) {
     auto left = frontend.counters();
     for (const CountedMetric& metric : kCounters) {
         page.begin(metric.name, metric.help, MetricType::Counter);

@@ -45,7 +45,7 @@ void add_levels(std::vector<PoolLevel>& all, const Subnet& subnet, LeaseKind kin
 
 }  // namespace
 
-PoolLevels pool_levels(const ControlledFrontend& frontend) {
+PoolLevels pool_levels(const StatisticsTopic& frontend) {
     const auto counts = frontend.lease_counts();
     PoolLevels levels;
     levels.counted = counts != nullptr && counts->complete;

@@ -25,6 +25,6 @@ struct PoolLevels {
     bool counted = false;          ///< false: the leases are not known yet
 };
 
-PoolLevels pool_levels(const ControlledFrontend& frontend);
+PoolLevels pool_levels(const StatisticsTopic& frontend);
 
 }  // namespace leasehold

@@ -1,7 +1,7 @@
 // What becomes of the samples of statistics: statistic-reset, statistic-remove,
 // statistic-sample-age-set, statistic-sample-count-set, each for one statistic or for all.
 #include "control/arguments.h"
-#include "control/command_table.h"
+#include "control/command.h"
 #include "control/statistics/statistic_history.h"
 #include "control/statistics/statistic_samples.h"
 
@@ -38,9 +38,9 @@ constexpr Change kCount{"max-samples",
                         "count limit is set.", "All statistics count limit are set."};
 
 template <const Change& change, bool all>
-CommandAnswer run(const Json& given, ControlledFrontend& frontend, const Asked& asked) {
+CommandAnswer run(const CommandContext& context) {
     const Json none = Json::object();
-    Arguments arguments(given.is_null() ? none : given);
+    Arguments arguments(context.arguments.is_null() ? none : context.arguments);
     const std::string name = all ? StatisticHistory::kAll : arguments.text("name");
     const std::string argument(change.argument);
     const std::uint32_t number = argument.empty() ? 0 : arguments.number(argument);
@@ -48,15 +48,15 @@ CommandAnswer run(const Json& given, ControlledFrontend& frontend, const Asked& 
         arguments.complain("'max-samples' parameter must not be zero");
     }
     if (arguments.wrong()) return *arguments.wrong();
-    const bool is_part = asked.configs.families() != frontend.configs().families();
-    bool found = all || (!name.empty() && is_counter_of(asked.configs, name));
-    frontend.with_history([&](StatisticHistory& history) {
+    const bool is_part = context.asked.configs.families() != context.served.families();
+    bool found = all || (!name.empty() && is_counter_of(context.asked.configs, name));
+    context.frontend().with_history([&](StatisticHistory& history) {
         if (!all || !is_part) {
             found = found && change.apply(history, name, number);
             return;
         }
         for (const std::string& each : history.names()) {
-            if (is_counter_of(asked.configs, each)) change.apply(history, each, number);
+            if (is_counter_of(context.asked.configs, each)) change.apply(history, each, number);
         }
     });
     if (!found) return failed("No '" + name + "' statistic found");
@@ -66,21 +66,25 @@ CommandAnswer run(const Json& given, ControlledFrontend& frontend, const Asked& 
 }
 
 constexpr CommandRow kSampleCommands[] = {
-    {"statistic-reset", "lets a counter begin at 0 again", run<kReset, false>, Role::Operator},
+    {"statistic-reset", "lets a counter begin at 0 again", run<kReset, false>,
+     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("name")},
     {"statistic-reset-all", "lets all counters begin at 0 again", run<kReset, true>,
-     Role::Operator},
+     CommandFamily::ByService, Role::Operator},
     {"statistic-remove", "hides a counter until it counts something", run<kRemove, false>,
-     Role::Operator},
+     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("name")},
     {"statistic-remove-all", "hides all counters until they count something", run<kRemove, true>,
-     Role::Operator},
+     CommandFamily::ByService, Role::Operator},
     {"statistic-sample-age-set", "keeps the samples of a counter for `duration` seconds",
-     run<kAge, false>, Role::Operator},
+     run<kAge, false>, CommandFamily::ByService, Role::Operator, RunsOn::CommandThread,
+     takes("duration name")},
     {"statistic-sample-age-set-all", "keeps the samples of all counters for `duration` seconds",
-     run<kAge, true>, Role::Operator},
+     run<kAge, true>, CommandFamily::ByService, Role::Operator, RunsOn::CommandThread,
+     takes("duration")},
     {"statistic-sample-count-set", "keeps `max-samples` samples of a counter", run<kCount, false>,
-     Role::Operator},
+     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("max-samples name")},
     {"statistic-sample-count-set-all", "keeps `max-samples` samples of all counters",
-     run<kCount, true>, Role::Operator},
+     run<kCount, true>, CommandFamily::ByService, Role::Operator, RunsOn::CommandThread,
+     takes("max-samples")},
 };
 
 }  // namespace

@@ -8,7 +8,7 @@
 
 #include "config/document/section.h"
 #include "control/arguments.h"
-#include "control/command_table.h"
+#include "control/command.h"
 #include "control/statistics/statistic_samples.h"
 
 namespace leasehold {
@@ -79,7 +79,7 @@ void add_sums(Statistics& all, LeaseKind kind, const LeaseCounts& counts) {
 }
 
 /// What happened in the subnets that there are: "subnet[1].v4-lease-reuses".
-void add_events(Statistics& all, const ControlledFrontend& frontend, const Configs& asked) {
+void add_events(Statistics& all, const StatisticsTopic& frontend, const Configs& asked) {
     for (const auto& [name, value] : frontend.counters()) {
         if (!name.starts_with("subnet[") || !is_counter_of(asked, name)) continue;
         const std::string subnet = name.substr(0, name.find('.') + 1);
@@ -90,7 +90,7 @@ void add_events(Statistics& all, const ControlledFrontend& frontend, const Confi
 }
 
 /// nullptr: after an upgrade not all leases are counted yet.
-std::shared_ptr<const LeaseCounts> whole_counts(const ControlledFrontend& frontend) {
+std::shared_ptr<const LeaseCounts> whole_counts(const StatisticsTopic& frontend) {
     auto counts = frontend.lease_counts();
     return counts != nullptr && counts->complete ? counts : nullptr;
 }
@@ -99,7 +99,7 @@ std::shared_ptr<const LeaseCounts> whole_counts(const ControlledFrontend& fronte
 constexpr std::uint32_t kNoSubnet = 0;
 
 /// Those of the server, and of the subnets: of all, or of `only` one.
-Json statistics(ControlledFrontend& frontend, const Configs& asked,
+Json statistics(StatisticsTopic& frontend, const Configs& asked,
                 std::optional<std::uint32_t> only) {
     Statistics values;
     const auto counts = whole_counts(frontend);
@@ -124,16 +124,16 @@ Json statistics(ControlledFrontend& frontend, const Configs& asked,
     return all;
 }
 
-CommandAnswer statistic_get_all(const Json&, ControlledFrontend& frontend, const Asked& asked) {
-    Json all = statistics(frontend, asked.configs, std::nullopt);
+CommandAnswer statistic_get_all(const CommandContext& context) {
+    Json all = statistics(context.frontend(), context.asked.configs, std::nullopt);
     // Kea 3.0 lacks these sums, and kea-exporter 0.7 stops at them.
     for (const char* sum : {"assigned-addresses", "assigned-nas", "assigned-pds"}) all.erase(sum);
     return {CommandResult::Done, "", std::move(all)};
 }
 
-CommandAnswer statistic_global_get_all(const Json&, ControlledFrontend& frontend,
-                                       const Asked& asked) {
-    return {CommandResult::Done, "", statistics(frontend, asked.configs, kNoSubnet)};
+CommandAnswer statistic_global_get_all(const CommandContext& context) {
+    return {CommandResult::Done, "",
+            statistics(context.frontend(), context.asked.configs, kNoSubnet)};
 }
 
 std::uint32_t subnet_in(std::string_view statistic) {
@@ -145,15 +145,14 @@ std::uint32_t subnet_in(std::string_view statistic) {
     return id;
 }
 
-CommandAnswer statistic_get(const Json& arguments, ControlledFrontend& frontend,
-                            const Asked& asked) {
-    const auto name = arguments.find("name");
-    if (name == arguments.end() || !name->is_string() ||
+CommandAnswer statistic_get(const CommandContext& context) {
+    const auto name = context.arguments.find("name");
+    if (name == context.arguments.end() || !name->is_string() ||
         name->get_ref<const std::string&>().empty()) {
         return failed("'name' parameter is missing, or no text");
     }
     const auto& wanted = name->get_ref<const std::string&>();
-    const Json all = statistics(frontend, asked.configs, subnet_in(wanted));
+    const Json all = statistics(context.frontend(), context.asked.configs, subnet_in(wanted));
     const auto found = all.find(wanted);
     return {CommandResult::Done, "", found == all.end() ? Json::object() : Json{{wanted, *found}}};
 }
@@ -209,42 +208,44 @@ Json row_of(const Subnet& subnet, const LeaseCounts& counts, Family family) {
     return row;
 }
 
-template <Family family>
-CommandAnswer stat_lease_get(const Json& arguments, ControlledFrontend& frontend) {
-    const auto config = frontend.configs().of(family);
-    if (config == nullptr) return not_served(family);
+CommandAnswer stat_lease_get(const CommandContext& context) {
+    const Config& config = context.config;
     std::optional<CommandAnswer> wrong;
-    const SubnetChoice chosen = subnets_in(arguments, wrong);
+    const SubnetChoice chosen = subnets_in(context.arguments, wrong);
     if (wrong) return *wrong;
-    const auto counts = whole_counts(frontend);
+    const auto counts = whole_counts(context.frontend());
     if (counts == nullptr) {
         return failed("the leases are still being counted, after a start or an upgrade: try again");
     }
     Json rows = Json::array();
-    for (const Subnet& subnet : config->subnets) {
+    for (const Subnet& subnet : config.subnets) {
         if (subnet.id < chosen.first || subnet.id > chosen.last) continue;
-        rows.push_back(row_of(subnet, *counts, family));
+        rows.push_back(row_of(subnet, *counts, config.family));
     }
-    const std::string name = numbered("stat-lease", family) + "-get" + chosen.text + ": ";
+    const std::string name = numbered("stat-lease", config.family) + "-get" + chosen.text + ": ";
     if (rows.empty()) return {CommandResult::Empty, name + "no matching data", nullptr};
-    Json columns = Json::parse(family == Family::V4 ? kColumns4 : kColumns6);
+    Json columns = Json::parse(config.family == Family::V4 ? kColumns4 : kColumns6);
     return {CommandResult::Done,
             name + std::to_string(rows.size()) + " rows found",
             {{"result-set",
               {{"columns", std::move(columns)},
                {"rows", std::move(rows)},
-               {"timestamp", kea_time(frontend.host_time())}}}}};
+               {"timestamp", kea_time(context.frontend().host_time())}}}}};
 }
 
 constexpr auto kCounts = "counts the leases of each subnet, of one, or of a `subnet-range`";
 
 constexpr CommandRow kStatisticCommands[] = {
-    {"stat-lease4-get", kCounts, stat_lease_get<Family::V4>},
-    {"stat-lease6-get", kCounts, stat_lease_get<Family::V6>},
-    {"statistic-get", "shows one of Kea's counters", statistic_get},
-    {"statistic-get-all", "shows all of Kea's counters", statistic_get_all},
+    {"stat-lease4-get", kCounts, stat_lease_get, CommandFamily::V4, Role::ReadOnly,
+     RunsOn::CommandThread, takes("subnet-id subnet-range")},
+    {"stat-lease6-get", kCounts, stat_lease_get, CommandFamily::V6, Role::ReadOnly,
+     RunsOn::CommandThread, takes("subnet-id subnet-range")},
+    {"statistic-get", "shows one of Kea's counters", statistic_get, CommandFamily::ByService,
+     Role::ReadOnly, RunsOn::CommandThread, takes("name")},
+    {"statistic-get-all", "shows all of Kea's counters", statistic_get_all,
+     CommandFamily::ByService},
     {"statistic-global-get-all", "shows Kea's counters, without those of subnets",
-     statistic_global_get_all},
+     statistic_global_get_all, CommandFamily::ByService},
 };
 
 }  // namespace

@@ -41,7 +41,7 @@ bool is_counter_of(const Configs& asked, std::string_view counter) {
            asked.of(counter[digit] == '4' ? Family::V4 : Family::V6) != nullptr;
 }
 
-Json counter_samples(ControlledFrontend& frontend) {
+Json counter_samples(StatisticsTopic& frontend) {
     Json all = Json::object();
     frontend.with_history([&](const StatisticHistory& history) {
         for (const std::string& name : history.names()) {

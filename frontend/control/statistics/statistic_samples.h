@@ -10,7 +10,7 @@ namespace leasehold {
 std::string kea_time(WallTime time);
 /// {"pkt4-received": [[7, "2026-01-01 00:00:00.000000"], …]}, newest first: those whose names Kea's
 /// users know. Our own would make tools complain.
-Json counter_samples(ControlledFrontend& frontend);
+Json counter_samples(StatisticsTopic& frontend);
 /// Is the counter of a family that was asked, or of none? The first digit of its own name tells:
 /// "pkt4-sent", "subnet[1].v6-allocation-fail".
 bool is_counter_of(const Configs& asked, std::string_view counter);

@@ -32,7 +32,7 @@ class ControlConnection::Errand {
   public:
     explicit Errand(ControlConnection& from)
         : connection_(from.weak_from_this()),
-          ask_(from.ask_),
+          pending_(from.pending_),
           rest_(from.rest_),
           frontend_(from.terms_->frontend),
           loop_(from.timer_.get_executor()) {}
@@ -44,10 +44,8 @@ class ControlConnection::Errand {
             boost::asio::post(loop_, [known = connection_] {
                 if (const auto connection = known.lock()) connection->end_after(kStoreMax);
             });
-            const bool taken = frontend_.use_store([*this](LeaseStore& leases) {
-                StoreAccess access{leases};
-                guarded([&] { ask(&access); });
-            });
+            const bool taken = frontend_.use_store(
+                [*this](StoreAccess& access) { guarded([&] { ask(&access); }); });
             if (taken) return;
             refuse("too many commands wait for the lease database: try again in a few seconds");
         });
@@ -71,14 +69,20 @@ class ControlConnection::Errand {
   private:
     /// False: the command needs the store.
     bool ask(StoreAccess* access) const {
-        const auto command = ask_.lock();
-        if (command == nullptr) return true;
-        auto told = (*command)(access);
-        if (!told) return false;
+        const auto pending = pending_.lock();
+        if (pending == nullptr) return true;
+        // Moved out, so that this thread frees the parsed request unless it must wait for the
+        // store.
+        ControlRequest request = std::move(pending->request);
+        auto result = pending->handler(request, frontend_, access);
+        if (!result) {
+            pending->request = std::move(request);
+            return false;
+        }
         std::shared_ptr<const Rest> rest;
         if (access != nullptr && access->rest)
             rest = std::make_shared<Rest>(std::move(access->rest));
-        hand_over([answer = std::move(*told), rest](ControlConnection& connection) mutable {
+        hand_over([answer = std::move(*result), rest](ControlConnection& connection) mutable {
             connection.rest_ = std::move(rest);
             connection.tell(std::move(answer));
         });
@@ -98,21 +102,21 @@ class ControlConnection::Errand {
         boost::asio::post(loop_, [known = connection_, deliver = std::move(result)] {
             const auto connection = known.lock();
             if (connection == nullptr) return;
-            connection->ask_ = nullptr;
+            connection->pending_ = nullptr;
             deliver(*connection);
         });
     }
 
     std::weak_ptr<ControlConnection> connection_;
-    std::weak_ptr<const Ask> ask_;
+    std::weak_ptr<Pending> pending_;
     std::weak_ptr<const Rest> rest_;
     ControlledFrontend& frontend_;
     boost::asio::steady_timer::executor_type loop_;
 };
 
-void ControlConnection::answer(Ask ask) {
+void ControlConnection::answer(RequestHandler handler, ControlRequest request) {
     answering_ = true;
-    ask_ = std::make_shared<const Ask>(std::move(ask));
+    pending_ = std::make_shared<Pending>(Pending{handler, std::move(request)});
     // The timer keeps the connection alive meanwhile.
     end_after(kCommandMax);
     boost::asio::post(terms_->commands, [errand = Errand(*this)] { errand.begin(); });
@@ -120,7 +124,9 @@ void ControlConnection::answer(Ask ask) {
 
 void ControlConnection::fetch_more() {
     end_after(kStoreMax);
-    const auto read = [errand = Errand(*this)](LeaseStore& leases) { errand.read_piece(leases); };
+    const auto read = [errand = Errand(*this)](StoreAccess& access) {
+        errand.read_piece(access.leases);
+    };
     if (!terms_->frontend.use_store(read)) close();
 }
 

@@ -15,7 +15,7 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/thread_pool.hpp>
 
-#include "control/credentials.h"
+#include "control/http/credentials.h"
 #include "server/control/control_memory.h"
 #include "server/control/control_server.h"
 #include "server/runtime/clock.h"
@@ -61,7 +61,7 @@ class RefusedCallers {
 
 /// By what an endpoint answers. A reload makes new ones; connections that began with others end.
 struct ControlTerms {
-    ControlEndpoint endpoint;
+    ControlSocketConfig socket;
     Credentials credentials;
     std::shared_ptr<boost::asio::ssl::context> tls;  ///< of Https
     ControlledFrontend& frontend;
@@ -92,11 +92,9 @@ class ControlConnection : public std::enable_shared_from_this<ControlConnection>
     }
 
   protected:
-    /// Answers a command without the lease store, if that can be done, or with it.
-    using Ask = std::function<std::optional<HttpAnswer>(StoreAccess*)>;
-    /// Runs the command on the thread for commands, or on that of the store, and tells its answer.
-    /// It is not run if the connection has ended before its turn.
-    void answer(Ask ask);
+    /// Runs the handler on the command thread, and on the store thread if it needs that, and then
+    /// sends its answer. The handler does not run if the connection closes before its turn.
+    void answer(RequestHandler handler, ControlRequest request);
     /// Sends it.
     virtual void tell(HttpAnswer answer) = 0;
     /// Does the answer go on behind what tell() was given?
@@ -118,7 +116,7 @@ class ControlConnection : public std::enable_shared_from_this<ControlConnection>
     virtual void turn_away(const std::string& why) = 0;
     /// `sender`: for the log.
     Caller caller(std::string sender, Role role) const {
-        return {std::move(sender), role, terms_->endpoint.allowed};
+        return {std::move(sender), role, terms_->socket.restricted};
     }
 
     /// Closes the socket: whatever is awaited on it ends with an error.
@@ -139,10 +137,14 @@ class ControlConnection : public std::enable_shared_from_this<ControlConnection>
 
   private:
     class Errand;
+    struct Pending {
+        RequestHandler handler;
+        ControlRequest request;
+    };
     using Rest = decltype(StoreAccess::rest);
 
     // Other threads hold these two only while they run them.
-    std::shared_ptr<const Ask> ask_;
+    std::shared_ptr<Pending> pending_;
     std::shared_ptr<const Rest> rest_;
     boost::asio::steady_timer timer_;
 };

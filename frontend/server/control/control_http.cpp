@@ -9,7 +9,6 @@
 #include <string>
 #include <type_traits>
 #include <utility>
-#include <vector>
 // Boost 1.74 needs <utility> before its own headers.
 #include <boost/asio/ip/tcp.hpp>
 #include <boost/asio/ssl/stream.hpp>
@@ -21,10 +20,8 @@
 #include <boost/beast/http/string_body.hpp>
 #include <boost/beast/http/write.hpp>
 
-#include "config/document/value.h"
-#include "control/ha_status.h"
-#include "control/monitoring/pages.h"
-#include "control/web_page.h"
+#include "control/http/routes.h"
+#include "control/service/ha_status.h"
 #include "server/control/control_connection.h"
 
 namespace leasehold {
@@ -46,12 +43,6 @@ constexpr std::string_view kChunkLineTooLong =
     "the line that begins a chunk, or the last one with its trailers, is longer than 8 KiB";
 constexpr std::string_view kLastChunk = "0\r\n\r\n";
 constexpr std::size_t kReadSize = 16384;
-constexpr std::string_view kNoCommand =
-    "commands are sent by POST, as curl's --data does, and pages for monitors are /healthz, "
-    "/readyz and /metrics";
-constexpr std::string_view kOtherPage =
-    "a web page at another address may not send commands: for one of your own, name its origin "
-    "as Access-Control-Allow-Origin in the http-headers of this control socket";
 constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
 
 std::string_view view(boost::beast::string_view text) { return {text.data(), text.size()}; }
@@ -70,7 +61,7 @@ class HttpConnection : public ControlConnection {
         if constexpr (kTls) {
             stream_.async_handshake(asio::ssl::stream_base::server,
                                     [this, self = shared_from_this()](const error_code& error) {
-                                        error ? part(error) : read_header();
+                                        error ? fail_handshake(error) : read_header();
                                     });
         } else {
             read_header();
@@ -93,9 +84,9 @@ class HttpConnection : public ControlConnection {
     }
 
     /// TLS did not come about. Whoever only looked whether the port is open said nothing.
-    void part(const error_code& error) {
+    void fail_handshake(const error_code& error) {
         if (error.category() != asio::error::get_ssl_category()) return close();
-        terms_->refused.could_not_use_tls(address(), terms_->endpoint.socket, error.message());
+        terms_->refused.could_not_use_tls(address(), terms_->socket, error.message());
         // So that the client hears why.
         end_after(kLingerMax);
         linger();
@@ -131,46 +122,25 @@ class HttpConnection : public ControlConnection {
         check_header();
     }
 
-    /// Before the body is read: it may be large, and its sender anybody.
+    /// Decides before the body is read, because a stranger may be sending a large one.
     void check_header() {
         const auto& header = parser_->get();
-        const MonitoringPage* page = asked_page();
-        // Whoever follows a link, from Prometheus or an alert, reads the page himself.
-        const bool is_link = page != nullptr && header["Sec-Fetch-Mode"] == "navigate";
-        if (!is_link &&
-            !may_ask({view(header[http::field::host]), view(header[http::field::origin]),
-                      view(header["Sec-Fetch-Site"])},
-                     terms_->own_name, allowed_origins())) {
-            return refuse(403, kOtherPage);
+        const RequestHead head{method(),
+                               view(header.target()),
+                               {view(header[http::field::host]), view(header[http::field::origin]),
+                                view(header["Sec-Fetch-Site"])},
+                               view(header["Sec-Fetch-Mode"]),
+                               view(header[http::field::authorization]),
+                               view(header[http::field::content_encoding])};
+        Admission admission =
+            admit_request(head, terms_->socket, terms_->credentials, terms_->own_name);
+        if (admission.had_wrong_password) {
+            terms_->refused.had_wrong_password(address(), terms_->socket);
         }
-        if (is_preflight()) return tell({200, "", "text/plain"});
-        if (page != nullptr && page->for_everybody) return show(*page);
-        const std::string_view authorization = view(header[http::field::authorization]);
-        auto user = terms_->credentials.admit(authorization);
-        if (!user) {
-            // Browsers ask without a password first.
-            if (!authorization.empty()) {
-                terms_->refused.had_wrong_password(address(), terms_->endpoint.socket);
-            }
-            return refuse(401);
-        }
-        user_ = std::move(*user);
-        if (page != nullptr) {
-            // Partners have commands of their own, and nothing else.
-            if (!terms_->endpoint.allowed.empty()) return refuse(403);
-            return show(*page);
-        }
-        if (header.method() != http::verb::post) return refuse(400, kNoCommand);
-        if (!view(header[http::field::content_encoding]).empty()) {
-            return refuse(400, "send the command uncompressed, without Content-Encoding");
-        }
-        begin_body();
-    }
-
-    void show(const MonitoringPage& page) {
-        if (page.is_instant) return tell(page.show(terms_->frontend));
-        answer(
-            [terms = terms_, shown = &page](StoreAccess*) { return shown->show(terms->frontend); });
+        if (admission.route == nullptr) return write(std::move(admission.refusal), false);
+        route_ = admission.route;
+        user_ = std::move(admission.user);
+        head.method == HttpMethod::Post ? begin_body() : run_handler();
     }
 
     void begin_body() {
@@ -189,28 +159,15 @@ class HttpConnection : public ControlConnection {
                           });
     }
 
-    /// A browser asks whether a page, which may send commands, may add a password to them.
-    bool is_preflight() const {
+    HttpMethod method() const {
         const auto& header = parser_->get();
-        return header.method() == http::verb::options && parser_->is_done() &&
-               header.find("Access-Control-Request-Method") != header.end();
-    }
-
-    /// nullptr: the request is no GET or HEAD, has a body, or asks for something else.
-    const MonitoringPage* asked_page() const {
-        const auto& header = parser_->get();
-        const bool looks =
-            header.method() == http::verb::get || header.method() == http::verb::head;
-        return looks && parser_->is_done() ? find_page(view(header.target())) : nullptr;
-    }
-
-    /// Those that the configuration lets read the answers (http-headers).
-    std::vector<std::string> allowed_origins() const {
-        std::vector<std::string> origins;
-        for (const auto& [name, value] : terms_->endpoint.socket.headers) {
-            if (equal_ignoring_case(name, "Access-Control-Allow-Origin")) origins.push_back(value);
-        }
-        return origins;
+        const http::verb verb = header.method();
+        if (verb == http::verb::post) return HttpMethod::Post;
+        if (!parser_->is_done()) return HttpMethod::Other;  // it has a body
+        if (verb == http::verb::get || verb == http::verb::head) return HttpMethod::Get;
+        const bool is_preflight = verb == http::verb::options &&
+                                  header.find("Access-Control-Request-Method") != header.end();
+        return is_preflight ? HttpMethod::Preflight : HttpMethod::Other;
     }
 
     /// Chunk lines count as a part of the body, so that there is an end to them too.
@@ -237,19 +194,19 @@ class HttpConnection : public ControlConnection {
             if (!share_.hold(size)) return refuse(503, kNoRoom);
             end_after(time_for(size) - (monotonic_now() - body_begun_));
         }
-        parser_->is_done() ? answer_body() : read_more(&HttpConnection::read_body);
+        parser_->is_done() ? run_handler() : read_more(&HttpConnection::read_body);
     }
 
-    void answer_body() {
-        answer([terms = terms_, command = std::exchange(parser_->get().body(), {}),
-                by = caller(sender(), user_.role)](StoreAccess* access) {
-            return answer_http(command, by, terms->frontend, access);
-        });
+    void run_handler() {
+        ControlRequest request{caller(sender(), user_.role),
+                               std::exchange(parser_->get().body(), {}),
+                               std::string(view(parser_->get().target()))};
+        if (route_->thread == RouteThread::Commands) {
+            return answer(route_->handler, std::move(request));
+        }
+        tell(route_->handler(request, terms_->frontend, nullptr).value());
     }
-    void tell(HttpAnswer answer) override {
-        answering_ = true;
-        write(std::move(answer), parser_->get().keep_alive());
-    }
+    void tell(HttpAnswer answer) override { write(std::move(answer), parser_->get().keep_alive()); }
     void turn_away(const std::string& why) override { refuse(503, why); }
     std::string address() {
         error_code gone;
@@ -265,12 +222,12 @@ class HttpConnection : public ControlConnection {
     }
 
     void refuse(unsigned status, std::string_view why = "") {
-        answering_ = true;
         write(http_refusal(status, why), false);
     }
 
     /// `more`: the connection stays open for another request.
     void write(HttpAnswer answer, bool more) {
+        answering_ = true;
         std::string().swap(parser_->get().body());
         if (!hold_answer(answer.body.size())) answer = http_refusal(503, kNoRoom);
         stays_open_ = more && (!has_rest() || reads_chunks());
@@ -301,10 +258,10 @@ class HttpConnection : public ControlConnection {
         http::response<http::empty_body> response;
         response.result(answer.status);
         response.version(parser_->get().version() == 10 ? 10 : 11);
-        for (const auto& [name, value] : terms_->endpoint.socket.headers) {
+        for (const auto& [name, value] : terms_->socket.headers) {
             response.insert(name, value);
         }
-        if (parser_->is_header_done() && is_preflight()) {
+        if (parser_->is_header_done() && method() == HttpMethod::Preflight) {
             response.set(http::field::access_control_allow_headers, "Authorization, Content-Type");
         }
         response.set(http::field::date, http_date(wall_now()));  // RFC 9110 §6.6.1
@@ -312,7 +269,7 @@ class HttpConnection : public ControlConnection {
                      boost::beast::string_view(answer.type.data(), answer.type.size()));
         if (answer.status == 401) {
             response.set(http::field::www_authenticate,
-                         "Basic realm=\"" + quoted(terms_->endpoint.socket.realm) + "\"");
+                         "Basic realm=\"" + quoted(terms_->socket.realm) + "\"");
         }
         response.keep_alive(stays_open_);
         if (!has_rest()) response.content_length(answer.body.size());
@@ -385,6 +342,7 @@ class HttpConnection : public ControlConnection {
     }
 
     Stream stream_;
+    const Route* route_ = nullptr;  ///< of the current request
     Credentials::User user_;
     boost::beast::flat_buffer buffer_;
     std::optional<http::request_parser<http::string_body>> parser_;
@@ -398,7 +356,7 @@ class HttpConnection : public ControlConnection {
 
 std::shared_ptr<ControlConnection> http_connection(asio::io_context& io, int descriptor,
                                                    std::shared_ptr<const ControlTerms> terms) {
-    const bool v4 = terms->endpoint.socket.address.is_v4();
+    const bool v4 = terms->socket.address.is_v4();
     Tcp::socket socket(io);
     if (!adopt(socket, v4 ? Tcp::v4() : Tcp::v6(), descriptor)) return nullptr;
     if (terms->tls == nullptr) {

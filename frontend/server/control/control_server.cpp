@@ -103,13 +103,13 @@ class ControlServer::Loop {
         : frontend_(frontend), log_(log), thread_([this] { run(); }) {}
     ~Loop();
 
-    Result<std::shared_ptr<Opened>> open(const std::vector<ControlEndpoint>& endpoints);
+    Result<std::shared_ptr<Opened>> open(const std::vector<ControlSocketConfig>& endpoints);
     void use(const std::shared_ptr<Opened>& opened);
 
   private:
     void run();
     Result<std::shared_ptr<Place>> find_or_open(const ControlSocketConfig& config,
-                                                std::span<const ControlEndpoint> wanted) const;
+                                                std::span<const ControlSocketConfig> wanted) const;
     void listen(const std::shared_ptr<Place>& place);
     void accept(const std::shared_ptr<Place>& place);
     void make_room();
@@ -160,33 +160,33 @@ void ControlServer::Loop::run() {
 }
 
 Result<std::shared_ptr<ControlServer::Opened>> ControlServer::Loop::open(
-    const std::vector<ControlEndpoint>& endpoints) {
+    const std::vector<ControlSocketConfig>& endpoints) {
     auto opened = std::make_shared<Opened>();
-    for (const ControlEndpoint& endpoint : endpoints) {
+    for (const ControlSocketConfig& endpoint : endpoints) {
         std::shared_ptr<asio::ssl::context> tls;
-        if (endpoint.socket.type == Type::Https) {
-            auto made = control_tls(endpoint.socket);
+        if (endpoint.type == Type::Https) {
+            auto made = control_tls(endpoint);
             if (!made) return tl::unexpected(made.error());
             tls = std::move(*made);
         }
-        auto place = find_or_open(endpoint.socket, endpoints);
+        auto place = find_or_open(endpoint, endpoints);
         if (!place) return tl::unexpected(place.error());
         opened->endpoints.push_back(
             {std::move(*place),
              std::make_shared<const ControlTerms>(ControlTerms{
-                 endpoint, Credentials(endpoint.socket.clients, endpoint.socket.role),
-                 std::move(tls), frontend_, own_name_, memory_used_, refused_, commands_})});
+                 endpoint, Credentials(endpoint.clients, endpoint.role), std::move(tls), frontend_,
+                 own_name_, memory_used_, refused_, commands_})});
     }
     return opened;
 }
 
 Result<std::shared_ptr<Place>> ControlServer::Loop::find_or_open(
-    const ControlSocketConfig& config, std::span<const ControlEndpoint> wanted) const {
+    const ControlSocketConfig& config, std::span<const ControlSocketConfig> wanted) const {
     const ControlSocket* leaving = nullptr;
     for (const auto& place : places_) {
         if (same_place(place->config, config)) return place;
-        const bool stays = std::ranges::any_of(wanted, [&](const ControlEndpoint& endpoint) {
-            return same_place(endpoint.socket, place->config);
+        const bool stays = std::ranges::any_of(wanted, [&](const ControlSocketConfig& endpoint) {
+            return same_place(endpoint, place->config);
         });
         const bool overlaps = place->config.type != Type::Unix && config.type != Type::Unix &&
                               place->config.port == config.port;
@@ -205,7 +205,7 @@ void ControlServer::Loop::use(const std::shared_ptr<Opened>& opened) {
         const bool fresh = std::erase(before, place) == 0;
         if (fresh) {
             log_.info(LogTopic::Server, "LEASEHOLD_CONTROL_OPEN",
-                      "takes commands at " + text_of(terms->endpoint.socket));
+                      "takes commands at " + text_of(terms->socket));
         }
         asio::post(io_, [this, fresh, place = place, terms = terms] {
             place->terms = terms;
@@ -219,7 +219,7 @@ void ControlServer::Loop::use(const std::shared_ptr<Opened>& opened) {
             const auto has_it = [&](const Opened::Endpoint& endpoint) {
                 return endpoint.terms.get() == &connection->terms() ||
                        (endpoint.terms->tls == nullptr &&
-                        endpoint.terms->endpoint == connection->terms().endpoint);
+                        endpoint.terms->socket == connection->terms().socket);
             };
             if (connection && std::ranges::none_of(opened->endpoints, has_it)) connection->expire();
         }
@@ -281,7 +281,7 @@ ControlServer::ControlServer(ControlledFrontend& frontend, const Log& log)
 ControlServer::~ControlServer() = default;
 
 Result<std::shared_ptr<ControlServer::Opened>> ControlServer::open(
-    const std::vector<ControlEndpoint>& endpoints) {
+    const std::vector<ControlSocketConfig>& endpoints) {
     if (loop_ == nullptr) {
         try {
             loop_ = std::make_unique<Loop>(frontend_, log_);

@@ -6,17 +6,10 @@
 #include <memory>
 #include <vector>
 
-#include "control/requests.h"
+#include "control/requests/requests.h"
 #include "server/observer/observer_log.h"
 
 namespace leasehold {
-
-/// Where commands are taken, and which.
-struct ControlEndpoint {
-    ControlSocketConfig socket;
-    AllowedCommands allowed;  ///< empty: all; over HTTP only
-    bool operator==(const ControlEndpoint&) const = default;
-};
 
 class ControlServer {
   public:
@@ -29,7 +22,7 @@ class ControlServer {
     ~ControlServer();
 
     /// Opens what is new in `endpoints`. Error: the first that cannot be had; nothing has changed.
-    Result<std::shared_ptr<Opened>> open(const std::vector<ControlEndpoint>& endpoints);
+    Result<std::shared_ptr<Opened>> open(const std::vector<ControlSocketConfig>& endpoints);
     /// From now on it listens there, and nowhere else. What was open at the same place goes on.
     void use(const std::shared_ptr<Opened>& opened);
 

@@ -50,13 +50,8 @@ class UnixConnection : public ControlConnection {
                 if (!has_memory_for([&] { request_ += piece; })) return turn_away(kNoMemory);
                 state_ = scan_.add(piece);
                 if (state_ == JsonScan::State::Open && !ended) return read();
-                answer([terms = terms_, request = std::exchange(request_, {}),
-                        by = caller(sender(), terms_->endpoint.socket.role)](
-                           StoreAccess* access) -> std::optional<HttpAnswer> {
-                    auto answer = answer_unix(request, by, terms->frontend, access);
-                    if (!answer) return std::nullopt;
-                    return HttpAnswer{200, std::move(*answer)};
-                });
+                answer(answer_unix,
+                       {caller(sender(), terms_->socket.role), std::exchange(request_, {})});
             });
     }
 
@@ -110,7 +105,7 @@ class UnixConnection : public ControlConnection {
 
     asio::local::stream_protocol::socket socket_;
     std::array<char, 16384> piece_{};
-    const std::size_t size_max_ = request_size_max(caller("", terms_->endpoint.socket.role));
+    const std::size_t size_max_ = request_size_max(caller("", terms_->socket.role));
     JsonScan scan_;
     JsonScan::State state_ = JsonScan::State::Open;
     std::string request_, answer_;

@@ -38,7 +38,7 @@ class LeaseQueries {
     Counters& counters_;
     const Log& log_;
     // Nothing: nobody may ask yet.
-    std::optional<StoreDesk> desk_;
+    std::optional<StoreThread> desk_;
     std::optional<QueryContext> context_;
     std::optional<BulkServer> bulk_;
 };

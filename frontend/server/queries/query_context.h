@@ -9,7 +9,7 @@
 
 #include "domain/queries/lease_query.h"
 #include "server/database/served_family.h"
-#include "server/database/store_desk.h"
+#include "server/database/store_thread.h"
 #include "server/observer/counters.h"
 #include "server/runtime/rare_line.h"
 
@@ -17,7 +17,7 @@ namespace leasehold {
 
 class QueryContext {
   public:
-    QueryContext(ServedFamily v4, ServedFamily v6, StoreDesk& desk, Counters& counters,
+    QueryContext(ServedFamily v4, ServedFamily v6, StoreThread& desk, Counters& counters,
                  const Log& log)
         : v4_(v4), v6_(v6), desk_(desk), counters_(counters), log_(log) {}
 
@@ -26,8 +26,8 @@ class QueryContext {
     std::shared_ptr<const Config> config(Family family) const {
         return of(family).config.current();
     }
-    /// StoreDesk::post().
-    bool post(StoreDesk::Job job) { return desk_.post(std::move(job)); }
+    /// StoreThread::post().
+    bool post(StoreThread::Job job) { return desk_.post(std::move(job)); }
     /// An answer leaves.
     void sent(Family family, const QueryAnswer& answer, const Ip& to);
     /// No answer: the desk has too much to do, or the database has failed.
@@ -41,7 +41,7 @@ class QueryContext {
     void tell(RareLine& line, std::string_view id, const std::string& text);
 
     const ServedFamily v4_, v6_;
-    StoreDesk& desk_;
+    StoreThread& desk_;
     Counters& counters_;
     const Log& log_;
     std::mutex mutex_;

@@ -1,16 +1,21 @@
 // The pages that a GET shows, as text.
 #include <gtest/gtest.h>
 
+#include "control/http/routes.h"
 #include "control/monitoring/exposition.h"
-#include "control/monitoring/pages.h"
 #include "tests/control/small_frontend.h"
 
 namespace leasehold {
 namespace {
 
+const Route* find_page(std::string_view target) { return find_route(HttpMethod::Get, target); }
+
+HttpAnswer get_page(ControlledFrontend& frontend, std::string_view target) {
+    return *answer_with(find_page(target)->handler, {}, frontend, nullptr);
+}
+
 std::string shown(ControlledFrontend& frontend, std::string_view target) {
-    const MonitoringPage* page = find_page(target);
-    return page == nullptr ? "no page" : page->show(frontend).body;
+    return find_page(target) == nullptr ? "no page" : get_page(frontend, target).body;
 }
 
 void expect_line(const std::string& page, const std::string& line) {
@@ -138,7 +143,7 @@ TEST(Pages, TellWhetherClientsAreServed) {
     test::SmallFrontend frontend;
     EXPECT_EQ(shown(frontend, "/readyz"), "ok\n");
     frontend.service.disable(kOriginUser, MonotonicTime::never());
-    const HttpAnswer answer = find_page("/readyz")->show(frontend);
+    const HttpAnswer answer = get_page(frontend, "/readyz");
     EXPECT_EQ(answer.status, 503U);
     EXPECT_EQ(answer.body, "DHCP is disabled (dhcp-disable)\n");
     EXPECT_EQ(shown(frontend, "/healthz"), "ok\n");

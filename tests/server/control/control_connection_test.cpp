@@ -20,7 +20,7 @@ TEST(ControlConnection, AnswersOthersWhileACommandWaitsForTheStore) {
     ASSERT_EQ(lab.listen({http_socket(port), unix_socket(path)}), "");
     std::promise<Job> first, second;
     std::atomic<bool> is_first = true;
-    lab.frontend.desk = [&](Job job) {
+    lab.frontend.store_thread = [&](Job job) {
         (is_first.exchange(false) ? first : second).set_value(std::move(job));
         return true;
     };
@@ -41,7 +41,7 @@ TEST(ControlConnection, RefusesACommandWhereTooManyWait) {
     ControlLab lab;
     const std::uint16_t port = free_port();
     ASSERT_EQ(lab.listen({http_socket(port), unix_socket(lab.path("socket"))}), "");
-    lab.frontend.desk = [](const Job&) { return false; };
+    lab.frontend.store_thread = [](const Job&) { return false; };
     const std::string why = "too many commands wait for the lease database: try again in a few";
     const std::string refused = ControlCaller(port).say(post(kSearch)).hear();
     EXPECT_TRUE(refused.starts_with("HTTP/1.1 503 ")) << refused;

@@ -1,24 +1,24 @@
 // What a frontend is and how it does: version-get, build-report, status-get.
 #include <algorithm>
 
-#include "control/command_table.h"
-#include "control/ha_status.h"
+#include "control/command.h"
+#include "control/service/ha_status.h"
 #include "control/service_switch.h"
 
 namespace leasehold {
 namespace {
 
-CommandAnswer version_get(const Json&, ControlledFrontend& frontend) {
-    const ProgramVersion& version = frontend.version();
+CommandAnswer version_get(const CommandContext& context) {
+    const ProgramVersion& version = context.frontend().version();
     return {CommandResult::Done, version.kea, {{"extended", version.extended}}};
 }
 
-CommandAnswer build_report(const Json&, ControlledFrontend& frontend) {
-    return {CommandResult::Done, frontend.version().build, nullptr};
+CommandAnswer build_report(const CommandContext& context) {
+    return {CommandResult::Done, context.frontend().version().build, nullptr};
 }
 
 /// One map for each relationship of this server; null: there is none, and status-get says nothing.
-Json high_availability(ControlledFrontend& frontend) {
+Json high_availability(ClusterTopic& frontend) {
     const auto cluster = frontend.cluster();
     return cluster ? high_availability(*cluster, frontend.host_time()) : Json();
 }
@@ -46,8 +46,8 @@ Json sockets(const FrontendStatus& status) {
             {"errors", status.socket_errors}};
 }
 
-CommandAnswer status_get(const Json&, ControlledFrontend& frontend) {
-    const FrontendStatus status = frontend.status();
+CommandAnswer status_get(const CommandContext& context) {
+    const FrontendStatus status = context.frontend().status();
     const auto whole_seconds = [](Duration length) { return length.us / 1'000'000; };
     Json told{{"pid", status.pid},
               {"uptime", whole_seconds(status.uptime)},
@@ -61,23 +61,25 @@ CommandAnswer status_get(const Json&, ControlledFrontend& frontend) {
         told["packet-queue-size"] = status.queue_size;
         told["packet-queue-statistics"] = status.queue_averages;
     }
-    if (Json relationships = high_availability(frontend); !relationships.is_null()) {
+    if (Json relationships = high_availability(context.frontend()); !relationships.is_null()) {
         told["high-availability"] = std::move(relationships);
     }
     return {CommandResult::Done, "", std::move(told)};
 }
 
-CommandAnswer server_tag_get(const Json&, ControlledFrontend& frontend) {
-    return {CommandResult::Done, "", {{"server-tag", frontend.status().name}}};
+CommandAnswer server_tag_get(const CommandContext& context) {
+    return {CommandResult::Done, "", {{"server-tag", context.frontend().status().name}}};
 }
 
 constexpr CommandRow kStatusCommands[] = {
     {"server-tag-get", "shows this frontend's name, which is its server tag too", server_tag_get},
     {"version-get", "shows the version of Kea whose interface this is, and Leasehold's own",
-     version_get},
+     version_get, CommandFamily::Any, Role::ReadOnly, RunsOn::CommandThread, takes(""),
+     kForPartners},
     {"build-report", "shows what the program was built with", build_report},
     {"status-get", "shows how long this frontend has run, and what keeps it from serving",
-     status_get},
+     status_get, CommandFamily::Any, Role::ReadOnly, RunsOn::CommandThread, takes(""),
+     kForPartners},
 };
 
 }  // namespace

@@ -6,7 +6,7 @@
 #include "codec/option_value.h"
 #include "config/document/section.h"
 #include "control/arguments.h"
-#include "control/command_table.h"
+#include "control/command.h"
 #include "control/service_switch.h"
 
 namespace leasehold {
@@ -14,7 +14,8 @@ namespace {
 
 constexpr std::int64_t kExitValueMax = 255;
 
-CommandAnswer shutdown(const Json& arguments, ControlledFrontend& frontend) {
+CommandAnswer shutdown(const CommandContext& context) {
+    const Json& arguments = context.arguments;
     std::int64_t exit_value = 0;
     if (!arguments.is_null() && !arguments.is_object()) return failed("Argument must be a map");
     if (const auto given = arguments.find("exit-value"); given != arguments.end()) {
@@ -24,7 +25,7 @@ CommandAnswer shutdown(const Json& arguments, ControlledFrontend& frontend) {
             return failed("parameter 'exit-value' is not from 0 to 255");
         }
     }
-    frontend.shut_down(static_cast<int>(exit_value));
+    context.frontend().shut_down(static_cast<int>(exit_value));
     return {CommandResult::Done, "Shutting down.", nullptr};
 }
 
@@ -50,13 +51,13 @@ Result<std::uint32_t> origin_of(const Json& arguments) {
 }
 
 /// A frontend has one switch for both families.
-std::string disabled(const ControlledFrontend& frontend) {
-    const Configs configs = frontend.configs();
+std::string disabled(const Configs& configs) {
     return (configs.families().size() > 1 ? "DHCPv6 and " : "") +
            numbered("DHCPv", configs.main_family()) + " service disabled";
 }
 
-CommandAnswer dhcp_disable(const Json& arguments, ControlledFrontend& frontend) {
+CommandAnswer dhcp_disable(const CommandContext& context) {
+    const Json& arguments = context.arguments;
     if (!arguments.is_null() && !arguments.is_object()) {
         return failed("arguments for the 'dhcp-disable' command must be a map");
     }
@@ -64,26 +65,26 @@ CommandAnswer dhcp_disable(const Json& arguments, ControlledFrontend& frontend) 
     if (!origin) return failed(origin.error().message);
     const auto period = arguments.find("max-period");
     if (period == arguments.end()) {
-        frontend.disable_service(*origin, std::nullopt);
-        return {CommandResult::Done, disabled(frontend), nullptr};
+        context.frontend().disable_service(*origin, std::nullopt);
+        return {CommandResult::Done, disabled(context.served), nullptr};
     }
     if (!period->is_number_integer()) return failed("'max-period' argument must be a number");
     const auto length = period->get<std::int64_t>();
     if (length <= 0) return failed("'max-period' must be positive integer");
     constexpr std::int64_t kPeriodMax = 0xffffffff;
     if (length > kPeriodMax) return failed("'max-period' must be at most 4294967295");
-    frontend.disable_service(*origin, seconds(length));
-    return {CommandResult::Done, disabled(frontend) + " for " + std::to_string(length) + " seconds",
-            nullptr};
+    context.frontend().disable_service(*origin, seconds(length));
+    return {CommandResult::Done,
+            disabled(context.served) + " for " + std::to_string(length) + " seconds", nullptr};
 }
 
-CommandAnswer dhcp_enable(const Json& arguments, ControlledFrontend& frontend) {
-    if (!arguments.is_null() && !arguments.is_object()) {
+CommandAnswer dhcp_enable(const CommandContext& context) {
+    if (!context.arguments.is_null() && !context.arguments.is_object()) {
         return failed("arguments for the 'dhcp-enable' command must be a map");
     }
-    const auto origin = origin_of(arguments);
+    const auto origin = origin_of(context.arguments);
     if (!origin) return failed(origin.error().message);
-    frontend.enable_service(*origin);
+    context.frontend().enable_service(*origin);
     return {CommandResult::Done, "DHCP service successfully enabled", nullptr};
 }
 
@@ -122,11 +123,12 @@ CommandAnswer traced_clients(const std::vector<ClientTrace>& traces) {
     return {CommandResult::Done, "", {{"clients", std::move(clients)}}};
 }
 
-CommandAnswer trace_client(const Json& given, ControlledFrontend& frontend) {
+CommandAnswer trace_client(const CommandContext& context) {
     constexpr std::uint32_t kPeriod = 300;
-    const std::vector<ClientTrace> traces = frontend.traces();
-    if (given.is_null() || given == Json::object()) return traced_clients(traces);
-    Arguments arguments(given);
+    const std::vector<ClientTrace> traces = context.frontend().traces();
+    if (context.arguments.is_null() || context.arguments == Json::object())
+        return traced_clients(traces);
+    Arguments arguments(context.arguments);
     const HostIdentifier client = client_in(arguments);
     const std::uint32_t period = arguments.number("max-period", kPeriod);
     const bool is_traced = std::ranges::find(traces, client, &ClientTrace::client) != traces.end();
@@ -140,7 +142,7 @@ CommandAnswer trace_client(const Json& given, ControlledFrontend& frontend) {
                            " clients are traced: end one by 'max-period' 0");
     }
     if (arguments.wrong()) return *arguments.wrong();
-    frontend.trace(client, static_cast<std::uint16_t>(period));
+    context.frontend().trace(client, static_cast<std::uint16_t>(period));
     if (period == 0) {
         return {CommandResult::Done, client.text() + " is not traced any more.", nullptr};
     }
@@ -152,33 +154,19 @@ CommandAnswer trace_client(const Json& given, ControlledFrontend& frontend) {
 
 constexpr CommandRow kServiceCommands[] = {
     {"shutdown", "ends this frontend, as SIGTERM does; others take its clients", shutdown,
-     Role::Admin},
+     CommandFamily::Whole, Role::Admin, RunsOn::CommandThread, takes("exit-value")},
     {"dhcp-disable", "stops serving DHCP, for a time or until dhcp-enable; others take its clients",
-     dhcp_disable, Role::Operator},
+     dhcp_disable, CommandFamily::Whole, Role::Operator, RunsOn::CommandThread,
+     takes("max-period origin origin-id"), kForPartners},
     {"dhcp-enable", "serves DHCP again, unless another origin has disabled it", dhcp_enable,
-     Role::Operator},
+     CommandFamily::Whole, Role::Operator, RunsOn::CommandThread, takes("origin origin-id"),
+     kForPartners},
     {"trace-client", "logs each decision about one client for a while, on every frontend",
-     trace_client, Role::Operator},
+     trace_client, CommandFamily::Any, Role::Operator, RunsOn::CommandThread,
+     takes("circuit-id client-id duid flex-id hw-address max-period")},
 };
 
 }  // namespace
-
-std::string refusal_for_service(const Command& command, const Configs& served) {
-    constexpr std::string_view kOfWholeFrontend[] = {"shutdown", "dhcp-disable", "dhcp-enable"};
-    if (std::ranges::count(kOfWholeFrontend, command.name) == 0) return "";
-    const auto names = [&](std::string_view service) {
-        return std::ranges::any_of(command.services,
-                                   [&](const std::string& one) { return trimmed(one) == service; });
-    };
-    if (command.services.empty() || names("")) return "";
-    for (const Family family : served.families()) {
-        if (names(numbered("dhcp", family))) continue;
-        return "'" + command.name + "' would also act on " + numbered("DHCPv", family) +
-               ", which 'service' does not name: leave out 'service' to act on the whole "
-               "frontend, or serve each family by a process of its own, kea-dhcp4 and kea-dhcp6";
-    }
-    return "";
-}
 
 std::span<const CommandRow> service_command_rows() { return kServiceCommands; }
 

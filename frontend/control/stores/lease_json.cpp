@@ -1,4 +1,4 @@
-#include "control/lease_json.h"
+#include "control/stores/lease_json.h"
 
 #include <algorithm>
 #include <limits>

@@ -1,4 +1,4 @@
-#include "control/health.h"
+#include "control/service/health.h"
 
 #include <algorithm>
 

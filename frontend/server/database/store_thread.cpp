@@ -1,4 +1,4 @@
-#include "server/database/store_desk.h"
+#include "server/database/store_thread.h"
 
 #include <utility>
 
@@ -17,15 +17,15 @@ ReconnectPlan for_each_job() {
 
 }  // namespace
 
-StoreDesk::StoreDesk(OpenStore open, std::string owner, const Log& log)
+StoreThread::StoreThread(OpenStore open, std::string owner, const Log& log)
     : store_(std::move(open), for_each_job(), std::move(owner), log), thread_([this] { run(); }) {}
 
-void StoreDesk::join() {
+void StoreThread::join() {
     stop({});
     if (thread_.joinable()) thread_.join();
 }
 
-bool StoreDesk::post(Job job) {
+bool StoreThread::post(Job job) {
     const std::lock_guard lock(mutex_);
     if (stopping_ || waiting_.size() == kWaitingMax) return false;
     waiting_.push_back({std::move(job), monotonic_now()});
@@ -33,14 +33,14 @@ bool StoreDesk::post(Job job) {
     return true;
 }
 
-bool StoreDesk::stop(Duration patience) {
+bool StoreThread::stop(Duration patience) {
     std::unique_lock lock(mutex_);
     stopping_ = true;
     changed_.notify_all();
     return changed_.wait_for(lock, to_chrono(patience), [&] { return ended_; });
 }
 
-void StoreDesk::run() {
+void StoreThread::run() {
     std::unique_lock lock(mutex_);
     while (true) {
         changed_.wait(lock, [&] { return stopping_ || !waiting_.empty(); });
@@ -57,7 +57,7 @@ void StoreDesk::run() {
 
 /// Looking for a database may take seconds. Jobs that waited meanwhile fail at once, for the same
 /// reason.
-void StoreDesk::serve(const Posted& posted) {
+void StoreThread::serve(const Posted& posted) {
     if (!store_.connected() && posted.at >= failed_) store_.mend(posted.at);
     posted.job(store_);
     if (!store_.connected()) failed_ = monotonic_now();

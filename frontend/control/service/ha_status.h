@@ -6,7 +6,7 @@
 
 #include "cluster/cluster_status.h"
 #include "control/envelope.h"
-#include "control/health.h"
+#include "control/service/health.h"
 
 namespace leasehold {
 

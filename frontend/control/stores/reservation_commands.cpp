@@ -6,7 +6,7 @@
 #include "codec/option_value.h"
 #include "config/document/section.h"
 #include "control/arguments.h"
-#include "control/command_table.h"
+#include "control/command.h"
 #include "control/effective_document.h"
 #include "control/host_json.h"
 #include "domain/clients/hosts.h"
@@ -24,25 +24,29 @@ constexpr std::size_t kSourceIndexMax = 10;
 /// Kea's words. It has no result code for this, so programs look for them in the text.
 constexpr auto kDuplicate = "Database duplicate entry error: ";
 
+constexpr std::string_view kHostFields =
+    "boot-file-name circuit-id client-classes client-id comment duid excluded-prefixes flex-id "
+    "hostname hw-address identifier identifier-type ip-address ip-addresses next-server "
+    "option-data prefixes server-hostname subnet-id user-context";
+constexpr KnownArguments kHostKey{
+    "identifier identifier-type ip-address operation-target subnet-id", kHostFields};
+
+/// The places where a command looks for the reservations of its family.
 struct HostCommand {
-    const Json& arguments;
     const Config& config;
     std::shared_ptr<const Config> kept;  ///< the same, for an answer that outlasts the command
     std::vector<HostTable*> tables;      ///< of all hosts databases
     HostTable* table;                    ///< the first that takes writes; nullptr: none does
 };
 
-/// The function of a row.
-template <CommandAnswer (*command)(const HostCommand&)>
-CommandAnswer about_hosts(const Json& arguments, ControlledFrontend& frontend,
-                          StoreAccess& access) {
-    const auto config = frontend.configs().of(access.family);
-    // Those that only the other family names are never asked for a client of this one.
-    const bool of_other = !config->asks_hosts_databases && !config->hosts_databases.empty();
-    const auto tables = of_other ? std::vector<HostTable*>() : frontend.host_tables();
+HostCommand host_command(const CommandContext& context) {
+    const Config& config = context.config;
+    // Databases that only the other family names are never searched for a client of this one.
+    const bool of_other = !config.asks_hosts_databases && !config.hosts_databases.empty();
+    const auto tables = of_other ? std::vector<HostTable*>() : context.store().topic.host_tables();
     const auto writable = std::ranges::find(tables, false, &HostTable::readonly);
-    return command(
-        {arguments, *config, config, tables, writable == tables.end() ? nullptr : *writable});
+    return {config, context.served.of(config.family), tables,
+            writable == tables.end() ? nullptr : *writable};
 }
 
 /// Where it is looked: Kea's operation-target.
@@ -156,8 +160,9 @@ CommandAnswer search_hosts(const HostCommand& command, Arguments& arguments, Hos
                   " reservations: ask for fewer at once, by reservation-get-page");
 }
 
-CommandAnswer get_host(const HostCommand& command) {
-    Arguments arguments(command.arguments);
+CommandAnswer get_host(const CommandContext& context) {
+    const HostCommand command = host_command(context);
+    Arguments arguments(context.arguments);
     const HostSearch search = one_host(arguments, command.config.family);
     const Target target = target_in(arguments);
     if (arguments.wrong()) return *arguments.wrong();
@@ -239,8 +244,9 @@ class HostList final : public LongList {
     std::size_t count_ = 0;
 };
 
-CommandAnswer get_all_hosts(const HostCommand& command) {
-    Arguments arguments(command.arguments);
+CommandAnswer get_all_hosts(const CommandContext& context) {
+    const HostCommand command = host_command(context);
+    Arguments arguments(context.arguments);
     HostSearch search;
     search.subnet_id = arguments.number("subnet-id");
     search.limit = kHostsAtOnce;
@@ -249,8 +255,9 @@ CommandAnswer get_all_hosts(const HostCommand& command) {
     return {CommandResult::Done, "", nullptr, std::make_shared<HostList>(std::move(walk))};
 }
 
-CommandAnswer get_hosts_by_hostname(const HostCommand& command) {
-    Arguments arguments(command.arguments);
+CommandAnswer get_hosts_by_hostname(const CommandContext& context) {
+    const HostCommand command = host_command(context);
+    Arguments arguments(context.arguments);
     HostSearch search;
     search.hostname = lower_case(arguments.text("hostname"));
     if (search.hostname.empty()) arguments.complain("Empty hostname");
@@ -258,24 +265,27 @@ CommandAnswer get_hosts_by_hostname(const HostCommand& command) {
     return search_hosts(command, arguments, search);
 }
 
-CommandAnswer get_hosts_by_id(const HostCommand& command) {
-    Arguments arguments(command.arguments);
+CommandAnswer get_hosts_by_id(const CommandContext& context) {
+    const HostCommand command = host_command(context);
+    Arguments arguments(context.arguments);
     HostSearch search;
     search.identifier = identifier_of_host(arguments);
     if (arguments.has("subnet-id")) search.subnet_id = arguments.number("subnet-id");
     return search_hosts(command, arguments, search);
 }
 
-CommandAnswer get_hosts_by_address(const HostCommand& command) {
-    Arguments arguments(command.arguments);
+CommandAnswer get_hosts_by_address(const CommandContext& context) {
+    const HostCommand command = host_command(context);
+    Arguments arguments(context.arguments);
     HostSearch search;
     search.address = arguments.address("ip-address", command.config.family);
     if (arguments.has("subnet-id")) search.subnet_id = arguments.number("subnet-id");
     return search_hosts(command, arguments, search);
 }
 
-CommandAnswer get_host_page(const HostCommand& command) {
-    Arguments arguments(command.arguments);
+CommandAnswer get_host_page(const CommandContext& context) {
+    const HostCommand command = host_command(context);
+    Arguments arguments(context.arguments);
     HostSearch search;
     search.limit = std::min<std::size_t>(arguments.number("limit"), kHostsMax);
     const std::uint64_t from = arguments.long_number("from");
@@ -384,8 +394,9 @@ const Json& reservation_in(Arguments& arguments) {
     return reservation;
 }
 
-CommandAnswer add_host(const HostCommand& command) {
-    Arguments arguments(command.arguments);
+CommandAnswer add_host(const CommandContext& context) {
+    const HostCommand command = host_command(context);
+    Arguments arguments(context.arguments);
     check_target(command, arguments);
     const Json& reservation = reservation_in(arguments);
     if (arguments.wrong()) return *arguments.wrong();
@@ -407,8 +418,9 @@ CommandAnswer add_host(const HostCommand& command) {
             nullptr};
 }
 
-CommandAnswer update_host(const HostCommand& command) {
-    Arguments arguments(command.arguments);
+CommandAnswer update_host(const CommandContext& context) {
+    const HostCommand command = host_command(context);
+    Arguments arguments(context.arguments);
     check_target(command, arguments);
     const Json& reservation = reservation_in(arguments);
     if (!reservation.contains("subnet-id")) {
@@ -428,8 +440,9 @@ CommandAnswer update_host(const HostCommand& command) {
     return {CommandResult::Done, "Host updated." + remark_on_addresses(command, *host), nullptr};
 }
 
-CommandAnswer delete_host(const HostCommand& command) {
-    Arguments arguments(command.arguments);
+CommandAnswer delete_host(const CommandContext& context) {
+    const HostCommand command = host_command(context);
+    Arguments arguments(context.arguments);
     check_target(command, arguments);
     HostSearch search = one_host(arguments, command.config.family);
     if (arguments.wrong()) return *arguments.wrong();
@@ -455,21 +468,30 @@ CommandAnswer delete_host(const HostCommand& command) {
 
 constexpr CommandRow kReservationCommands[] = {
     // tidy: table
-    {"reservation-add", "adds a `reservation`", about_hosts<add_host>, Role::Operator},
-    {"reservation-update", "replaces a `reservation`", about_hosts<update_host>, Role::Operator},
-    {"reservation-del", "deletes a reservation, which is named as for a get",
-     about_hosts<delete_host>, Role::Operator},
+    {"reservation-add", "adds a `reservation`", add_host, CommandFamily::ByArguments,
+     Role::Operator, RunsOn::StoreThread, takes("operation-target reservation")},
+    {"reservation-update", "replaces a `reservation`", update_host, CommandFamily::ByArguments,
+     Role::Operator, RunsOn::StoreThread, takes("operation-target reservation")},
+    {"reservation-del", "deletes a reservation, which is named as for a get", delete_host,
+     CommandFamily::ByArguments, Role::Operator, RunsOn::StoreThread, kHostKey},
     {"reservation-get", "shows a reservation, by `subnet-id` and `ip-address`, or by an identifier",
-     about_hosts<get_host>},
-    {"reservation-get-all", "lists the reservations of a subnet", about_hosts<get_all_hosts>},
+     get_host, CommandFamily::ByArguments, Role::ReadOnly, RunsOn::StoreThread, kHostKey},
+    {"reservation-get-all", "lists the reservations of a subnet", get_all_hosts,
+     CommandFamily::ByArguments, Role::ReadOnly, RunsOn::StoreThread,
+     takes("operation-target subnet-id")},
     {"reservation-get-page",
-     "lists up to `limit` reservations, and says where the next page begins",
-     about_hosts<get_host_page>},
+     "lists up to `limit` reservations, and says where the next page begins", get_host_page,
+     CommandFamily::ByArguments, Role::ReadOnly, RunsOn::StoreThread,
+     takes("from limit operation-target source-index subnet-id")},
     {"reservation-get-by-hostname", "lists the reservations with a host name",
-     about_hosts<get_hosts_by_hostname>},
-    {"reservation-get-by-id", "lists the reservations of a client", about_hosts<get_hosts_by_id>},
-    {"reservation-get-by-address", "lists the reservations of an address",
-     about_hosts<get_hosts_by_address>},
+     get_hosts_by_hostname, CommandFamily::ByArguments, Role::ReadOnly, RunsOn::StoreThread,
+     takes("hostname operation-target subnet-id", kHostFields)},
+    {"reservation-get-by-id", "lists the reservations of a client", get_hosts_by_id,
+     CommandFamily::ByArguments, Role::ReadOnly, RunsOn::StoreThread,
+     takes("identifier identifier-type operation-target subnet-id", kHostFields)},
+    {"reservation-get-by-address", "lists the reservations of an address", get_hosts_by_address,
+     CommandFamily::ByArguments, Role::ReadOnly, RunsOn::StoreThread,
+     takes("ip-address operation-target subnet-id", kHostFields)},
 };
 
 }  // namespace

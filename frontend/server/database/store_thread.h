@@ -13,15 +13,15 @@
 
 namespace leasehold {
 
-class StoreDesk {
+class StoreThread {
   public:
     using Job = std::function<void(LeaseStore&)>;
     /// So many jobs may wait: one for each connection of the control server.
     static constexpr std::size_t kWaitingMax = 64;
 
     /// The first job opens the session, which `owner` names in the log: "commands".
-    StoreDesk(OpenStore open, std::string owner, const Log& log);
-    ~StoreDesk() { join(); }
+    StoreThread(OpenStore open, std::string owner, const Log& log);
+    ~StoreThread() { join(); }
 
     /// False: too many wait, or it ends; the job is not done. Otherwise it is done on the desk's
     /// thread. While no database answers, the calls of its store fail, and say why.

@@ -1,4 +1,4 @@
-#include "server/database/store_desk.h"
+#include "server/database/store_thread.h"
 
 #include <gtest/gtest.h>
 
@@ -18,12 +18,12 @@ struct Office {
     const Log log = silent_log();
     std::atomic<bool> away = false;
     std::atomic<unsigned> tries = 0;
-    StoreDesk desk{[this]() -> Result<std::unique_ptr<LeaseStore>> {
-                       ++tries;
-                       if (away) return fail("connection refused");
-                       return std::make_unique<DirectedStore>(lab.memory);
-                   },
-                   "commands", log};
+    StoreThread desk{[this]() -> Result<std::unique_ptr<LeaseStore>> {
+                         ++tries;
+                         if (away) return fail("connection refused");
+                         return std::make_unique<DirectedStore>(lab.memory);
+                     },
+                     "commands", log};
 
     /// What a job hears when it lists the leases; "" if it succeeds.
     static std::string list(LeaseStore& store) {
@@ -49,7 +49,7 @@ struct Office {
     }
 };
 
-TEST(StoreDesk, OpensOneSessionWhenAJobNeedsIt) {
+TEST(StoreThread, OpensOneSessionWhenAJobNeedsIt) {
     Office office;
     EXPECT_EQ(office.tries, 0U);
     EXPECT_EQ(office.ask().get(), "");
@@ -57,7 +57,7 @@ TEST(StoreDesk, OpensOneSessionWhenAJobNeedsIt) {
     EXPECT_EQ(office.tries, 1U);
 }
 
-TEST(StoreDesk, TellsWhyThereIsNoDatabaseAndLooksForItWithTheNextJob) {
+TEST(StoreThread, TellsWhyThereIsNoDatabaseAndLooksForItWithTheNextJob) {
     Office office;
     office.away = true;
     EXPECT_EQ(office.ask().get(), "connection refused");
@@ -66,7 +66,7 @@ TEST(StoreDesk, TellsWhyThereIsNoDatabaseAndLooksForItWithTheNextJob) {
     EXPECT_TRUE(comes_true([&] { return office.ask().get().empty(); }));
 }
 
-TEST(StoreDesk, LooksOnceForAllJobsThatWaitMeanwhile) {
+TEST(StoreThread, LooksOnceForAllJobsThatWaitMeanwhile) {
     Office office;
     office.away = true;
     std::promise<void> end = office.occupy();
@@ -77,19 +77,19 @@ TEST(StoreDesk, LooksOnceForAllJobsThatWaitMeanwhile) {
     EXPECT_EQ(office.tries, 1U);
 }
 
-TEST(StoreDesk, RefusesAJobWhenTooManyWait) {
+TEST(StoreThread, RefusesAJobWhenTooManyWait) {
     Office office;
     std::promise<void> end = office.occupy();
     std::atomic<unsigned> done = 0;
     const auto count = [&done](LeaseStore&) { ++done; };
-    for (std::size_t i = 0; i < StoreDesk::kWaitingMax; ++i) EXPECT_TRUE(office.desk.post(count));
+    for (std::size_t i = 0; i < StoreThread::kWaitingMax; ++i) EXPECT_TRUE(office.desk.post(count));
     EXPECT_FALSE(office.desk.post(count));
     end.set_value();
     EXPECT_TRUE(office.desk.stop(kPatience));
-    EXPECT_EQ(done, StoreDesk::kWaitingMax);
+    EXPECT_EQ(done, StoreThread::kWaitingMax);
 }
 
-TEST(StoreDesk, LeavesInTimeThoughAJobDoesNot) {
+TEST(StoreThread, LeavesInTimeThoughAJobDoesNot) {
     Office office;
     std::promise<void> end = office.occupy();
     EXPECT_FALSE(office.desk.stop(milliseconds(10)));

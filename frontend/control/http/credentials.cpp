@@ -1,4 +1,4 @@
-#include "control/credentials.h"
+#include "control/http/credentials.h"
 
 #include <cstdint>
 

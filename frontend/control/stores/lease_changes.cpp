@@ -5,7 +5,7 @@
 
 #include "config/document/section.h"
 #include "control/known_arguments.h"
-#include "control/lease_search.h"
+#include "control/stores/lease_search.h"
 #include "domain/clients/network.h"
 
 namespace leasehold {
@@ -108,24 +108,24 @@ Result<void> mark_ended(LeaseStore& leases, const WantedLease& wanted) {
 }
 
 /// "added", "updated", or why not.
-CommandAnswer put(const LeaseCommand& command, WantedLease wanted, Wish wish) {
+CommandAnswer put(const CommandContext& context, WantedLease wanted, Wish wish) {
     Question question{wanted.lease.kind, wanted.client, wanted.lease.iaid, {}, {}};
     question.candidates.push_back(wanted.lease.address);
     if (!wanted.client.empty()) {
-        question.subnet_ids = ids_of_network(*wanted.subnet, command.config);
+        question.subnet_ids = ids_of_network(*wanted.subnet, context.config);
     }
-    const auto facts = command.leases.look_up({&question, 1});
+    const auto facts = context.store().leases.look_up({&question, 1});
     if (!facts) return failed(facts.error().message);
     if (const auto end = settle_end(wanted, facts->front().now); !end) {
         return failed(end.error().message);
     }
     const auto writes = plan(wanted, facts->front(), wish);
     if (!writes) return writes.error();
-    const auto outcomes = command.leases.commit({&*writes, 1});
+    const auto outcomes = context.store().leases.commit({&*writes, 1});
     if (!outcomes) return failed(outcomes.error().message);
     switch (outcomes->front().kind) {
         case Outcome::Kind::Applied: {
-            if (const auto marked = mark_ended(command.leases, wanted); !marked) {
+            if (const auto marked = mark_ended(context.store().leases, wanted); !marked) {
                 return failed(marked.error().message);
             }
             const Lease* there = facts->front().at(wanted.lease.address);
@@ -178,11 +178,11 @@ CommandAnswer forget(LeaseStore& leases, const std::optional<Lease>& lease) {
     return {CommandResult::Done, "lease deleted", nullptr};
 }
 
-CommandAnswer add(const LeaseCommand& command) {
-    Arguments arguments(command.arguments);
-    const WantedLease wanted = wanted_lease(arguments, command.config);
+CommandAnswer add(const CommandContext& context) {
+    Arguments arguments(context.arguments);
+    const WantedLease wanted = wanted_lease(arguments, context.config);
     if (arguments.wrong()) return *arguments.wrong();
-    CommandAnswer answer = put(command, wanted, Wish::Add);
+    CommandAnswer answer = put(context, wanted, Wish::Add);
     if (answer.result == CommandResult::Done) {
         answer.text = "Lease for " + text_of(wanted.lease) + ", subnet-id " +
                       std::to_string(wanted.lease.subnet_id) + " added.";
@@ -192,62 +192,62 @@ CommandAnswer add(const LeaseCommand& command) {
 
 /// Kea finds a client by its hardware where the lease names no identifier. So a change without
 /// 'client-id' leaves the one that the device has.
-Result<void> keep_identifier(const LeaseCommand& command, WantedLease& wanted) {
+Result<void> keep_identifier(const CommandContext& context, WantedLease& wanted) {
     Question question;
     question.candidates.push_back(wanted.lease.address);
-    const auto facts = command.leases.look_up({&question, 1});
+    const auto facts = context.store().leases.look_up({&question, 1});
     if (!facts) return tl::unexpected(facts.error());
     const Lease* row = facts->front().at(wanted.lease.address);
     if (row == nullptr || row->hwaddr != wanted.lease.hwaddr) return {};
     wanted.lease.client_id = row->client_id;
-    name_owner(wanted, command.config);
+    name_owner(wanted, context.config);
     return {};
 }
 
-CommandAnswer update(const LeaseCommand& command) {
-    Arguments arguments(command.arguments);
-    WantedLease wanted = wanted_lease(arguments, command.config);
+CommandAnswer update(const CommandContext& context) {
+    Arguments arguments(context.arguments);
+    WantedLease wanted = wanted_lease(arguments, context.config);
     if (arguments.wrong()) return *arguments.wrong();
     if (wanted.lease.kind == LeaseKind::V4 && !arguments.has("client-id")) {
-        if (auto kept = keep_identifier(command, wanted); !kept) {
+        if (auto kept = keep_identifier(context, wanted); !kept) {
             return failed(kept.error().message);
         }
     }
-    CommandAnswer answer = put(command, wanted, wanted.create ? Wish::AddOrReplace : Wish::Replace);
+    CommandAnswer answer = put(context, wanted, wanted.create ? Wish::AddOrReplace : Wish::Replace);
     if (answer.result == CommandResult::Done) {
-        answer.text = numbered("IPv", command.config.family) + " lease " + answer.text + ".";
+        answer.text = numbered("IPv", context.config.family) + " lease " + answer.text + ".";
     }
     return answer;
 }
 
-CommandAnswer del(const LeaseCommand& command) {
-    Arguments arguments(command.arguments);
-    const auto lease = find_lease(arguments, command);
+CommandAnswer del(const CommandContext& context) {
+    Arguments arguments(context.arguments);
+    const auto lease = find_lease(arguments, context);
     if (arguments.wrong()) return *arguments.wrong();
-    CommandAnswer answer = forget(command.leases, lease);
+    CommandAnswer answer = forget(context.store().leases, lease);
     if (answer.result != CommandResult::Error) {
-        answer.text = numbered("IPv", command.config.family) + " " + answer.text +
-                      (answer.result == CommandResult::Empty ? why_not_found(command) : ".");
+        answer.text = numbered("IPv", context.config.family) + " " + answer.text +
+                      (answer.result == CommandResult::Empty ? why_not_found(context) : ".");
     }
     return answer;
 }
 
 /// Of one subnet, or of all that are configured.
-CommandAnswer wipe(const LeaseCommand& command) {
+CommandAnswer wipe(const CommandContext& context) {
     const Json none = Json::object();
-    Arguments arguments(command.arguments.is_null() ? none : command.arguments);
+    Arguments arguments(context.arguments.is_null() ? none : context.arguments);
     const std::uint32_t subnet_id = arguments.number("subnet-id", 0);
-    if (!command.arguments.empty() && !arguments.has("subnet-id")) {
+    if (!context.arguments.empty() && !arguments.has("subnet-id")) {
         arguments.complain("expected the argument 'subnet-id', or none for all subnets");
     }
     if (arguments.wrong()) return *arguments.wrong();
-    LeaseWalk walk{kinds_of(command.config.family)};
+    LeaseWalk walk{kinds_of(context.config.family)};
     std::string subnets;
     if (subnet_id != 0) {
         walk.filter.subnet_id = subnet_id;
         subnets = " " + std::to_string(subnet_id);
     } else {
-        for (const Subnet& subnet : command.config.subnets) {
+        for (const Subnet& subnet : context.config.subnets) {
             subnets += " " + std::to_string(subnet.id);
         }
     }
@@ -256,13 +256,13 @@ CommandAnswer wipe(const LeaseCommand& command) {
     std::vector<Lease> rows;
     Result<void> done;
     const auto flush = [&] {
-        const auto removed = remove(command.leases, std::exchange(rows, {}));
+        const auto removed = remove(context.store().leases, std::exchange(rows, {}));
         if (removed) count += *removed;
         if (!removed) done = tl::unexpected(removed.error());
         return removed.has_value();
     };
-    const auto read = for_each_lease(command.leases, walk, [&](const Lease& lease) {
-        if (subnet_id == 0 && command.config.subnet(lease.subnet_id) == nullptr) return true;
+    const auto read = for_each_lease(context.store().leases, walk, [&](const Lease& lease) {
+        if (subnet_id == 0 && context.config.subnet(lease.subnet_id) == nullptr) return true;
         more = count >= kWipeMax;
         if (more) return false;
         rows.push_back(lease);
@@ -271,7 +271,7 @@ CommandAnswer wipe(const LeaseCommand& command) {
     if (!read) done = read;
     if (done) flush();
     const std::string text = "Deleted " + std::to_string(count) +
-                             numbered(" IPv", command.config.family) + " lease(s) from subnet(s)" +
+                             numbered(" IPv", context.config.family) + " lease(s) from subnet(s)" +
                              subnets;
     if (!done) return failed(text + ", then the database failed: " + done.error().message);
     if (more) return failed(text + ", and there are more: repeat the command");
@@ -296,17 +296,17 @@ CommandAnswer about_entry(const std::string& list, std::size_t place, const Comm
 }
 
 /// An entry of a bulk has the arguments of the command that it stands for.
-Arguments entry_of_bulk(std::string_view command, const Json& entry) {
+Arguments entry_of_bulk(const KnownArguments& names, const Json& entry) {
     Arguments arguments(entry);
-    if (std::string why = argument_fault(command, entry); !why.empty()) {
+    if (std::string why = argument_fault(names, entry); !why.empty()) {
         arguments.complain(std::move(why));
     }
     return arguments;
 }
 
 /// Nothing is changed if any of it cannot be read.
-CommandAnswer bulk_apply(const LeaseCommand& command) {
-    Arguments arguments(command.arguments);
+CommandAnswer bulk_apply(const CommandContext& context) {
+    Arguments arguments(context.arguments);
     const Json& deleted = arguments.list("deleted-leases");
     const Json& leases = arguments.list("leases");
     if (!arguments.has("deleted-leases") && !arguments.has("leases")) {
@@ -319,14 +319,14 @@ CommandAnswer bulk_apply(const LeaseCommand& command) {
     std::vector<std::optional<Lease>> unwanted;
     std::vector<WantedLease> wanted;
     for (const Json& one : deleted) {
-        Arguments of_lease = entry_of_bulk("lease6-del", one);
-        unwanted.push_back(find_lease(of_lease, {one, command.config, command.leases}));
+        Arguments of_lease = entry_of_bulk(kLease6Key, one);
+        unwanted.push_back(find_lease(of_lease, context));
         if (of_lease.wrong())
             return about_entry("deleted-leases", unwanted.size() - 1, *of_lease.wrong());
     }
     for (const Json& one : leases) {
-        Arguments of_lease = entry_of_bulk("lease6-update", one);
-        wanted.push_back(wanted_lease(of_lease, command.config));
+        Arguments of_lease = entry_of_bulk(kLeaseFields, one);
+        wanted.push_back(wanted_lease(of_lease, context.config));
         if (of_lease.wrong()) return about_entry("leases", wanted.size() - 1, *of_lease.wrong());
     }
     std::size_t count = 0;
@@ -339,10 +339,10 @@ CommandAnswer bulk_apply(const LeaseCommand& command) {
         }
     };
     for (std::size_t i = 0; i < unwanted.size(); ++i) {
-        note(deleted[i], forget(command.leases, unwanted[i]), "failed-deleted-leases");
+        note(deleted[i], forget(context.store().leases, unwanted[i]), "failed-deleted-leases");
     }
     for (std::size_t i = 0; i < wanted.size(); ++i) {
-        note(leases[i], put(command, wanted[i], Wish::AddOrReplace), "failed-leases");
+        note(leases[i], put(context, wanted[i], Wish::AddOrReplace), "failed-leases");
     }
     return {count == 0 ? CommandResult::Empty : CommandResult::Done,
             "Bulk apply of " + std::to_string(count) + " IPv6 leases completed.",
@@ -350,17 +350,17 @@ CommandAnswer bulk_apply(const LeaseCommand& command) {
 }
 
 /// The store reclaims both families together, whichever service was asked.
-CommandAnswer reclaim(const Json& given, ControlledFrontend& frontend, StoreAccess& access) {
+CommandAnswer reclaim(const CommandContext& context) {
     constexpr std::size_t kRowsMax = 1'000'000;
-    Arguments arguments(given);
+    Arguments arguments(context.arguments);
     const bool remove = arguments.flag("remove");
     if (arguments.wrong()) return *arguments.wrong();
     std::uint32_t hold_seconds = 0;
-    const Configs configs = frontend.configs();
+    const Configs configs = context.served;
     for (const Family family : configs.families()) {
         if (!remove) hold_seconds = std::max(hold_seconds, configs.of(family)->hold_reclaimed_s);
     }
-    const auto touched = access.leases.reclaim_all(kRowsMax, hold_seconds);
+    const auto touched = context.store().leases.reclaim_all(kRowsMax, hold_seconds);
     if (!touched) return failed(touched.error().message);
     if (*touched == kRowsMax) {
         return failed("Reclaimed " + std::to_string(kRowsMax) +
@@ -373,8 +373,8 @@ CommandAnswer reclaim(const Json& given, ControlledFrontend& frontend, StoreAcce
 }
 
 template <Family family>
-CommandAnswer refuse_dns_update(const Json& given, ControlledFrontend&) {
-    Arguments arguments(given);
+CommandAnswer refuse_dns_update(const CommandContext& context) {
+    Arguments arguments(context.arguments);
     arguments.address("ip-address", family);
     if (arguments.wrong()) return *arguments.wrong();
     return conflict("DDNS updating is not enabled: Leasehold makes no DNS updates yet");
@@ -388,20 +388,30 @@ constexpr auto kSendsAgain = "is refused: there are no DNS updates yet";
 
 constexpr CommandRow kLeaseChanges[] = {
     // tidy: table
-    {"lease4-add", kAdds, about_leases<add, Family::V4>, Role::Operator},
-    {"lease6-add", kAdds, about_leases<add, Family::V6>, Role::Operator},
-    {"lease4-update", kUpdates, about_leases<update, Family::V4>, Role::Operator},
-    {"lease6-update", kUpdates, about_leases<update, Family::V6>, Role::Operator},
-    {"lease4-del", kDeletes, about_leases<del, Family::V4>, Role::Operator},
-    {"lease6-del", kDeletes, about_leases<del, Family::V6>, Role::Operator},
-    {"lease4-wipe", kWipes, about_leases<wipe, Family::V4>, Role::Operator},
-    {"lease6-wipe", kWipes, about_leases<wipe, Family::V6>, Role::Operator},
-    {"lease6-bulk-apply", "deletes `deleted-leases`, and adds or replaces `leases`",
-     about_leases<bulk_apply, Family::V6>, Role::Operator},
+    {"lease4-add", kAdds, add, CommandFamily::V4, Role::Operator, RunsOn::StoreThread,
+     kLeaseFields},
+    {"lease6-add", kAdds, add, CommandFamily::V6, Role::Operator, RunsOn::StoreThread,
+     kLeaseFields},
+    {"lease4-update", kUpdates, update, CommandFamily::V4, Role::Operator, RunsOn::StoreThread,
+     kLeaseFields},
+    {"lease6-update", kUpdates, update, CommandFamily::V6, Role::Operator, RunsOn::StoreThread,
+     kLeaseFields},
+    {"lease4-del", kDeletes, del, CommandFamily::V4, Role::Operator, RunsOn::StoreThread,
+     kLease4Key},
+    {"lease6-del", kDeletes, del, CommandFamily::V6, Role::Operator, RunsOn::StoreThread,
+     kLease6Key},
+    {"lease4-wipe", kWipes, wipe, CommandFamily::V4, Role::Operator, RunsOn::StoreThread,
+     takes("subnet-id")},
+    {"lease6-wipe", kWipes, wipe, CommandFamily::V6, Role::Operator, RunsOn::StoreThread,
+     takes("subnet-id")},
+    {"lease6-bulk-apply", "deletes `deleted-leases`, and adds or replaces `leases`", bulk_apply,
+     CommandFamily::V6, Role::Operator, RunsOn::StoreThread, takes("deleted-leases leases")},
     {"leases-reclaim", "marks leases that have ended, as frontends do every 10 s", reclaim,
-     Role::Operator},
-    {"lease4-resend-ddns", kSendsAgain, refuse_dns_update<Family::V4>},
-    {"lease6-resend-ddns", kSendsAgain, refuse_dns_update<Family::V6>},
+     CommandFamily::ByService, Role::Operator, RunsOn::StoreThread, takes("remove")},
+    {"lease4-resend-ddns", kSendsAgain, refuse_dns_update<Family::V4>, CommandFamily::V4,
+     Role::ReadOnly, RunsOn::CommandThread, takes("ip-address", kLeaseFields.known), kPlaceholder},
+    {"lease6-resend-ddns", kSendsAgain, refuse_dns_update<Family::V6>, CommandFamily::V6,
+     Role::ReadOnly, RunsOn::CommandThread, takes("ip-address", kLeaseFields.known), kPlaceholder},
 };
 
 }  // namespace

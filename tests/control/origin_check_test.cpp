@@ -1,4 +1,4 @@
-#include "control/web_page.h"
+#include "control/http/origin_check.h"
 
 #include <gtest/gtest.h>
 
@@ -6,7 +6,7 @@ namespace leasehold {
 namespace {
 
 bool asks(BrowserHeaders headers) {
-    return may_ask(headers, "dhcp1.example.org", {"https://noc.example"});
+    return is_trusted_origin(headers, "dhcp1.example.org", {"https://noc.example"});
 }
 
 TEST(WebPage, ProgramsMayAskByAnyName) {

@@ -17,7 +17,7 @@ struct BrowserHeaders {
 /// Whether a request is from a program, or from a page that may send it: one whose origin is among
 /// `allowed`, or one that came from the very address that it asks. That must be an IP address,
 /// localhost or `own_name`: any other name may be one that a page has pointed here (DNS rebinding).
-bool may_ask(const BrowserHeaders& headers, std::string_view own_name,
-             const std::vector<std::string>& allowed);
+bool is_trusted_origin(const BrowserHeaders& headers, std::string_view own_name,
+                       const std::vector<std::string>& allowed);
 
 }  // namespace leasehold

@@ -4,7 +4,7 @@
 
 #include "config/document/section.h"
 #include "config/document/value.h"
-#include "control/command_table.h"
+#include "control/command.h"
 #include "control/effective_document.h"
 
 namespace leasehold {
@@ -21,18 +21,16 @@ CommandAnswer found(Json all, Family family, const std::string& key, const std::
             {{key, std::move(all)}}};
 }
 
-template <Family family>
-CommandAnswer subnet_list(const Json&, ControlledFrontend& frontend) {
-    const auto config = frontend.configs().of(family);
-    if (config == nullptr) return not_served(family);
+CommandAnswer subnet_list(const CommandContext& context) {
+    const Config& config = context.config;
     Json all = Json::array();
-    for (const Subnet& subnet : config->subnets) {
-        const SharedNetwork* network = config->network_of(subnet);
+    for (const Subnet& subnet : config.subnets) {
+        const SharedNetwork* network = config.network_of(subnet);
         all.push_back({{"id", subnet.id},
                        {"subnet", subnet.text()},
                        {"shared-network-name", network == nullptr ? Json() : Json(network->name)}});
     }
-    return found(std::move(all), family, "subnets", "subnet");
+    return found(std::move(all), config.family, "subnets", "subnet");
 }
 
 /// The subnet that the arguments name; nullptr: there is none. Error: they name none.
@@ -63,58 +61,58 @@ Result<const Subnet*> named_subnet(const Json& arguments, const Config& config,
     return of([&](const Subnet& subnet) { return *id == subnet.id; });
 }
 
-template <Family family>
-CommandAnswer subnet_get(const Json& arguments, ControlledFrontend& frontend) {
-    const auto config = frontend.configs().of(family);
-    if (config == nullptr) return not_served(family);
+CommandAnswer subnet_get(const CommandContext& context) {
+    const Config& config = context.config;
     std::string wanted;
-    const auto subnet = named_subnet(arguments, *config, wanted);
+    const auto subnet = named_subnet(context.arguments, config, wanted);
     if (!subnet) return failed(subnet.error().message);
     if (*subnet == nullptr) return {CommandResult::Empty, "No " + wanted + " found", nullptr};
-    return {CommandResult::Done,
-            "Info about " + std::string(name_of(family)) + " subnet " + (*subnet)->text() +
-                " (id " + std::to_string((*subnet)->id) + ") returned",
-            {{numbered("subnet", family), Json::array({effective_subnet(**subnet, *config)})}}};
+    return {
+        CommandResult::Done,
+        "Info about " + std::string(name_of(config.family)) + " subnet " + (*subnet)->text() +
+            " (id " + std::to_string((*subnet)->id) + ") returned",
+        {{numbered("subnet", config.family), Json::array({effective_subnet(**subnet, config)})}}};
 }
 
-template <Family family>
-CommandAnswer network_list(const Json&, ControlledFrontend& frontend) {
-    const auto config = frontend.configs().of(family);
-    if (config == nullptr) return not_served(family);
+CommandAnswer network_list(const CommandContext& context) {
+    const Config& config = context.config;
     Json all = Json::array();
-    for (const SharedNetwork& network : config->shared_networks) {
+    for (const SharedNetwork& network : config.shared_networks) {
         all.push_back({{"name", network.name}});
     }
-    return found(std::move(all), family, "shared-networks", "network");
+    return found(std::move(all), config.family, "shared-networks", "network");
 }
 
-template <Family family>
-CommandAnswer network_get(const Json& arguments, ControlledFrontend& frontend) {
-    const auto config = frontend.configs().of(family);
-    if (config == nullptr) return not_served(family);
+CommandAnswer network_get(const CommandContext& context) {
+    const Config& config = context.config;
+    const Json& arguments = context.arguments;
     const auto name = arguments.is_object() ? arguments.find("name") : arguments.end();
     if (name == arguments.end()) return failed("missing mandatory 'name' parameter");
     if (!name->is_string()) return failed("'name' parameter must be a string");
-    for (std::size_t place = 0; place < config->shared_networks.size(); ++place) {
-        if (config->shared_networks[place].name != name->get_ref<const std::string&>()) continue;
+    for (std::size_t place = 0; place < config.shared_networks.size(); ++place) {
+        if (config.shared_networks[place].name != name->get_ref<const std::string&>()) continue;
         return {CommandResult::Done,
-                "Info about " + std::string(name_of(family)) + " shared network '" +
+                "Info about " + std::string(name_of(config.family)) + " shared network '" +
                     name->get<std::string>() + "' returned",
-                {{"shared-networks", Json::array({effective_network(place, *config)})}}};
+                {{"shared-networks", Json::array({effective_network(place, config)})}}};
     }
     return {CommandResult::Empty, "No '" + name->get<std::string>() + "' shared network found",
             nullptr};
 }
 
 constexpr CommandRow kSubnetCommands[] = {
-    {"subnet4-list", "lists the subnets of DHCPv4", subnet_list<Family::V4>},
-    {"subnet6-list", "lists the subnets of DHCPv6", subnet_list<Family::V6>},
-    {"subnet4-get", "shows a subnet of DHCPv4, by `id` or `subnet`", subnet_get<Family::V4>},
-    {"subnet6-get", "shows a subnet of DHCPv6, by `id` or `subnet`", subnet_get<Family::V6>},
-    {"network4-list", "lists the shared networks of DHCPv4", network_list<Family::V4>},
-    {"network6-list", "lists the shared networks of DHCPv6", network_list<Family::V6>},
-    {"network4-get", "shows a shared network of DHCPv4, by its `name`", network_get<Family::V4>},
-    {"network6-get", "shows a shared network of DHCPv6, by its `name`", network_get<Family::V6>},
+    {"subnet4-list", "lists the subnets of DHCPv4", subnet_list, CommandFamily::V4},
+    {"subnet6-list", "lists the subnets of DHCPv6", subnet_list, CommandFamily::V6},
+    {"subnet4-get", "shows a subnet of DHCPv4, by `id` or `subnet`", subnet_get, CommandFamily::V4,
+     Role::ReadOnly, RunsOn::CommandThread, takes("id subnet")},
+    {"subnet6-get", "shows a subnet of DHCPv6, by `id` or `subnet`", subnet_get, CommandFamily::V6,
+     Role::ReadOnly, RunsOn::CommandThread, takes("id subnet")},
+    {"network4-list", "lists the shared networks of DHCPv4", network_list, CommandFamily::V4},
+    {"network6-list", "lists the shared networks of DHCPv6", network_list, CommandFamily::V6},
+    {"network4-get", "shows a shared network of DHCPv4, by its `name`", network_get,
+     CommandFamily::V4, Role::ReadOnly, RunsOn::CommandThread, takes("name")},
+    {"network6-get", "shows a shared network of DHCPv6, by its `name`", network_get,
+     CommandFamily::V6, Role::ReadOnly, RunsOn::CommandThread, takes("name")},
 };
 
 }  // namespace

@@ -1,5 +1,5 @@
 // lease4-get, lease4-get-all, lease4-get-page, lease4-get-by-…, lease4-write, and those of DHCPv6.
-#include "control/lease_search.h"
+#include "control/stores/lease_search.h"
 
 #include <algorithm>
 #include <set>
@@ -88,24 +88,24 @@ class LeaseList final : public LongList {
     std::size_t count_ = 0;
 };
 
-CommandAnswer list_leases(const LeaseCommand& command, LeaseListing listing) {
+CommandAnswer list_leases(const CommandContext& context, LeaseListing listing) {
     return {CommandResult::Done, "", nullptr,
-            std::make_shared<LeaseList>(command.config.family, std::move(listing))};
+            std::make_shared<LeaseList>(context.config.family, std::move(listing))};
 }
 
-CommandAnswer get(const LeaseCommand& command) {
-    Arguments arguments(command.arguments);
-    const auto lease = find_lease(arguments, command);
+CommandAnswer get(const CommandContext& context) {
+    Arguments arguments(context.arguments);
+    const auto lease = find_lease(arguments, context);
     if (arguments.wrong()) return *arguments.wrong();
-    if (!lease) return {CommandResult::Empty, "Lease not found" + why_not_found(command), nullptr};
-    return {CommandResult::Done, numbered("IPv", command.config.family) + " lease found.",
+    if (!lease) return {CommandResult::Empty, "Lease not found" + why_not_found(context), nullptr};
+    return {CommandResult::Done, numbered("IPv", context.config.family) + " lease found.",
             lease_to_json(*lease)};
 }
 
-CommandAnswer get_all(const LeaseCommand& command) {
+CommandAnswer get_all(const CommandContext& context) {
     // Many programs send an empty map, or an empty list, with a command that needs nothing.
-    if (command.arguments.empty()) return list_leases(command, {});
-    Arguments arguments(command.arguments);
+    if (context.arguments.empty()) return list_leases(context, {});
+    Arguments arguments(context.arguments);
     if (!arguments.has("subnets")) arguments.complain("'subnets' parameter not specified");
     const Json& subnets = arguments.list("subnets");
     const auto is_id = [](const Json& id) {
@@ -120,27 +120,27 @@ CommandAnswer get_all(const LeaseCommand& command) {
     const auto is_wanted = [ids = subnets.get<std::set<std::uint64_t>>()](const Lease& lease) {
         return ids.contains(lease.subnet_id);
     };
-    return list_leases(command, {walk, is_wanted});
+    return list_leases(context, {walk, is_wanted});
 }
 
-CommandAnswer get_page(const LeaseCommand& command) {
-    Arguments arguments(command.arguments);
+CommandAnswer get_page(const CommandContext& context) {
+    Arguments arguments(context.arguments);
     LeaseWalk walk;
     if (arguments.text("from") != "start") {
-        walk.from.after = arguments.address("from", command.config.family);
+        walk.from.after = arguments.address("from", context.config.family);
     }
     walk.from.limit = arguments.number("limit");
     if (walk.from.limit == 0) arguments.complain("'limit' parameter must not be 0.");
     if (arguments.wrong()) return *arguments.wrong();
-    return list_leases(command, {.walk = walk, .is_page = true});
+    return list_leases(context, {.walk = walk, .is_page = true});
 }
 
 template <LeaseKey::By by>
-CommandAnswer get_by(const LeaseCommand& command) {
+CommandAnswer get_by(const CommandContext& context) {
     const KeyRow& row = *std::ranges::find(kKeys, by, &KeyRow::by);
-    Arguments arguments(command.arguments);
+    Arguments arguments(context.arguments);
     LeaseWalk walk;
-    const Family family = command.config.family;
+    const Family family = context.config.family;
     const bool v4 = family == Family::V4;
     const std::string argument = v4 ? row.v4 : row.v6;
     // Stork looks for declined addresses so.
@@ -153,13 +153,13 @@ CommandAnswer get_by(const LeaseCommand& command) {
         if (by == LeaseKey::By::ClientId) client_key(arguments, argument, family);  // its length
     }
     if (arguments.wrong()) return *arguments.wrong();
-    return list_leases(command, {walk});
+    return list_leases(context, {walk});
 }
 
-CommandAnswer get_by_state(const LeaseCommand& command) {
-    Arguments arguments(command.arguments);
+CommandAnswer get_by_state(const CommandContext& context) {
+    Arguments arguments(context.arguments);
     std::size_t state = 0;
-    if (arguments.has("state") && command.arguments["state"].is_number()) {
+    if (arguments.has("state") && context.arguments["state"].is_number()) {
         state = arguments.number("state");
     } else if (const std::string name = arguments.text("state"); name != "assigned") {
         state = static_cast<std::size_t>(std::ranges::find(kStates, name) - std::begin(kStates));
@@ -179,22 +179,20 @@ CommandAnswer get_by_state(const LeaseCommand& command) {
         walk.filter.subnet_id = subnet;
         about += " in subnet " + std::to_string(subnet);
     }
-    return list_leases(command, {.walk = walk, .about = about});
+    return list_leases(context, {.walk = walk, .about = about});
 }
 
 /// Writes the columns of Kea 3: those of lease-dump, and the pool.
-template <Family family>
-CommandAnswer write_lease_file(const Json& given, ControlledFrontend& frontend,
-                               StoreAccess& access) {
-    if (frontend.configs().of(family) == nullptr) return not_served(family);
-    Arguments arguments(given);
+CommandAnswer write_lease_file(const CommandContext& context) {
+    const Family family = context.config.family;
+    Arguments arguments(context.arguments);
     const std::string name = arguments.text("filename");
     if (arguments.wrong()) return *arguments.wrong();
     LeaseWalk walk{kinds_of(family)};
     const auto next_lines = [&]() -> Result<std::string> {
         std::string lines;
         std::size_t count = 0;
-        const auto walked = for_each_lease(access.leases, walk, [&](const Lease& lease) {
+        const auto walked = for_each_lease(context.store().leases, walk, [&](const Lease& lease) {
             walk.from.after = lease.address;
             lines += kea_csv_line(lease) + ',' + std::to_string(lease.pool_id) + '\n';
             return ++count < kPageMax;
@@ -203,7 +201,7 @@ CommandAnswer write_lease_file(const Json& given, ControlledFrontend& frontend,
         return lines;
     };
     const std::string header(kea_csv_header(family == Family::V4 ? KeaFamily::V4 : KeaFamily::V6));
-    const auto path = frontend.write_leases({name, header + ",pool_id", next_lines});
+    const auto path = context.store().topic.write_leases({name, header + ",pool_id", next_lines});
     if (!path) return failed(path.error().message);
     return {CommandResult::Done, numbered("IPv", family) + " lease database into '" + *path + "'.",
             nullptr};
@@ -225,28 +223,37 @@ constexpr auto kWritesFile = "writes all leases to `filename`, as a lease file o
 
 constexpr CommandRow kLeaseSearches[] = {
     // tidy: table
-    {"lease4-get", kGets, about_leases<get, Family::V4>},
-    {"lease6-get", kGets, about_leases<get, Family::V6>},
-    {"lease4-get-all", kGetsAll, about_leases<get_all, Family::V4>},
-    {"lease6-get-all", kGetsAll, about_leases<get_all, Family::V6>},
-    {"lease4-get-page", kGetsPage, about_leases<get_page, Family::V4>},
-    {"lease6-get-page", kGetsPage, about_leases<get_page, Family::V6>},
-    {"lease4-get-by-hw-address", kGetsByDevice,
-     about_leases<get_by<LeaseKey::By::HwAddress>, Family::V4>},
-    {"lease6-get-by-hw-address", kGetsByDevice,
-     about_leases<get_by<LeaseKey::By::HwAddress>, Family::V6>},
+    {"lease4-get", kGets, get, CommandFamily::V4, Role::ReadOnly, RunsOn::StoreThread, kLease4Key},
+    {"lease6-get", kGets, get, CommandFamily::V6, Role::ReadOnly, RunsOn::StoreThread, kLease6Key},
+    {"lease4-get-all", kGetsAll, get_all, CommandFamily::V4, Role::ReadOnly, RunsOn::StoreThread,
+     takes("subnets")},
+    {"lease6-get-all", kGetsAll, get_all, CommandFamily::V6, Role::ReadOnly, RunsOn::StoreThread,
+     takes("subnets")},
+    {"lease4-get-page", kGetsPage, get_page, CommandFamily::V4, Role::ReadOnly, RunsOn::StoreThread,
+     takes("from limit")},
+    {"lease6-get-page", kGetsPage, get_page, CommandFamily::V6, Role::ReadOnly, RunsOn::StoreThread,
+     takes("from limit")},
+    {"lease4-get-by-hw-address", kGetsByDevice, get_by<LeaseKey::By::HwAddress>, CommandFamily::V4,
+     Role::ReadOnly, RunsOn::StoreThread, takes("hw-address", kLeaseFields.known)},
+    {"lease6-get-by-hw-address", kGetsByDevice, get_by<LeaseKey::By::HwAddress>, CommandFamily::V6,
+     Role::ReadOnly, RunsOn::StoreThread, takes("hw-address", kLeaseFields.known)},
     {"lease4-get-by-client-id", "lists the leases of a client identifier",
-     about_leases<get_by<LeaseKey::By::ClientId>, Family::V4>},
-    {"lease6-get-by-duid", "lists the leases of a DUID",
-     about_leases<get_by<LeaseKey::By::ClientId>, Family::V6>},
-    {"lease4-get-by-hostname", kGetsByName,
-     about_leases<get_by<LeaseKey::By::Hostname>, Family::V4>},
-    {"lease6-get-by-hostname", kGetsByName,
-     about_leases<get_by<LeaseKey::By::Hostname>, Family::V6>},
-    {"lease4-get-by-state", kGetsByState, about_leases<get_by_state, Family::V4>},
-    {"lease6-get-by-state", kGetsByState, about_leases<get_by_state, Family::V6>},
-    {"lease4-write", kWritesFile, write_lease_file<Family::V4>, Role::Admin},
-    {"lease6-write", kWritesFile, write_lease_file<Family::V6>, Role::Admin},
+     get_by<LeaseKey::By::ClientId>, CommandFamily::V4, Role::ReadOnly, RunsOn::StoreThread,
+     takes("client-id", kLeaseFields.known)},
+    {"lease6-get-by-duid", "lists the leases of a DUID", get_by<LeaseKey::By::ClientId>,
+     CommandFamily::V6, Role::ReadOnly, RunsOn::StoreThread, takes("duid", kLeaseFields.known)},
+    {"lease4-get-by-hostname", kGetsByName, get_by<LeaseKey::By::Hostname>, CommandFamily::V4,
+     Role::ReadOnly, RunsOn::StoreThread, takes("hostname", kLeaseFields.known)},
+    {"lease6-get-by-hostname", kGetsByName, get_by<LeaseKey::By::Hostname>, CommandFamily::V6,
+     Role::ReadOnly, RunsOn::StoreThread, takes("hostname", kLeaseFields.known)},
+    {"lease4-get-by-state", kGetsByState, get_by_state, CommandFamily::V4, Role::ReadOnly,
+     RunsOn::StoreThread, takes("state subnet-id", kLeaseFields.known)},
+    {"lease6-get-by-state", kGetsByState, get_by_state, CommandFamily::V6, Role::ReadOnly,
+     RunsOn::StoreThread, takes("state subnet-id", kLeaseFields.known)},
+    {"lease4-write", kWritesFile, write_lease_file, CommandFamily::V4, Role::Admin,
+     RunsOn::StoreThread, takes("filename")},
+    {"lease6-write", kWritesFile, write_lease_file, CommandFamily::V6, Role::Admin,
+     RunsOn::StoreThread, takes("filename")},
 };
 
 }  // namespace
@@ -272,8 +279,8 @@ Result<void> for_each_lease(LeaseStore& leases, const LeaseWalk& walk,
     }
 }
 
-std::optional<Lease> find_lease(Arguments& arguments, const LeaseCommand& command) {
-    const Family family = command.config.family;
+std::optional<Lease> find_lease(Arguments& arguments, const CommandContext& context) {
+    const Family family = context.config.family;
     const LeaseKind kind = kind_in(arguments, family);
     LeaseWalk walk{{&kind, 1}};
     if (arguments.has("ip-address")) {
@@ -288,7 +295,7 @@ std::optional<Lease> find_lease(Arguments& arguments, const LeaseCommand& comman
     const std::uint32_t iaid = arguments.number("iaid", 0);
     if (arguments.wrong()) return std::nullopt;
     std::optional<Lease> found;
-    const auto read = for_each_lease(command.leases, walk, [&](const Lease& lease) {
+    const auto read = for_each_lease(context.store().leases, walk, [&](const Lease& lease) {
         if (!walk.filter.range && lease.iaid != iaid) return true;
         if (!found || rank_of(lease) > rank_of(*found)) found = lease;
         return true;
@@ -297,11 +304,11 @@ std::optional<Lease> find_lease(Arguments& arguments, const LeaseCommand& comman
     return found;
 }
 
-std::string why_not_found(const LeaseCommand& command) {
-    if (command.arguments.contains("ip-address")) return ".";
-    const auto subnet_id = command.arguments.value("subnet-id", 0U);
-    if (command.config.subnet(subnet_id) != nullptr) return ".";
-    return ": " + no_subnet(subnet_id, command.config.family) + ".";
+std::string why_not_found(const CommandContext& context) {
+    if (context.arguments.contains("ip-address")) return ".";
+    const auto subnet_id = context.arguments.value("subnet-id", 0U);
+    if (context.config.subnet(subnet_id) != nullptr) return ".";
+    return ": " + no_subnet(subnet_id, context.config.family) + ".";
 }
 
 std::span<const CommandRow> lease_search_rows() { return kLeaseSearches; }

@@ -1,4 +1,4 @@
-#include "control/web_page.h"
+#include "control/http/origin_check.h"
 
 #include <algorithm>
 
@@ -30,8 +30,8 @@ bool is_of(std::string_view origin, std::string_view host) {
 
 }  // namespace
 
-bool may_ask(const BrowserHeaders& headers, std::string_view own_name,
-             const std::vector<std::string>& allowed) {
+bool is_trusted_origin(const BrowserHeaders& headers, std::string_view own_name,
+                       const std::vector<std::string>& allowed) {
     const auto& [host, origin, site] = headers;
     if (origin.empty() && site.empty()) return true;
     if (std::ranges::find(allowed, origin) != allowed.end()) return true;

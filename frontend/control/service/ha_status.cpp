@@ -1,4 +1,4 @@
-#include "control/ha_status.h"
+#include "control/service/ha_status.h"
 
 #include <algorithm>
 #include <ctime>

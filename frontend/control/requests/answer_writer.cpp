@@ -1,4 +1,4 @@
-#include "control/answer_writer.h"
+#include "control/requests/answer_writer.h"
 
 #include <optional>
 #include <utility>

@@ -1,0 +1,100 @@
+#pragma once
+// A command of the control API: its row in the command table, and the context that its function
+// receives. Each file of commands defines its own rows, and requests/command_table.cpp joins them.
+
+#include <cstdint>
+#include <span>
+#include <string_view>
+
+#include "base/check.h"
+#include "control/caller.h"
+#include "control/controlled_frontend.h"
+#include "control/envelope.h"
+#include "control/known_arguments.h"
+
+namespace leasehold {
+
+/// The recipient of a command. Kea has one program for each family, and a control agent.
+struct Asked {
+    Configs configs;        ///< of the service that the request names, or all if it names none
+    bool is_agent = false;  ///< see Command::is_for_agent
+};
+
+/// Everything that a command may use. It holds either the frontend or the store, depending on the
+/// thread in the command's row. Asking for the other one stops the process.
+struct CommandContext {
+    const Json& arguments;
+    const Caller& caller;
+    const Configs& served;  ///< all configurations in use when the command started
+    const Asked& asked;
+    /// The family that V4, V6 or ByArguments selects. Other commands get the main family.
+    const Config& config;
+    ControlledFrontend* frontend_or_null;
+    const StoreAccess* store_or_null;
+
+    ControlledFrontend& frontend() const {
+        check(frontend_or_null != nullptr, "only the command thread uses the frontend's topics");
+        return *frontend_or_null;
+    }
+    const StoreAccess& store() const {
+        check(store_or_null != nullptr, "only the store thread uses the stores");
+        return *store_or_null;
+    }
+};
+
+/// The address family that a command acts on, and so the meaning of the request's "service".
+enum class CommandFamily : std::uint8_t {
+    Any,          ///< no family: runs once, however many services are named
+    Whole,        ///< like Any, but refused if "service" leaves out a family that it would affect
+    V4,           ///< refused for the service dhcp6, and if DHCPv4 is not served
+    V6,           ///< the reverse
+    Main,         ///< refused for the service dhcp6 if the frontend serves both families
+    ByService,    ///< runs once for each service, and reads `asked`
+    ByArguments,  ///< like ByService; without a service, the addresses in the arguments decide
+};
+
+/// Each of the two threads runs one command at a time.
+enum class RunsOn : std::uint8_t { CommandThread, StoreThread };
+
+// Bits of CommandRow::flags.
+/// Allowed on a restricted socket, which serves Kea's HA partners and the scripts that watch them.
+inline constexpr unsigned kForPartners = 1;
+/// The request may be as large as a configuration file.
+inline constexpr unsigned kTakesConfiguration = 2;
+/// Only says that a feature is missing, and does so even if its family is not served.
+inline constexpr unsigned kPlaceholder = 4;
+
+struct CommandRow {
+    std::string_view name;
+    std::string_view says;  ///< the description in docs/control-api.md
+    CommandAnswer (*run)(const CommandContext& context);
+    CommandFamily family = CommandFamily::Any;
+    /// The lowest role that may send it. A command above ReadOnly changes something, so it is
+    /// logged with its arguments, its sender and its answer.
+    Role role = Role::ReadOnly;
+    RunsOn thread = RunsOn::CommandThread;
+    KnownArguments arguments = {};
+    unsigned flags = 0;
+    /// Its group in docs/control-api.md. The table fills it in for each file of commands.
+    std::string_view topic = {};
+
+    bool has(unsigned flag) const { return (flags & flag) != 0; }
+};
+
+// The rows of each file of commands.
+std::span<const CommandRow> status_command_rows();
+std::span<const CommandRow> config_command_rows();
+std::span<const CommandRow> class_command_rows();
+std::span<const CommandRow> config_write_rows();
+std::span<const CommandRow> interface_command_rows();
+std::span<const CommandRow> select_command_rows();
+std::span<const CommandRow> service_command_rows();
+std::span<const CommandRow> statistic_command_rows();
+std::span<const CommandRow> sample_command_rows();
+std::span<const CommandRow> ha_command_rows();
+std::span<const CommandRow> subnet_command_rows();
+std::span<const CommandRow> lease_search_rows();
+std::span<const CommandRow> lease_change_rows();
+std::span<const CommandRow> reservation_command_rows();
+
+}  // namespace leasehold

@@ -1,0 +1,64 @@
+#pragma once
+// The routes of the HTTP control socket, and the access rules that apply before a request's body is
+// read. server/ parses HTTP and moves the bytes, and knows no path.
+
+#include <cstdint>
+#include <optional>
+#include <string_view>
+
+#include "control/http/credentials.h"
+#include "control/http/origin_check.h"
+#include "control/requests/requests.h"
+
+namespace leasehold {
+
+enum class HttpMethod : std::uint8_t {
+    Get,        ///< GET or HEAD, without a body
+    Post,       ///< the only method whose body is read
+    Preflight,  ///< a browser's OPTIONS request before it calls another origin
+    Other,
+};
+
+enum class RouteAccess : std::uint8_t {
+    Everybody,         ///< needs no password
+    Users,             ///< any role, but not on a restricted socket
+    UsersAndPartners,  ///< any role, on any socket; the handler applies finer rules
+};
+
+enum class RouteThread : std::uint8_t {
+    Connection,  ///< answers at once: the handler must not block, or use the frontend or the store
+    Commands,    ///< waits for earlier commands, and may move on to the store thread
+};
+
+struct Route {
+    HttpMethod method;
+    std::string_view path;  ///< a final "*" matches any remainder
+    RouteAccess access;
+    RouteThread thread;
+    RequestHandler handler;
+};
+
+/// The first route that matches, or nullptr. The query in `target` is ignored.
+const Route* find_route(HttpMethod method, std::string_view target);
+
+/// The parts of a request's header that routing needs. A missing field is empty.
+struct RequestHead {
+    HttpMethod method;
+    std::string_view target;
+    BrowserHeaders browser;
+    std::string_view fetch_mode;  ///< Sec-Fetch-Mode
+    std::string_view authorization, content_encoding;
+};
+
+struct Admission {
+    const Route* route = nullptr;  ///< nullptr: send `refusal` and close the connection
+    Credentials::User user = {"", Role::ReadOnly};
+    HttpAnswer refusal = {};
+    bool had_wrong_password = false;
+};
+
+/// Finds the route, and checks the request's origin and password. `own_name` is this host's name.
+Admission admit_request(const RequestHead& head, const ControlSocketConfig& socket,
+                        const Credentials& credentials, std::string_view own_name);
+
+}  // namespace leasehold

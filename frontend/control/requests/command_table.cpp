@@ -1,0 +1,205 @@
+#include "control/requests/command_table.h"
+
+#include <algorithm>
+#include <new>
+#include <utility>
+#include <vector>
+
+#include "base/text.h"
+#include "config/document/section.h"
+
+namespace leasehold {
+namespace {
+
+CommandAnswer list_commands(const CommandContext& context) {
+    Json names = Json::array();
+    for (const CommandRow& row : commands()) {
+        if (!refusal(&row, context.caller)) names.push_back(row.name);
+    }
+    return {CommandResult::Done, "", std::move(names)};
+}
+
+constexpr CommandRow kListCommands[] = {
+    {"list-commands", "lists the commands that you may send", list_commands, CommandFamily::Any,
+     Role::ReadOnly, RunsOn::CommandThread, takes(""), kForPartners},
+};
+
+std::vector<CommandRow> all_rows() {
+    const std::pair<std::string_view, std::span<const CommandRow>> files[] = {
+        {"Status", kListCommands},
+        {"Status", status_command_rows()},
+        {"Service", service_command_rows()},
+        {"High availability", ha_command_rows()},
+        {"Configuration", config_command_rows()},
+        {"Configuration", config_write_rows()},
+        {"Interfaces", interface_command_rows()},
+        {"Subnets and classes", subnet_command_rows()},
+        {"Subnets and classes", select_command_rows()},
+        {"Subnets and classes", class_command_rows()},
+        {"Leases", lease_search_rows()},
+        {"Leases", lease_change_rows()},
+        {"Reservations", reservation_command_rows()},
+        {"Statistics", statistic_command_rows()},
+        {"Statistics", sample_command_rows()},
+    };
+    std::vector<CommandRow> rows;
+    for (const auto& [topic, rows_of_file] : files) {
+        for (const CommandRow& row : rows_of_file) rows.emplace_back(row).topic = topic;
+    }
+    std::ranges::sort(rows, {}, &CommandRow::name);
+    return rows;
+}
+
+/// Prefixes of Kea's commands that edit subnets, shared networks and classes. They have no rows, so
+/// that list-commands does not promise them.
+constexpr std::string_view kEditors[] = {"subnet4-",  "subnet6-", "network4-",
+                                         "network6-", "class-",   "remote-"};
+
+std::string_view name_of(Role role) { return kRoleNames[static_cast<std::size_t>(role)]; }
+
+/// Truncated, because a bulk of leases would fill the log. The text is ASCII, so any cut is safe.
+std::string text_for_log(const Json& arguments) {
+    constexpr std::size_t kSizeMax = 2000;
+    if (arguments.is_null()) return "";
+    const std::string text =
+        " " + without_likely_secrets(arguments).dump(-1, ' ', true, Json::error_handler_t::replace);
+    return text.size() <= kSizeMax ? text : text.substr(0, kSizeMax) + "...";
+}
+
+Asked asked(const Command& command, const Configs& served) {
+    const std::string_view service =
+        command.services.size() == 1 ? trimmed(command.services[0]) : "";
+    if (service == "dhcp4" && served.v4 != nullptr) return {{served.v4, nullptr}};
+    if (service == "dhcp6" && served.v6 != nullptr) return {{nullptr, served.v6}};
+    return {served, command.is_for_agent};
+}
+
+/// Whether a reservation, or the key of one, has an IPv6 address or prefix.
+bool names_ipv6_address(const Json& arguments) {
+    if (!arguments.is_object()) return false;
+    const auto inner = arguments.find("reservation");
+    const Json& host = inner == arguments.end() ? arguments : *inner;
+    if (!host.is_object()) return false;
+    if (host.contains("ip-addresses") || host.contains("prefixes")) return true;
+    const Json address = host.value("ip-address", Json());
+    return address.is_string() && address.get<std::string>().find(':') != std::string::npos;
+}
+
+/// The family of CommandContext::config. It may be one that is not served.
+Family family_of(const CommandRow& row, const Command& command, const Configs& served) {
+    if (row.has(kPlaceholder)) return served.main_family();
+    if (row.family == CommandFamily::V4) return Family::V4;
+    if (row.family == CommandFamily::V6) return Family::V6;
+    if (row.family != CommandFamily::ByArguments) return served.main_family();
+    // Kea's clients name no service over a unix socket, so the addresses must decide there.
+    const bool asks6 = command.services.empty() ? names_ipv6_address(command.arguments)
+                                                : command.services.size() == 1 &&
+                                                      trimmed(command.services[0]) == "dhcp6";
+    return asks6 && served.v6 != nullptr ? Family::V6 : served.main_family();
+}
+
+/// A served family that a non-empty "service" leaves out.
+std::optional<Family> unnamed_family(const Command& command, const Configs& served) {
+    const auto names = [&](std::string_view service) {
+        return std::ranges::any_of(command.services,
+                                   [&](const std::string& one) { return trimmed(one) == service; });
+    };
+    if (command.services.empty() || names("")) return std::nullopt;
+    for (const Family family : served.families()) {
+        if (!names(numbered("dhcp", family))) return family;
+    }
+    return std::nullopt;
+}
+
+/// Applies the row's checks, and then calls its function.
+CommandAnswer check_and_run(const CommandRow& row, const Command& command, const Caller& caller,
+                            ControlledFrontend& frontend, const StoreAccess* access) {
+    if (std::string why = argument_fault(row.arguments, command.arguments); !why.empty()) {
+        return failed(std::move(why));
+    }
+    if (row.role > Role::ReadOnly && has_hidden_secrets(command.arguments)) {
+        return failed("a password is hidden by '*****': ask for it as an admin, who sees it");
+    }
+    const Configs served = frontend.configs();
+    const Asked recipient = asked(command, served);
+    if (const auto other = unnamed_family(command, served);
+        other && row.family == CommandFamily::Whole) {
+        return failed("'" + command.name + "' would also act on " + numbered("DHCPv", *other) +
+                      ", which 'service' does not name: leave out 'service' to act on the whole "
+                      "frontend, or serve each family by a process of its own, kea-dhcp4 and "
+                      "kea-dhcp6");
+    }
+    if (row.family == CommandFamily::Main &&
+        recipient.configs.main_family() != served.main_family()) {
+        return failed(
+            "this frontend serves both families, and the command would act on DHCPv4: to give "
+            "orders for DHCPv6, serve it by a process of its own, kea-dhcp6");
+    }
+    const Family family = family_of(row, command, served);
+    if (served.of(family) == nullptr) {
+        return {CommandResult::Unsupported,
+                numbered("this frontend does not serve DHCPv", family) + ".", nullptr};
+    }
+    const bool uses_store = row.thread == RunsOn::StoreThread;
+    return row.run({command.arguments, caller, served, recipient, *served.of(family),
+                    uses_store ? nullptr : &frontend, uses_store ? access : nullptr});
+}
+
+CommandAnswer not_supported(const std::string& name) {
+    const bool edits = std::ranges::any_of(
+        kEditors, [&](std::string_view prefix) { return name.starts_with(prefix); });
+    return {CommandResult::Unsupported,
+            "'" + name + "' command not supported." +
+                (edits ? " Configurations are not kept in the database yet: change the file, or "
+                         "send config-set."
+                       : ""),
+            nullptr};
+}
+
+}  // namespace
+
+std::span<const CommandRow> commands() {
+    static const std::vector<CommandRow> kRows = all_rows();
+    return kRows;
+}
+
+const CommandRow* find_command(std::string_view name) {
+    const auto row = std::ranges::find(commands(), name, &CommandRow::name);
+    return row == commands().end() ? nullptr : &*row;
+}
+
+std::optional<std::string> refusal(const CommandRow* row, const Caller& caller) {
+    if (caller.is_restricted && (row == nullptr || !row->has(kForPartners))) return "";
+    if (row == nullptr || row->role <= caller.role) return std::nullopt;
+    return "'" + std::string(row->name) + "' needs the role " + std::string(name_of(row->role)) +
+           ", and you have " + std::string(name_of(caller.role));
+}
+
+std::optional<CommandAnswer> run_command(const Command& command, const Caller& caller,
+                                         ControlledFrontend& frontend, StoreAccess* access) {
+    const CommandRow* row = find_command(command.name);
+    if (row == nullptr) return not_supported(command.name);
+    if (row->thread == RunsOn::StoreThread && access == nullptr) return std::nullopt;
+    CommandAnswer answer;
+    // The JSON library throws if a command misuses a value. Such a bug must not stop DHCP.
+    try {
+        answer = check_and_run(*row, command, caller, frontend, access);
+        if (caller.role < Role::Admin)
+            answer.arguments = without_secrets(std::move(answer.arguments));
+    } catch (const Json::exception& error) {
+        answer =
+            failed("this is an error of Leasehold, please report it: " + std::string(error.what()));
+    } catch (const std::bad_alloc&) {
+        if (row->role == Role::ReadOnly) throw;
+        answer = failed(
+            "this frontend had too little memory to finish the command, which may have taken "
+            "effect: check that, and raise the frontend's limit");
+    }
+    if (row->role > Role::ReadOnly) {
+        frontend.log_command(command.name + text_for_log(command.arguments) + " by " + caller.name +
+                             ": " + answer.text);
+    }
+    return answer;
+}
+
+}  // namespace leasehold

@@ -1,0 +1,63 @@
+#pragma once
+// Answers the requests of the control sockets in Kea's formats: one map over a unix socket, and a
+// list of maps over HTTP.
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "control/caller.h"
+#include "control/controlled_frontend.h"
+
+namespace leasehold {
+
+/// The size limit of a request that carries no configuration.
+inline constexpr std::size_t kCommandSizeMax = 8U << 20U;
+
+/// The longest request that is read from this caller: more than kCommandSizeMax only if the caller
+/// may send a configuration.
+std::size_t request_size_max(const Caller& caller);
+/// The refusal of a longer request. It names the limits.
+inline constexpr std::string_view kRequestTooLarge =
+    "the request is larger than 8 MiB, the most that a command may have, or than 64 MiB for an "
+    "admin's config-set and config-test";
+
+/// Also used for unix sockets, which send only the body.
+struct HttpAnswer {
+    unsigned status = 200;
+    std::string body;
+    std::string_view type = "application/json";
+    bool operator==(const HttpAnswer&) const = default;
+};
+
+/// A request that has arrived completely. One thread uses it at a time.
+struct ControlRequest {
+    Caller caller;
+    std::string body = {};
+    std::string target = {};  ///< the path and query of an HTTP request
+    /// Replaces the body once that is parsed, so that the store thread need not parse it again.
+    std::optional<Command> command = {};
+};
+
+/// First called with `access` as nullptr. If it returns nothing, it is called again on the store
+/// thread. It returns only the start of a long list, and sets StoreAccess::rest for the remainder.
+/// Throws std::bad_alloc if memory is short.
+using RequestHandler = std::optional<HttpAnswer> (*)(ControlRequest& request,
+                                                     ControlledFrontend& frontend,
+                                                     StoreAccess* access);
+
+/// The RequestHandler of unix sockets. The answer is one map and a newline.
+std::optional<HttpAnswer> answer_unix(ControlRequest& request, ControlledFrontend& frontend,
+                                      StoreAccess* access);
+/// The RequestHandler of commands over HTTP. The status is 200 even if the command fails, 400 if
+/// the body is not JSON, and 403 if the caller may not send the command.
+std::optional<HttpAnswer> answer_http(ControlRequest& request, ControlledFrontend& frontend,
+                                      StoreAccess* access);
+
+/// The answer to a request that is refused before its command runs.
+std::string unix_refusal(std::string why);
+/// Kea's body for a status other than 200: {"result": 400, "text": "Bad Request"}, without a list
+/// around it. `why` is appended to the text.
+HttpAnswer http_refusal(unsigned status, std::string_view why = "");
+
+}  // namespace leasehold

@@ -1,0 +1,37 @@
+#include "server/command_stores.h"
+
+#include <utility>
+
+#include "server/control/lease_file_writer.h"
+#include "server/startup.h"
+#include "store/sql/session_factory.h"
+
+namespace leasehold {
+
+CommandStores::CommandStores(std::function<Configs()> configs, OpenStore open_store, const Log& log)
+    : configs_(std::move(configs)), thread_(std::move(open_store), "commands", log) {}
+
+bool CommandStores::post(std::function<void(StoreAccess&)> job) {
+    return thread_.post([this, run = std::move(job)](LeaseStore& leases) {
+        StoreAccess access{leases, *this};
+        run(access);
+    });
+}
+
+std::vector<HostTable*> CommandStores::host_tables() {
+    if (host_tables_.empty()) {
+        for (const DatabaseConfig& database : configs_().main()->hosts_databases) {
+            auto session = make_session(database);
+            if (session) host_tables_.emplace_back(std::move(*session), database.readonly);
+        }
+    }
+    std::vector<HostTable*> tables;
+    for (HostTable& table : host_tables_) tables.push_back(&table);
+    return tables;
+}
+
+Result<std::string> CommandStores::write_leases(const LeaseFile& file) {
+    return replace_lease_file(file, *configs_().main(), environment);
+}
+
+}  // namespace leasehold

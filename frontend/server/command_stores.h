@@ -1,0 +1,32 @@
+#pragma once
+// The store thread of the control API, with the databases and files that only this thread uses.
+// post() and stop() are thread-safe.
+
+#include <functional>
+#include <vector>
+
+#include "control/controlled_frontend.h"
+#include "server/database/store_thread.h"
+
+namespace leasehold {
+
+class CommandStores : private StoreTopic {
+  public:
+    /// `configs` returns the configurations in use, and must be thread-safe.
+    CommandStores(std::function<Configs()> configs, OpenStore open_store, const Log& log);
+
+    /// These three work as in StoreThread.
+    bool post(std::function<void(StoreAccess&)> job);
+    bool stop(Duration patience) { return thread_.stop(patience); }
+    void join() { thread_.join(); }
+
+  private:
+    std::vector<HostTable*> host_tables() override;
+    Result<std::string> write_leases(const LeaseFile& file) override;
+
+    const std::function<Configs()> configs_;
+    std::vector<HostTable> host_tables_;  ///< opened by the first command that needs them
+    StoreThread thread_;                  ///< last, so that it ends before the members that it uses
+};
+
+}  // namespace leasehold
