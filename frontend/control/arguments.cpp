@@ -8,7 +8,7 @@
 namespace leasehold {
 
 Arguments::Arguments(const Json& given) : given_(given) {
-    // Without any it is told which one is missing.
+    // Null is accepted, so that the answer names the first missing argument.
     if (!given.is_object() && !given.is_null()) {
         complain("the command needs a map of 'arguments'");
     }

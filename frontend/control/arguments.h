@@ -1,6 +1,6 @@
 #pragma once
-// The arguments of a command, read one after the other. The first that is missing or wrong is
-// remembered, and reading goes on with empty values: a command asks once what was wrong().
+// Reads a command's arguments. It records the first one that is missing or malformed, and continues
+// with empty values, so a command needs to check wrong() only once.
 
 #include <optional>
 #include <string>
@@ -30,12 +30,12 @@ class Arguments {
     const Json& list(const std::string& key);
     const Json& map(const std::string& key);
 
-    /// Also for what the caller finds wrong.
+    /// Records a fault, unless there is one already. Commands call it for their own checks too.
     void complain(std::string text, CommandResult result = CommandResult::Error);
     const std::optional<CommandAnswer>& wrong() const { return wrong_; }
 
   private:
-    /// nullptr: it is not there, or of another type.
+    /// Returns nullptr if the argument is absent or has another type.
     const Json* find(const std::string& key, bool needed, bool (Json::*is)() const noexcept,
                      const char* type);
 

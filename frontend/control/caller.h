@@ -15,8 +15,8 @@ struct Caller {
     bool is_restricted = false;  ///< the socket takes only the commands for HA partners
 };
 
-/// Puts "*****" in place of every password, secret and key, also of one that is a list or a map,
-/// and of the passwords of URLs in a user-context.
+/// Replaces every password, secret and key with "*****", even one that is a list or a map. Also
+/// hides the passwords in the URLs of a user-context.
 Json without_secrets(Json json);
 /// For the log. In a configuration it also hides the value of every unknown keyword, which may be a
 /// misspelt "password".

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t kArgumentsMax = 1000;
 constexpr std::size_t kListMax = 10'000;
-/// A program may list the ids of all subnets.
+/// Higher, because a program may list the ids of all subnets.
 constexpr std::size_t kSubnetListMax = 100'000;
 
 using ArgumentNames = std::vector<std::string_view>;

@@ -1,7 +1,6 @@
 #pragma once
-// Whether DHCP is served, and who said that it is not: each origin (a user, a partner in high
-// availability) on its own, and for as long as it likes. Served is when nobody objects. No clock:
-// `now` comes in.
+// Records the origins (a user, an HA partner) that have disabled DHCP, each with its own end time.
+// DHCP is served while there is none. The caller supplies the time.
 
 #include <cstdint>
 #include <map>
@@ -12,7 +11,7 @@
 
 namespace leasehold {
 
-/// Kea's numbers of origins, as dhcp-disable and status-get have them.
+/// Kea's origin numbers, as used by dhcp-disable and status-get.
 inline constexpr std::uint32_t kOriginUser = 1;
 inline constexpr std::uint32_t kOriginLocal = 1000;     ///< and up: this server's high availability
 inline constexpr std::uint32_t kOriginRemote = 2000;    ///< and up: a partner's
@@ -20,12 +19,12 @@ inline constexpr std::uint32_t kOriginDatabase = 3000;  ///< and up: a lost data
 
 class ServiceSwitch {
   public:
-    /// `until`: it may forget to enable; never(): until it does.
+    /// The entry expires at `until`, in case the origin never calls enable(). never() is allowed.
     void disable(std::uint32_t origin, MonotonicTime until) { objections_[origin] = until; }
     void enable(std::uint32_t origin) { objections_.erase(origin); }
 
     bool on(MonotonicTime now) const { return origins(now).empty(); }
-    /// Who objects, ascending.
+    /// The origins that disable DHCP at `now`, ascending.
     std::vector<std::uint32_t> origins(MonotonicTime now) const;
 
   private:

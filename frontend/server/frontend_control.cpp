@@ -19,7 +19,7 @@ namespace leasehold {
 
 namespace {
 
-constexpr Duration kLookMax = seconds(3);
+constexpr Duration kClusterWaitMax = seconds(3);
 
 /// Debian lists a host's own name under 127.0.1.1, which no partner can reach.
 Result<Ip> own_address_of(const std::string& name) {
@@ -32,9 +32,9 @@ Result<Ip> own_address_of(const std::string& name) {
     });
 }
 
-/// Without those of subnets, which may be many.
+/// The global counters. It omits those of subnets, which may be many.
 std::vector<std::pair<std::string, std::uint64_t>> values_of(const Counters& counters) {
-    // Kea has a statistic for all that is dropped. Another server's clients are no loss.
+    // Kea has one statistic for all dropped packets. Those left to another server do not count.
     constexpr Counter kDropped[] = {
         Counter::ParseFailed, Counter::AdminFiltered, Counter::RfcViolation,    Counter::NotForUs,
         Counter::Duplicate,   Counter::QueueFull,     Counter::ProcessingFailed};
@@ -144,8 +144,8 @@ void FrontendControl::open_named_sockets(MonotonicTime now) {
 
 void FrontendControl::tick(MonotonicTime now) {
     open_named_sockets(now);
-    if (now < look_at_) return;
-    look_at_ = now + kSamplePeriod;
+    if (now < next_sample_) return;
+    next_sample_ = now + kSamplePeriod;
     with_history([](StatisticHistory&) {});
 }
 
@@ -228,7 +228,7 @@ Result<HaAnswer> FrontendControl::order(
 }
 
 bool FrontendControl::wait_until(const std::function<bool(const ClusterStatus&)>& holds) {
-    for (const MonotonicTime end = monotonic_now() + kLookMax; monotonic_now() < end;) {
+    for (const MonotonicTime end = monotonic_now() + kClusterWaitMax; monotonic_now() < end;) {
         const auto status = cluster_.status();
         if (!status) return false;
         if (holds(*status)) return true;

@@ -1,6 +1,6 @@
 #pragma once
-// The frontend as the control API sees it, and the server that takes the commands. What a command
-// wants changed is done by the loop that reads the DHCP sockets, between two datagrams.
+// Implements the topics that commands use, and owns the control server. Changes to the running
+// frontend are handed to the main loop, which makes them between two datagrams.
 
 #include <functional>
 #include <memory>
@@ -21,13 +21,13 @@
 
 namespace leasehold {
 
-/// Done by the loop for a command.
+/// The actions that the main loop performs for commands.
 struct LoopActions {
     std::function<Result<void>()> reload;
     std::function<Result<void>(const std::string& document)> use;
-    /// Fills in what the loop knows.
+    /// Fills in the fields that only the main loop knows.
     std::function<void(FrontendStatus&)> status;
-    /// The interfaces where clients are heard, after another look at them if it is wanted.
+    /// The interfaces that the frontend listens on. `look_again` rescans them first.
     std::function<std::vector<std::string>(bool look_again)> interfaces = [](bool) {
         return std::vector<std::string>();
     };
@@ -35,34 +35,33 @@ struct LoopActions {
 
 class FrontendControl : private ControlledFrontend {
   public:
-    /// `configs`: what is served by, for any thread. `open_store`: for commands that need leases.
-    /// `counts` outlives this.
+    /// `configs` returns the configurations in use, and must be thread-safe. `open_store` opens the
+    /// session of the store thread. `counts` must outlive this object.
     FrontendControl(ProgramVersion version, ConfigSource source, std::function<Configs()> configs,
                     ClusterService& cluster, const Counters& counters, const Log& log,
                     LoopActions actions, OpenStore open_store,
                     const SharedValue<LeaseCounts>& counts);
-    /// Nobody is answered any more.
     ~FrontendControl() override { end_work(); }
 
-    // The loop's part: it serves what is called when the descriptor is readable.
+    // For the main loop, which calls serve() when the descriptor is readable.
     int descriptor() const { return calls_.descriptor(); }
     void serve() { calls_.serve(); }
-    /// Looks at the counters now and then, and at names that are being resolved.
+    /// Samples the counters periodically, and opens sockets whose names have been resolved.
     void tick(MonotonicTime now);
-    /// A command asked to leave, with this exit code.
+    /// The exit code that a shutdown command has asked for.
     std::optional<int> stop_asked() const { return stop_; }
-    /// The sockets of a configuration that may be used: then there is no way back, and no need.
+    /// Opens the sockets of a new configuration without using them. use() then cannot fail.
     Result<std::shared_ptr<ControlServer::Opened>> open(const Config& config);
     void use(const std::shared_ptr<ControlServer::Opened>& opened);
 
-    /// False: somebody said that DHCP is not to be served now. Thread-safe.
+    /// False while dhcp-disable is in effect. Thread-safe.
     bool service_on() const;
-    /// Takes no more commands that need leases. False: one still waits for the database after
-    /// `patience`.
+    /// Refuses further commands that need the store. Returns false if one still waits for the
+    /// database after `patience`.
     bool end_store(Duration patience) { return stores_.stop(patience); }
 
   private:
-    /// The thread of the store gives its answers to the server, and must end before it.
+    /// The store thread posts its answers to the server, so it must end first.
     void end_work();
     /// Opens the socket at this server's own url once its DNS name is resolved.
     void open_named_sockets(MonotonicTime now);
@@ -109,21 +108,21 @@ class FrontendControl : private ControlledFrontend {
     const LoopActions actions_;
     const SharedValue<LeaseCounts>& lease_counts_;
     const MonotonicTime started_;
-    MonotonicTime configured_;  ///< the loop's
-    std::optional<int> stop_;   ///< the loop's
+    MonotonicTime configured_;  ///< main loop only
+    std::optional<int> stop_;   ///< main loop only
 
     mutable std::mutex service_mutex_;
     ServiceSwitch service_;
 
     std::mutex history_mutex_;
     StatisticHistory history_;
-    MonotonicTime look_at_{};  ///< the loop's: at the counters
+    MonotonicTime next_sample_{};  ///< main loop only: when to sample next
 
-    ControlNames names_;  ///< the loop's
+    ControlNames names_;  ///< main loop only
 
     mutable LoopCalls calls_;
     CommandStores stores_;
-    std::optional<ControlServer> server_;  ///< ends first: its thread calls all the others
+    std::optional<ControlServer> server_;  ///< destroyed first: its threads use the other members
 };
 
 }  // namespace leasehold

@@ -64,15 +64,9 @@ std::vector<int> statuses_for(ByteView stream, bool guarded, std::size_t piece_s
     RefusedCallers refused(log_without_output());
     boost::asio::io_context io;
     boost::asio::thread_pool commands(1);
-    const auto terms =
-        std::make_shared<const ControlTerms>(ControlTerms{{socket, {}},
-                                                          Credentials(socket.clients),
-                                                          nullptr,
-                                                          frontend,
-                                                          "a",
-                                                          memory_used,
-                                                          refused,
-                                                          commands});
+    const auto terms = std::make_shared<const SocketContext>(
+        SocketContext{socket, Credentials(socket.clients), nullptr, frontend, "a", memory_used,
+                      refused, commands});
     const std::string sent = converse(io, stream, piece_size, [&](int descriptor) {
         auto connection = http_connection(io, descriptor, terms);
         connection->start();

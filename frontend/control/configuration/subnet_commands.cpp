@@ -1,5 +1,5 @@
-// What is configured of subnets and shared networks: subnet4-list, subnet4-get, network4-list,
-// network4-get, and those of DHCPv6. Their files say what they are; no command changes them.
+// Commands that show the configured subnets and shared networks: subnet4-list, subnet4-get,
+// network4-list, network4-get, and their DHCPv6 counterparts.
 #include <algorithm>
 
 #include "config/document/section.h"
@@ -33,7 +33,8 @@ CommandAnswer subnet_list(const CommandContext& context) {
     return found(std::move(all), config.family, "subnets", "subnet");
 }
 
-/// The subnet that the arguments name; nullptr: there is none. Error: they name none.
+/// Returns nullptr if the subnet does not exist, and fails if the arguments are malformed. `wanted`
+/// receives a description for the answer.
 Result<const Subnet*> named_subnet(const Json& arguments, const Config& config,
                                    std::string& wanted) {
     if (!arguments.is_object() || arguments.size() != 1) {

@@ -26,7 +26,7 @@ std::string base64(std::string_view text) {
 }
 
 bool same(std::string_view left, std::string_view right) {
-    // The length of what was sent is its sender's own.
+    // The time depends only on the length that the sender chose, which reveals nothing.
     unsigned difference = left.size() == right.size() ? 0 : 1;
     for (std::size_t i = 0; i < left.size(); ++i) {
         const char other = right.empty() ? '\0' : right[i % right.size()];

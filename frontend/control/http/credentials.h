@@ -1,5 +1,5 @@
 #pragma once
-// Who may send commands over HTTP: basic authentication (RFC 7617).
+// Basic authentication for the HTTP control socket (RFC 7617).
 
 #include <optional>
 #include <string>
@@ -17,18 +17,18 @@ class Credentials {
         Role role = Role::Admin;
     };
 
-    /// Without clients everybody is admitted, as a user without a name who has the role
+    /// If `clients` is empty, every request is admitted as a nameless user with the role
     /// `everybody`.
     explicit Credentials(const std::vector<ControlClient>& clients, Role everybody = Role::Admin);
 
-    /// Nothing: refused. `authorization` is the header's value, "" if there is none. The time that
-    /// it takes does not tell how much of a password was right.
+    /// Returns nothing if the password is wrong or missing. `authorization` is the header's value.
+    /// The comparison takes constant time, so it does not reveal how much of a password was right.
     std::optional<User> admit(std::string_view authorization) const;
 
   private:
     struct Known {
         User user;
-        std::string expected;  ///< behind "Basic "
+        std::string expected;  ///< the header's value after "Basic "
     };
     std::vector<Known> known_;  ///< empty: nobody needs a password
     Role everybody_;

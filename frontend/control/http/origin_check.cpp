@@ -9,21 +9,21 @@ namespace leasehold {
 namespace {
 
 /// host = name [":" port] | "[" IPv6 "]" [":" port]
-std::string_view name_in(std::string_view host) {
+std::string_view without_port(std::string_view host) {
     if (!host.starts_with('[')) return host.substr(0, host.find(':'));
     const std::size_t end = host.find(']');
     return end == host.npos ? std::string_view() : host.substr(1, end - 1);
 }
 
-bool is_known(std::string_view host, std::string_view own_name) {
-    const std::string_view name = name_in(host);
+bool is_own_host(std::string_view host, std::string_view own_name) {
+    const std::string_view name = without_port(host);
     return Ip::from_text(name).has_value() || equal_ignoring_case(name, "localhost") ||
            (!name.empty() && (equal_ignoring_case(name, own_name) ||
                               equal_ignoring_case(name, own_name.substr(0, own_name.find('.')))));
 }
 
 /// RFC 6454 §6.2: scheme "://" host [":" port]
-bool is_of(std::string_view origin, std::string_view host) {
+bool origin_has_host(std::string_view origin, std::string_view host) {
     const std::size_t scheme = origin.find("://");
     return scheme != origin.npos && equal_ignoring_case(origin.substr(scheme + 3), host);
 }
@@ -35,9 +35,10 @@ bool is_trusted_origin(const BrowserHeaders& headers, std::string_view own_name,
     const auto& [host, origin, site] = headers;
     if (origin.empty() && site.empty()) return true;
     if (std::ranges::find(allowed, origin) != allowed.end()) return true;
-    // "none": somebody typed the address.
+    // "none" means that the user typed the address.
     const bool same_site = site.empty() || site == "same-origin" || site == "none";
-    return same_site && (origin.empty() || is_of(origin, host)) && is_known(host, own_name);
+    return same_site && (origin.empty() || origin_has_host(origin, host)) &&
+           is_own_host(host, own_name);
 }
 
 }  // namespace leasehold

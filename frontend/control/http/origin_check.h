@@ -1,6 +1,6 @@
 #pragma once
-// Keeps the web pages that an operator visits from sending commands: a browser lets any page send a
-// request to any address that it reaches, and adds the passwords that it remembers.
+// Protects against cross-site requests. A browser lets any page that an operator visits send a
+// request to the control socket, and adds the passwords that it remembers.
 
 #include <string>
 #include <string_view>
@@ -8,15 +8,15 @@
 
 namespace leasehold {
 
-/// Headers that browsers add, which no page can leave out or change; "" where there is none.
+/// Headers that browsers add, and that a page cannot omit or change. A missing header is empty.
 struct BrowserHeaders {
     std::string_view host, origin;
     std::string_view fetch_site;  ///< Sec-Fetch-Site
 };
 
-/// Whether a request is from a program, or from a page that may send it: one whose origin is among
-/// `allowed`, or one that came from the very address that it asks. That must be an IP address,
-/// localhost or `own_name`: any other name may be one that a page has pointed here (DNS rebinding).
+/// True if the request comes from a program, from an origin in `allowed`, or from a page that this
+/// socket served. In the last case the host must be an IP address, localhost or `own_name`, because
+/// an attacker can point any other name at this host (DNS rebinding).
 bool is_trusted_origin(const BrowserHeaders& headers, std::string_view own_name,
                        const std::vector<std::string>& allowed);
 

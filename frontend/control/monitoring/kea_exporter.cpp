@@ -63,7 +63,7 @@ void add_packets(Exposition& page, const StatisticsTopic& frontend) {
     }
 }
 
-/// What is known of pools.
+/// A metric with a value for each pool.
 struct PoolMetric {
     std::string_view name, help;
     MetricType type;
@@ -82,7 +82,8 @@ double restored_of(const PoolLevel& level) {
     return static_cast<double>(level.leases.reclaimed_declined);
 }
 
-/// Prometheus wants no gauge whose name ends in _total; no query depends on the type.
+/// Prometheus objects to a gauge whose name ends in _total, so gauges are untyped. No query depends
+/// on the type.
 constexpr MetricType kNow = MetricType::Untyped, kEver = MetricType::Counter;
 
 constexpr PoolMetric kPools[] = {
@@ -103,8 +104,8 @@ constexpr PoolMetric kPools[] = {
     {"kea_dhcp6_pd_assigned_total", "Delegated prefixes", kNow, LeaseKind::Pd, assigned_of},
 };
 
-/// A line for each pool, and one for the subnet, whose label "pool" is empty. Of prefixes there is
-/// only the latter, without that label.
+/// Adds a line for each pool, and one for the subnet with an empty "pool" label. Prefixes get only
+/// the subnet's line, without that label.
 void add_pools_of(Exposition& page, const PoolMetric& metric, const std::vector<PoolLevel>& pools) {
     const bool by_pool = metric.kind != LeaseKind::Pd;
     const auto add = [&](const PoolLevel& level, const std::string& pool, double value) {
@@ -126,10 +127,10 @@ void add_pools_of(Exposition& page, const PoolMetric& metric, const std::vector<
     }
 }
 
-/// What happened in subnets.
+/// A metric that counts events in each subnet.
 struct SubnetMetric {
     std::string_view name, help, statistic;
-    std::string_view context;  ///< a label, if it is there
+    std::string_view context;  ///< the value of the label "context", if it has one
 };
 
 constexpr SubnetMetric kSubnets[] = {

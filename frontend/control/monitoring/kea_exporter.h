@@ -1,6 +1,6 @@
 #pragma once
-// The page /metrics/kea-exporter: what github.com/mweinelt/kea-exporter 0.7 makes of Kea's
-// statistics, under the same names, so that dashboards for it go on. /metrics tells more.
+// The page /metrics/kea-exporter: the metrics of github.com/mweinelt/kea-exporter 0.7 under the
+// same names, so that its dashboards keep working. /metrics has more detail.
 
 #include <string>
 

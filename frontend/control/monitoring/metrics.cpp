@@ -12,17 +12,17 @@
 namespace leasehold {
 namespace {
 
-/// A metric that is made of what the frontend counts.
+/// A metric that is built from the frontend's counters.
 struct CountedMetric {
     std::string_view name, help;
-    bool by_family;          ///< of statistics that each family has, such as "pkt4-sent"
-    std::string_view label;  ///< "": it has none
-    /// Those statistics, without "pkt4-" and the like. '*' stands for what the label says; without
-    /// one it says the whole name.
+    bool by_family;          ///< each family has its own statistics, such as "pkt4-sent"
+    std::string_view label;  ///< empty if the metric has no label
+    /// The statistics, without a prefix such as "pkt4-". The part that '*' matches becomes the
+    /// label's value. Without a '*', the whole name does.
     std::array<std::string_view, 9> statistics;
 };
 
-/// Of a statistic that fits two rows, the first one has it.
+/// A statistic that matches two rows belongs to the first.
 constexpr CountedMetric kCounters[] = {
     // tidy: table
     {"leasehold_packets_received_total",
@@ -103,7 +103,7 @@ constexpr MeasuredMetric kHistograms[] = {
      1e6},
 };
 
-/// What the label says of the statistic; nothing: it is another one.
+/// The label's value, or nothing if the statistic does not match the pattern.
 std::optional<std::string_view> value_in(std::string_view statistic, std::string_view pattern) {
     const std::size_t star = pattern.find('*');
     if (star == pattern.npos) return statistic == pattern ? std::optional(statistic) : std::nullopt;
@@ -115,7 +115,7 @@ std::optional<std::string_view> value_in(std::string_view statistic, std::string
     return statistic.substr(star, statistic.size() - star - behind.size());
 }
 
-/// "pkt4-ack-sent" → family="ipv4", type="ack". Nothing: the statistic is not of this metric.
+/// "pkt4-ack-sent" → family="ipv4", type="ack". Returns nothing for another metric's statistic.
 std::optional<Labels> labels_of(std::string_view statistic, const CountedMetric& metric) {
     Labels labels;
     const std::size_t digit = statistic.find_first_of("46");
@@ -183,7 +183,7 @@ void add_pools(Exposition& page, const PoolLevels& levels) {
     }
 }
 
-/// A line for each level, and 1 in one of them.
+/// Adds a line for each level, with the value 1 for the current one.
 void add_health(Exposition& page, const Health& health) {
     for (const HealthLevel level :
          {HealthLevel::Ok, HealthLevel::Impaired, HealthLevel::Down, HealthLevel::Unreachable}) {
@@ -191,7 +191,7 @@ void add_health(Exposition& page, const Health& health) {
     }
 }
 
-/// How a member is seen: in one of these ways at a time.
+/// Each member is in exactly one of these states.
 constexpr std::string_view kSeenAs[] = {"serving", "idle", "suspect", "dead", "left"};
 
 std::size_t state_of(const Member& member) {

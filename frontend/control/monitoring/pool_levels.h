@@ -1,6 +1,6 @@
 #pragma once
-// How full each pool is, as the pages for monitors show it: sizes by the configuration, leases by
-// the database's counts.
+// The utilisation of each pool, for the metrics pages. Sizes come from the configuration, and lease
+// counts from the database.
 
 #include <string>
 #include <vector>
@@ -10,18 +10,18 @@
 
 namespace leasehold {
 
-/// Pools of a subnet with the same pool-id are one, as the database counts them. What is leased
-/// outside of all pools (kOutsidePools) stands behind them, without a size.
+/// Pools of a subnet that share a pool-id are merged, because the database counts them together.
+/// Leases outside all pools (kOutsidePools) follow in an entry without a size.
 struct PoolLevel {
     CountedPool pool;
     std::string subnet;  ///< "192.0.2.0/24"
-    std::string range;   ///< "192.0.2.10-192.0.2.99" or "192.0.2.0/25": of the first of them
+    std::string range;   ///< the first pool's: "192.0.2.10-192.0.2.99" or "192.0.2.0/25"
     double size = 0;
     LeaseCount leases;
 };
 
 struct PoolLevels {
-    std::vector<PoolLevel> pools;  ///< those of a kind in a subnet stand together
+    std::vector<PoolLevel> pools;  ///< grouped by subnet and kind of lease
     bool counted = false;          ///< false: the leases are not known yet
 };
 

@@ -42,7 +42,7 @@ std::string AnswerWriter::next(LeaseStore* leases, std::size_t size) {
     return out;
 }
 
-// "result" and "text" follow the list, so they can still tell of a database that failed halfway.
+// "result" and "text" follow the list, so they can still report a database that failed halfway.
 bool AnswerWriter::write_list(LongList& list, LeaseStore& leases, std::size_t size,
                               std::string& out) {
     const std::size_t start = out.size();
@@ -62,7 +62,7 @@ bool AnswerWriter::write_list(LongList& list, LeaseStore& leases, std::size_t si
         out += to_text(to_json(std::move(*end)));
         return true;
     }
-    // The texts of two maps, without their opening braces, close the two that are open.
+    // Two maps are still open. Close each by appending another map without its opening brace.
     const Json beside = std::exchange(end->arguments, nullptr);
     out += beside.empty() ? "]}" : "]," + to_text(beside).substr(1);
     out += "," + to_text(to_json(std::move(*end))).substr(1);

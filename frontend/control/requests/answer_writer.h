@@ -19,8 +19,9 @@ class AnswerWriter {
 
     void add_text(std::string text) { parts_.push_back({std::move(text), nullptr}); }
     void add(CommandAnswer answer);
-    /// The whole text, unless lists make it longer than 8 MiB. Then this is its start, and
-    /// `access->rest` gives what follows. `access` may be nullptr if there is no list.
+    /// Returns the whole text, unless lists make it longer than 8 MiB. In that case it returns the
+    /// start, and sets `access->rest` for the remainder. `access` may be nullptr if there is no
+    /// list.
     std::string finish(StoreAccess* access) &&;
 
   private:
@@ -29,14 +30,14 @@ class AnswerWriter {
         std::shared_ptr<LongList> list;  ///< in place of the text
     };
 
-    /// About `size` octets; empty at the end.
+    /// Returns about `size` octets, or an empty string at the end.
     std::string next(LeaseStore* leases, std::size_t size);
-    /// True: the list has ended, and so has its answer.
+    /// Returns true once the list and the rest of its answer are written.
     bool write_list(LongList& list, LeaseStore& leases, std::size_t size, std::string& out);
 
     Role role_;
     std::deque<Part> parts_;
-    std::size_t items_ = 0;  ///< written so far of the list at the front
+    std::size_t items_ = 0;  ///< items of the first list that are already written
 };
 
 }  // namespace leasehold

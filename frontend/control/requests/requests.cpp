@@ -121,7 +121,7 @@ std::optional<std::string> answer_services(Command& command, const Caller& calle
     return std::move(list).finish(access);
 }
 
-/// Parses the body into `request.command`, or returns the refusal.
+/// Parses the body into `request.command` and frees it, or returns the refusal.
 std::optional<HttpAnswer> parse_unix(ControlRequest& request) {
     const auto refuse = [](std::string why) {
         return HttpAnswer{200, unix_refusal(std::move(why))};

@@ -14,8 +14,8 @@ namespace leasehold {
 /// The size limit of a request that carries no configuration.
 inline constexpr std::size_t kCommandSizeMax = 8U << 20U;
 
-/// The longest request that is read from this caller: more than kCommandSizeMax only if the caller
-/// may send a configuration.
+/// The size limit for this caller. It exceeds kCommandSizeMax only if the caller may send a
+/// configuration.
 std::size_t request_size_max(const Caller& caller);
 /// The refusal of a longer request. It names the limits.
 inline constexpr std::string_view kRequestTooLarge =

@@ -1,12 +1,12 @@
-// High availability by command, as Kea has it: ha-heartbeat, ha-maintenance-start and their kin.
-// Leases are never copied between frontends, so there is nothing to synchronise.
+// Kea's ha- commands, and cluster-status. Frontends never copy leases to each other, so there is
+// nothing to synchronise.
 #include "control/command.h"
 #include "control/service/ha_status.h"
 
 namespace leasehold {
 namespace {
 
-/// Kea's "server-name": a peer of the relationship that is meant.
+/// Kea's "server-name" selects a relationship by one of its peers. Empty if it is absent.
 Result<std::string> server_name(const Json& arguments) {
     if (arguments.is_null()) return "";
     if (!arguments.is_object()) return fail("arguments must be a map");
@@ -79,19 +79,19 @@ CommandAnswer nothing_to_synchronise(const CommandContext& context) {
 CommandAnswer start_maintenance(const CommandContext& context) {
     const auto name = server_name(context.arguments);
     if (!name) return failed(name.error().message);
-    // Kea's tools name a server only to say which relationship is meant; a partner's name says
-    // both.
+    // Kea's tools send a name only to select the relationship. If it is a partner's name, it also
+    // selects the partner to maintain.
     const CommandAnswer answer =
         order(context, [name = *name](Relationship& relationship, MonotonicTime) {
             const bool is_us = relationship.config().own_name == name;
             return relationship.maintain(is_us ? "" : name);
         });
     if (answer.result != CommandResult::Done) return answer;
-    const auto rests = [&](const ClusterStatus& cluster) {
+    const auto has_begun = [&](const ClusterStatus& cluster) {
         const auto relationship = find_relationship(cluster, *name);
-        return !relationship || !is_being_maintained(**relationship);
+        return !relationship || !awaits_maintenance(**relationship);
     };
-    if (context.frontend().wait_until(rests)) return answer;
+    if (context.frontend().wait_until(has_begun)) return answer;
     return failed(
         "The partner has been asked to leave its clients to this server, and has not said yet that "
         "it does: see cluster-status before it is shut down.");
@@ -117,17 +117,17 @@ CommandAnswer be_maintained(const CommandContext& context) {
 CommandAnswer cluster_status(const CommandContext& context) {
     const auto cluster = context.frontend().cluster();
     if (!cluster) return failed(cluster.error().message);
-    Json told = to_json(*cluster, health_of(context.frontend().status()));
+    Json json = to_json(*cluster, health_of(context.frontend().status()));
     const Configs configs = context.served;
     for (const ControlSocketConfig& socket : configs.main()->control_sockets) {
         if (!socket.lacks_roles) continue;
-        told["warnings"].push_back(
+        json["warnings"].push_back(
             "the library rbac limits nobody, so users without a 'role' may "
             "send all commands to " +
             socket.address.text() + " port " + std::to_string(socket.port) +
             ": give each a 'role'");
     }
-    return {CommandResult::Done, "", std::move(told)};
+    return {CommandResult::Done, "", std::move(json)};
 }
 
 constexpr CommandRow kHaCommands[] = {

@@ -8,7 +8,7 @@ namespace {
 
 constexpr std::string_view kMemberStates[] = {"", "alive", "suspect", "dead", "left"};
 
-std::string written(WallTime time, const char* format) {
+std::string format_time(WallTime time, const char* format) {
     const std::time_t whole_seconds = time.us / 1'000'000;
     std::tm parts{};
     gmtime_r(&whole_seconds, &parts);
@@ -25,7 +25,7 @@ const Member* member_of(const HaServerStatus& server) {
 Json remote(const RelationshipStatus& relationship, const HaServerStatus& server,
             WallTime host_time) {
     const Member* member = member_of(server);
-    Json told{{"server-name", server.name},
+    Json json{{"server-name", server.name},
               {"role", role_for_tools(relationship, server)},
               {"in-touch", member != nullptr},
               {"communication-interrupted", server.interrupted},
@@ -39,22 +39,22 @@ Json remote(const RelationshipStatus& relationship, const HaServerStatus& server
               {"system-time", nullptr},
               {"clock-skew", nullptr}};
     if (member == nullptr) {
-        if (!server.silence) return told;
-        told["age"] = whole_seconds(*server.silence);
-        told["last-state"] = "unavailable";
-        return told;
+        if (!server.silence) return json;
+        json["age"] = whole_seconds(*server.silence);
+        json["last-state"] = "unavailable";
+        return json;
     }
-    told["age"] = whole_seconds(server.member->age);
-    told["last-state"] = server.interrupted ? "unavailable" : name_of(server.state);
+    json["age"] = whole_seconds(server.member->age);
+    json["last-state"] = server.interrupted ? "unavailable" : name_of(server.state);
     const Member* own = member_of(relationship.own);
     const std::int64_t ahead =
         member->report.clock_offset_ms - (own == nullptr ? 0 : own->report.clock_offset_ms);
-    told["clock-skew"] = ahead / 1000;
-    told["system-time"] = written(host_time + milliseconds(ahead), "%Y-%m-%d %H:%M:%S");
-    return told;
+    json["clock-skew"] = ahead / 1000;
+    json["system-time"] = format_time(host_time + milliseconds(ahead), "%Y-%m-%d %H:%M:%S");
+    return json;
 }
 
-/// Whom a server has for its partner in tools that know pairs; nullptr: nobody.
+/// The server that Kea's tools are shown as this one's partner, or nullptr.
 const HaServerStatus* partner_for_tools(const RelationshipStatus& relationship) {
     const std::string_view own = role_for_tools(relationship, relationship.own);
     if (relationship.config.mode == HaMode::PassiveBackup || own == name_of(HaRole::Backup)) {
@@ -127,7 +127,7 @@ Result<const RelationshipStatus*> find_relationship(const ClusterStatus& cluster
     });
 }
 
-bool is_being_maintained(const RelationshipStatus& relationship) {
+bool awaits_maintenance(const RelationshipStatus& relationship) {
     const Member* own = member_of(relationship.own);
     if (own == nullptr) return false;
     for (const MemberPart& part : own->report.parts) {
@@ -149,7 +149,7 @@ Json high_availability(const ClusterStatus& cluster, WallTime host_time) {
                        {"scopes", each.own.scopes},
                        {"server-name", each.own.name},
                        {"state", name_of(each.own.state)},
-                       {"system-time", written(host_time, "%Y-%m-%d %H:%M:%S")}}}};
+                       {"system-time", format_time(host_time, "%Y-%m-%d %H:%M:%S")}}}};
         if (const HaServerStatus* partner = partner_for_tools(each)) {
             servers["remote"] = remote(each, *partner, host_time);
         }
@@ -161,8 +161,8 @@ Json high_availability(const ClusterStatus& cluster, WallTime host_time) {
 Json to_json(const ClusterStatus& cluster, const Health& own) {
     Json members = Json::array(), relationships = Json::array();
     for (const MemberStatus& each : cluster.members) {
-        const bool knows_better = each.member.name == cluster.self && own != Health{};
-        members.push_back(member_json(each, knows_better ? own : health_of(each.member)));
+        const bool use_own_health = each.member.name == cluster.self && own != Health{};
+        members.push_back(member_json(each, use_own_health ? own : health_of(each.member)));
     }
     for (const RelationshipStatus& each : cluster.relationships) {
         Json servers = Json::array({server_json(each.own)});
@@ -184,6 +184,6 @@ Json to_json(const ClusterStatus& cluster, const Health& own) {
             {"relationships", relationships}};
 }
 
-std::string http_date(WallTime time) { return written(time, "%a, %d %b %Y %H:%M:%S GMT"); }
+std::string http_date(WallTime time) { return format_time(time, "%a, %d %b %Y %H:%M:%S GMT"); }
 
 }  // namespace leasehold

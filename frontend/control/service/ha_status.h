@@ -1,6 +1,6 @@
 #pragma once
-// What is known of the cluster, as JSON: Kea's `high-availability` of status-get, which knows pairs
-// of servers, and our own cluster-status, which knows everybody.
+// The state of the cluster as JSON: Kea's `high-availability` in status-get, which describes pairs
+// of servers, and our own cluster-status, which describes every member.
 
 #include <string>
 
@@ -10,24 +10,25 @@
 
 namespace leasehold {
 
-/// Tools know only pairs. The first two active servers stand as one, by their places in `peers` and
-/// then by name; the others stand as backups. `server` is a part of `relationship`.
+/// Kea's tools know only pairs. The first two active servers, ordered by their position in `peers`
+/// and then by name, are shown as the pair, and the others as backups. `server` must point into
+/// `relationship`.
 std::string_view role_for_tools(const RelationshipStatus& relationship,
                                 const HaServerStatus& server);
 
-/// As which_is_meant().
+/// The relationship that which_is_meant() selects.
 Result<const RelationshipStatus*> find_relationship(const ClusterStatus& cluster,
                                                     const std::string& server_name);
-/// Has a partner been asked to rest, and does not yet?
-bool is_being_maintained(const RelationshipStatus& relationship);
+/// Whether a partner was asked to enter maintenance, and has not done so yet.
+bool awaits_maintenance(const RelationshipStatus& relationship);
 
-/// For status-get, one map for each relationship; null if this frontend is alone without
-/// `high-availability`. `host_time`: this host's clock.
+/// For status-get: one map for each relationship. Null if this frontend is alone and has no
+/// `high-availability`.
 Json high_availability(const ClusterStatus& cluster, WallTime host_time);
-/// For cluster-status. `own`: how this frontend does.
+/// For cluster-status. `own` is the health of this frontend.
 Json to_json(const ClusterStatus& cluster, const Health& own);
 
-/// "Thu, 07 Nov 2019 08:49:37 GMT" (RFC 1123 §5.2.14, as RFC 9110 §5.6.7 has it).
+/// "Thu, 07 Nov 2019 08:49:37 GMT" (RFC 9110 §5.6.7).
 std::string http_date(WallTime time);
 
 }  // namespace leasehold

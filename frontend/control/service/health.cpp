@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::string_view kLevels[] = {"OK", "Impaired", "Down", "Unreachable"};
 
-/// Each of them once.
+/// A list of reasons without duplicates.
 class Reasons {
   public:
     void add(std::string reason) {
@@ -25,14 +25,14 @@ class Reasons {
     std::vector<std::string> all_;
 };
 
-std::string_view objection_of(std::uint32_t origin) {
+std::string_view why_disabled(std::uint32_t origin) {
     if (origin >= kOriginDatabase) return "it has no session with its database";
     if (origin >= kOriginRemote) return "a partner has disabled DHCP";
     return "DHCP is disabled (dhcp-disable)";
 }
 
-/// Who has left was stopped on purpose, and is missed only where a list names it.
-bool is_missed(const Member& member, const ClusterStatus& cluster) {
+/// A member that left was stopped on purpose. It counts as missing only if `peers` lists it.
+bool is_expected(const Member& member, const ClusterStatus& cluster) {
     if (member.state != MemberState::Left) return true;
     return std::ranges::any_of(cluster.relationships, [&](const RelationshipStatus& each) {
         return std::ranges::any_of(each.partners, [&](const HaServerStatus& partner) {
@@ -51,14 +51,14 @@ bool answers(const HaServerStatus& server, const RelationshipStatus& relationshi
     return server.member->member.serving && (stands_by || !server.scopes.empty());
 }
 
-bool has_answers(const RelationshipStatus& relationship) {
+bool any_server_answers(const RelationshipStatus& relationship) {
     return answers(relationship.own, relationship) ||
            std::ranges::any_of(relationship.partners, [&](const HaServerStatus& partner) {
                return answers(partner, relationship);
            });
 }
 
-/// It has lost its database and all others: they may serve well.
+/// Whether this frontend has lost both its database and all other members, which may be healthy.
 bool is_cut_off(const ClusterStatus& cluster) {
     bool has_others = false;
     for (const MemberStatus& each : cluster.members) {
@@ -79,7 +79,7 @@ std::string_view name_of(HealthLevel level) { return kLevels[static_cast<std::si
 Health health_of(const FrontendStatus& status) {
     Reasons why;
     for (const std::uint32_t origin : status.disabled_by)
-        why.add(std::string(objection_of(origin)));
+        why.add(std::string(why_disabled(origin)));
     if (!status.disabled_by.empty()) return {HealthLevel::Down, why.text()};
     if (!status.answers) {
         return {HealthLevel::Down, status.trouble.empty()
@@ -119,7 +119,7 @@ Health health_of(const ClusterStatus& cluster, const Health& own) {
         if (each.configured_differently) {
             why.add(each.member.name + ": its configuration differs from that of " + cluster.self);
         }
-        if (health.level == HealthLevel::Ok || !is_missed(each.member, cluster)) continue;
+        if (health.level == HealthLevel::Ok || !is_expected(each.member, cluster)) continue;
         why.add(each.member.name + ": " + health.why);
     }
     std::size_t silent = 0;
@@ -127,7 +127,7 @@ Health health_of(const ClusterStatus& cluster, const Health& own) {
         for (const HaServerStatus& partner : each.partners) {
             if (!partner.member) why.add(partner.name + ": it has not been heard of");
         }
-        if (has_answers(each)) continue;
+        if (any_server_answers(each)) continue;
         ++silent;
         why.add("nobody answers clients" +
                 (each.config.peers.empty()

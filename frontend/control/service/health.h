@@ -1,6 +1,6 @@
 #pragma once
-// How well a frontend and its cluster serve, in one word and with the reason: for cluster-status,
-// and for those who ask whether clients may be sent here. Pure functions.
+// The health of a frontend and of its cluster, as a level with a reason. Used by cluster-status,
+// /readyz and the metrics. Pure functions.
 
 #include <cstdint>
 #include <string>
@@ -15,7 +15,7 @@ enum class HealthLevel : std::uint8_t {
     Ok,
     Impaired,     ///< answers some clients, or might not answer the next
     Down,         ///< answers nobody
-    Unreachable,  ///< nobody here knows how it does
+    Unreachable,  ///< its state is unknown to this frontend
 };
 
 /// "OK", "Impaired", "Down", "Unreachable".
@@ -23,15 +23,15 @@ std::string_view name_of(HealthLevel level);
 
 struct Health {
     HealthLevel level = HealthLevel::Ok;
-    std::string why = {};  ///< empty: it is Ok
+    std::string why = {};  ///< empty if the level is Ok
     bool operator==(const Health&) const = default;
 };
 
-/// The frontend that is asked, as it knows itself.
+/// The health of this frontend.
 Health health_of(const FrontendStatus& status);
-/// Any frontend, as gossip tells.
+/// The health of a member, according to gossip.
 Health health_of(const Member& member);
-/// All of them together. `own`: of the frontend that is asked.
+/// The health of the whole cluster. `own` is that of this frontend.
 Health health_of(const ClusterStatus& cluster, const Health& own);
 
 }  // namespace leasehold

@@ -1,4 +1,4 @@
-// Leaving, pausing, and logging all about one client: shutdown, dhcp-disable, dhcp-enable,
+// Commands that stop or pause the frontend, or trace a client: shutdown, dhcp-disable, dhcp-enable,
 // trace-client.
 #include <algorithm>
 
@@ -29,8 +29,8 @@ CommandAnswer shutdown(const CommandContext& context) {
     return {CommandResult::Done, "Shutting down.", nullptr};
 }
 
-/// Who wants it: "origin-id" (a number), or "origin" ("user", "ha-partner", a number); a user if
-/// nobody is named.
+/// The origin of the request: "origin-id" (a number), or "origin" ("user", "ha-partner" or a
+/// number). The default is the user.
 Result<std::uint32_t> origin_of(const Json& arguments) {
     const auto number = [](const Json& value, const std::string& key) -> Result<std::uint32_t> {
         if (!value.is_number_unsigned()) return fail("'" + key + "' argument must be a number");

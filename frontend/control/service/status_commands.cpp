@@ -1,4 +1,4 @@
-// What a frontend is and how it does: version-get, build-report, status-get.
+// The version and state of this frontend: version-get, build-report, status-get, server-tag-get.
 #include <algorithm>
 
 #include "control/command.h"
@@ -17,13 +17,13 @@ CommandAnswer build_report(const CommandContext& context) {
     return {CommandResult::Done, context.frontend().version().build, nullptr};
 }
 
-/// One map for each relationship of this server; null: there is none, and status-get says nothing.
+/// One map for each relationship of this server. If it is null, status-get omits the key.
 Json high_availability(ClusterTopic& frontend) {
     const auto cluster = frontend.cluster();
     return cluster ? high_availability(*cluster, frontend.host_time()) : Json();
 }
 
-/// Who objects to serving, by the thousands that their numbers begin in.
+/// The origins that have disabled DHCP, grouped by Kea's ranges of numbers.
 Json dhcp_state(const FrontendStatus& status) {
     const std::vector<std::uint32_t>& by = status.disabled_by;
     const auto between = [&](std::uint32_t first, std::uint32_t end) {
@@ -49,7 +49,7 @@ Json sockets(const FrontendStatus& status) {
 CommandAnswer status_get(const CommandContext& context) {
     const FrontendStatus status = context.frontend().status();
     const auto whole_seconds = [](Duration length) { return length.us / 1'000'000; };
-    Json told{{"pid", status.pid},
+    Json json{{"pid", status.pid},
               {"uptime", whole_seconds(status.uptime)},
               {"reload", whole_seconds(status.since_reload)},
               {"multi-threading-enabled", status.workers > 1},
@@ -57,14 +57,14 @@ CommandAnswer status_get(const CommandContext& context) {
               {"dhcp-state", dhcp_state(status)},
               {"sockets", sockets(status)}};
     if (status.workers > 1) {
-        told["thread-pool-size"] = status.workers;
-        told["packet-queue-size"] = status.queue_size;
-        told["packet-queue-statistics"] = status.queue_averages;
+        json["thread-pool-size"] = status.workers;
+        json["packet-queue-size"] = status.queue_size;
+        json["packet-queue-statistics"] = status.queue_averages;
     }
     if (Json relationships = high_availability(context.frontend()); !relationships.is_null()) {
-        told["high-availability"] = std::move(relationships);
+        json["high-availability"] = std::move(relationships);
     }
-    return {CommandResult::Done, "", std::move(told)};
+    return {CommandResult::Done, "", std::move(json)};
 }
 
 CommandAnswer server_tag_get(const CommandContext& context) {

@@ -1,5 +1,5 @@
-// What becomes of the samples of statistics: statistic-reset, statistic-remove,
-// statistic-sample-age-set, statistic-sample-count-set, each for one statistic or for all.
+// Commands that manage the samples of one statistic or of all: statistic-reset, statistic-remove,
+// statistic-sample-age-set, statistic-sample-count-set.
 #include "control/arguments.h"
 #include "control/command.h"
 #include "control/statistics/statistic_history.h"
@@ -9,10 +9,10 @@ namespace leasehold {
 namespace {
 
 struct Change {
-    /// Kea's name of the number that it needs; empty: none.
+    /// The name of the command's numeric argument, if it has one.
     std::string_view argument;
     bool (*apply)(StatisticHistory& history, const std::string& name, std::uint32_t number);
-    // What Kea answers.
+    // Kea's answers for one statistic and for all.
     std::string_view one, all;
 };
 

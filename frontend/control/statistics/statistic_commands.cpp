@@ -1,5 +1,6 @@
-// What this frontend counts, and how many leases its cluster has: statistic-get, statistic-get-all,
-// stat-lease4-get, stat-lease6-get. Of leases and subnets there is one sample, the newest.
+// Commands that show this frontend's counters and the cluster's lease counts: statistic-get,
+// statistic-get-all, stat-lease4-get, stat-lease6-get. Lease and subnet statistics have only one
+// sample, the newest.
 #include <algorithm>
 #include <charconv>
 #include <limits>
@@ -21,7 +22,7 @@ constexpr auto kColumns6 = R"(["subnet-id", "total-nas", "cumulative-assigned-na
 
 using Statistics = std::map<std::string, std::uint64_t>;
 
-/// What the statistics of a kind of lease are called.
+/// The words in the names of the statistics for one kind of lease.
 struct KindWords {
     std::string pool, leases;
 };
@@ -50,7 +51,7 @@ void add_count(Statistics& all, const std::string& prefix, LeaseKind kind,
     add("reclaimed-declined-addresses", count.reclaimed_declined);
 }
 
-/// Of a subnet and its pools. Without `counts` only what there is to give.
+/// Adds the statistics of a subnet and its pools. Without `counts` it adds only their sizes.
 void add_leases(Statistics& all, const Subnet& subnet, LeaseKind kind, const LeaseCounts* counts) {
     const auto [pool_word, leases] = words_of(kind);
     const std::string total = "total-" + leases;
@@ -78,7 +79,7 @@ void add_sums(Statistics& all, LeaseKind kind, const LeaseCounts& counts) {
     add_count(all, "", kind, sum);
 }
 
-/// What happened in the subnets that there are: "subnet[1].v4-lease-reuses".
+/// Adds the counters of the subnets that `all` already has, such as "subnet[1].v4-lease-reuses".
 void add_events(Statistics& all, const StatisticsTopic& frontend, const Configs& asked) {
     for (const auto& [name, value] : frontend.counters()) {
         if (!name.starts_with("subnet[") || !is_counter_of(asked, name)) continue;
@@ -89,7 +90,7 @@ void add_events(Statistics& all, const StatisticsTopic& frontend, const Configs&
     }
 }
 
-/// nullptr: after an upgrade not all leases are counted yet.
+/// Returns nullptr while the leases are still being counted, after a start or an upgrade.
 std::shared_ptr<const LeaseCounts> whole_counts(const StatisticsTopic& frontend) {
     auto counts = frontend.lease_counts();
     return counts != nullptr && counts->complete ? counts : nullptr;
@@ -98,7 +99,7 @@ std::shared_ptr<const LeaseCounts> whole_counts(const StatisticsTopic& frontend)
 /// No subnet has this id.
 constexpr std::uint32_t kNoSubnet = 0;
 
-/// Those of the server, and of the subnets: of all, or of `only` one.
+/// The global statistics, and those of all subnets or of `only` one.
 Json statistics(StatisticsTopic& frontend, const Configs& asked,
                 std::optional<std::uint32_t> only) {
     Statistics values;
@@ -188,7 +189,7 @@ SubnetChoice subnets_in(const Json& given, std::optional<CommandAnswer>& wrong) 
     return chosen;
 }
 
-/// How much the pools of a subnet have to give.
+/// The number of addresses or prefixes in the pools.
 std::uint64_t total_of(const std::vector<Pool>& pools) {
     std::uint64_t total = 0;
     for (const Pool& pool : pools) add_total(total, pool.size());

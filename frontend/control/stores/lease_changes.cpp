@@ -1,6 +1,6 @@
-// lease4-add, lease4-update, lease4-del, lease4-wipe, those of DHCPv6, and leases-reclaim.
-// Frontends serve meanwhile: a command reads what it is going to change, and its write gives way to
-// whoever has changed that since (promises P1 and P4).
+// Commands that change leases: lease4-add, -update, -del, -wipe, their DHCPv6 counterparts, and
+// leases-reclaim. Frontends keep serving meanwhile, so a command reads the rows first, and its
+// write fails if another writer has changed them since (promises P1 and P4).
 #include <algorithm>
 
 #include "config/document/section.h"
@@ -11,11 +11,11 @@
 namespace leasehold {
 namespace {
 
-/// Leases that a command deletes. A frontend's other commands wait for so long.
+/// The most leases that one wipe deletes. Other commands on the store thread wait meanwhile.
 constexpr std::size_t kWipeMax = 100'000;
-/// What one lease6-bulk-apply may change.
+/// The most leases that one lease6-bulk-apply may change.
 constexpr std::size_t kBulkMax = 10'000;
-/// How often a lease that its client renews at this moment is deleted again.
+/// The most attempts to delete a lease that its client is renewing at the same moment.
 constexpr unsigned kTriesMax = 3;
 
 std::string text_of(const Lease& lease) {
@@ -27,33 +27,34 @@ CommandAnswer conflict(std::string text) {
     return {CommandResult::Conflict, std::move(text), nullptr};
 }
 
-/// Nobody else may have its address now.
+/// Whether the row still keeps its address from other clients.
 bool is_taken(const Lease& row, const Facts& facts) {
     return is_lease(row) && free_from(row, facts.now, kSkewMargin) > facts.now;
 }
 
-/// The row belongs to nobody from now on.
-Change forgets(const Lease& row) {
+/// A change that releases the row and removes its owner.
+Change release_of(const Lease& row) {
     return {row.address, row.write_id, LeaseState::Released, /*keep_owner=*/false, 0};
 }
 
-enum class Wish : std::uint8_t { Add, Replace, AddOrReplace };
+enum class WriteMode : std::uint8_t { Add, Replace, AddOrReplace };
 
-/// What the wish makes of the rows there are: the client keeps no other one, nor the address
-/// another client. Error: why it cannot be fulfilled.
-tl::expected<Writes, CommandAnswer> plan(const WantedLease& wanted, const Facts& facts, Wish wish) {
+/// The writes that store the lease. They also release the client's other rows, and the address's
+/// previous row. Fails with a conflict if the mode or a running lease forbids that.
+tl::expected<Writes, CommandAnswer> plan(const WantedLease& wanted, const Facts& facts,
+                                         WriteMode mode) {
     const Lease& lease = wanted.lease;
-    const Lease* there = facts.at(lease.address);
-    if (wish == Wish::Add && there != nullptr && is_taken(*there, facts)) {
+    const Lease* existing = facts.at(lease.address);
+    if (mode == WriteMode::Add && existing != nullptr && is_taken(*existing, facts)) {
         return tl::unexpected(conflict((lease.kind == LeaseKind::V4 ? "IPv4" : "IPv6") +
                                        std::string(" lease already exists.")));
     }
-    if (wish == Wish::Replace && (there == nullptr || !is_lease(*there))) {
+    if (mode == WriteMode::Replace && (existing == nullptr || !is_lease(*existing))) {
         return tl::unexpected(conflict("there is no lease of " + text_of(lease) +
                                        " to update: add it, or set 'force-create'"));
     }
     Writes writes;
-    if (there != nullptr) writes.changes.push_back(forgets(*there));
+    if (existing != nullptr) writes.changes.push_back(release_of(*existing));
     for (const Lease& row : facts.mine) {
         if (row.address == lease.address) continue;
         if (is_taken(row, facts) && row.expires_at > facts.now) {
@@ -61,19 +62,19 @@ tl::expected<Writes, CommandAnswer> plan(const WantedLease& wanted, const Facts&
                 conflict("the client already has " + text_of(row) +
                          " in this subnet or shared network: delete that lease first"));
         }
-        writes.changes.push_back(forgets(row));
+        writes.changes.push_back(release_of(row));
     }
     Lease& claimed = writes.claims.emplace_back(Claim{lease}).lease;
-    if (there != nullptr && there->owner == lease.owner) {
-        claimed.relay_id = there->relay_id;
-        claimed.remote_id = there->remote_id;
+    if (existing != nullptr && existing->owner == lease.owner) {
+        claimed.relay_id = existing->relay_id;
+        claimed.remote_id = existing->remote_id;
     }
     return writes;
 }
 
-/// In place of the lifetime a time may be given, which the database's clock counts from. The store
-/// cannot backdate a lease, so one that has ended is written with a lifetime of 0.
-Result<void> settle_end(WantedLease& wanted, DatabaseTime now) {
+/// Converts "expire" to a lifetime by the database's clock. The store cannot backdate a lease, so
+/// one that has already ended gets a lifetime of 0.
+Result<void> expiry_to_lifetime(WantedLease& wanted, DatabaseTime now) {
     Lease& lease = wanted.lease;
     const std::int64_t left = wanted.expire - now.us / 1'000'000;
     const bool has_passed = wanted.expire != 0 && left <= 0;
@@ -85,7 +86,7 @@ Result<void> settle_end(WantedLease& wanted, DatabaseTime now) {
         return {};
     }
     if (wanted.expire == 0) return {};
-    // A copy of a lease without end has its start plus that lifetime.
+    // An infinite lease that was read and sent back has its start plus the infinite lifetime here.
     if (lease.valid_lifetime == kInfiniteLifetime && left > kInfiniteLifetime / 2) return {};
     if (left >= kInfiniteLifetime) return fail("'expire' is too late: expected seconds since 1970");
     lease.valid_lifetime = static_cast<std::uint32_t>(left);
@@ -107,8 +108,8 @@ Result<void> mark_ended(LeaseStore& leases, const WantedLease& wanted) {
     return leases.commit({&mark, 1}).map([](const auto&) {});
 }
 
-/// "added", "updated", or why not.
-CommandAnswer put(const CommandContext& context, WantedLease wanted, Wish wish) {
+/// Writes the lease. On success the answer's text is "added" or "updated".
+CommandAnswer put(const CommandContext& context, WantedLease wanted, WriteMode mode) {
     Question question{wanted.lease.kind, wanted.client, wanted.lease.iaid, {}, {}};
     question.candidates.push_back(wanted.lease.address);
     if (!wanted.client.empty()) {
@@ -116,10 +117,10 @@ CommandAnswer put(const CommandContext& context, WantedLease wanted, Wish wish) 
     }
     const auto facts = context.store().leases.look_up({&question, 1});
     if (!facts) return failed(facts.error().message);
-    if (const auto end = settle_end(wanted, facts->front().now); !end) {
+    if (const auto end = expiry_to_lifetime(wanted, facts->front().now); !end) {
         return failed(end.error().message);
     }
-    const auto writes = plan(wanted, facts->front(), wish);
+    const auto writes = plan(wanted, facts->front(), mode);
     if (!writes) return writes.error();
     const auto outcomes = context.store().leases.commit({&*writes, 1});
     if (!outcomes) return failed(outcomes.error().message);
@@ -128,8 +129,8 @@ CommandAnswer put(const CommandContext& context, WantedLease wanted, Wish wish) 
             if (const auto marked = mark_ended(context.store().leases, wanted); !marked) {
                 return failed(marked.error().message);
             }
-            const Lease* there = facts->front().at(wanted.lease.address);
-            const bool updated = there != nullptr && is_lease(*there);
+            const Lease* existing = facts->front().at(wanted.lease.address);
+            const bool updated = existing != nullptr && is_lease(*existing);
             return {CommandResult::Done, updated ? "updated" : "added", nullptr};
         }
         case Outcome::Kind::Refused:
@@ -142,13 +143,13 @@ CommandAnswer put(const CommandContext& context, WantedLease wanted, Wish wish) 
                     "overlaps with it. In the first case a retry might succeed");
 }
 
-/// Returns how many of them are deleted: all but those that have another owner by now.
+/// Deletes the leases, except those whose owner has changed meanwhile. Returns how many it deleted.
 Result<std::size_t> remove(LeaseStore& leases, std::vector<Lease> rows) {
     std::size_t removed = 0;
     for (unsigned tries = 0; !rows.empty() && tries < kTriesMax; ++tries) {
         std::vector<Writes> batch;
         batch.reserve(rows.size());
-        for (const Lease& row : rows) batch.push_back({{forgets(row)}, {}});
+        for (const Lease& row : rows) batch.push_back({{release_of(row)}, {}});
         const auto outcomes = leases.commit(batch);
         if (!outcomes) return tl::unexpected(outcomes.error());
         Question left;
@@ -171,7 +172,7 @@ Result<std::size_t> remove(LeaseStore& leases, std::vector<Lease> rows) {
     return removed;
 }
 
-CommandAnswer forget(LeaseStore& leases, const std::optional<Lease>& lease) {
+CommandAnswer delete_lease(LeaseStore& leases, const std::optional<Lease>& lease) {
     const auto removed = remove(leases, lease ? std::vector{*lease} : std::vector<Lease>());
     if (!removed) return failed(removed.error().message);
     if (*removed == 0) return {CommandResult::Empty, "lease not found", nullptr};
@@ -182,7 +183,7 @@ CommandAnswer add(const CommandContext& context) {
     Arguments arguments(context.arguments);
     const WantedLease wanted = wanted_lease(arguments, context.config);
     if (arguments.wrong()) return *arguments.wrong();
-    CommandAnswer answer = put(context, wanted, Wish::Add);
+    CommandAnswer answer = put(context, wanted, WriteMode::Add);
     if (answer.result == CommandResult::Done) {
         answer.text = "Lease for " + text_of(wanted.lease) + ", subnet-id " +
                       std::to_string(wanted.lease.subnet_id) + " added.";
@@ -190,8 +191,8 @@ CommandAnswer add(const CommandContext& context) {
     return answer;
 }
 
-/// Kea finds a client by its hardware where the lease names no identifier. So a change without
-/// 'client-id' leaves the one that the device has.
+/// Kea finds a client by its hardware address if the lease has no identifier. So an update without
+/// 'client-id' keeps the identifier that the same device already has.
 Result<void> keep_identifier(const CommandContext& context, WantedLease& wanted) {
     Question question;
     question.candidates.push_back(wanted.lease.address);
@@ -213,7 +214,8 @@ CommandAnswer update(const CommandContext& context) {
             return failed(kept.error().message);
         }
     }
-    CommandAnswer answer = put(context, wanted, wanted.create ? Wish::AddOrReplace : Wish::Replace);
+    CommandAnswer answer =
+        put(context, wanted, wanted.create ? WriteMode::AddOrReplace : WriteMode::Replace);
     if (answer.result == CommandResult::Done) {
         answer.text = numbered("IPv", context.config.family) + " lease " + answer.text + ".";
     }
@@ -224,7 +226,7 @@ CommandAnswer del(const CommandContext& context) {
     Arguments arguments(context.arguments);
     const auto lease = find_lease(arguments, context);
     if (arguments.wrong()) return *arguments.wrong();
-    CommandAnswer answer = forget(context.store().leases, lease);
+    CommandAnswer answer = delete_lease(context.store().leases, lease);
     if (answer.result != CommandResult::Error) {
         answer.text = numbered("IPv", context.config.family) + " " + answer.text +
                       (answer.result == CommandResult::Empty ? why_not_found(context) : ".");
@@ -232,7 +234,7 @@ CommandAnswer del(const CommandContext& context) {
     return answer;
 }
 
-/// Of one subnet, or of all that are configured.
+/// Deletes the leases of one subnet, or of all configured subnets.
 CommandAnswer wipe(const CommandContext& context) {
     const Json none = Json::object();
     Arguments arguments(context.arguments.is_null() ? none : context.arguments);
@@ -278,24 +280,24 @@ CommandAnswer wipe(const CommandContext& context) {
     return {count == 0 ? CommandResult::Empty : CommandResult::Done, text, nullptr};
 }
 
-/// A lease that a bulk could not change.
+/// Describes an entry that lease6-bulk-apply could not apply.
 Json failure(const Json& asked, const CommandAnswer& answer) {
-    Json told{{"type", asked.value("type", Json("IA_NA"))},
+    Json json{{"type", asked.value("type", Json("IA_NA"))},
               {"result", static_cast<int>(answer.result)},
               {"error-message", answer.text}};
     for (const char* key : {"ip-address", "duid"}) {
         if (!asked.contains(key)) continue;
-        told[key] = asked[key];
+        json[key] = asked[key];
         break;
     }
-    return told;
+    return json;
 }
 
 CommandAnswer about_entry(const std::string& list, std::size_t place, const CommandAnswer& fault) {
     return failed(list + "[" + std::to_string(place) + "]: " + fault.text);
 }
 
-/// An entry of a bulk has the arguments of the command that it stands for.
+/// An entry of a bulk takes the arguments of lease6-del or lease6-update.
 Arguments entry_of_bulk(const KnownArguments& names, const Json& entry) {
     Arguments arguments(entry);
     if (std::string why = argument_fault(names, entry); !why.empty()) {
@@ -304,7 +306,7 @@ Arguments entry_of_bulk(const KnownArguments& names, const Json& entry) {
     return arguments;
 }
 
-/// Nothing is changed if any of it cannot be read.
+/// Validates all entries first, so that a malformed one changes nothing.
 CommandAnswer bulk_apply(const CommandContext& context) {
     Arguments arguments(context.arguments);
     const Json& deleted = arguments.list("deleted-leases");
@@ -339,10 +341,11 @@ CommandAnswer bulk_apply(const CommandContext& context) {
         }
     };
     for (std::size_t i = 0; i < unwanted.size(); ++i) {
-        note(deleted[i], forget(context.store().leases, unwanted[i]), "failed-deleted-leases");
+        note(deleted[i], delete_lease(context.store().leases, unwanted[i]),
+             "failed-deleted-leases");
     }
     for (std::size_t i = 0; i < wanted.size(); ++i) {
-        note(leases[i], put(context, wanted[i], Wish::AddOrReplace), "failed-leases");
+        note(leases[i], put(context, wanted[i], WriteMode::AddOrReplace), "failed-leases");
     }
     return {count == 0 ? CommandResult::Empty : CommandResult::Done,
             "Bulk apply of " + std::to_string(count) + " IPv6 leases completed.",

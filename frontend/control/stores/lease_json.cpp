@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::uint64_t kExpireMax = std::numeric_limits<std::int64_t>::max();
 
-/// Whoever released a lease keeps nothing of it.
+/// A released lease is shown with a lifetime of 0.
 std::uint32_t lifetime_of(const Lease& lease) {
     return lease.state == LeaseState::Released ? 0 : lease.valid_lifetime;
 }
@@ -24,7 +24,7 @@ std::int64_t cltt_of(const Lease& lease) {
     return extended.us / 1'000'000;
 }
 
-/// nullptr: there is none, which is a conflict.
+/// Reports a conflict and returns nullptr if the lease fits no subnet.
 const Subnet* subnet_for(Arguments& arguments, const Config& config, const Lease& lease) {
     const std::uint32_t id = arguments.number("subnet-id", 0);
     const std::string address = lease.address.text(), family = numbered("IPv", config.family);

@@ -7,32 +7,32 @@
 
 namespace leasehold {
 
-/// What Kea shows as the DUID of a declined address.
+/// The DUID that Kea shows for a declined address.
 inline constexpr const char* kDuidOfNobody = "00:00:00";
 
 Json lease_to_json(const Lease& lease);
-/// A client identifier or DUID of a length that clients may send.
+/// Reads a client identifier or DUID, and complains if no client could send one of that length.
 LeaseKey client_key(Arguments& arguments, const std::string& argument, Family family);
 
-/// `type` of a command about DHCPv6: "IA_NA", if it is not there, or "IA_PD".
+/// Reads the `type` of a DHCPv6 command: "IA_NA" (the default) or "IA_PD".
 LeaseKind kind_in(Arguments& arguments, Family family);
 
-/// A lease as somebody wants it.
+/// The lease that a command asks to store.
 struct WantedLease {
     Lease lease;      ///< expires_at is not filled in
-    ClientId client;  ///< empty of a declined address, which belongs to nobody
+    ClientId client;  ///< empty for a declined address, which has no owner
     const Subnet* subnet = nullptr;
-    /// When it is to end, in seconds since 1970 by the database's clock; 0: after its lifetime.
+    /// The end in seconds since 1970 by the database's clock. If it is 0, the lifetime applies.
     std::int64_t expire = 0;
     /// ExpiredReclaimed or Released, if a lease that has ended is to be marked so.
     std::optional<LeaseState> ended_as;
     bool create = false;  ///< force-create
 };
 
-/// Reads what lease4-add and its kin take. What has to do with the configuration, such as an
-/// address outside of its subnet, is a conflict. `config` outlives the result.
+/// Reads the arguments of an add or update. A mismatch with the configuration, such as an address
+/// outside its subnet, is reported as a conflict. `config` must outlive the result.
 WantedLease wanted_lease(Arguments& arguments, const Config& config);
-/// Whose it is, by its client_id and hwaddr.
+/// Sets the lease's owner from its client_id and hwaddr.
 void name_owner(WantedLease& wanted, const Config& config);
 
 }  // namespace leasehold

@@ -1,4 +1,5 @@
-// lease4-get, lease4-get-all, lease4-get-page, lease4-get-by-…, lease4-write, and those of DHCPv6.
+// Commands that read leases: lease4-get, lease4-get-all, lease4-get-page, lease4-get-by-…,
+// lease4-write, and their DHCPv6 counterparts.
 #include "control/stores/lease_search.h"
 
 #include <algorithm>
@@ -11,13 +12,13 @@
 namespace leasehold {
 namespace {
 
-/// Rows that are read at once.
+/// The number of rows in one read from the database.
 constexpr std::size_t kPageMax = 1000;
 
 constexpr std::string_view kStates[] = {"default", "declined", "expired-reclaimed", "released",
                                         "registered"};
 
-/// What leases are searched by, as an argument of either family.
+/// A search key, and the name of its argument in each family.
 struct KeyRow {
     LeaseKey::By by;
     const char *v4, *v6;
@@ -36,7 +37,7 @@ LeaseKey key_in(Arguments& arguments, const std::string& argument, LeaseKey::By 
     return key;
 }
 
-/// Error: the client is named by another kind of identifier than its family has.
+/// Complains if the family does not have this type of identifier.
 LeaseKey identifier_in(Arguments& arguments, Family family) {
     const std::string type = arguments.text("identifier-type");
     const bool v4 = family == Family::V4;
@@ -52,8 +53,8 @@ LeaseKey identifier_in(Arguments& arguments, Family family) {
 
 struct LeaseListing {
     LeaseWalk walk;
-    std::function<bool(const Lease&)> wanted = {};  ///< a condition that the store does not know
-    std::string about = {};                         ///< ends the answer's text
+    std::function<bool(const Lease&)> wanted = {};  ///< a condition that the store cannot apply
+    std::string about = {};                         ///< appended to the answer's text
     bool is_page = false;                           ///< the answer has a "count"
 };
 
@@ -143,14 +144,15 @@ CommandAnswer get_by(const CommandContext& context) {
     const Family family = context.config.family;
     const bool v4 = family == Family::V4;
     const std::string argument = v4 ? row.v4 : row.v6;
-    // Stork looks for declined addresses so.
+    // Stork searches for declined addresses with this identifier.
     const std::string_view nobody = v4 ? "" : kDuidOfNobody;
     if (by == (v4 ? LeaseKey::By::HwAddress : LeaseKey::By::ClientId) &&
         arguments.text(argument) == nobody) {
         walk.filter.state = LeaseState::Declined;
     } else {
         walk.filter.key = key_in(arguments, argument, by);
-        if (by == LeaseKey::By::ClientId) client_key(arguments, argument, family);  // its length
+        if (by == LeaseKey::By::ClientId)
+            client_key(arguments, argument, family);  // checks its length
     }
     if (arguments.wrong()) return *arguments.wrong();
     return list_leases(context, {walk});
@@ -207,7 +209,7 @@ CommandAnswer write_lease_file(const CommandContext& context) {
             nullptr};
 }
 
-/// A device may have several leases, such as one from booting by PXE. People mean the one in use.
+/// A device may have several leases, such as one from a PXE boot. Prefer the one in use.
 std::pair<bool, DatabaseTime> rank_of(const Lease& lease) {
     return {lease.state == LeaseState::Assigned, lease.expires_at};
 }
@@ -267,7 +269,7 @@ Result<void> for_each_lease(LeaseStore& leases, const LeaseWalk& walk,
     LeaseFilter filter = walk.filter;
     filter.kind = walk.kinds.front();
     filter.with_prefixes = walk.kinds.size() > 1;
-    // Few of the rows may be leases, even if few are wanted.
+    // Read full pages even for a small limit, because many rows may not be leases.
     for (Cursor cursor{walk.from.after, kPageMax};;) {
         const auto page = leases.list(filter, cursor);
         if (!page) return tl::unexpected(page.error());
@@ -284,7 +286,7 @@ std::optional<Lease> find_lease(Arguments& arguments, const CommandContext& cont
     const LeaseKind kind = kind_in(arguments, family);
     LeaseWalk walk{{&kind, 1}};
     if (arguments.has("ip-address")) {
-        // No two leases have the same address, so a prefix is named by it without its type, too.
+        // Addresses are unique across types, so a prefix is found even without "type".
         if (!arguments.has("type")) walk.kinds = kinds_of(family);
         const Ip address = arguments.address("ip-address", family);
         walk.filter.range = IpRange{address, address};

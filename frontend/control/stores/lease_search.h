@@ -1,6 +1,5 @@
 #pragma once
-// Commands about the leases of one family, and how they find leases. Each has one function for
-// lease4- and lease6-.
+// The lease lookups that the lease commands share. Used on the store thread.
 
 #include <functional>
 #include <span>
@@ -20,25 +19,26 @@ inline constexpr KnownArguments kLease4Key{"identifier identifier-type ip-addres
 inline constexpr KnownArguments kLease6Key{
     "iaid identifier identifier-type ip-address subnet-id type", kLeaseFields.known};
 
-/// False of a row that only keeps an offer, or remembers nobody: its lease was deleted, or its
-/// quarantine is over.
+/// False if the row only holds an offer, or has no owner because its lease was deleted or its
+/// quarantine has ended.
 bool is_lease(const Lease& row);
 
-/// Which leases; the filter's own kind counts for nothing.
+/// Selects leases. `kinds` overrides the filter's own kind.
 struct LeaseWalk {
     std::span<const LeaseKind> kinds;
     LeaseFilter filter = {};
-    Cursor from{std::nullopt, SIZE_MAX};  ///< so many are wanted at most
+    Cursor from{std::nullopt, SIZE_MAX};  ///< where to start, and the most leases to list
 };
 
-/// Shows leases ascending by address until `next` answers false. Error: the database's.
+/// Calls `next` for each lease in order of address, until it returns false. Fails if the database
+/// does.
 Result<void> for_each_lease(LeaseStore& leases, const LeaseWalk& walk,
                             const std::function<bool(const Lease&)>& next);
 
 /// The lease that the arguments name, by `ip-address`, or by `subnet-id` and an identifier.
 std::optional<Lease> find_lease(Arguments& arguments, const CommandContext& context);
 
-/// Ends the text that the lease was not found: with a dot, or with the subnet that there is not.
+/// The end of a "not found" text: a full stop, or a remark that the subnet does not exist.
 std::string why_not_found(const CommandContext& context);
 
 }  // namespace leasehold

@@ -1,5 +1,5 @@
-// Kea's host_cmds: reservation-add, -update, -del, -get and their kin. What they write goes to the
-// first of hosts-databases that takes writes, where all frontends see it with the next message.
+// Kea's host_cmds: the reservation- commands. They write to the first writable entry of
+// hosts-databases, where every frontend sees the change at the client's next message.
 #include <algorithm>
 
 #include "base/text.h"
@@ -14,14 +14,14 @@
 namespace leasehold {
 namespace {
 
-/// The most in a page, or in the answer to a search.
+/// The most reservations in a page, or in the answer to a search.
 constexpr std::size_t kHostsMax = 10'000;
 
-/// The most reservations in a page of the list of all, and the most octets unless it has only one.
+/// Limits for one read of reservation-get-all. A single reservation may exceed the size.
 constexpr std::size_t kHostsAtOnce = 250, kOctetsAtOnce = 512U << 10U;
-/// Kea's limit, unless there are more databases.
+/// Kea's limit for "source-index". It is raised if there are more databases.
 constexpr std::size_t kSourceIndexMax = 10;
-/// Kea's words. It has no result code for this, so programs look for them in the text.
+/// Kea has no result code for a duplicate, so programs look for these words in the text.
 constexpr auto kDuplicate = "Database duplicate entry error: ";
 
 constexpr std::string_view kHostFields =
@@ -34,9 +34,9 @@ constexpr KnownArguments kHostKey{
 /// The places where a command looks for the reservations of its family.
 struct HostCommand {
     const Config& config;
-    std::shared_ptr<const Config> kept;  ///< the same, for an answer that outlasts the command
+    std::shared_ptr<const Config> kept;  ///< keeps `config` alive for a long answer
     std::vector<HostTable*> tables;      ///< of all hosts databases
-    HostTable* table;                    ///< the first that takes writes; nullptr: none does
+    HostTable* table;                    ///< the first writable table, or nullptr
 };
 
 HostCommand host_command(const CommandContext& context) {
@@ -49,7 +49,7 @@ HostCommand host_command(const CommandContext& context) {
             writable == tables.end() ? nullptr : *writable};
 }
 
-/// Where it is looked: Kea's operation-target.
+/// Kea's operation-target: the sources to search.
 struct Target {
     bool file = true, database = true;
 };
@@ -78,7 +78,7 @@ HostIdentifier identifier_of_host(Arguments& arguments) {
     return {};
 }
 
-/// One client's, in a subnet.
+/// A search for a single reservation in a subnet, by address or by identifier.
 HostSearch one_host(Arguments& arguments, Family family) {
     HostSearch search;
     search.subnet_id = arguments.number("subnet-id");
@@ -91,14 +91,14 @@ HostSearch one_host(Arguments& arguments, Family family) {
     return search;
 }
 
-bool stands_in_file(const HostCommand& command, const HostSearch& search) {
+bool is_in_file(const HostCommand& command, const HostSearch& search) {
     return !hosts_of_file(command.config, search).empty();
 }
 
-/// Adds what a database has.
+/// Appends rows from a database to `hosts` as JSON.
 void add_stored(const Config& config, const std::vector<HostRows>& stored,
                 std::vector<Json>& hosts) {
-    // A column of JSON takes up to 16 times its size as values.
+    // Parsed JSON takes up to 16 times the size of its text.
     std::size_t size = 0;
     for (const HostRows& rows : stored) {
         for (const Cell& cell : rows.front()) {
@@ -108,9 +108,7 @@ void add_stored(const Config& config, const std::vector<HostRows>& stored,
     require_memory(16 * size);
     std::vector<Json> found;
     found.reserve(stored.size());
-    for (const HostRows& rows : stored) {
-        found.push_back(host_to_json(rows, config.family));
-    }
+    for (const HostRows& rows : stored) found.push_back(host_to_json(rows, config.family));
     complete_hosts(found, config);
     std::ranges::move(found, std::back_inserter(hosts));
 }
@@ -140,7 +138,7 @@ CommandAnswer list_hosts(const HostCommand& command, std::vector<Json> hosts) {
     return answer;
 }
 
-/// Asked only if nothing was found: a database may still have reservations of a former subnet.
+/// Call it only if nothing was found: a database may still hold reservations of a removed subnet.
 bool names_unknown_subnet(const HostSearch& search, const Config& config) {
     const std::uint32_t subnet = search.subnet_id.value_or(kGlobalReservations);
     return subnet != kGlobalReservations && config.subnet(subnet) == nullptr;
@@ -182,7 +180,7 @@ struct HostWalk {
     /// In the file, the number of reservations before the next page; else HostPage::next.
     std::uint64_t from = 0;
 
-    /// Empty after the last.
+    /// Returns an empty page at the end.
     Result<std::vector<Json>> next_page() {
         std::vector<Json> page;
         if (source == 0 && target.file) {
@@ -313,7 +311,7 @@ CommandAnswer get_host_page(const CommandContext& context) {
     return answer;
 }
 
-/// Only the database can be changed by a command: the file is people's own.
+/// Commands change only the database. The file belongs to the operator.
 void check_target(const HostCommand& command, Arguments& arguments) {
     if (!target_in(arguments).database) {
         arguments.complain("a command changes no reservation of the configuration file");
@@ -324,15 +322,14 @@ void check_target(const HostCommand& command, Arguments& arguments) {
     }
 }
 
-/// Why the table would refuse it; "": it would not. The table's keys catch a writer that is quicker
-/// from here on.
-Result<std::string> obstacle(const HostCommand& command, const WantedHost& wanted, bool replaces) {
+/// The reason why the table would refuse the reservation, or an empty string. The table's unique
+/// keys catch a writer that gets in after this check.
+Result<std::string> find_duplicate(const HostCommand& command, const WantedHost& wanted,
+                                   bool replaces) {
     const Reservation& host = wanted.host;
-    const auto find = [&](const HostSearch& search) {
-        return command.table->find(command.config.family, search);
-    };
+    const Family family = command.config.family;
     if (!replaces) {
-        const auto own = find({host.subnet_id, host.identifier});
+        const auto own = command.table->find(family, {host.subnet_id, host.identifier});
         if (!own) return tl::unexpected(own.error());
         if (!own->empty()) {
             return kDuplicate + ("a reservation for " + host.identifier.text()) +
@@ -341,10 +338,10 @@ Result<std::string> obstacle(const HostCommand& command, const WantedHost& wante
     }
     if (wanted.is_shared) return "";
     for (const Ip& address : addresses_of(host)) {
-        const auto others = find({host.subnet_id, std::nullopt, address});
+        const auto others = command.table->find(family, {host.subnet_id, std::nullopt, address});
         if (!others) return tl::unexpected(others.error());
         for (const HostRows& rows : *others) {
-            const Json other = host_to_json(rows, command.config.family);
+            const Json other = host_to_json(rows, family);
             const std::string type(name_of(host.identifier.type));
             if (option_from_hex(other.value(type, "")) != host.identifier.value) {
                 return kDuplicate + ("a reservation of " + address.text()) +
@@ -355,35 +352,35 @@ Result<std::string> obstacle(const HostCommand& command, const WantedHost& wante
     return "";
 }
 
-/// A write failed. If another frontend was quicker, the answer is as if it had come first.
+/// The answer after a failed write. If another frontend won a race, it reports the duplicate.
 CommandAnswer not_written(const HostCommand& command, const WantedHost& wanted, bool replaces,
                           const Error& error) {
-    const std::string why_not = obstacle(command, wanted, replaces).value_or("");
+    const std::string why_not = find_duplicate(command, wanted, replaces).value_or("");
     return failed(why_not.empty() ? error.message : why_not);
 }
 
-/// Why a reservation that commands show cannot be changed by one. "": there is none.
+/// Explains that the reservation is in the file, if it is. Otherwise it returns an empty string.
 std::string remark_on_file(const HostCommand& command, const HostSearch& search) {
-    if (!stands_in_file(command, search)) return "";
+    if (!is_in_file(command, search)) return "";
     return " It stands in the configuration file, which commands do not change.";
 }
 
-/// The file is not asked before a reservation is written, as in Kea: but two clients then wait for
-/// one address.
+/// As in Kea, a conflict with the file does not prevent a write. The answer warns of it, because
+/// two clients may then wait for one address.
 std::string remark_on_addresses(const HostCommand& command, const WantedHost& wanted) {
     const std::uint32_t subnet_id = wanted.host.subnet_id;
-    if (stands_in_file(command, {subnet_id, wanted.host.identifier})) {
+    if (is_in_file(command, {subnet_id, wanted.host.identifier})) {
         return " The client's reservation in the configuration file comes first: remove it there.";
     }
     if (wanted.is_shared) return "";
     for (const Ip& address : addresses_of(wanted.host)) {
-        if (!stands_in_file(command, {subnet_id, std::nullopt, address})) continue;
+        if (!is_in_file(command, {subnet_id, std::nullopt, address})) continue;
         return " The configuration file reserves " + address.text() + " for another client, too.";
     }
     return "";
 }
 
-/// Some programs send what it holds without the map itself.
+/// Complains if the "reservation" map is missing: some programs send its fields without it.
 const Json& reservation_in(Arguments& arguments) {
     const Json& reservation = arguments.map("reservation");
     if (reservation.empty()) {
@@ -407,7 +404,7 @@ CommandAnswer add_host(const CommandContext& context) {
     }
     const auto host = wanted_host(reservation, command.config);
     if (!host) return failed(host.error().message);
-    const auto why_not = obstacle(command, *host, false);
+    const auto why_not = find_duplicate(command, *host, false);
     if (!why_not || !why_not->empty()) return failed(why_not ? *why_not : why_not.error().message);
     const auto done = command.table->add(command.config.family, host->rows, host->is_shared);
     if (!done) return not_written(command, *host, false, done.error());
@@ -429,7 +426,7 @@ CommandAnswer update_host(const CommandContext& context) {
     if (arguments.wrong()) return *arguments.wrong();
     const auto host = wanted_host(reservation, command.config);
     if (!host) return failed(host.error().message);
-    const auto why_not = obstacle(command, *host, true);
+    const auto why_not = find_duplicate(command, *host, true);
     if (!why_not || !why_not->empty()) return failed(why_not ? *why_not : why_not.error().message);
     const auto done = command.table->replace(command.config.family, host->rows, host->is_shared);
     if (!done) return not_written(command, *host, true, done.error());
@@ -460,7 +457,7 @@ CommandAnswer delete_host(const CommandContext& context) {
                 "Host not deleted (not found)." + remark_on_file(command, search), nullptr};
     }
     return {CommandResult::Done,
-            stands_in_file(command, search)
+            is_in_file(command, search)
                 ? "Host deleted. Its reservation in the configuration file stays."
                 : "Host deleted.",
             nullptr};

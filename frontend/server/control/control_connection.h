@@ -1,6 +1,6 @@
 #pragma once
-// One connection of the control server, whatever it speaks. Lives on the server's thread, for as
-// long as something is awaited on it.
+// The base of unix and HTTP connections. It passes requests to the command thread, and their
+// answers back. A connection lives on the connection thread, as long as an operation is pending.
 
 #include <unistd.h>
 
@@ -23,69 +23,70 @@
 
 namespace leasehold {
 
-/// How long a short request may take to come in, and a short answer to go out: Kea's.
+/// Kea's timeout for receiving a short request, or for sending a short answer.
 inline constexpr Duration kReceiveMax = seconds(10);
-/// The same for so many octets. Some lines carry no more than 100 kB a second.
+/// The timeout for `size` octets. It allows for links as slow as 100 kB a second.
 constexpr Duration time_for(std::uint64_t size) {
     return kReceiveMax + Duration{static_cast<std::int64_t>(size) * 10};
 }
-/// How long a connection may be silent between two requests. Kea's 30 s are Stork's interval, too:
-/// its request would meet the end of the connection. Proxies keep theirs for 60 s.
+/// The idle time allowed between two requests. Kea's 30 s equal Stork's polling interval, so
+/// Stork's request would race with the close. Proxies keep their connections for 60 s.
 inline constexpr Duration kIdleMax = seconds(75);
-/// How long a command may wait for the lease store, and for its answer.
+/// The time that a command may take on the store thread, including its wait in the queue.
 inline constexpr Duration kStoreMax = seconds(60);
-/// The same on the thread for commands, where a large configuration takes its time.
+/// The same for the command thread, where loading a large configuration is slow.
 inline constexpr Duration kCommandMax = seconds(600);
 /// A caller that was refused may still be sending. That is read and dropped for so long, because
 /// closing a socket with unread data can destroy the answer.
 inline constexpr Duration kLingerMax = seconds(5);
-/// Of all endpoints together; the next one takes the place of another.
+/// The limit for all sockets together. A further connection replaces an older one.
 inline constexpr std::size_t kConnectionsMax = 64;
 
-/// Tells people why programs are not let in, which may try it all day long.
+/// Logs failed logins and handshakes. The lines are rate-limited, because programs retry all day.
 class RefusedCallers {
   public:
     explicit RefusedCallers(const Log& log) : log_(log) {}
     void had_wrong_password(const std::string& address, const ControlSocketConfig& socket);
-    /// `why`: OpenSSL's words.
+    /// `why` is OpenSSL's message.
     void could_not_use_tls(const std::string& address, const ControlSocketConfig& socket,
                            const std::string& why);
 
   private:
-    void tell(RareLine& line, const std::string& address, const ControlSocketConfig& socket,
-              const std::string& what) const;
+    void log_refusal(RareLine& line, const std::string& address, const ControlSocketConfig& socket,
+                     const std::string& what) const;
 
     const Log& log_;
     RareLine passwords_, handshakes_;
 };
 
-/// By what an endpoint answers. A reload makes new ones; connections that began with others end.
-struct ControlTerms {
+/// The settings and shared state of one control socket. A reload creates new ones, and closes the
+/// connections whose settings have changed.
+struct SocketContext {
     ControlSocketConfig socket;
     Credentials credentials;
-    std::shared_ptr<boost::asio::ssl::context> tls;  ///< of Https
+    std::shared_ptr<boost::asio::ssl::context> tls;  ///< nullptr without HTTPS
     ControlledFrontend& frontend;
     std::string own_name;                ///< of this host
-    std::size_t& memory_used;            ///< by all connections
+    std::size_t& memory_used;            ///< shared by all connections
     RefusedCallers& refused;             ///< likewise
-    boost::asio::thread_pool& commands;  ///< the one thread that runs them
+    boost::asio::thread_pool& commands;  ///< the command thread
 };
 
 class ControlConnection : public std::enable_shared_from_this<ControlConnection> {
   public:
-    ControlConnection(boost::asio::io_context& io, std::shared_ptr<const ControlTerms> terms)
-        : terms_(std::move(terms)), share_(terms_->memory_used), timer_(io) {}
+    ControlConnection(boost::asio::io_context& io, std::shared_ptr<const SocketContext> context)
+        : context_(std::move(context)), share_(context_->memory_used), timer_(io) {}
     virtual ~ControlConnection() = default;
 
     virtual void start() = 0;
-    /// An answer is on its way; else somebody else may have its place.
+    /// Whether a request is being answered. At the connection limit, idle connections close first.
     bool answering() const { return answering_; }
-    /// Its endpoint is closed, or has other rules: after the answer that is on its way it ends.
+    /// Closes the connection after any pending answer, because its socket is gone or has changed.
     void expire() {
         expired_ = true;
         if (!answering_) close();
     }
-    const ControlTerms& terms() const { return *terms_; }
+    const SocketContext& context() const { return *context_; }
     void close() {
         timer_.cancel();
         shut();
@@ -96,47 +97,47 @@ class ControlConnection : public std::enable_shared_from_this<ControlConnection>
     /// sends its answer. The handler does not run if the connection closes before its turn.
     void answer(RequestHandler handler, ControlRequest request);
     /// Sends it.
-    virtual void tell(HttpAnswer answer) = 0;
-    /// Does the answer go on behind what tell() was given?
+    virtual void send_answer(HttpAnswer answer) = 0;
+    /// Whether more pieces follow the one that send_answer() received.
     bool has_rest() const { return rest_ != nullptr; }
-    /// Has the thread of the store read the next piece, for tell_more(). Closes if it cannot.
+    /// Has the store thread read the next piece for send_more(). Closes if its queue is full.
     void fetch_more();
-    /// Sends it. An empty one ends the answer.
-    virtual void tell_more(std::string piece) = 0;
-    /// Accounts for the answer's memory. False: there is no room, and the answer is given up.
+    /// Sends a further piece. An empty piece ends the answer.
+    virtual void send_more(std::string piece) = 0;
+    /// Reserves memory for the answer. If there is none, it drops the rest and returns false.
     bool hold_answer(std::size_t size) {
         if (share_.hold(size)) return true;
         rest_ = nullptr;
         return false;
     }
-    /// A piece has been sent. An answer that goes on keeps room for its next piece, because it can
-    /// no longer be refused.
+    /// Called after a piece is sent. An unfinished answer keeps memory for its next piece, because
+    /// it can no longer be refused.
     void release_piece() { (void)share_.hold(has_rest() ? kPieceRoom : 0); }
     /// Refuses the command for now, because too many wait or memory is short.
-    virtual void turn_away(const std::string& why) = 0;
-    /// `sender`: for the log.
+    virtual void refuse_for_now(const std::string& why) = 0;
+    /// `sender` names the caller in the log.
     Caller caller(std::string sender, Role role) const {
-        return {std::move(sender), role, terms_->socket.restricted};
+        return {std::move(sender), role, context_->socket.restricted};
     }
 
-    /// Closes the socket: whatever is awaited on it ends with an error.
+    /// Closes the socket, which fails all pending operations.
     virtual void shut() = 0;
 
-    /// Closes unless the time is set anew before.
-    void end_after(Duration patience) {
+    /// Sets the timeout after which the connection closes, replacing the previous one.
+    void close_after(Duration patience) {
         timer_.expires_after(to_chrono(patience));
         timer_.async_wait([self = shared_from_this()](const boost::system::error_code&) {
-            // A new time cancels this one, which may have been on its way already.
+            // A replaced timeout may already have been queued, so check the current one.
             if (self->timer_.expiry() <= std::chrono::steady_clock::now()) self->shut();
         });
     }
 
-    std::shared_ptr<const ControlTerms> terms_;
+    std::shared_ptr<const SocketContext> context_;
     ControlShare share_;
     bool answering_ = false, expired_ = false;
 
   private:
-    class Errand;
+    class RequestJob;
     struct Pending {
         RequestHandler handler;
         ControlRequest request;
@@ -149,13 +150,13 @@ class ControlConnection : public std::enable_shared_from_this<ControlConnection>
     boost::asio::steady_timer timer_;
 };
 
-/// For a descriptor that accept() gave. nullptr: it cannot be served, and is closed.
+/// These two take over an accepted descriptor. If that fails, they close it and return nullptr.
 std::shared_ptr<ControlConnection> unix_connection(boost::asio::io_context& io, int descriptor,
-                                                   std::shared_ptr<const ControlTerms> terms);
+                                                   std::shared_ptr<const SocketContext> context);
 std::shared_ptr<ControlConnection> http_connection(boost::asio::io_context& io, int descriptor,
-                                                   std::shared_ptr<const ControlTerms> terms);
+                                                   std::shared_ptr<const SocketContext> context);
 
-/// Gives the descriptor to an Asio socket; else closes it.
+/// Gives the descriptor to an Asio socket, or closes it and returns false.
 template <class Socket, class Protocol>
 bool adopt(Socket& socket, const Protocol& protocol, int descriptor) {
     boost::system::error_code error;

@@ -1,5 +1,5 @@
-// Commands over HTTP and HTTPS: POST with a JSON map, answered by a list; the connection stays open
-// for the next one.
+// An HTTP or HTTPS connection of the control server. It parses requests and sends answers. The
+// routes and their access rules are in control/http/routes.h.
 #include <algorithm>
 #include <array>
 #include <charconv>
@@ -37,7 +37,7 @@ using TlsStream = asio::ssl::stream<Tcp::socket>;
 constexpr std::uint32_t kHeaderSizeMax = 16384;
 constexpr std::string_view kHeaderTooLarge =
     "the request line and the headers are longer than 16 KiB together";
-/// With the line ends around it. The trailers count as a part of the last chunk's line.
+/// Includes the line ends around it. Trailers count as part of the last chunk's line.
 constexpr std::size_t kChunkLineMax = 8192;
 constexpr std::string_view kChunkLineTooLong =
     "the line that begins a chunk, or the last one with its trailers, is longer than 8 KiB";
@@ -53,11 +53,11 @@ class HttpConnection : public ControlConnection {
   public:
     template <class... Tls>
     HttpConnection(asio::io_context& io, Tcp::socket socket,
-                   std::shared_ptr<const ControlTerms> terms, Tls&... tls)
-        : ControlConnection(io, std::move(terms)), stream_(std::move(socket), tls...) {}
+                   std::shared_ptr<const SocketContext> context, Tls&... tls)
+        : ControlConnection(io, std::move(context)), stream_(std::move(socket), tls...) {}
 
     void start() override {
-        end_after(kReceiveMax);
+        close_after(kReceiveMax);
         if constexpr (kTls) {
             stream_.async_handshake(asio::ssl::stream_base::server,
                                     [this, self = shared_from_this()](const error_code& error) {
@@ -83,12 +83,13 @@ class HttpConnection : public ControlConnection {
         socket().close(ignored);
     }
 
-    /// TLS did not come about. Whoever only looked whether the port is open said nothing.
+    /// Logs a TLS error. A peer that only probed the port causes another kind of error, and no
+    /// line.
     void fail_handshake(const error_code& error) {
         if (error.category() != asio::error::get_ssl_category()) return close();
-        terms_->refused.could_not_use_tls(address(), terms_->socket, error.message());
-        // So that the client hears why.
-        end_after(kLingerMax);
+        context_->refused.could_not_use_tls(address(), context_->socket, error.message());
+        // Keep the socket open until the client has read the TLS alert.
+        close_after(kLingerMax);
         linger();
     }
 
@@ -133,9 +134,9 @@ class HttpConnection : public ControlConnection {
                                view(header[http::field::authorization]),
                                view(header[http::field::content_encoding])};
         Admission admission =
-            admit_request(head, terms_->socket, terms_->credentials, terms_->own_name);
+            admit_request(head, context_->socket, context_->credentials, context_->own_name);
         if (admission.had_wrong_password) {
-            terms_->refused.had_wrong_password(address(), terms_->socket);
+            context_->refused.had_wrong_password(address(), context_->socket);
         }
         if (admission.route == nullptr) return write(std::move(admission.refusal), false);
         route_ = admission.route;
@@ -151,7 +152,7 @@ class HttpConnection : public ControlConnection {
         // The parser allocates all that is announced at once.
         if (!share_.hold(size)) return refuse(503, kNoRoom);
         body_begun_ = monotonic_now();
-        end_after(time_for(size));
+        close_after(time_for(size));
         if (parser_->get()[http::field::expect] != "100-continue") return read_body();
         asio::async_write(stream_, asio::buffer(kContinue),
                           [this, self = shared_from_this()](const error_code& error, std::size_t) {
@@ -170,7 +171,7 @@ class HttpConnection : public ControlConnection {
         return is_preflight ? HttpMethod::Preflight : HttpMethod::Other;
     }
 
-    /// Chunk lines count as a part of the body, so that there is an end to them too.
+    /// Chunk lines count towards the body's limit, so that a client cannot send them forever.
     void read_body() {
         const bool chunked = parser_->chunked();
         // Beast asserts that it is given at least an empty last chunk.
@@ -192,7 +193,7 @@ class HttpConnection : public ControlConnection {
         if (chunked) {
             const std::size_t size = parser_->get().body().size();
             if (!share_.hold(size)) return refuse(503, kNoRoom);
-            end_after(time_for(size) - (monotonic_now() - body_begun_));
+            close_after(time_for(size) - (monotonic_now() - body_begun_));
         }
         parser_->is_done() ? run_handler() : read_more(&HttpConnection::read_body);
     }
@@ -204,10 +205,12 @@ class HttpConnection : public ControlConnection {
         if (route_->thread == RouteThread::Commands) {
             return answer(route_->handler, std::move(request));
         }
-        tell(route_->handler(request, terms_->frontend, nullptr).value());
+        send_answer(route_->handler(request, context_->frontend, nullptr).value());
     }
-    void tell(HttpAnswer answer) override { write(std::move(answer), parser_->get().keep_alive()); }
-    void turn_away(const std::string& why) override { refuse(503, why); }
+    void send_answer(HttpAnswer answer) override {
+        write(std::move(answer), parser_->get().keep_alive());
+    }
+    void refuse_for_now(const std::string& why) override { refuse(503, why); }
     std::string address() {
         error_code gone;
         return stream_.lowest_layer().remote_endpoint(gone).address().to_string();
@@ -225,7 +228,7 @@ class HttpConnection : public ControlConnection {
         write(http_refusal(status, why), false);
     }
 
-    /// `more`: the connection stays open for another request.
+    /// If `more` is true, the connection stays open for another request.
     void write(HttpAnswer answer, bool more) {
         answering_ = true;
         std::string().swap(parser_->get().body());
@@ -233,7 +236,7 @@ class HttpConnection : public ControlConnection {
         stays_open_ = more && (!has_rest() || reads_chunks());
         std::string header = header_of(answer);
         if (has_rest()) return send_piece(std::move(header), std::move(answer.body));
-        // The header tells its length all the same (RFC 9110 §9.3.2).
+        // The answer to HEAD has the body's length, but no body (RFC 9110 §9.3.2).
         if (parser_->get().method() == http::verb::head) answer.body.clear();
         send({std::move(header), std::move(answer.body), ""});
     }
@@ -241,7 +244,7 @@ class HttpConnection : public ControlConnection {
     /// Under HTTP/1.0, the end of the connection ends a long answer instead (RFC 9112 §6.3).
     bool reads_chunks() const { return parser_->get().version() != 10; }
 
-    void tell_more(std::string piece) override { send_piece("", std::move(piece)); }
+    void send_more(std::string piece) override { send_piece("", std::move(piece)); }
 
     /// RFC 9112 §7.1. An empty piece is the last chunk.
     void send_piece(std::string before, std::string piece) {
@@ -258,7 +261,7 @@ class HttpConnection : public ControlConnection {
         http::response<http::empty_body> response;
         response.result(answer.status);
         response.version(parser_->get().version() == 10 ? 10 : 11);
-        for (const auto& [name, value] : terms_->socket.headers) {
+        for (const auto& [name, value] : context_->socket.headers) {
             response.insert(name, value);
         }
         if (parser_->is_header_done() && method() == HttpMethod::Preflight) {
@@ -269,7 +272,7 @@ class HttpConnection : public ControlConnection {
                      boost::beast::string_view(answer.type.data(), answer.type.size()));
         if (answer.status == 401) {
             response.set(http::field::www_authenticate,
-                         "Basic realm=\"" + quoted(terms_->socket.realm) + "\"");
+                         "Basic realm=\"" + quoted(context_->socket.realm) + "\"");
         }
         response.keep_alive(stays_open_);
         if (!has_rest()) response.content_length(answer.body.size());
@@ -279,14 +282,14 @@ class HttpConnection : public ControlConnection {
         return text.str();
     }
 
-    /// A piece of a body, with what stands before and behind it.
+    /// A piece of a body, with the header or chunk framing around it.
     struct Outgoing {
         std::string before, body, behind;
     };
 
     void send(Outgoing outgoing) {
         outgoing_ = std::move(outgoing);
-        end_after(time_for(outgoing_->body.size()));
+        close_after(time_for(outgoing_->body.size()));
         const std::array buffers{asio::buffer(outgoing_->before), asio::buffer(outgoing_->body),
                                  asio::buffer(outgoing_->behind)};
         asio::async_write(stream_, buffers,
@@ -300,8 +303,8 @@ class HttpConnection : public ControlConnection {
 
     void end_answer() {
         answering_ = false;
-        if (!stays_open_ || expired_) return say_end();
-        end_after(kIdleMax);
+        if (!stays_open_ || expired_) return end_connection();
+        close_after(kIdleMax);
         read_header();
     }
 
@@ -315,8 +318,8 @@ class HttpConnection : public ControlConnection {
         return escaped;
     }
 
-    void say_end() {
-        end_after(kLingerMax);
+    void end_connection() {
+        close_after(kLingerMax);
         if constexpr (kTls) {
             stream_.async_shutdown(
                 [this, self = shared_from_this()](const error_code&) { linger(); });
@@ -355,16 +358,16 @@ class HttpConnection : public ControlConnection {
 }  // namespace
 
 std::shared_ptr<ControlConnection> http_connection(asio::io_context& io, int descriptor,
-                                                   std::shared_ptr<const ControlTerms> terms) {
-    const bool v4 = terms->socket.address.is_v4();
+                                                   std::shared_ptr<const SocketContext> context) {
+    const bool v4 = context->socket.address.is_v4();
     Tcp::socket socket(io);
     if (!adopt(socket, v4 ? Tcp::v4() : Tcp::v6(), descriptor)) return nullptr;
-    if (terms->tls == nullptr) {
+    if (context->tls == nullptr) {
         return std::make_shared<HttpConnection<Tcp::socket>>(io, std::move(socket),
-                                                             std::move(terms));
+                                                             std::move(context));
     }
-    asio::ssl::context& tls = *terms->tls;
-    return std::make_shared<HttpConnection<TlsStream>>(io, std::move(socket), std::move(terms),
+    asio::ssl::context& tls = *context->tls;
+    return std::make_shared<HttpConnection<TlsStream>>(io, std::move(socket), std::move(context),
                                                        tls);
 }
 

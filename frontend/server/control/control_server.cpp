@@ -31,18 +31,18 @@ namespace asio = boost::asio;
 using boost::system::error_code;
 using Type = ControlSocketConfig::Type;
 
-/// Where accept() fails (no descriptor is left) it is tried again after this.
+/// The delay before accept() is retried when descriptors or memory have run out.
 constexpr Duration kAcceptPause = milliseconds(100);
-/// What the answers on their way get when the server ends.
-constexpr Duration kLastWords = milliseconds(500);
+/// The time that pending answers get when the server stops.
+constexpr Duration kFinalSendMax = milliseconds(500);
 
 std::string name_of_this_host() {
     std::array<char, 256> name{};
     return gethostname(name.data(), name.size() - 1) == 0 ? name.data() : "";
 }
 
-/// The other side's address; "" over a unix socket.
-std::string address_behind(int descriptor) {
+/// The peer's address, or an empty string for a unix socket.
+std::string peer_address(int descriptor) {
     sockaddr_storage peer{};
     socklen_t size = sizeof peer;
     std::array<char, INET6_ADDRSTRLEN> text{};
@@ -54,13 +54,13 @@ std::string address_behind(int descriptor) {
     return inet_ntop(peer.ss_family, address, text.data(), text.size());
 }
 
-/// An endpoint that listens. Opened by one thread, used and closed by the server's.
-struct Place {
-    Place(asio::io_context& io, const ControlSocketConfig& where,
-          std::unique_ptr<ControlSocket> opened)
+/// A listening socket. The main loop opens it, and the connection thread uses and closes it.
+struct ListeningSocket {
+    ListeningSocket(asio::io_context& io, const ControlSocketConfig& where,
+                    std::unique_ptr<ControlSocket> opened)
         : config(where), socket(std::move(opened)), waiting(io), pause(io) {}
 
-    /// Error: there is no descriptor left.
+    /// Registers the socket with Asio. Fails if no descriptor is left.
     Result<void> watch() {
         const std::string what = "cannot take commands at " + text_of(config);
         const int descriptor = fcntl(socket->descriptor(), F_DUPFD_CLOEXEC, 0);
@@ -74,12 +74,12 @@ struct Place {
 
     const ControlSocketConfig config;  ///< as it was opened
     std::unique_ptr<ControlSocket> socket;
-    asio::posix::stream_descriptor waiting;  ///< the same socket; Asio closes what it is given
+    asio::posix::stream_descriptor waiting;  ///< a duplicate, because Asio closes what it gets
     asio::steady_timer pause;
-    std::shared_ptr<const ControlTerms> terms;  ///< nullptr: not used yet, or not any more
+    std::shared_ptr<const SocketContext> context;  ///< nullptr before use() and after close()
 
     void close() {
-        terms = nullptr;
+        context = nullptr;
         error_code ignored;
         waiting.close(ignored);
         pause.cancel();
@@ -91,8 +91,8 @@ struct Place {
 
 struct ControlServer::Opened {
     struct Endpoint {
-        std::shared_ptr<Place> place;
-        std::shared_ptr<const ControlTerms> terms;
+        std::shared_ptr<ListeningSocket> listener;
+        std::shared_ptr<const SocketContext> context;
     };
     std::vector<Endpoint> endpoints;
 };
@@ -108,28 +108,30 @@ class ControlServer::Loop {
 
   private:
     void run();
-    Result<std::shared_ptr<Place>> find_or_open(const ControlSocketConfig& config,
-                                                std::span<const ControlSocketConfig> wanted) const;
-    void listen(const std::shared_ptr<Place>& place);
-    void accept(const std::shared_ptr<Place>& place);
+    Result<std::shared_ptr<ListeningSocket>> find_or_open(
+        const ControlSocketConfig& config, std::span<const ControlSocketConfig> wanted) const;
+    void listen(const std::shared_ptr<ListeningSocket>& listener);
+    void accept(const std::shared_ptr<ListeningSocket>& listener);
     void make_room();
 
     ControlledFrontend& frontend_;
     const Log& log_;
     const std::string own_name_ = name_of_this_host();
-    std::size_t memory_used_ = 0;   ///< by connections, which io_ may keep
+    std::size_t memory_used_ = 0;   ///< before io_, whose handlers may keep connections alive
     RefusedCallers refused_{log_};  ///< likewise
     mutable asio::io_context io_{1};
-    /// Asio opens its own descriptors with the first of anything: now, where that may fail.
+    /// Asio opens its own descriptors for its first I/O object. This one makes that happen in the
+    /// constructor, where a failure is handled.
     asio::steady_timer first_{io_};
-    std::vector<std::shared_ptr<Place>> places_;  ///< as open() and use() know them
-    struct Known {
+    std::vector<std::shared_ptr<ListeningSocket>>
+        listeners_;  ///< only open() and use() touch the list
+    struct TrackedConnection {
         std::weak_ptr<ControlConnection> connection;
         std::string from;
         std::shared_ptr<ControlConnection> lock() const { return connection.lock(); }
     };
-    /// Of the loop's thread; the oldest first.
-    std::list<Known> connections_;
+    /// Oldest first. Only the connection thread uses it.
+    std::list<TrackedConnection> connections_;
     asio::thread_pool commands_{1};
     std::thread thread_;
 };
@@ -154,9 +156,9 @@ void ControlServer::Loop::run() {
         // A connection whose handler ran out of memory ends when its time is up.
         while (!has_memory_for([this] { io_.run(); })) continue;
     }
-    // What is left are answers on their way.
+    // Finish sending the pending answers.
     io_.restart();
-    (void)has_memory_for([this] { io_.run_for(to_chrono(kLastWords)); });
+    (void)has_memory_for([this] { io_.run_for(to_chrono(kFinalSendMax)); });
 }
 
 Result<std::shared_ptr<ControlServer::Opened>> ControlServer::Loop::open(
@@ -169,106 +171,110 @@ Result<std::shared_ptr<ControlServer::Opened>> ControlServer::Loop::open(
             if (!made) return tl::unexpected(made.error());
             tls = std::move(*made);
         }
-        auto place = find_or_open(endpoint, endpoints);
-        if (!place) return tl::unexpected(place.error());
+        auto listener = find_or_open(endpoint, endpoints);
+        if (!listener) return tl::unexpected(listener.error());
         opened->endpoints.push_back(
-            {std::move(*place),
-             std::make_shared<const ControlTerms>(ControlTerms{
+            {std::move(*listener),
+             std::make_shared<const SocketContext>(SocketContext{
                  endpoint, Credentials(endpoint.clients, endpoint.role), std::move(tls), frontend_,
                  own_name_, memory_used_, refused_, commands_})});
     }
     return opened;
 }
 
-Result<std::shared_ptr<Place>> ControlServer::Loop::find_or_open(
+Result<std::shared_ptr<ListeningSocket>> ControlServer::Loop::find_or_open(
     const ControlSocketConfig& config, std::span<const ControlSocketConfig> wanted) const {
     const ControlSocket* leaving = nullptr;
-    for (const auto& place : places_) {
-        if (same_place(place->config, config)) return place;
+    for (const auto& listener : listeners_) {
+        if (same_place(listener->config, config)) return listener;
         const bool stays = std::ranges::any_of(wanted, [&](const ControlSocketConfig& endpoint) {
-            return same_place(endpoint, place->config);
+            return same_place(endpoint, listener->config);
         });
-        const bool overlaps = place->config.type != Type::Unix && config.type != Type::Unix &&
-                              place->config.port == config.port;
-        if (!stays && overlaps) leaving = place->socket.get();
+        const bool overlaps = listener->config.type != Type::Unix && config.type != Type::Unix &&
+                              listener->config.port == config.port;
+        if (!stays && overlaps) leaving = listener->socket.get();
     }
     auto socket = ControlSocket::open(config, leaving);
     if (!socket) return tl::unexpected(socket.error());
-    auto place = std::make_shared<Place>(io_, config, std::move(*socket));
-    return place->watch().map([&] { return place; });
+    auto listener = std::make_shared<ListeningSocket>(io_, config, std::move(*socket));
+    return listener->watch().map([&] { return listener; });
 }
 
 void ControlServer::Loop::use(const std::shared_ptr<Opened>& opened) {
-    std::vector<std::shared_ptr<Place>> before = std::exchange(places_, {});
-    for (const auto& [place, terms] : opened->endpoints) {
-        places_.push_back(place);
-        const bool fresh = std::erase(before, place) == 0;
+    std::vector<std::shared_ptr<ListeningSocket>> before = std::exchange(listeners_, {});
+    for (const auto& [listener, context] : opened->endpoints) {
+        listeners_.push_back(listener);
+        const bool fresh = std::erase(before, listener) == 0;
         if (fresh) {
             log_.info(LogTopic::Server, "LEASEHOLD_CONTROL_OPEN",
-                      "takes commands at " + text_of(terms->socket));
+                      "takes commands at " + text_of(context->socket));
         }
-        asio::post(io_, [this, fresh, place = place, terms = terms] {
-            place->terms = terms;
-            if (fresh) listen(place);
+        asio::post(io_, [this, fresh, listener = listener, context = context] {
+            listener->context = context;
+            if (fresh) listen(listener);
         });
     }
     asio::post(io_, [this, opened] {
         for (const auto& known : connections_) {
             const auto connection = known.lock();
-            // Over https everybody shows a certificate again: the files may be others.
+            // HTTPS connections always end, because the certificate files may have changed.
             const auto has_it = [&](const Opened::Endpoint& endpoint) {
-                return endpoint.terms.get() == &connection->terms() ||
-                       (endpoint.terms->tls == nullptr &&
-                        endpoint.terms->socket == connection->terms().socket);
+                return endpoint.context.get() == &connection->context() ||
+                       (endpoint.context->tls == nullptr &&
+                        endpoint.context->socket == connection->context().socket);
             };
             if (connection && std::ranges::none_of(opened->endpoints, has_it)) connection->expire();
         }
     });
-    for (const auto& place : before) {
+    for (const auto& listener : before) {
         log_.info(LogTopic::Server, "LEASEHOLD_CONTROL_CLOSED",
-                  "no longer takes commands at " + text_of(place->config));
-        asio::post(io_, [place] { place->close(); });
+                  "no longer takes commands at " + text_of(listener->config));
+        asio::post(io_, [listener] { listener->close(); });
     }
 }
 
-void ControlServer::Loop::listen(const std::shared_ptr<Place>& place) {
-    place->waiting.async_wait(asio::posix::stream_descriptor::wait_read,
-                              [this, place](const error_code& error) {
-                                  if (error || place->terms == nullptr) return;
-                                  if (!has_memory_for([&] { accept(place); })) listen(place);
-                              });
+void ControlServer::Loop::listen(const std::shared_ptr<ListeningSocket>& listener) {
+    listener->waiting.async_wait(asio::posix::stream_descriptor::wait_read,
+                                 [this, listener](const error_code& error) {
+                                     if (error || listener->context == nullptr) return;
+                                     if (!has_memory_for([&] { accept(listener); }))
+                                         listen(listener);
+                                 });
 }
 
-void ControlServer::Loop::accept(const std::shared_ptr<Place>& place) {
+void ControlServer::Loop::accept(const std::shared_ptr<ListeningSocket>& listener) {
     const int descriptor =
-        accept4(place->socket->descriptor(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
+        accept4(listener->socket->descriptor(), nullptr, nullptr, SOCK_NONBLOCK | SOCK_CLOEXEC);
     if (descriptor >= 0) {
-        const std::string from = address_behind(descriptor);
+        const std::string from = peer_address(descriptor);
         make_room();
-        const bool over_unix = place->config.type == Type::Unix;
-        const auto connection = over_unix ? unix_connection(io_, descriptor, place->terms)
-                                          : http_connection(io_, descriptor, place->terms);
+        const bool over_unix = listener->config.type == Type::Unix;
+        const auto connection = over_unix ? unix_connection(io_, descriptor, listener->context)
+                                          : http_connection(io_, descriptor, listener->context);
         if (connection != nullptr) {
             connections_.push_back({connection, from});
             connection->start();
         }
     } else if (errno == EMFILE || errno == ENFILE || errno == ENOBUFS || errno == ENOMEM) {
-        // It waits in the kernel, and would wake us at once.
-        place->pause.expires_after(to_chrono(kAcceptPause));
-        return place->pause.async_wait([this, place](const error_code&) { listen(place); });
+        // The connection stays queued in the kernel, so listening again at once would spin.
+        listener->pause.expires_after(to_chrono(kAcceptPause));
+        return listener->pause.async_wait(
+            [this, listener](const error_code&) { listen(listener); });
     }
-    listen(place);
+    listen(listener);
 }
 
 void ControlServer::Loop::make_room() {
-    connections_.remove_if([](const Known& known) { return known.connection.expired(); });
+    connections_.remove_if(
+        [](const TrackedConnection& known) { return known.connection.expired(); });
     if (connections_.size() < kConnectionsMax) return;
-    // Whoever has most of them loses one: a crowd from one address leaves the others heard.
-    std::map<std::string_view, std::size_t> crowds;
-    for (const Known& known : connections_) ++crowds[known.from];
+    // The address with the most connections loses its oldest idle one, so that a flood from one
+    // address does not lock out the others.
+    std::map<std::string_view, std::size_t> counts;
+    for (const TrackedConnection& known : connections_) ++counts[known.from];
     const auto largest =
-        std::ranges::max_element(crowds, {}, [](const auto& crowd) { return crowd.second; });
-    auto oldest = std::ranges::find_if(connections_, [&](const Known& known) {
+        std::ranges::max_element(counts, {}, [](const auto& count) { return count.second; });
+    auto oldest = std::ranges::find_if(connections_, [&](const TrackedConnection& known) {
         return known.from == largest->first && !known.lock()->answering();
     });
     if (oldest == connections_.end()) oldest = connections_.begin();

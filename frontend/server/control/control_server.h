@@ -13,17 +13,17 @@ namespace leasehold {
 
 class ControlServer {
   public:
-    /// Sockets that are open, and not used yet.
+    /// Sockets that are open, but do not accept connections yet.
     struct Opened;
 
-    /// `frontend` is asked from this server's threads, and outlives it.
+    /// The server's threads call `frontend`, which must outlive it.
     ControlServer(ControlledFrontend& frontend, const Log& log);
-    /// Ends after the answers that are on their way, or soon.
+    /// Waits briefly for answers that are still being sent.
     ~ControlServer();
 
-    /// Opens what is new in `endpoints`. Error: the first that cannot be had; nothing has changed.
+    /// Opens the endpoints that are not open yet. If one fails, nothing has changed.
     Result<std::shared_ptr<Opened>> open(const std::vector<ControlSocketConfig>& endpoints);
-    /// From now on it listens there, and nowhere else. What was open at the same place goes on.
+    /// Switches to exactly these endpoints. A socket that was already open stays open.
     void use(const std::shared_ptr<Opened>& opened);
 
   private:

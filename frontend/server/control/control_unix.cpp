@@ -21,11 +21,11 @@ using boost::system::error_code;
 class UnixConnection : public ControlConnection {
   public:
     UnixConnection(asio::io_context& io, asio::local::stream_protocol::socket socket,
-                   std::shared_ptr<const ControlTerms> terms)
-        : ControlConnection(io, std::move(terms)), socket_(std::move(socket)) {}
+                   std::shared_ptr<const SocketContext> context)
+        : ControlConnection(io, std::move(context)), socket_(std::move(socket)) {}
 
     void start() override {
-        end_after(kReceiveMax);
+        close_after(kReceiveMax);
         read();
     }
 
@@ -44,18 +44,18 @@ class UnixConnection : public ControlConnection {
                 const bool ended = error == asio::error::eof && !request_.empty();
                 if (error && !ended) return close();
                 if (request_.size() + size > size_max_) {
-                    return turn_away(std::string(kRequestTooLarge));
+                    return refuse_for_now(std::string(kRequestTooLarge));
                 }
-                if (!share_.hold(request_.size() + size)) return turn_away(kNoRoom);
-                if (!has_memory_for([&] { request_ += piece; })) return turn_away(kNoMemory);
+                if (!share_.hold(request_.size() + size)) return refuse_for_now(kNoRoom);
+                if (!has_memory_for([&] { request_ += piece; })) return refuse_for_now(kNoMemory);
                 state_ = scan_.add(piece);
                 if (state_ == JsonScan::State::Open && !ended) return read();
                 answer(answer_unix,
-                       {caller(sender(), terms_->socket.role), std::exchange(request_, {})});
+                       {caller(sender(), context_->socket.role), std::exchange(request_, {})});
             });
     }
 
-    void turn_away(const std::string& why) override { tell({503, unix_refusal(why)}); }
+    void refuse_for_now(const std::string& why) override { send_answer({503, unix_refusal(why)}); }
 
     std::string sender() {
         ucred peer{};
@@ -64,16 +64,16 @@ class UnixConnection : public ControlConnection {
         return "user " + std::to_string(peer.uid) + " of this host";
     }
 
-    void tell(HttpAnswer answer) override {
+    void send_answer(HttpAnswer answer) override {
         answering_ = true;
         std::string().swap(request_);
         const bool fits = hold_answer(answer.body.size());
-        tell_more(fits ? std::move(answer.body) : unix_refusal(kNoRoom));
+        send_more(fits ? std::move(answer.body) : unix_refusal(kNoRoom));
     }
 
-    void tell_more(std::string piece) override {
+    void send_more(std::string piece) override {
         answer_ = std::move(piece);
-        end_after(time_for(answer_.size()));
+        close_after(time_for(answer_.size()));
         asio::async_write(socket_, asio::buffer(answer_),
                           [this, self = shared_from_this()](const error_code& error, std::size_t) {
                               error ? close() : go_on();
@@ -92,7 +92,7 @@ class UnixConnection : public ControlConnection {
         answering_ = false;
         error_code ignored;
         socket_.shutdown(asio::socket_base::shutdown_send, ignored);
-        end_after(kLingerMax);
+        close_after(kLingerMax);
         drain();
     }
 
@@ -105,7 +105,7 @@ class UnixConnection : public ControlConnection {
 
     asio::local::stream_protocol::socket socket_;
     std::array<char, 16384> piece_{};
-    const std::size_t size_max_ = request_size_max(caller("", terms_->socket.role));
+    const std::size_t size_max_ = request_size_max(caller("", context_->socket.role));
     JsonScan scan_;
     JsonScan::State state_ = JsonScan::State::Open;
     std::string request_, answer_;
@@ -114,10 +114,10 @@ class UnixConnection : public ControlConnection {
 }  // namespace
 
 std::shared_ptr<ControlConnection> unix_connection(asio::io_context& io, int descriptor,
-                                                   std::shared_ptr<const ControlTerms> terms) {
+                                                   std::shared_ptr<const SocketContext> context) {
     asio::local::stream_protocol::socket socket(io);
     if (!adopt(socket, asio::local::stream_protocol(), descriptor)) return nullptr;
-    return std::make_shared<UnixConnection>(io, std::move(socket), std::move(terms));
+    return std::make_shared<UnixConnection>(io, std::move(socket), std::move(context));
 }
 
 }  // namespace leasehold

@@ -1,6 +1,6 @@
 #pragma once
-// Work that other threads want done by the loop that reads the sockets: it is woken, does it
-// between two datagrams, and whoever asked waits for the end. Thread-safe.
+// Lets other threads run a function on the main loop. The loop wakes up and runs it between two
+// datagrams, while the caller waits. Thread-safe.
 
 #include <condition_variable>
 #include <functional>
@@ -16,15 +16,15 @@ class LoopCalls {
   public:
     LoopCalls();
 
-    /// Returns when it is done. False: the loop has ended before. If `work` runs out of memory,
-    /// the caller gets the std::bad_alloc, and the loop goes on.
+    /// Blocks until `work` has run. Returns false if the loop ended first. If `work` runs out of
+    /// memory, the caller gets the std::bad_alloc, and the loop continues.
     bool call(const std::function<void()>& work);
 
-    // The loop's part.
-    /// Readable when somebody calls.
+    // For the main loop.
+    /// Readable while a call is waiting.
     int descriptor() const { return wakes_.number(); }
     void serve();
-    /// Nobody is served any more.
+    /// Makes all waiting and future calls return false.
     void end();
 
   private:

@@ -7,7 +7,7 @@
 namespace leasehold {
 namespace {
 
-/// The desk looks for its database whenever a job needs it, and never ends the program.
+/// The thread reconnects whenever a job needs the database, and never ends the program.
 ReconnectPlan for_each_job() {
     ReconnectPlan plan;
     plan.wait_min = plan.wait_max = {};
@@ -55,8 +55,8 @@ void StoreThread::run() {
     changed_.notify_all();
 }
 
-/// Looking for a database may take seconds. Jobs that waited meanwhile fail at once, for the same
-/// reason.
+/// Connecting may take seconds. Jobs that were queued before a failed attempt ended do not try
+/// again, and fail at once with the same error.
 void StoreThread::serve(const Posted& posted) {
     if (!store_.connected() && posted.at >= failed_) store_.mend(posted.at);
     posted.job(store_);

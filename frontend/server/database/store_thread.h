@@ -1,6 +1,6 @@
 #pragma once
-// A thread with a lease store of its own, for work that is no DHCP and must not hold it up: control
-// commands, lease queries. It does one job after the other, in their order. Thread-safe.
+// A thread with its own lease store, for work that must not delay DHCP: control commands and lease
+// queries. It runs jobs one at a time, in order. Thread-safe.
 
 #include <condition_variable>
 #include <deque>
@@ -16,19 +16,20 @@ namespace leasehold {
 class StoreThread {
   public:
     using Job = std::function<void(LeaseStore&)>;
-    /// So many jobs may wait: one for each connection of the control server.
+    /// The length of the queue: one job for each connection of the control server.
     static constexpr std::size_t kWaitingMax = 64;
 
-    /// The first job opens the session, which `owner` names in the log: "commands".
+    /// The first job opens the database session. `owner` names it in the log, such as "commands".
     StoreThread(OpenStore open, std::string owner, const Log& log);
     ~StoreThread() { join(); }
 
-    /// False: too many wait, or it ends; the job is not done. Otherwise it is done on the desk's
-    /// thread. While no database answers, the calls of its store fail, and say why.
+    /// Queues the job. Returns false if the queue is full or the thread is stopping. While the
+    /// database is unreachable, the job still runs, and its calls to the store fail with the
+    /// reason.
     bool post(Job job);
-    /// Takes no more jobs. False: after `patience` it has not done all that it had taken.
+    /// Refuses further jobs. Returns false if the queued ones are not done within `patience`.
     bool stop(Duration patience);
-    /// stop() without impatience: the thread is gone.
+    /// Like stop(), but waits until the thread has ended.
     void join();
 
   private:
@@ -39,8 +40,8 @@ class StoreThread {
     void run();
     void serve(const Posted& posted);
 
-    ReconnectingStore store_;  ///< the thread's
-    MonotonicTime failed_;     ///< the thread's: when it was last left without a session
+    ReconnectingStore store_;  ///< only thread_ uses this and failed_
+    MonotonicTime failed_;     ///< when a job last ended without a session
     std::mutex mutex_;
     std::condition_variable changed_;
     std::deque<Posted> waiting_;

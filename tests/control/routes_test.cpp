@@ -1,0 +1,47 @@
+// The access rules of the HTTP routes, without a socket.
+#include "control/http/routes.h"
+
+#include <gtest/gtest.h>
+
+#include "tests/control/small_frontend.h"
+
+namespace leasehold {
+namespace {
+
+/// 200 if the request is admitted.
+unsigned admission_status(HttpMethod method, std::string_view target, bool is_restricted,
+                          std::string_view authorization = "Basic b3BzOjEyMzQ=") {
+    ControlSocketConfig socket;
+    socket.clients = {{"ops", "1234"}};
+    socket.restricted = is_restricted;
+    const RequestHead head{method, target, {}, "", authorization, ""};
+    return admit_request(head, socket, Credentials(socket.clients), "dhcp1").refusal.status;
+}
+
+TEST(Routes, NeedAPasswordExceptForHealthChecksAndPreflights) {
+    EXPECT_EQ(admission_status(HttpMethod::Get, "/readyz?verbose", false, ""), 200U);
+    EXPECT_EQ(admission_status(HttpMethod::Preflight, "/any", false, ""), 200U);
+    EXPECT_EQ(admission_status(HttpMethod::Get, "/metrics", false, ""), 401U);
+    EXPECT_EQ(admission_status(HttpMethod::Post, "/healthz", false, ""), 401U);
+    EXPECT_EQ(admission_status(HttpMethod::Get, "/unknown", false, ""), 401U);
+    EXPECT_EQ(admission_status(HttpMethod::Get, "/unknown", false), 400U);
+}
+
+TEST(Routes, ShowNoMetricsOnARestrictedSocket) {
+    EXPECT_EQ(admission_status(HttpMethod::Get, "/metrics", false), 200U);
+    EXPECT_EQ(admission_status(HttpMethod::Get, "/metrics", true), 403U);
+    EXPECT_EQ(admission_status(HttpMethod::Post, "/", true), 200U);
+}
+
+TEST(Routes, KeepTheParsedCommandForTheStoreThread) {
+    test::SmallFrontend frontend;
+    ControlRequest request{{"ops"}, R"({"command": "lease4-get-all"})"};
+    const RequestHandler handler = find_route(HttpMethod::Post, "/")->handler;
+    EXPECT_FALSE(handler(request, frontend, nullptr).has_value());
+    EXPECT_EQ(request.body, "");
+    const std::string answer = handler(request, frontend, &frontend.access).value().body;
+    EXPECT_NE(answer.find("0 IPv4 lease(s) found."), std::string::npos) << answer;
+}
+
+}  // namespace
+}  // namespace leasehold
