@@ -54,7 +54,6 @@ if(CMAKE_UNITY_BUILD)
     add_compile_options($<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
     set_source_files_properties(
         frontend/domain/expression/parser_values.cpp  # imports all names of an enumeration
-        frontend/server/packets/responder_pools.cpp   # instantiates the same class templates as responder.cpp
         frontend/server/control/control_http.cpp      # Boost.Beast makes it slower than the rest of its folder
         PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endif()

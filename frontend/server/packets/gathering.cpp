@@ -9,7 +9,7 @@ MonotonicTime Gathering::due(std::size_t waiting, bool urgent) const {
     constexpr std::size_t kCrowdEighths{24};
     const bool crowd = usual_eighths_ >= kCrowdEighths;
     if (waiting >= kEnough) return {};
-    if (in_vain_ && !urgent) return done_at_ + kPatience;
+    if (all_pools_exhausted_ && !urgent) return done_at_ + kPatience;
     return idle() || !crowd ? MonotonicTime{} : taken_at_ + kPatience;
 }
 
@@ -19,9 +19,9 @@ void Gathering::taken(std::size_t size, MonotonicTime now) {
     usual_eighths_ = usual_eighths_ - usual_eighths_ / 8 + size;
 }
 
-void Gathering::done(bool in_vain, MonotonicTime now) {
+void Gathering::done(bool all_pools_exhausted, MonotonicTime now) {
     --under_way_;
-    in_vain_ = in_vain;
+    all_pools_exhausted_ = all_pools_exhausted;
     done_at_ = now;
 }
 

@@ -24,12 +24,12 @@ class Gathering {
     MonotonicTime due(std::size_t waiting, bool urgent) const;
 
     void taken(std::size_t size, MonotonicTime now);
-    /// `in_vain`: there was no address for anybody in it.
-    void done(bool in_vain, MonotonicTime now);
+    /// `all_pools_exhausted`: there was no address for anybody in it.
+    void done(bool all_pools_exhausted, MonotonicTime now);
 
   private:
     unsigned under_way_ = 0;
-    bool in_vain_ = false;  ///< the last one
+    bool all_pools_exhausted_ = false;  ///< the last one
     MonotonicTime taken_at_{}, done_at_{};
     std::size_t usual_eighths_ = 0;  ///< how many a batch has lately, times eight
 };

@@ -155,7 +155,7 @@ void Lane::pick(Picker& picker) {
 
 std::optional<Queued> Lanes::push(Queued queued) {
     // One that comes again after a ping was here already, and is no copy.
-    if (queued.datagram.pings.empty() && in_flight_.contains(queued.peek.whole)) {
+    if (queued.datagram.first_seen && in_flight_.contains(queued.peek.whole)) {
         queued.is_copy = true;
         return queued;
     }

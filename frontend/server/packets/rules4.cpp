@@ -2,12 +2,18 @@
 
 #include <utility>
 
+#include "domain/clients/classify.h"
+#include "domain/clients/network.h"
 #include "domain/v4/owner.h"
+#include "domain/v4/ping_check.h"
+#include "domain/v4/reserved.h"
+#include "domain/v4/stashed_information.h"
+#include "domain/v4/subnet_select.h"
 
 namespace leasehold {
 namespace {
 
-std::optional<Reply4> settle(Decision4 decision, Grant& grant, Writes& writes) {
+std::optional<Reply4> unpack_decision(Decision4 decision, Grant& grant, Writes& writes) {
     grant.event = std::move(decision.event);
     grant.wants_more_candidates = decision.wants_more_candidates;
     writes = std::move(decision.writes);
@@ -36,14 +42,14 @@ Question Rules4::ask(const Request4& request, std::size_t, const PoolView& view,
 std::optional<Reply4> Rules4::decide(const Request4& request, std::span<Grant> grants,
                                      Writes& writes) {
     Grant& grant = grants.front();
-    return settle(leasehold::decide(request, grant.question, grant.facts, *request.config), grant,
-                  writes);
+    return unpack_decision(leasehold::decide(request, grant.question, grant.facts, *request.config),
+                           grant, writes);
 }
 
 std::optional<Reply4> Rules4::give_up(const Request4& request, std::span<Grant> grants) {
     Writes none;
     Grant& grant = grants.front();
-    return settle(leasehold::give_up(request, grant.facts, *request.config), grant, none);
+    return unpack_decision(leasehold::give_up(request, grant.facts, *request.config), grant, none);
 }
 
 std::optional<Reply4> Rules4::renew_in_outage(const Request4& request, const KnownLeases& known,
@@ -53,7 +59,7 @@ std::optional<Reply4> Rules4::renew_in_outage(const Request4& request, const Kno
     const std::uint32_t left = known.seconds_left(*address, leasehold::owner_of(request), now);
     if (left == 0) return std::nullopt;
     Writes none;
-    return settle(decide_in_outage(request, left), grants.front(), none);
+    return unpack_decision(decide_in_outage(request, left), grants.front(), none);
 }
 
 std::optional<Ip> Rules4::chosen_offer(const Request4& request, std::size_t) {
@@ -75,6 +81,123 @@ Outgoing Rules4::outgoing(const Reply4& reply) {
             reply.interface,
             reply.source,
             reply.link_destination};
+}
+
+bool Rules4::is_reserved_for_sender(const Request4& request, const Ip& address) {
+    return reserved_address(request) == address;
+}
+
+std::optional<Ip> Rules4::choose_likely_address(const GrantRef<Rules4>& ref, const PoolView&) {
+    const std::vector<Ip>& candidates = ref.grant().question.candidates;
+    if (!asks_for_offer(ref.request()) || candidates.empty()) return std::nullopt;
+    return candidates.front();
+}
+
+/// A shared offer promises nothing, so it needs no fresh leases. Only hosts databases would still
+/// have to be asked whether the address is reserved.
+bool Rules4::reuse_facts(Exchange<Rules4>& exchange, const BatchContext& context) {
+    if (context.hosts != nullptr || !shares_offer(exchange.request)) return false;
+    exchange.grants.front().question.candidates = {*exchange.request.last_resort};
+    return true;
+}
+
+bool Rules4::reread_with_leases(Exchanges<Rules4>& open, const ServerIdentifiers& identifiers) {
+    bool any = false;
+    for (Exchange<Rules4>& exchange : open) {
+        Request4& request = exchange.request;
+        const Facts& facts = exchange.grants.front().facts;
+        if (request.recalls_from != nullptr) {
+            request = recalled(request, facts, identifiers);
+            any = true;
+        } else if (const Subnet* leased = subnet_of_renewed_lease(request, facts)) {
+            auto again = read_request4(request.packet, request.arrival, *request.config,
+                                       identifiers, request.recalled, leased);
+            if (!again) continue;
+            request = std::move(*again);
+            request.recalls_from = nullptr;
+            any = true;
+        }
+    }
+    return any;
+}
+
+void Rules4::accept_declined_offer(Exchange<Rules4>& exchange, PoolView& view) {
+    Grant& grant = exchange.grants.front();
+    if (grant.event.kind != EventKind::DeclineIgnored) return;
+    if (!view.held_offers().offered_to(grant.event.address, exchange.owner(0), view.now())) return;
+    Decision4 decision = decline_offer(exchange.request, grant.facts);
+    grant.event = std::move(decision.event);
+    exchange.writes = std::move(decision.writes);
+    if (grant.event.kind == EventKind::DeclineLimit) {
+        view.note_unwanted(exchange.request.client, grant.event.address, view.now());
+    }
+}
+
+bool Rules4::leave_for_ping(const Exchange<Rules4>& exchange, BatchContext& context) {
+    const Grant& grant = exchange.grants.front();
+    if (!exchange.offers_address(grant)) return false;
+    const Ip& address = grant.event.address;
+    const PingCheck* check = wanted_ping(exchange.request, address, grant.facts);
+    if (check == nullptr) return false;
+    Datagram discover = *exchange.datagram;
+    discover.first_seen = false;
+    discover.pings = exchange.request.pings;
+    if (discover.pings.size() < kPingsMax && context.wait_for_ping &&
+        context.wait_for_ping(discover, address, *check)) {
+        context.observer.pinging(exchange.request, address);
+        return true;
+    }
+    context.observer.ping_skipped(exchange.request, address);
+    return false;
+}
+
+bool Rules4::continues_after_commit(const Exchange<Rules4>& exchange) {
+    if (exchange.grants.front().event.kind != EventKind::FoundInUse) return false;
+    return exchange.request.pings.size() < kPingsMax;
+}
+
+bool Rules4::add_offer_writes(Exchange<Rules4>& exchange, SharedPoolView& shared) {
+    Grant& grant = exchange.grants.front();
+    if (grant.event.kind != EventKind::Offered) return false;
+    const Request4& request = exchange.request;
+    const Ip& address = grant.event.address;
+    if (is_shared_offer(request, address)) return false;  // its row exists already
+    const Subnet& subnet = subnet_at(request, address);
+    const OfferLifetime& lifetime = offer_lifetime_of(request, subnet);
+    if (lifetime.seconds == 0) return false;
+    Writes writes = offer_writes(request, grant.facts, address, lifetime);
+    if (writes.empty()) return false;
+    const bool needed = shared.with([&](PoolView& view) {
+        if (!lifetime.automatic) return true;
+        // No frontend offers a reserved address to another client.
+        if (is_reserved_for_sender(request, address)) return false;
+        // Where pools are filled in order, all frontends offer the same addresses.
+        const bool contested =
+            subnet.fills_in_order
+                ? exchange.pool_share.parts > 1
+                : view.contested(subnet.pools, address, exchange.pool_share, subnet.reserved);
+        if (!contested) return false;
+        const std::string origin = came_by(request);
+        if (!view.written_offers().has_room(origin, view.now())) {
+            grant.event.not_kept = true;
+            return false;
+        }
+        view.written_offers().add(address, origin,
+                                  view.now() + seconds(lifetime.seconds) + kSkewMargin);
+        return true;
+    });
+    if (needed) exchange.writes = std::move(writes);
+    return needed;
+}
+
+bool Rules4::share_offer(Request4& request, std::span<const OpenSubnet> subnets, const Bytes& owner,
+                         PoolView& view) {
+    for (const OpenSubnet& each : subnets) {
+        request.last_resort =
+            view.share_written_offer(each.pools, owner, kOfferHold, each.subnet->reserved);
+        if (request.last_resort) return true;
+    }
+    return false;
 }
 
 }  // namespace leasehold

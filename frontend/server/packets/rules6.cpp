@@ -1,11 +1,55 @@
 #include "server/packets/rules6.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
+#include "domain/clients/hosts.h"
 #include "domain/clients/network.h"
+#include "domain/overlap.h"
+#include "domain/v6/candidates6.h"
+#include "domain/v6/engine6_rules.h"
+#include "server/database/pool_refresh.h"
+#include "server/packets/pool_search.h"
 
 namespace leasehold {
+namespace {
+
+/// Marks addresses as taken whose claims failed for a reason that the facts do not show.
+void mark_lost_as_taken(const std::vector<Ip>& lost, Facts& facts) {
+    for (const Ip& address : lost) {
+        // Another frontend may have given it to this client since.
+        const auto own = std::ranges::find(facts.mine, address, &Lease::address);
+        if (own != facts.mine.end() && facts.claimed_since_arrival(*own)) continue;
+        // A row at the address explains one failure, but not two. Even the client's own row does,
+        // because a tool may have changed its user_context.
+        const bool has_row = own != facts.mine.end() || facts.at(address) != nullptr;
+        if (has_row && std::ranges::count(lost, address) == 1) continue;
+        mark_as_taken(address, facts);
+    }
+}
+
+/// Charges a conflict to the association whose claim failed. If the store does not say which one,
+/// then after kAttemptsMax conflicts the new leases give up, and next the renewals. So the rounds
+/// always end with a reply.
+void count_conflict(Exchange<Rules6>& exchange, const std::optional<Ip>& address) {
+    std::vector<Grant>& grants = exchange.grants;
+    const auto loser = std::ranges::find_if(grants, [&](const Grant& grant) {
+        return claims_lease(grant) && grant.event.address == address;
+    });
+    if (loser != grants.end()) {
+        loser->gave_up = ++loser->losses >= kLossesOfGrantMax;
+        return;
+    }
+    if (++exchange.state.conflicts < kAttemptsMax) return;
+    const auto is_new = [](const Grant& grant) { return grant.event.kind == EventKind::Allocated; };
+    const bool any_new = std::ranges::any_of(grants, is_new);
+    for (Grant& grant : grants) {
+        if (any_new ? is_new(grant) : claims_lease(grant)) grant.gave_up = true;
+    }
+}
+
+}  // namespace
 
 Result<Request6> Rules6::read(const Datagram& datagram, const Config& config,
                               const ServerIdentifiers& identifiers) {
@@ -14,7 +58,7 @@ Result<Request6> Rules6::read(const Datagram& datagram, const Config& config,
     });
 }
 
-/// One at least: it says what became of a message that is about no lease.
+/// A message without associations still needs one grant, to carry its event.
 std::size_t Rules6::grants_of(const Request6& request) {
     return std::max<std::size_t>(request.ias.size(), 1);
 }
@@ -35,12 +79,17 @@ std::optional<Reply6> Rules6::decide(const Request6& request, std::span<Grant> g
     if (decision.event) {
         for (Grant& grant : grants) grant.event = *decision.event;
     }
+    for (Grant& grant : grants) {
+        if (!grant.gave_up || grant.event.kind != EventKind::PoolExhausted) continue;
+        grant.event = {EventKind::LostRace, {}, "every round was lost"};
+        grant.wants_more_candidates = false;
+    }
     writes = std::move(decision.writes);
     return std::move(decision.reply);
 }
 
-/// For RELEASE, DECLINE and registrations. Any reply would end the exchange (RFC 9915 §18.2.10.2);
-/// without one the client asks again.
+/// Only RELEASE, DECLINE and registrations get here. They get no reply, so that the client asks
+/// again: any reply would end its retransmissions (RFC 9915 §18.2.10.2).
 std::optional<Reply6> Rules6::give_up(const Request6&, std::span<Grant> grants) {
     for (Grant& grant : grants) {
         grant.event = {EventKind::LostRace, grant.event.address, "every round was lost"};
@@ -58,8 +107,15 @@ std::optional<Reply6> Rules6::renew_in_outage(const Request6& request, const Kno
     return reply;
 }
 
-bool Rules6::begins(const Request6& request) {
-    return request.packet.type == MessageType6::Solicit;
+bool Rules6::lets_server_choose(const Request6& request) { return asks_for_leases(request); }
+
+bool Rules6::is_reserved_for_sender(const Request6& request, const Ip& address) {
+    return request.host != nullptr &&
+           std::ranges::count(request.host->prefixes, address, &Prefix::address) > 0;
+}
+
+bool Rules6::is_on_unknown_local_link(const Request6& request) {
+    return request.packet.relays.empty() && !is_on_closed_link(request);
 }
 
 std::optional<Ip> Rules6::chosen_offer(const Request6& request, std::size_t index) {
@@ -77,6 +133,105 @@ Bytes Rules6::owner_of(const Request6& request, std::size_t index) {
 Outgoing Rules6::outgoing(const Reply6& reply) {
     return {encode(reply.packet), reply.destination, reply.destination_port, reply.interface,
             reply.source};
+}
+
+std::optional<Ip> Rules6::choose_likely_address(const GrantRef<Rules6>& ref, const PoolView& view) {
+    Grant& grant = ref.grant();
+    std::vector<Ip>& candidates = grant.question.candidates;
+    const Ip& chosen = grant.event.address;
+    if (ref.exchange.repeats_for_lack && got_address(grant) &&
+        !view.held_offers().held_for_other(chosen, ref.owner(), view.now())) {
+        // This grant keeps its address, and leaves the probes to the grant that lacks one.
+        std::erase(candidates, chosen);
+        candidates.insert(candidates.begin(), chosen);
+        return chosen;
+    }
+    if (asks_for_offer(ref.request()) && !candidates.empty() && grant.attempt == 0) {
+        return candidates.front();
+    }
+    // Even a REQUEST or RENEW gets another address if the one that it names is taken.
+    return first_probe(ref.request(), ref.index, grant.question);
+}
+
+bool Rules6::charge_conflict_to_grants(Exchange<Rules6>& exchange, const Outcome& outcome) {
+    if (outcome.lost) {
+        exchange.state.lost.push_back(*outcome.lost);
+        for (const Claim& claim : exchange.writes.claims) {
+            if (claim.lease.address == outcome.lost) exchange.state.refused = space_of(claim.lease);
+        }
+    }
+    if (std::ranges::none_of(exchange.grants, claims_lease)) return false;
+    count_conflict(exchange, outcome.lost);
+    return true;
+}
+
+Result<void> Rules6::learn_from_conflicts(Exchanges<Rules6>& open, BatchContext& context) {
+    std::vector<Prefix> refused;
+    std::vector<GrantRef<Rules6>> losers;
+    for (Exchange<Rules6>& exchange : open) {
+        const auto wanted = std::exchange(exchange.state.refused, std::nullopt);
+        if (!wanted) continue;
+        refused.push_back(*wanted);
+        for (std::size_t i = 0; i < exchange.grants.size(); ++i) {
+            if (exchange.grants[i].event.address == wanted->address)
+                losers.push_back({exchange, i});
+        }
+    }
+    if (refused.empty()) return {};
+    const auto overlaps = learn_overlaps(context.store, refused, context.view);
+    if (!overlaps) return tl::unexpected(overlaps.error());
+    if (!*overlaps) return {};
+    // A pool with one lease of another prefix length usually has more, so read the pool.
+    PoolSearch<Rules6> search(context);
+    for (const GrantRef<Rules6>& ref : losers) {
+        if (auto read = search.refresh(ref); !read) return read;
+    }
+    return {};
+}
+
+void Rules6::mark_overlaps_as_taken(const GrantRef<Rules6>& ref, const PoolView& view) {
+    const std::vector<Ip>& lost = ref.exchange.state.lost;
+    // The database checks the first claim itself. An ADVERTISE claims nothing, so check it here.
+    if (lost.empty() && !asks_for_offer(ref.request())) return;
+    Grant& grant = ref.grant();
+    const std::vector<Ip> overlapped = overlapped_candidates(ref.request(), ref.index, grant, view);
+    mark_lost_as_taken(lost, grant.facts);
+    for (const Ip& address : overlapped) mark_as_taken(address, grant.facts);
+}
+
+Result<bool> Rules6::find_excluded_links(const GrantRef<Rules6>& ref, BatchContext& context) {
+    constexpr std::size_t kPrefixesMax = 8;  // for each pool
+    Exchange<Rules6>& exchange = ref.exchange;
+    if (context.hosts == nullptr || ref.grant().question.kind != LeaseKind::Na ||
+        std::exchange(exchange.state.asked_for_links, true)) {
+        return false;
+    }
+    HostQuestion question{{}, ids_with_stored_hosts(exchange.request), {}};
+    std::vector<ExcludedLink> links;
+    for (const OpenSubnet& each : ref.open_subnets()) {
+        const std::vector<ExcludedLink>& configured = each.subnet->excluded_links;
+        links.insert(links.end(), configured.begin(), configured.end());
+        context.view.with([&](const PoolView& view) {
+            for (const Pool& pool : each.pools) {
+                std::ranges::copy(view.misfits().overlapping(pool.range, kPrefixesMax),
+                                  std::back_inserter(question.addresses));
+            }
+        });
+    }
+    if (question.empty()) return false;
+    const auto answers = context.hosts->look_up(kFamily, {&question, 1});
+    if (!answers) return tl::unexpected(answers.error());
+    const std::size_t configured_count = links.size();
+    for (const Reservation& host : answers->front()) {
+        for (std::size_t i = 0; i < host.excluded.size(); ++i) {
+            if (host.excluded[i]) links.push_back({host.prefixes[i], *host.excluded[i]});
+        }
+    }
+    if (links.size() == configured_count) return false;
+    sort_links(links);
+    exchange.request.excluded_links = std::move(links);
+    exchange.state.lost.clear();
+    return true;
 }
 
 }  // namespace leasehold

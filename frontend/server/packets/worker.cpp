@@ -1,8 +1,6 @@
 #include "server/packets/worker.h"
 
 #include <algorithm>
-
-#include <algorithm>
 #include <utility>
 
 #include "domain/v4/engine4.h"
@@ -35,8 +33,8 @@ void Worker::run() {
         mend();
         Batch batch = next_batch();
         if (!batch.empty()) {
-            const bool in_vain = answer(batch);
-            queue_.done(batch, in_vain);
+            const bool all_pools_exhausted = answer(batch);
+            queue_.done(batch, all_pools_exhausted);
         } else if (queue_.finished()) {
             break;
         }
@@ -53,11 +51,11 @@ bool Worker::answer(Batch& batch) {
         if (part.empty()) return true;
         // The observer has been told of an error; the store knows that it must mend.
         (void)responder.respond(part, context_.send);
-        return responder.in_vain();
+        return responder.all_pools_exhausted();
     };
-    const bool in_vain4 = respond(responder4_, all.first(count4));
-    const bool in_vain6 = respond(responder6_, all.subspan(count4));
-    return in_vain4 && in_vain6;
+    const bool exhausted4 = respond(responder4_, all.first(count4));
+    const bool exhausted6 = respond(responder6_, all.subspan(count4));
+    return exhausted4 && exhausted6;
 }
 
 void Worker::mend() {
@@ -104,12 +102,12 @@ bool WorkerGroup::another_answers(const Datagram& datagram, const ServedFamily& 
     // What cannot be read is the worker's to tell.
     if (!request) return false;
     if (const auto client = unanswered(*request, *cluster)) context_.unanswered(*client);
-    if (const auto relayed = relayed_message(*request); relayed && datagram.pings.empty()) {
+    if (const auto relayed = relayed_message(*request); relayed && datagram.first_seen) {
         context_.relayed(*relayed, datagram.received);
     }
     auto answerer = answered_by_other(*request, *cluster);
     if (!answerer) return false;
-    if (datagram.pings.empty()) context_.observer.received(datagram);
+    if (datagram.first_seen) context_.observer.received(datagram);
     context_.observer.decided(*request, {EventKind::NotElected, {}, std::move(*answerer)});
     return true;
 }

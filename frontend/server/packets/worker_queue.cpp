@@ -94,13 +94,13 @@ Batch WorkerQueue::take_without_session(MonotonicTime until, const std::function
     return connected_ == 0 ? pick(monotonic_now()) : Batch{};
 }
 
-void WorkerQueue::done(const Batch& batch, bool in_vain) {
+void WorkerQueue::done(const Batch& batch, bool all_pools_exhausted) {
     bool go = false;
     {
         const std::lock_guard lock(mutex_);
         const MonotonicTime now = monotonic_now();
         lanes_.done(batch);
-        gathering_.done(in_vain, now);
+        gathering_.done(all_pools_exhausted, now);
         --under_way_;
         waiting_since_.reset();
         if (under_way_ > 0 || !lanes_.empty()) waiting_since_ = awake_now();

@@ -28,8 +28,9 @@ class WorkerQueue {
     /// A worker without: it takes only what nobody with a session can. Empty, too, when `until` has
     /// come, or `called` after look().
     Batch take_without_session(MonotonicTime until, const std::function<bool()>& called);
-    /// It has been answered, or given up. `in_vain`: there was no address for anybody in it.
-    void done(const Batch& batch, bool in_vain);
+    /// It has been answered, or given up. `all_pools_exhausted`: there was no address for anybody
+    /// in it.
+    void done(const Batch& batch, bool all_pools_exhausted);
 
     /// A worker gets or loses its session.
     void connected(bool now);

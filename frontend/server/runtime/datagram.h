@@ -14,7 +14,10 @@ struct Datagram {
     Bytes wire;
     Arrival arrival;
     MonotonicTime received{};         ///< when it came, by the Responder's clock
-    std::vector<PingAnswer> pings{};  ///< it waited for them, and comes again
+    std::vector<PingAnswer> pings{};  ///< the results of the pings that it has waited for
+    /// False once the message has left a batch to wait for something. When it returns, it is not
+    /// counted again, nor dropped as a copy of itself.
+    bool first_seen = true;
 
     Family family() const { return family_of(arrival.source); }
 };

@@ -1,0 +1,44 @@
+#pragma once
+// The resources that a responder shares with its helpers and with the family's rules while it
+// answers a batch. One worker's thread uses it.
+
+#include <functional>
+
+#include "server/database/shared_pool_view.h"
+#include "server/packets/reply_queue.h"
+#include "store/host_store.h"
+#include "store/lease_store.h"
+
+namespace leasehold {
+
+/// A monotonic clock; the simulator has its own.
+using Clock = std::function<MonotonicTime()>;
+
+/// Pings the address, and dispatches the DISCOVER again when the result is known. Returns false if
+/// too many pings are pending. Thread-safe.
+using WaitForPing =
+    std::function<bool(const Datagram& discover, const Ip& address, const PingCheck& check)>;
+
+struct BatchContext {
+    LeaseStore& store;
+    HostStore* hosts;  ///< nullptr if there are no hosts databases
+    SharedPoolView& view;
+    Observer& observer;
+    Clock clock;
+    WaitForPing wait_for_ping;
+    ReplyQueue replies{observer};
+    MonotonicTime asked_at{};  ///< when the last timed call began
+    MonotonicTime now{};       ///< when that call returned; before the first, when the batch began
+
+    /// Calls a database, and reports the duration to the observer.
+    template <class Ask>
+    auto timed(DatabaseCall call, const Ask& ask) {
+        asked_at = clock();
+        auto answer = ask();
+        now = clock();
+        observer.asked(call, now - asked_at, answer.has_value());
+        return answer;
+    }
+};
+
+}  // namespace leasehold
