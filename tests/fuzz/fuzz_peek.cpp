@@ -13,7 +13,7 @@ extern "C" int LLVMFuzzerTestOneInput(  // NOLINT(readability-identifier-naming)
     const ByteView wire(data, size);
     const Peek peek = peek4(wire);
     const Result<Packet4> packet = decode4(wire);
-    if (!packet || !peek.clear) return 0;
+    if (!packet || !peek.client_is_certain) return 0;
     const Bytes* client_id = packet->options.find(option4::kClientIdentifier);
     check(peek.client_id.has_value() == (client_id != nullptr), "both see option 61, or neither");
     if (client_id) {

@@ -28,8 +28,8 @@ void ClientUsage::count_declines(Request& request, DatabaseTime now) {
     const auto may_look = [&](PoolView& view) {
         return view.search_times().may_look_at_changes(now);
     };
-    // Another frontend may have heard the client's last DECLINE a moment ago. If that cannot be
-    // read now, the declines that this frontend knows will do.
+    // Another frontend may have received the client's last DECLINE a moment ago. If the store
+    // cannot be read now, count only the declines that this frontend knows.
     if (!std::exchange(has_read_changes_, true) && view_.with(may_look)) {
         (void)look_at_changes(store_, view_);
     }

@@ -5,18 +5,18 @@
 namespace leasehold {
 
 MonotonicTime Gathering::due(std::size_t waiting, bool urgent) const {
-    // From three in a batch on there is a crowd.
-    constexpr std::size_t kCrowdEighths{24};
-    const bool crowd = usual_eighths_ >= kCrowdEighths;
+    // Gather only under load, when batches average three datagrams or more.
+    constexpr std::size_t kBusyEighths{24};
+    const bool busy = average_eighths_ >= kBusyEighths;
     if (waiting >= kEnough) return {};
     if (all_pools_exhausted_ && !urgent) return done_at_ + kPatience;
-    return idle() || !crowd ? MonotonicTime{} : taken_at_ + kPatience;
+    return idle() || !busy ? MonotonicTime{} : taken_at_ + kPatience;
 }
 
 void Gathering::taken(std::size_t size, MonotonicTime now) {
     ++under_way_;
     taken_at_ = now;
-    usual_eighths_ = usual_eighths_ - usual_eighths_ / 8 + size;
+    average_eighths_ = average_eighths_ - average_eighths_ / 8 + size;
 }
 
 void Gathering::done(bool all_pools_exhausted, MonotonicTime now) {

@@ -1,8 +1,8 @@
 #pragma once
-// When the workers take what waits. A batch costs as much as fifteen datagrams in it, so where they
-// come faster than one at a time they gather while another batch is under way; whoever comes alone
-// is served at once. And after a batch that served nobody, since a pool is full, whoever only
-// asks waits a little for others like it. Pure: told of time and of batches.
+// Decides when a worker may take the next batch. The fixed cost of a batch equals that of fifteen
+// datagrams, so under load datagrams accumulate while another batch is in progress. A lone datagram
+// is served at once. After a batch that found all its pools exhausted, requests for offers also
+// wait briefly. It reads no clock and takes no lock.
 
 #include <cstddef>
 
@@ -12,26 +12,27 @@ namespace leasehold {
 
 class Gathering {
   public:
-    /// So many wait for nobody.
+    /// With this many datagrams waiting, a batch is due at once.
     static constexpr std::size_t kEnough = 32;
-    /// Nor does anybody wait longer for a batch under way: it may wait for a lock.
+    /// The longest delay. The batch in progress may take longer, for example behind a database
+    /// lock.
     static constexpr Duration kPatience = milliseconds(10);
 
-    /// Is no batch under way?
+    /// True if no batch is in progress.
     bool idle() const { return under_way_ == 0; }
-    /// When a batch may be taken if so many wait until then; the past: now. `urgent`: somebody
-    /// among them wants more than an offer.
+    /// When the next batch is due if no more datagrams arrive; a time in the past means now.
+    /// `urgent` is true if one of them asks for more than an offer.
     MonotonicTime due(std::size_t waiting, bool urgent) const;
 
     void taken(std::size_t size, MonotonicTime now);
-    /// `all_pools_exhausted`: there was no address for anybody in it.
+    /// `all_pools_exhausted`: no client of the batch could get an address.
     void done(bool all_pools_exhausted, MonotonicTime now);
 
   private:
     unsigned under_way_ = 0;
-    bool all_pools_exhausted_ = false;  ///< the last one
+    bool all_pools_exhausted_ = false;  ///< in the last batch
     MonotonicTime taken_at_{}, done_at_{};
-    std::size_t usual_eighths_ = 0;  ///< how many a batch has lately, times eight
+    std::size_t average_eighths_ = 0;  ///< moving average of the batch size, times eight
 };
 
 }  // namespace leasehold

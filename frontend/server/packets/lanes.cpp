@@ -14,7 +14,7 @@ bool has(const std::vector<std::uint64_t>& hashes, std::optional<std::uint64_t> 
     return hash && std::ranges::find(hashes, *hash) != hashes.end();
 }
 
-/// Each of `others` once; nobody asks for the order.
+/// Removes one occurrence of each of `others`. Does not keep the order.
 void remove_each(std::vector<std::uint64_t>& hashes, const std::vector<std::uint64_t>& others) {
     for (const std::uint64_t other : others) {
         const auto found = std::ranges::find(hashes, other);
@@ -26,32 +26,32 @@ void remove_each(std::vector<std::uint64_t>& hashes, const std::vector<std::uint
 
 }  // namespace
 
-/// Collects one batch out of the lanes, and remembers every client that it passed over, so that
-/// none of its later datagrams overtakes an earlier one.
+/// Collects one batch from the lanes. It remembers every client that it has seen, so that a
+/// client's later datagram never overtakes an earlier one.
 class Picker {
   public:
     Picker(std::size_t batch_max, const Clients& under_way)
-        : batch_max_(batch_max), passed_(under_way) {}
+        : batch_max_(batch_max), seen_(under_way) {}
 
     bool full() const { return full_; }
-    /// True: it is in the batch now.
+    /// Returns true if the datagram was moved into the batch.
     bool takes(Queued& queued) {
         const bool taken = may_take(queued.peek);
         if (taken) {
             batch_.datagrams.push_back(std::move(queued.datagram));
             batch_.clients.add(queued.peek);
-            batch_.wholes.push_back(queued.peek.whole);
+            batch_.message_hashes.push_back(queued.peek.message_hash);
         }
-        passed_.add(queued.peek);
+        seen_.add(queued.peek);
         return taken;
     }
     Batch take() { return std::move(batch_); }
 
   private:
     bool may_take(const Peek& peek) {
-        const bool first = !passed_.has(peek);
-        if (!peek.clear) {
-            // Whose it is shows only when it is decoded: nobody may overtake it.
+        const bool first = !seen_.has(peek);
+        if (!peek.client_is_certain) {
+            // Its client is unknown until it is decoded, so no later datagram may overtake it.
             full_ = true;
             return first && batch_.empty();
         }
@@ -63,7 +63,7 @@ class Picker {
     std::size_t batch_max_;
     bool full_ = false;
     Batch batch_;
-    Clients passed_;
+    Clients seen_;
 };
 
 bool Clients::has(const Peek& peek) const {
@@ -71,7 +71,7 @@ bool Clients::has(const Peek& peek) const {
 }
 
 void Clients::add(const Peek& peek) {
-    // Once: of whoever floods the lanes there is one, too.
+    // Add each hash only once, so that a client that floods the lanes does not grow the set.
     if (peek.hwaddr && !leasehold::has(hwaddrs_, peek.hwaddr)) hwaddrs_.push_back(*peek.hwaddr);
     if (peek.client_id && !leasehold::has(client_ids_, peek.client_id)) {
         client_ids_.push_back(*peek.client_id);
@@ -88,32 +88,32 @@ void Clients::remove(const Clients& others) {
     remove_each(client_ids_, others.client_ids_);
 }
 
-Lane::Place Lane::place_of(const Queued& queued) {
+Lane::Origin Lane::origin_of(const Queued& queued) {
     if (queued.peek.relay != 0) return queued.peek.relay;
     return hash64(as_bytes(queued.datagram.arrival.interface), HashSeed::Worker);
 }
 
-std::optional<Lane::Place> Lane::largest_crowd() const {
-    const auto count = [&](Place place) { return counts_.at(place); };
+std::optional<Lane::Origin> Lane::largest_crowd() const {
+    const auto count = [&](Origin origin) { return counts_.at(origin); };
     const auto largest = std::ranges::max_element(crowds_, {}, count);
     return largest == crowds_.end() ? std::nullopt : std::optional(*largest);
 }
 
 void Lane::add(Queued queued) {
-    const Place place = place_of(queued);
-    const std::size_t count = ++counts_[place];
-    if (is_crowd(count) && !is_crowd(count - 1)) crowds_.push_back(place);
+    const Origin origin = origin_of(queued);
+    const std::size_t count = ++counts_[origin];
+    if (is_crowd(count) && !is_crowd(count - 1)) crowds_.push_back(origin);
     waiting_.push_back(std::move(queued));
 }
 
-void Lane::forget(Place place) {
-    const auto count = counts_.find(place);
-    if (is_crowd(count->second) && !is_crowd(count->second - 1)) std::erase(crowds_, place);
+void Lane::forget(Origin origin) {
+    const auto count = counts_.find(origin);
+    if (is_crowd(count->second) && !is_crowd(count->second - 1)) std::erase(crowds_, origin);
     if (--count->second == 0) counts_.erase(count);
 }
 
 Queued Lane::remove(const Waiting::iterator& one) {
-    forget(place_of(*one));
+    forget(origin_of(*one));
     Queued removed = std::move(*one);
     waiting_.erase(one);
     return removed;
@@ -121,14 +121,14 @@ Queued Lane::remove(const Waiting::iterator& one) {
 
 Queued Lane::remove_oldest() {
     const auto crowd = largest_crowd();
-    return remove(crowd ? std::ranges::find(waiting_, *crowd, place_of) : waiting_.begin());
+    return remove(crowd ? std::ranges::find(waiting_, *crowd, origin_of) : waiting_.begin());
 }
 
-Queued Lane::exchange_newest(Queued newcomer) {
+Queued Lane::replace_newest(Queued newcomer) {
     const auto crowd = largest_crowd();
-    if (!crowd || place_of(newcomer) == *crowd) return newcomer;
+    if (!crowd || origin_of(newcomer) == *crowd) return newcomer;
     const auto newest = std::find_if(waiting_.rbegin(), waiting_.rend(),
-                                     [&](const Queued& one) { return place_of(one) == *crowd; });
+                                     [&](const Queued& one) { return origin_of(one) == *crowd; });
     Queued removed = remove(std::prev(newest.base()));
     add(std::move(newcomer));
     return removed;
@@ -139,14 +139,14 @@ void Lane::pick(Picker& picker) {
     std::size_t looked_at = 0;
     for (; looked_at < waiting_.size() && !picker.full(); ++looked_at) {
         Queued& queued = waiting_[looked_at];
-        const Place place = place_of(queued);
+        const Origin origin = origin_of(queued);
         if (picker.takes(queued)) {
-            forget(place);
+            forget(origin);
         } else {
             left.push_back(std::move(queued));
         }
     }
-    // What was passed over stands before what was not looked at.
+    // Put the skipped datagrams back in front of those that were not examined.
     const auto end = waiting_.begin() + static_cast<std::ptrdiff_t>(looked_at);
     const auto kept = end - static_cast<std::ptrdiff_t>(left.size());
     std::ranges::move(left, kept);
@@ -154,26 +154,26 @@ void Lane::pick(Picker& picker) {
 }
 
 std::optional<Queued> Lanes::push(Queued queued) {
-    // One that comes again after a ping was here already, and is no copy.
-    if (queued.datagram.first_seen && in_flight_.contains(queued.peek.whole)) {
+    // A message that returns, as after a ping, is not a duplicate of itself.
+    if (queued.datagram.first_seen && in_flight_.contains(queued.peek.message_hash)) {
         queued.is_copy = true;
         return queued;
     }
-    in_flight_.insert(queued.peek.whole);
+    in_flight_.insert(queued.peek.message_hash);
     std::optional<Queued> dropped;
     Lane& lane = queued.peek.urgent ? first_ : second_;
     if (queued.peek.urgent && lane.full()) {
-        dropped = lane.exchange_newest(std::move(queued));
+        dropped = lane.replace_newest(std::move(queued));
     } else {
         if (lane.full() && !lane.empty()) dropped = lane.remove_oldest();
         lane.add(std::move(queued));
     }
-    if (dropped) land(dropped->peek.whole);
+    if (dropped) forget_message(dropped->peek.message_hash);
     return dropped;
 }
 
-void Lanes::land(std::uint64_t whole) {
-    const auto found = in_flight_.find(whole);
+void Lanes::forget_message(std::uint64_t message_hash) {
+    const auto found = in_flight_.find(message_hash);
     if (found != in_flight_.end()) in_flight_.erase(found);
 }
 
@@ -188,7 +188,7 @@ Batch Lanes::take(std::size_t batch_max) {
 
 void Lanes::done(const Batch& batch) {
     under_way_.remove(batch.clients);
-    for (const std::uint64_t whole : batch.wholes) land(whole);
+    for (const std::uint64_t message_hash : batch.message_hashes) forget_message(message_hash);
 }
 
 }  // namespace leasehold

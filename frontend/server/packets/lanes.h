@@ -1,6 +1,7 @@
 #pragma once
-// What waits for the workers: two bounded lanes, everything but DISCOVER first, and whose datagrams
-// are under way. A plain value: the queue locks around it.
+// The datagrams that wait for a worker, in two bounded lanes: DISCOVER and SOLICIT wait in the
+// second, and the first is served before it. Also tracks which clients have a datagram in progress.
+// Not thread-safe: WorkerQueue locks around it.
 
 #include <deque>
 #include <optional>
@@ -9,35 +10,35 @@
 #include <vector>
 
 #include "server/packets/peek.h"
-#include "server/packets/responder.h"
+#include "server/runtime/datagram.h"
 
 namespace leasehold {
 
 struct Queued {
     Datagram datagram;
     Peek peek;
-    bool is_copy = false;  ///< of one that waits, or is under way: why it was dropped
+    bool is_copy = false;  ///< dropped as a duplicate of one that is queued or in progress
 };
 
-/// The clients of some datagrams, by the hashes of the names that they may go by.
+/// A set of clients, by the hashes of their hardware addresses and client identifiers.
 class Clients {
   public:
     bool has(const Peek& peek) const;
     void add(const Peek& peek);
     void add(const Clients& others);
-    /// Those that were added together, once.
+    /// Undoes one add(others).
     void remove(const Clients& others);
 
   private:
-    // A few hundred at most: looking at all of them costs less than a table that allocates.
+    // There are a few hundred at most, so a linear search is cheaper than a table that allocates.
     std::vector<std::uint64_t> hwaddrs_, client_ids_;
 };
 
-/// What one worker takes.
+/// The datagrams that a worker answers together.
 struct Batch {
     std::vector<Datagram> datagrams;
     Clients clients;
-    std::vector<std::uint64_t> wholes;  ///< Peek::whole of each datagram
+    std::vector<std::uint64_t> message_hashes;  ///< one for each datagram
 
     bool empty() const { return datagrams.empty(); }
 };
@@ -45,8 +46,8 @@ struct Batch {
 /// Collects a batch (lanes.cpp).
 class Picker;
 
-/// One lane. A relay or interface that has more than an eighth of it is a crowd, and the largest
-/// crowd makes room first, so that a flood from one place leaves the others heard.
+/// One lane. A relay or interface that fills more than an eighth of it is a crowd. A full lane
+/// drops from the largest crowd first, so that a flood from one origin does not starve the others.
 class Lane {
   public:
     explicit Lane(std::size_t size_max) : size_max_(size_max) {}
@@ -55,59 +56,61 @@ class Lane {
     bool empty() const { return waiting_.empty(); }
     std::size_t size() const { return waiting_.size(); }
     void add(Queued queued);
-    /// The oldest of the largest crowd, or of all if there is none. The lane is not empty.
+    /// Removes the oldest datagram of the largest crowd, or of the lane if there is no crowd. The
+    /// lane must not be empty.
     Queued remove_oldest();
-    /// Lets the newcomer in for the newest of the largest crowd, if there is one and it is not of
-    /// it. Returns who is out.
-    Queued exchange_newest(Queued newcomer);
-    /// Shows each to the picker, the oldest first, until that is full.
+    /// Replaces the newest datagram of the largest crowd with `newcomer`, and returns it. Returns
+    /// `newcomer` itself if there is no crowd, or if it belongs to that crowd.
+    Queued replace_newest(Queued newcomer);
+    /// Offers the datagrams to the picker, oldest first, until its batch is full.
     void pick(Picker& picker);
 
   private:
-    using Place = std::uint64_t;
+    using Origin = std::uint64_t;
     using Waiting = std::deque<Queued>;
 
-    static Place place_of(const Queued& queued);
+    static Origin origin_of(const Queued& queued);
     bool is_crowd(std::size_t count) const { return count * 8 > size_max_; }
-    std::optional<Place> largest_crowd() const;
-    void forget(Place place);
+    std::optional<Origin> largest_crowd() const;
+    void forget(Origin origin);
     Queued remove(const Waiting::iterator& one);
 
     std::size_t size_max_;
     Waiting waiting_;
-    std::unordered_map<Place, std::size_t> counts_;
-    std::vector<Place> crowds_;  ///< seven at most
+    std::unordered_map<Origin, std::size_t> counts_;
+    std::vector<Origin> crowds_;  ///< seven at most
 };
 
 class Lanes {
   public:
-    /// `size_max`: datagrams in each lane.
+    /// `size_max` is the capacity of each lane.
     explicit Lanes(std::size_t size_max) : first_(size_max), second_(size_max) {}
 
-    /// Queues it, unless it is a copy of what has not been answered yet (a relay, or the network,
-    /// has doubled it). Returns that one, or what had to go for the new one: the newest if the
-    /// first lane is full (whoever waits there longer is closer to its lease), the oldest if the
-    /// second is (its client has given up first), of the largest crowd if there is one.
+    /// Queues the datagram, and returns the one that was dropped, if any. A duplicate of an
+    /// unanswered datagram is dropped; relays and networks produce them. A full first lane drops
+    /// the newest, because clients that have waited longer are closer to a lease. A full second
+    /// lane drops the oldest, whose client gives up first. Both drop from the largest crowd if
+    /// there is one.
     std::optional<Queued> push(Queued queued);
 
-    /// The next batch: at most `batch_max`, at most one of a client, and none of a client that has
-    /// one under way; what stays behind keeps its order. Empty only if nothing waits, or nothing
-    /// that may be taken before done().
+    /// Takes up to `batch_max` datagrams: at most one of each client, and none of a client that has
+    /// one in progress. The rest keep their order. The batch is empty only if nothing can be taken
+    /// before the next done().
     Batch take(std::size_t batch_max);
     /// The batch has been answered.
     void done(const Batch& batch);
 
-    /// Does something wait that is no DISCOVER?
+    /// True if the first lane has a datagram.
     bool urgent() const { return !first_.empty(); }
     bool empty() const { return first_.empty() && second_.empty(); }
     std::size_t size() const { return first_.size() + second_.size(); }
 
   private:
-    void land(std::uint64_t whole);
+    void forget_message(std::uint64_t message_hash);
 
     Lane first_, second_;
     Clients under_way_;
-    std::unordered_multiset<std::uint64_t> in_flight_;  ///< Peek::whole of all that is here
+    std::unordered_multiset<std::uint64_t> in_flight_;  ///< hashes of queued and taken datagrams
 };
 
 }  // namespace leasehold

@@ -53,15 +53,15 @@ constexpr TypeRow kTypes6[] = {
     {MessageType6::AddrRegReply, Counter::RegistrationSent},
 };
 
-bool is_of_answer(Counter counter) {
+bool counts_replies(Counter counter) {
     return counter >= Counter::OfferSent && counter <= Counter::LeaseQueryActiveSent;
 }
 
-std::optional<Counter> find(Family family, std::uint8_t type, bool answer) {
+std::optional<Counter> find(Family family, std::uint8_t type, bool is_reply) {
     const std::span<const TypeRow> rows = family == Family::V4 ? std::span<const TypeRow>(kTypes4)
                                                                : std::span<const TypeRow>(kTypes6);
     const auto found = std::ranges::find(rows, type, &TypeRow::type);
-    if (found == rows.end() || is_of_answer(found->counter) != answer) return std::nullopt;
+    if (found == rows.end() || counts_replies(found->counter) != is_reply) return std::nullopt;
     return counter_of(family, found->counter);
 }
 

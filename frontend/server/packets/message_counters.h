@@ -1,5 +1,5 @@
 #pragma once
-// Which counter a message belongs to, by its type.
+// Maps message types to their counters.
 
 #include <cstdint>
 #include <optional>
@@ -8,9 +8,9 @@
 
 namespace leasehold {
 
-/// `type`: Peek::type.
+/// `type` is Peek::type.
 Counter received_counter(Family family, std::uint8_t type);
-/// Nothing: an answer without a type (BOOTP).
+/// Returns nothing for a reply without a type (BOOTP).
 std::optional<Counter> sent_counter(Family family, std::uint8_t type);
 
 }  // namespace leasehold

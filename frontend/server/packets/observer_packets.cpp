@@ -1,7 +1,6 @@
 #include "server/packets/observer_packets.h"
 
 #include <algorithm>
-#include <cstdio>
 #include <optional>
 #include <utility>
 
@@ -21,8 +20,8 @@ namespace leasehold {
 
 namespace {
 
-/// How one kind of event is told: `%a` in the text is the address, `%d` the detail, `%s` the
-/// subnet, `%l` for how long, `%n` how a refusal is said.
+/// The log line for one kind of event. In the text, `%a` is the address, `%d` the detail, `%s` the
+/// subnet, `%l` the lifetime, `%n` the mention of a NAK, and `%w` why no address was found.
 struct EventText {
     EventKind kind;
     std::optional<Counter> counter;
@@ -138,7 +137,7 @@ constexpr EventText kEvents[] = {
      "DHCP4_PACKET_DROP_0007", "the message breaks a rule%d"},
 };
 
-/// The ids of what becomes of delegated prefixes.
+/// The log ids for events about delegated prefixes.
 constexpr std::pair<EventKind, std::string_view> kPrefixIds[] = {
     // tidy: table
     {EventKind::Offered, "DHCP6_PD_LEASE_ADVERT"}, {EventKind::Allocated, "DHCP6_PD_LEASE_ALLOC"},
@@ -146,7 +145,7 @@ constexpr std::pair<EventKind, std::string_view> kPrefixIds[] = {
     {EventKind::Released, "DHCP6_RELEASE_PD"},
 };
 
-// What is said beside the event.
+// Log lines that are not events.
 constexpr LineKind kReservedElsewhere{LogTopic::Allocation, LogSeverity::Warn,
                                       "ALLOC_ENGINE_V4_DISCOVER_ADDRESS_CONFLICT"};
 constexpr LineKind kProcessRefused{LogTopic::BadPackets, LogSeverity::Warn,
@@ -171,7 +170,7 @@ constexpr bool every_kind_has_a_row() {
     }
     return true;
 }
-// A kind without a row would stop the process at the client's pleasure.
+// Otherwise a client could trigger the check in text_of(), and stop the process.
 static_assert(every_kind_has_a_row());
 
 const EventText& text_of(EventKind kind) {
@@ -192,14 +191,14 @@ std::string_view id_of(const EventText& row, const Event& event, Family family) 
             if (kind == event.kind) return id;
         }
     }
-    // DHCPv4 has one id for both.
+    // DHCPv4 uses one id for new and renewed leases.
     if (family == Family::V6 && row.kind == EventKind::Renewed) return "DHCP6_LEASE_RENEW";
     return log_id(family, row.id);
 }
 
-/// People search the log for who had an address: such lines are left out only where one client
-/// repeats them.
-bool tells_of_a_lease(EventKind kind) {
+/// Operators search the log for an address's holder, so these lines are suppressed only when one
+/// client repeats them.
+bool is_lease_record(EventKind kind) {
     switch (kind) {
         case EventKind::Allocated:
         case EventKind::Renewed:
@@ -215,7 +214,7 @@ bool tells_of_a_lease(EventKind kind) {
     }
 }
 
-/// A label without the transaction, which is another one each time.
+/// The label without the transaction id, which changes with every exchange.
 std::string_view client_in(std::string_view label) {
     return label.substr(0, label.rfind(", tid="));
 }
@@ -224,7 +223,7 @@ std::string subnet_of(const Request& request) {
     return request.subnet == nullptr ? "none" : request.subnet->prefix.text();
 }
 
-std::string filled(std::string_view text, const Request& request, const Event& event) {
+std::string expand_text(std::string_view text, const Request& request, const Event& event) {
     std::string line;
     for (std::size_t i = 0; i < text.size(); ++i) {
         if (text[i] != '%') {
@@ -274,7 +273,7 @@ void PacketObserver::received(const Datagram& datagram) {
 void PacketObserver::malformed(const Datagram& datagram, const Error& error) {
     const Family family = datagram.family();
     count(family, Counter::ParseFailed);
-    tell(datagram, kMalformed, "no message that can be answered, ", ": " + error.message);
+    log_dropped(datagram, kMalformed, "no message that can be answered, ", ": " + error.message);
 }
 
 void PacketObserver::count(Family family, Counter counter, std::uint64_t times) {
@@ -289,8 +288,8 @@ void PacketObserver::count(const Request& request, const Event& event) {
         counters_.add_in_subnet(request.subnet->id, counter_of(family, each));
     };
     if (counter == Counter::AllocationFailed) {
-        // Kea's three ways to cut the same failures: where, why, and whose. Everybody is in a
-        // class there, ALL.
+        // Kea counts each failure three times: by place, by cause, and by whether the client has
+        // classes. In Kea every client has one, ALL.
         add(request.network != nullptr ? Counter::AllocationFailedInNetwork
                                        : Counter::AllocationFailedInSubnet);
         add(has_open_pool(request) ? Counter::AllocationFailed
@@ -322,18 +321,18 @@ void PacketObserver::decided(const Request& request, const Event& event) {
                    kDebugBasic);
     }
     const LineKind kind{row.topic, row.severity, id_of(row, event, family)};
-    const std::string begin = opening(request, kind, kDebugBasic, tells_of_a_lease(event.kind));
-    if (!begin.empty()) write(request, kind, begin + filled(row.text, request, event));
+    const std::string begin = line_start(request, kind, kDebugBasic, is_lease_record(event.kind));
+    if (!begin.empty()) write(request, kind, begin + expand_text(row.text, request, event));
 }
 
-std::string PacketObserver::opening(const Request& request, const LineKind& kind,
-                                    unsigned debug_level, bool of_each) {
+std::string PacketObserver::line_start(const Request& request, const LineKind& kind,
+                                       unsigned debug_level, bool per_client) {
     const auto trace = traced(request);
     if (!trace && !log_.wants(kind.topic, kind.severity, debug_level)) return "";
     const std::string label = label_of(request);
     const std::string client = trace ? trace->text() : std::string(client_in(label));
-    const LineKind told{kind.topic, kind.severity, log_id(family_of(request), kind.id)};
-    return admits(told, trace || of_each ? client : "") ? label + ": " : "";
+    const LineKind family_kind{kind.topic, kind.severity, log_id(family_of(request), kind.id)};
+    return admits(family_kind, trace || per_client ? client : "") ? label + ": " : "";
 }
 
 void PacketObserver::write(const Request& request, const LineKind& kind,
@@ -341,11 +340,11 @@ void PacketObserver::write(const Request& request, const LineKind& kind,
     log_.write_anyway(kind.topic, kind.severity, log_id(family_of(request), kind.id), line);
 }
 
-void PacketObserver::tell(const Datagram& datagram, const LineKind& kind, std::string_view text,
-                          const std::string& why) {
+void PacketObserver::log_dropped(const Datagram& datagram, const LineKind& kind,
+                                 std::string_view text, const std::string& why) {
     std::optional<HostIdentifier> trace;
     if (traces_ != nullptr && traces_->any()) {
-        // Whatever names a client stands in its message as it is.
+        // The datagram is not decoded, so search its bytes for the client's identifier.
         const auto names = [&](const HostIdentifier& client) {
             const Bytes& wire = datagram.wire;
             return std::search(wire.begin(), wire.end(), client.value.begin(),
@@ -354,10 +353,10 @@ void PacketObserver::tell(const Datagram& datagram, const LineKind& kind, std::s
         trace = traces_->find(names, monotonic_now());
     }
     if (!trace && !log_.wants(kind.topic, kind.severity, kDebugBasic)) return;
-    const LineKind told{kind.topic, kind.severity, log_id(datagram.family(), kind.id)};
-    if (!admits(told, trace ? trace->text() : "")) return;
+    const LineKind family_kind{kind.topic, kind.severity, log_id(datagram.family(), kind.id)};
+    if (!admits(family_kind, trace ? trace->text() : "")) return;
     log_.write_anyway(
-        told.topic, told.severity, told.id,
+        family_kind.topic, family_kind.severity, family_kind.id,
         (trace ? trace->text() + ": " : "") + std::string(text) + route_of(datagram.arrival) + why);
 }
 
@@ -375,14 +374,14 @@ void PacketObserver::tick(MonotonicTime now) {
 }
 
 template <class Reply>
-void PacketObserver::tell_sent(const Request& request, const Reply& reply, std::uint8_t type,
-                               std::string_view name, Duration waited) {
+void PacketObserver::report_sent(const Request& request, const Reply& reply, std::uint8_t type,
+                                 std::string_view name, Duration waited) {
     const Family family = family_of(request);
     count(family, Counter::Sent);
     if (const auto counter = sent_counter(family, type)) {
         counters_.measure(*counter, microseconds(waited));
     }
-    const std::string begin = opening(request, kSent);
+    const std::string begin = line_start(request, kSent);
     if (begin.empty()) return;
     write(request, kSent,
           begin + std::string(name) + " from " + reply.source.text() + " to " +
@@ -402,19 +401,19 @@ void PacketObserver::sent(const Request& request, const Reply4& reply, Duration 
                       std::to_string(reply.size_max) +
                       " bytes at most (option 57), which have no room for these options:" + codes);
     }
-    tell_sent(request, reply, type, name_of(static_cast<MessageType4>(type)), waited);
+    report_sent(request, reply, type, name_of(static_cast<MessageType4>(type)), waited);
 }
 
 void PacketObserver::sent(const Request& request, const Reply6& reply, Duration waited) {
     const MessageType6 type = reply.packet.type;
-    tell_sent(request, reply, static_cast<std::uint8_t>(type), name_of(type), waited);
+    report_sent(request, reply, static_cast<std::uint8_t>(type), name_of(type), waited);
 }
 
 void PacketObserver::refused(const Request& request, const std::string& why) {
     const Family family = family_of(request);
     count(family, Counter::Refused);
     count(family, Counter::ProcessingFailed);
-    const std::string begin = opening(request, kProcessRefused);
+    const std::string begin = line_start(request, kProcessRefused);
     if (begin.empty()) return;
     write(
         request, kProcessRefused,
@@ -447,7 +446,7 @@ void PacketObserver::asked(DatabaseCall call, Duration took, bool answered) {
 
 void PacketObserver::conflict(const Request& request) {
     counters_.add(Counter::Conflicts);
-    const std::string begin = opening(request, kConflict, kDebugDetail);
+    const std::string begin = line_start(request, kConflict, kDebugDetail);
     if (begin.empty()) return;
     write(request, kConflict, begin + "another client was first, asking again");
 }
@@ -459,7 +458,7 @@ void PacketObserver::batch(std::size_t size) {
 
 void PacketObserver::ping_skipped(const Request& request, const Ip& address) {
     counters_.add(Counter::PingsSkipped);
-    const std::string begin = opening(request, kPingSkipped);
+    const std::string begin = line_start(request, kPingSkipped);
     if (begin.empty()) return;
     write(request, kPingSkipped,
           begin + "too many wait for pings, " + address.text() + " is offered without");
@@ -469,7 +468,7 @@ void PacketObserver::copied(const Datagram& datagram) {
     const Family family = datagram.family();
     count(family, Counter::Received);
     count(family, Counter::Duplicate);
-    tell(datagram, kCopied, "a copy of a message that is being answered, ");
+    log_dropped(datagram, kCopied, "a copy of a message that is being answered, ");
 }
 
 void PacketObserver::queue_full(const Queued& dropped) {
@@ -480,7 +479,7 @@ void PacketObserver::queue_full(const Queued& dropped) {
                              : came_by(dropped.peek.relay == 0 ? Ip() : arrival.source, arrival);
     count(family, Counter::Received);
     counters_.add_from(place, counter_of(family, Counter::QueueFull));
-    tell(dropped.datagram, kQueueFull, "dropped, more comes in than can be answered, ");
+    log_dropped(dropped.datagram, kQueueFull, "dropped, more comes in than can be answered, ");
     const std::lock_guard lock(queue_full_mutex_);
     if (const auto count = queue_full_.happened(monotonic_now())) {
         log_.warn(LogTopic::Packets, log_id(family, "DHCP4_PACKET_QUEUE_FULL"),
@@ -493,8 +492,9 @@ void PacketObserver::service_stopped(const Datagram& datagram) {
     const Family family = datagram.family();
     count(family, Counter::Received);
     counters_.add(Counter::Unserved);
-    tell(datagram, kNotServed,
-         "dropped, the service is disabled (dhcp-disable) or waits for the database (on-fail), ");
+    log_dropped(
+        datagram, kNotServed,
+        "dropped, the service is disabled (dhcp-disable) or waits for the database (on-fail), ");
 }
 
 }  // namespace leasehold

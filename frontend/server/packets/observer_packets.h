@@ -1,8 +1,8 @@
 #pragma once
-// The Observer of a real frontend: counts everything that happens to a packet, and says it in the
-// log, one line an event, with Kea's message ids and Kea's label for the client. What a flood
-// repeats is summed up (repeated_lines.h), unless the topic is logged at DEBUG. Of a client that is
-// traced it says everything.
+// The Observer of a running frontend. It counts every event, and logs one line for each, with Kea's
+// message ids and client labels. Lines that a flood repeats are summarised (repeated_lines.h)
+// unless the topic is logged at DEBUG. A traced client's events are logged at any log level.
+// Thread-safe.
 
 #include <mutex>
 #include <optional>
@@ -12,14 +12,14 @@
 #include "server/observer/observer_log.h"
 #include "server/observer/repeated_lines.h"
 #include "server/packets/lanes.h"
-#include "server/packets/responder.h"
+#include "server/packets/observer.h"
 #include "server/runtime/rare_line.h"
 
 namespace leasehold {
 
 class PacketObserver : public Observer {
   public:
-    /// nullptr: nobody is traced.
+    /// `traces` may be nullptr.
     PacketObserver(const Log& log, Counters& counters, ClientTraces* traces = nullptr)
         : log_(log), counters_(counters), traces_(traces) {}
 
@@ -39,35 +39,35 @@ class PacketObserver : public Observer {
     void pinging(const Request& request, const Ip& address) override;
     void committed(const Request& request, const Writes& writes) override;
     void unserved(const Request& request, const Error& error) override;
-    /// Dropped as a copy of a message that is being answered.
+    /// The datagram was dropped as a duplicate of a message that is being answered.
     void copied(const Datagram& datagram);
-    /// A full lane let this one go. The thread that reads the sockets fills lanes, and so does the
-    /// one that pings.
+    /// A full lane dropped the datagram. Both the socket thread and the ping thread call this.
     void queue_full(const Queued& dropped);
-    /// An answer that the network did not take.
+    /// A reply could not be sent.
     void send_failed(const Error& error);
-    /// Says how many lines were left out. May be called often; never() for the last time.
+    /// Logs how many lines were suppressed. May be called often; pass never() in the last call.
     void tick(MonotonicTime now);
-    /// Dropped because on-fail stops all service while a session with the database is missing.
+    /// The datagram was dropped because service is disabled, or stopped by on-fail.
     void service_stopped(const Datagram& datagram);
 
   private:
     void count(Family family, Counter counter, std::uint64_t times = 1);
     void count(const Request& request, const Event& event);
     template <class Reply>
-    void tell_sent(const Request& request, const Reply& reply, std::uint8_t type,
-                   std::string_view name, Duration waited);
-    /// By what the client is traced.
+    void report_sent(const Request& request, const Reply& reply, std::uint8_t type,
+                     std::string_view name, Duration waited);
+    /// The identifier by which the client is traced, if it is.
     std::optional<HostIdentifier> traced(const Request& request) const;
-    /// The client's label, with which a line about it begins; "": nobody wants to hear it, or a
-    /// flood has repeated it. `of_each`: what others repeat does not count.
-    std::string opening(const Request& request, const LineKind& kind,
-                        unsigned debug_level = kDebugBasic, bool of_each = false);
+    /// The client's label, to begin a log line with. Empty if the line is disabled or suppressed as
+    /// a repeat. With `per_client`, only repeats by the same client count.
+    std::string line_start(const Request& request, const LineKind& kind,
+                           unsigned debug_level = kDebugBasic, bool per_client = false);
     void write(const Request& request, const LineKind& kind, const std::string& line) const;
-    /// About a datagram that nobody reads, if that is wanted.
-    void tell(const Datagram& datagram, const LineKind& kind, std::string_view text,
-              const std::string& why = "");
-    /// Whether to write one more line of this kind; `client`: as for RepeatedLines.
+    /// Logs a datagram that is dropped without being decoded, if that line is enabled or its client
+    /// is traced.
+    void log_dropped(const Datagram& datagram, const LineKind& kind, std::string_view text,
+                     const std::string& why = "");
+    /// True if one more line of this kind may be written. `client` is as for RepeatedLines.
     bool admits(const LineKind& kind, std::string_view client = "");
 
     const Log& log_;

@@ -1,5 +1,4 @@
-// What PacketObserver says of a message on its way to an answer: for one client that is traced, or
-// of all at DEBUG.
+// Logs the intermediate steps of a message: for traced clients, or for all at DEBUG.
 
 #include "domain/clients/hosts.h"
 #include "domain/v6/request6.h"
@@ -47,7 +46,7 @@ std::string reservation_of(const Request& request) {
            joined(addresses_of(host), [](const Ip& one) { return one.text(); });
 }
 
-std::string place_of(const Request& request) {
+std::string selection_of(const Request& request) {
     std::string text = "subnet " + request.subnet->prefix.text() + " (id " +
                        std::to_string(request.subnet->id) + ") for what comes by " +
                        came_by(request);
@@ -66,7 +65,7 @@ std::string state_of(const Lease& row, DatabaseTime now) {
     return " (leased for " + left + " seconds)";
 }
 
-/// What the database knows of the client, and of the addresses that it may get.
+/// Describes the client's leases and the candidate addresses.
 std::string text_of(const Grant& grant) {
     const Facts& facts = grant.facts;
     const auto own = [&](const Lease& row) {
@@ -100,30 +99,30 @@ std::optional<HostIdentifier> PacketObserver::traced(const Request& request) con
 }
 
 void PacketObserver::understood(const Request& request) {
-    if (const auto begin = opening(request, kReceived, kDebugDetail); !begin.empty()) {
+    if (const auto begin = line_start(request, kReceived, kDebugDetail); !begin.empty()) {
         write(request, kReceived, begin + type_and_content(request));
     }
-    if (request.subnet == nullptr) return;  // the decision says so
-    if (const auto begin = opening(request, kSelected, kDebugDetail); !begin.empty()) {
-        write(request, kSelected, begin + place_of(request));
+    if (request.subnet == nullptr) return;  // decided() reports this
+    if (const auto begin = line_start(request, kSelected, kDebugDetail); !begin.empty()) {
+        write(request, kSelected, begin + selection_of(request));
     }
 }
 
 void PacketObserver::looked_up(const Request& request, std::span<const Grant> grants) {
     for (const Grant& grant : grants) {
-        const std::string begin = opening(request, kFound, kDebugDetail);
+        const std::string begin = line_start(request, kFound, kDebugDetail);
         if (!begin.empty()) write(request, kFound, begin + text_of(grant));
     }
 }
 
 void PacketObserver::pinging(const Request& request, const Ip& address) {
-    const std::string begin = opening(request, kPinging, kDebugDetail);
+    const std::string begin = line_start(request, kPinging, kDebugDetail);
     if (begin.empty()) return;
     write(request, kPinging, begin + "the offer of " + address.text() + " waits for a ping to it");
 }
 
 void PacketObserver::committed(const Request& request, const Writes& writes) {
-    const std::string begin = opening(request, kCommitted, kDebugDetail);
+    const std::string begin = line_start(request, kCommitted, kDebugDetail);
     if (begin.empty()) return;
     const auto ended = [](const Change& change) { return change.address.text(); };
     const auto claimed = [](const Claim& claim) { return text_of(claim); };
@@ -133,7 +132,7 @@ void PacketObserver::committed(const Request& request, const Writes& writes) {
 }
 
 void PacketObserver::unserved(const Request& request, const Error& error) {
-    const std::string begin = opening(request, kUnserved, kDebugDetail);
+    const std::string begin = line_start(request, kUnserved, kDebugDetail);
     if (begin.empty()) return;
     write(request, kUnserved,
           begin + "the client hears nothing, since the database failed: " + error.message);

@@ -69,9 +69,9 @@ std::string content_of(const Packet4& packet, const OptionSchema& schema) {
     add("giaddr", packet.giaddr);
     if (!packet.file.empty()) text += "; file=" + packet.file;
     for (const Option& option : packet.options) {
-        const bool told =
+        const bool shown_elsewhere =
             option.code == option4::kMessageType || option.code == option4::kClientIdentifier;
-        if (!told) text += text_of(option, schema);
+        if (!shown_elsewhere) text += text_of(option, schema);
     }
     return text;
 }
@@ -81,9 +81,9 @@ std::string content_of(const Packet6& packet, const OptionSchema& schema) {
     for (const Relay6& relay : packet.relays) text += "; by relay " + relay.link.text();
     for (const Ia& ia : read_ias(packet.options)) text += text_of(ia);
     for (const Option& option : packet.options) {
-        const bool told = option.code == option6::kClientId || option.code == option6::kIaNa ||
-                          option.code == option6::kIaPd;
-        if (!told) text += text_of(option, schema);
+        const bool shown_elsewhere = option.code == option6::kClientId ||
+                                     option.code == option6::kIaNa || option.code == option6::kIaPd;
+        if (!shown_elsewhere) text += text_of(option, schema);
     }
     return text;
 }

@@ -36,13 +36,13 @@ Peek peek4(ByteView wire) {
     const std::uint8_t hlen = reader.u8();
     reader.skip(24 - 3);
     Peek peek;
-    peek.clear = true;
-    peek.whole = hash64(wire, HashSeed::Worker);
+    peek.client_is_certain = true;
+    peek.message_hash = hash64(wire, HashSeed::Worker);
     peek.relay = reader.u32();
     const ByteView chaddr = reader.bytes(16);
     reader.skip(64 + 128);
-    // No message, as decode4() will find: nobody's, so that it may stand in any batch. Alone it
-    // would cost one, and a flood of such the others theirs.
+    // decode4() will reject this. It has no client, so it can join any batch. If it needed a batch
+    // of its own, a flood of garbage would starve real clients.
     if (reader.u32() != kMagicCookie || hlen > chaddr.size()) return peek;
 
     std::array<std::uint8_t, 17> hwaddr{htype};
@@ -54,9 +54,9 @@ Peek peek4(ByteView wire) {
         if (code == option4::kEnd) break;
         const ByteView data = reader.bytes(reader.u8());
         if (code == option4::kMessageType && !data.empty()) peek.type = data[0];
-        if (code == option4::kOverload) peek.clear = false;
+        if (code == option4::kOverload) peek.client_is_certain = false;
         if (code == option4::kClientIdentifier) {
-            if (peek.client_id) peek.clear = false;
+            if (peek.client_id) peek.client_is_certain = false;
             peek.client_id = hash64(data, HashSeed::Worker);
         }
     }
@@ -66,7 +66,7 @@ Peek peek4(ByteView wire) {
 
 namespace {
 
-/// The data of the first option with this code; empty: there is none.
+/// The data of the first option with this code, or empty if there is none.
 ByteView option_in(Reader reader, std::uint16_t wanted) {
     while (reader.remaining() > 0) {
         const std::uint16_t code = reader.u16();
@@ -82,13 +82,13 @@ ByteView option_in(Reader reader, std::uint16_t wanted) {
 Peek peek6(ByteView wire) {
     constexpr std::size_t kAddress = 16;
     Peek peek;
-    peek.clear = true;
-    peek.whole = hash64(wire, HashSeed::Worker);
+    peek.client_is_certain = true;
+    peek.message_hash = hash64(wire, HashSeed::Worker);
     for (std::size_t hops = 0; hops <= kRelaysMax6; ++hops) {
         Reader reader(wire);
         peek.type = reader.u8();
         if (static_cast<MessageType6>(peek.type) != MessageType6::RelayForward) {
-            reader.skip(3);  // the transaction
+            reader.skip(3);  // the transaction id
             const ByteView duid = option_in(reader, option6::kClientId);
             if (!duid.empty()) peek.client_id = hash64(duid, HashSeed::Worker);
             break;

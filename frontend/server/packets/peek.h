@@ -1,6 +1,7 @@
 #pragma once
-// A look at a datagram without decoding it: enough to choose its lane, and to keep two datagrams
-// of one client from being under way together. Never fails: what is no DHCP message has no client.
+// Inspects a datagram without decoding it: enough to choose its lane, and to keep two datagrams of
+// one client from being processed at the same time. It never fails; a datagram that is not DHCP has
+// no client.
 
 #include <cstdint>
 #include <optional>
@@ -11,18 +12,18 @@
 namespace leasehold {
 
 struct Peek {
-    /// Option 53, or 0; of DHCPv6 the client's message, whatever relayed it.
+    /// Option 53, or 0. In DHCPv6, the type of the client's message inside any relay messages.
     std::uint8_t type = 0;
-    /// REQUEST, DECLINE, RELEASE or INFORM: served before DISCOVER and before what is no DHCP. Of
-    /// DHCPv6 all but SOLICIT.
+    /// True for the first lane: REQUEST, DECLINE, RELEASE and INFORM, and in DHCPv6 every message
+    /// with a DUID except SOLICIT.
     bool urgent = false;
-    /// False: the client cannot be told for sure (option 61 in parts or in an overloaded field,
-    /// RFC 3396, RFC 2131 §4.1), so the datagram makes a batch of its own.
-    bool clear = false;
-    std::uint32_t relay = 0;  ///< giaddr; of DHCPv6 a hash of who relayed it; 0: nobody
-    /// Hash of the whole message: a copy of it has the same.
-    std::uint64_t whole = 0;
-    /// Hashes of the two names a client may go by; equal names have equal hashes.
+    /// False if only decoding can identify the client, because option 61 is split (RFC 3396) or may
+    /// be in an overloaded field (RFC 2131 §4.1). Such a datagram gets a batch of its own.
+    bool client_is_certain = false;
+    std::uint32_t relay = 0;  ///< giaddr, or in DHCPv6 a hash of the relay's link; 0 if not relayed
+    /// A hash of the whole datagram, for detecting duplicates.
+    std::uint64_t message_hash = 0;
+    /// Hashes of the two identifiers that a client may use.
     std::optional<std::uint64_t> hwaddr, client_id;
 
     bool operator==(const Peek&) const = default;

@@ -1,6 +1,7 @@
 #pragma once
-// The clients of partners that do not answer (Kea's unacked clients): who reads packets notes them,
-// the gossip counts them. Thread-safe, and bounded: a flood of invented clients costs no memory.
+// Tracks the clients of partners that do not answer (Kea's unacked clients). The threads that
+// dispatch packets record them, and the gossip thread reads the counts. Thread-safe, and bounded
+// against a flood of invented clients.
 
 #include <map>
 #include <mutex>
@@ -10,13 +11,13 @@
 
 namespace leasehold {
 
-inline constexpr std::size_t kUnansweredMax = 10'000;  ///< clients, of each partner
+inline constexpr std::size_t kUnansweredMax = 10'000;  ///< clients for each partner
 
 class UnansweredClients {
   public:
     void note(const Unanswered& unanswered);
     UnansweredCounts counts() const;
-    /// The partner is there again.
+    /// Call when the partner is back.
     void forget(const std::string& partner);
 
   private:

@@ -12,8 +12,8 @@ Worker::Worker(const WorkerContext& context, WorkerQueue& queue, unsigned number
     : context_(context),
       queue_(queue),
       store_(context.open_store, context.plan, "worker " + std::to_string(number), context.log,
-             // Somebody found the database.
-             ReconnectSlot(context.reconnects, [&queue] { queue.look(); })),
+             // Called when another session has reached the database.
+             ReconnectSlot(context.reconnects, [&queue] { queue.wake_disconnected(); })),
       hosts_(context.make_hosts()),
       responder4_(store_, context.v4.config, context.v4.view, context.v4.cluster, context.observer,
                   monotonic_now, hosts_.get(), context.wait_for_ping),
@@ -30,7 +30,7 @@ void Worker::join() {
 
 void Worker::run() {
     while (true) {
-        mend();
+        reconnect_if_needed();
         Batch batch = next_batch();
         if (!batch.empty()) {
             const bool all_pools_exhausted = answer(batch);
@@ -39,7 +39,7 @@ void Worker::run() {
             break;
         }
     }
-    queue_.end();
+    queue_.worker_ended();
 }
 
 bool Worker::answer(Batch& batch) {
@@ -49,7 +49,7 @@ bool Worker::answer(Batch& batch) {
         std::stable_partition(all.begin(), all.end(), is_v4) - all.begin());
     const auto respond = [&](auto& responder, std::span<const Datagram> part) {
         if (part.empty()) return true;
-        // The observer has been told of an error; the store knows that it must mend.
+        // The observer has already logged any error, and the store reconnects by itself.
         (void)responder.respond(part, context_.send);
         return responder.all_pools_exhausted();
     };
@@ -58,19 +58,19 @@ bool Worker::answer(Batch& batch) {
     return exhausted4 && exhausted6;
 }
 
-void Worker::mend() {
+void Worker::reconnect_if_needed() {
     if (!store_.connected()) {
         store_.mend(monotonic_now());
         if (store_.gave_up()) context_.gave_up();
     }
-    tell_connected();
+    report_connection();
 }
 
-void Worker::tell_connected() {
+void Worker::report_connection() {
     if (std::exchange(connected_, store_.connected()) != connected_) queue_.connected(connected_);
 }
 
-/// What waits; waits for it, but not past the time to mend the store. Empty: time to look around.
+/// Blocks until there is a batch. Returns an empty one when it is time to reconnect or to stop.
 Batch Worker::next_batch() {
     if (connected_) return queue_.take();
     const MonotonicTime until = store_.gave_up() ? MonotonicTime::never() : store_.next_try();
@@ -99,7 +99,7 @@ bool WorkerGroup::another_answers(const Datagram& datagram, const ServedFamily& 
     if (cluster->election.alone() && cluster->relationships.empty()) return false;
     const std::shared_ptr<const Config> config = family.config.current();
     const auto request = Rules::read(datagram, *config, cluster->identifiers);
-    // What cannot be read is the worker's to tell.
+    // The worker reports malformed datagrams.
     if (!request) return false;
     if (const auto client = unanswered(*request, *cluster)) context_.unanswered(*client);
     if (const auto relayed = relayed_message(*request); relayed && datagram.first_seen) {

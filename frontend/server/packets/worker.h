@@ -1,6 +1,6 @@
 #pragma once
-// A worker is a thread with one session, since the drivers of the databases block: it takes what is
-// queued, as one batch, and answers it, whichever family it is of.
+// A worker is a thread with its own database session, because the drivers block. It takes a batch
+// from the queue, and passes each family's messages to that family's responder.
 
 #include <functional>
 #include <memory>
@@ -16,8 +16,8 @@
 
 namespace leasehold {
 
-/// What all workers share; everything outlives them. `gave_up` is called from the
-/// thread of a worker whose store gave up (ReconnectingStore), at least once.
+/// Shared by all workers; everything it refers to must outlive them. A worker whose store has
+/// stopped reconnecting calls `gave_up` from its own thread, at least once.
 struct WorkerContext {
     ServedFamily v4, v6;
     PacketObserver& observer;
@@ -27,16 +27,17 @@ struct WorkerContext {
     ReconnectPlan plan;
     ReconnectSchedule& reconnects;
     std::function<void()> gave_up;
-    /// False: on-fail stop-retry-exit, and a session is missing. Thread-safe.
+    /// Returns false while service is stopped, as by on-fail stop-retry-exit. Thread-safe.
     std::function<bool()> may_serve = [] { return true; };
-    /// Hears of clients whose frontend does not answer. Thread-safe.
+    /// Called for clients whose own frontend does not answer. Thread-safe.
     std::function<void(const Unanswered&)> unanswered = [](const Unanswered&) {};
-    /// What a worker asks hosts databases by; nullptr: there are none.
+    /// Makes a worker's connection to the hosts databases; nullptr if there are none.
     std::function<std::unique_ptr<HostStore>()> make_hosts = []() -> std::unique_ptr<HostStore> {
         return nullptr;
     };
     WaitForPing wait_for_ping = {};
-    /// Hears of messages that other frontends may have got too, with their arrival. Thread-safe.
+    /// Called with each relayed message that other frontends may have received too, and its time of
+    /// arrival. Thread-safe.
     std::function<void(const RelayedMessage&, MonotonicTime)> relayed = [](auto&, auto) {};
 };
 
@@ -49,10 +50,10 @@ class Worker {
 
   private:
     void run();
-    void mend();
-    void tell_connected();
+    void reconnect_if_needed();
+    void report_connection();
     Batch next_batch();
-    /// True: there was no address for anybody in it.
+    /// Returns true if every message found its pools exhausted.
     bool answer(Batch& batch);
 
     const WorkerContext& context_;
@@ -62,7 +63,7 @@ class Worker {
     Responder responder4_;
     Responder6 responder6_;
     std::thread thread_;
-    bool connected_ = false;  ///< as the queue knows it
+    bool connected_ = false;  ///< as last reported to the queue
 };
 
 class WorkerGroup {
@@ -71,28 +72,28 @@ class WorkerGroup {
     ~WorkerGroup();
 
     void start();
-    /// Queues them; while no worker has a session, what needs no store is still answered. What
-    /// another frontend answers takes no place in a lane: of N that hear everything, each would
-    /// have room for 1/N of its own. Thread-safe.
+    /// Queues the datagrams. Messages that need no store are answered even while no worker has a
+    /// session. Messages that another frontend answers are dropped first: otherwise each of N
+    /// frontends that receive everything could use only 1/N of its lanes. Thread-safe.
     void dispatch(std::vector<Queued> queued);
     /// True if a worker has a session with the database. Thread-safe.
     bool any_connected();
-    /// True if all have one. Thread-safe.
+    /// True if every worker has a session. Thread-safe.
     bool all_connected();
     unsigned size() const { return static_cast<unsigned>(workers_.size()); }
     /// WorkerQueue::waiting_since(). Thread-safe.
     std::optional<MonotonicTime> waiting_since() const { return queue_.waiting_since(); }
     /// WorkerQueue::averages(). Thread-safe.
     std::array<double, 3> queue_averages() const { return queue_.averages(); }
-    /// Serves what waits and ends all workers. False: one still waits for the database after
-    /// `patience`; what it has not committed nobody was told of.
+    /// Answers the queued messages and ends all workers. Returns false if a worker still waits for
+    /// the database after `patience`; no client has been told of its uncommitted leases.
     bool stop(Duration patience);
 
   private:
     template <class Rules>
     bool another_answers(const Datagram& datagram, const ServedFamily& family) const;
     bool another_answers(const Datagram& datagram) const;
-    /// A server of DHCPv6 without a DUID cannot say who it is (RFC 9915 §21.3).
+    /// False for DHCPv6 until the server has a DUID, which every reply needs (RFC 9915 §21.3).
     bool may_answer(const Datagram& datagram) const;
 
     WorkerContext context_;

@@ -4,37 +4,38 @@
 #include <utility>
 
 #include "server/runtime/clock.h"
+#include "store/lease_store.h"
 
 namespace leasehold {
 
 std::vector<Queued> WorkerQueue::push(std::vector<Queued> queued) {
     std::vector<Queued> dropped;
-    bool nobody = false, wake = false;
+    bool none_connected = false, wake = false;
     {
         const std::lock_guard lock(mutex_);
         for (Queued& one : queued) {
-            count_waiting();
-            if (auto gone = lanes_.push(std::move(one))) dropped.push_back(std::move(*gone));
+            update_averages();
+            if (auto lost = lanes_.push(std::move(one))) dropped.push_back(std::move(*lost));
         }
         stuck_ = false;
         if (!waiting_since_ && !lanes_.empty()) waiting_since_ = awake_now();
-        nobody = connected_ == 0;
+        none_connected = connected_ == 0;
         const MonotonicTime due = gathering_.due(lanes_.size(), lanes_.urgent());
-        wake = due < watched_until_ || due <= monotonic_now();
+        wake = due < next_wakeup_ || due <= monotonic_now();
     }
-    if (nobody) {
-        mending_.notify_one();
+    if (none_connected) {
+        disconnected_.notify_one();
     } else if (wake) {
         work_.notify_one();
     }
     return dropped;
 }
 
-void WorkerQueue::count_waiting() {
-    double of = 10;
+void WorkerQueue::update_averages() {
+    double window = 10;
     for (double& average : averages_) {
-        average += (static_cast<double>(lanes_.size()) - average) / of;
-        of *= 10;
+        average += (static_cast<double>(lanes_.size()) - average) / window;
+        window *= 10;
     }
 }
 
@@ -56,7 +57,7 @@ Batch WorkerQueue::pick(MonotonicTime now) {
 
 Batch WorkerQueue::take() {
     std::unique_lock lock(mutex_);
-    while (!over()) {
+    while (!drained()) {
         const bool waits = !lanes_.empty() && !stuck_;
         const MonotonicTime now = monotonic_now();
         const MonotonicTime due = gathering_.due(lanes_.size(), lanes_.urgent());
@@ -64,10 +65,10 @@ Batch WorkerQueue::take() {
             Batch batch = pick(now);
             if (!batch.empty()) return batch;
         } else if (waits) {
-            watch(lock, due);
+            wait_until(lock, due);
         } else if (!gathering_.idle()) {
-            // So that whoever comes next finds somebody who looks up in time.
-            watch(lock, now + Gathering::kPatience);
+            // Wake by timeout, so that push() need not wake a worker for datagrams that gather.
+            wait_until(lock, now + Gathering::kPatience);
         } else {
             work_.wait(lock);
         }
@@ -75,27 +76,27 @@ Batch WorkerQueue::take() {
     return {};
 }
 
-void WorkerQueue::watch(std::unique_lock<std::mutex>& lock, MonotonicTime until) {
-    watched_until_ = std::min(watched_until_, until);
+void WorkerQueue::wait_until(std::unique_lock<std::mutex>& lock, MonotonicTime until) {
+    next_wakeup_ = std::min(next_wakeup_, until);
     work_.wait_for(lock, to_chrono(until - monotonic_now()));
-    watched_until_ = MonotonicTime::never();
+    next_wakeup_ = MonotonicTime::never();
 }
 
 Batch WorkerQueue::take_without_session(MonotonicTime until, const std::function<bool()>& called) {
     std::unique_lock lock(mutex_);
     const auto has_work = [&] {
-        return over() || called() || (connected_ == 0 && !lanes_.empty() && !stuck_);
+        return drained() || called() || (connected_ == 0 && !lanes_.empty() && !stuck_);
     };
     if (until == MonotonicTime::never()) {
-        mending_.wait(lock, has_work);
+        disconnected_.wait(lock, has_work);
     } else {
-        mending_.wait_for(lock, to_chrono(until - monotonic_now()), has_work);
+        disconnected_.wait_for(lock, to_chrono(until - monotonic_now()), has_work);
     }
     return connected_ == 0 ? pick(monotonic_now()) : Batch{};
 }
 
 void WorkerQueue::done(const Batch& batch, bool all_pools_exhausted) {
-    bool go = false;
+    bool was_stuck = false;
     {
         const std::lock_guard lock(mutex_);
         const MonotonicTime now = monotonic_now();
@@ -104,18 +105,18 @@ void WorkerQueue::done(const Batch& batch, bool all_pools_exhausted) {
         --under_way_;
         waiting_since_.reset();
         if (under_way_ > 0 || !lanes_.empty()) waiting_since_ = awake_now();
-        go = std::exchange(stuck_, false);
+        was_stuck = std::exchange(stuck_, false);
     }
-    if (go) work_.notify_one();
+    if (was_stuck) work_.notify_one();
 }
 
-void WorkerQueue::connected(bool now) {
+void WorkerQueue::connected(bool has_session) {
     const std::lock_guard lock(mutex_);
-    connected_ += now ? 1U : -1U;
-    if (now) return;
-    // What it would have taken next is theirs.
+    connected_ += has_session ? 1U : -1U;
+    if (has_session) return;
+    // Other workers must take the batch that this one would have taken.
     work_.notify_all();
-    mending_.notify_all();
+    disconnected_.notify_all();
 }
 
 std::optional<MonotonicTime> WorkerQueue::waiting_since() const {
@@ -133,28 +134,28 @@ bool WorkerQueue::all_connected() const {
     return connected_ == workers_;
 }
 
-void WorkerQueue::look() {
+void WorkerQueue::wake_disconnected() {
     const std::lock_guard lock(mutex_);
-    mending_.notify_all();
+    disconnected_.notify_all();
 }
 
 void WorkerQueue::finish() {
     const std::lock_guard lock(mutex_);
     finishing_ = true;
     work_.notify_all();
-    mending_.notify_all();
+    disconnected_.notify_all();
 }
 
 bool WorkerQueue::finished() const {
     const std::lock_guard lock(mutex_);
-    return over();
+    return drained();
 }
 
-void WorkerQueue::end() {
+void WorkerQueue::worker_ended() {
     const std::lock_guard lock(mutex_);
     ++ended_count_;
     work_.notify_all();
-    mending_.notify_all();
+    disconnected_.notify_all();
     ended_.notify_all();
 }
 

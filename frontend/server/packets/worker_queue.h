@@ -1,7 +1,6 @@
 #pragma once
-// What waits for the workers of a frontend, and who of them takes it: whoever is free, as much as
-// it may, so that what came in together goes to the database together.
-// Thread-safe.
+// The queue that feeds a frontend's workers. Any free worker takes as many datagrams as it may, so
+// that messages that arrive together share their database calls. Thread-safe.
 
 #include <array>
 #include <condition_variable>
@@ -19,47 +18,48 @@ class WorkerQueue {
   public:
     WorkerQueue(unsigned workers, std::size_t lane_size) : lanes_(lane_size), workers_(workers) {}
 
-    /// Queues them. Returns what had to go for them.
+    /// Queues the datagrams, and returns those that were dropped (Lanes::push).
     std::vector<Queued> push(std::vector<Queued> queued);
 
-    /// A worker that has a session takes what waits, and waits for it. Empty: nothing comes any
-    /// more.
+    /// For a worker with a database session: blocks until a batch is due. Returns an empty batch
+    /// once the queue is finished.
     Batch take();
-    /// A worker without: it takes only what nobody with a session can. Empty, too, when `until` has
-    /// come, or `called` after look().
+    /// For a worker without a session: takes a batch only if no worker has one. Also returns,
+    /// perhaps with an empty batch, at `until`, or when `called` is true after wake_disconnected().
     Batch take_without_session(MonotonicTime until, const std::function<bool()>& called);
-    /// It has been answered, or given up. `all_pools_exhausted`: there was no address for anybody
-    /// in it.
+    /// The batch was answered or dropped. `all_pools_exhausted`: none of its clients could get an
+    /// address.
     void done(const Batch& batch, bool all_pools_exhausted);
 
-    /// A worker gets or loses its session.
-    void connected(bool now);
-    /// Since when something waits, or is under way, and nothing is finished (awake_now()); nothing:
-    /// all is answered.
+    /// Reports that a worker has gained or lost its session.
+    void connected(bool has_session);
+    /// Since when work has been pending without any batch being completed, by awake_now(). Returns
+    /// nothing if there is no work.
     std::optional<MonotonicTime> waiting_since() const;
     bool any_connected() const;
     bool all_connected() const;
-    /// How many waited when one came, on average of the last 10, 100 and 1000.
+    /// The queue length that arriving datagrams found, averaged over about the last 10, 100 and
+    /// 1000.
     std::array<double, 3> averages() const;
-    /// Wakes those without a session.
-    void look();
+    /// Wakes the workers that have no session.
+    void wake_disconnected();
 
-    /// No more datagrams come: what waits is served.
+    /// Announces that no more datagrams will come. The queued ones are still served.
     void finish();
     bool finished() const;
-    /// A worker has ended.
-    void end();
-    /// Waits until all have, or until then. False: one still serves.
+    /// Each worker calls this as its thread ends.
+    void worker_ended();
+    /// Waits for all workers to end. Returns false if one still runs at the deadline.
     bool ended_by(MonotonicTime deadline) const;
 
   private:
-    bool over() const { return finishing_ && lanes_.empty(); }
+    bool drained() const { return finishing_ && lanes_.empty(); }
     Batch pick(MonotonicTime now);
-    void count_waiting();
-    void watch(std::unique_lock<std::mutex>& lock, MonotonicTime until);
+    void update_averages();
+    void wait_until(std::unique_lock<std::mutex>& lock, MonotonicTime until);
 
     mutable std::mutex mutex_;
-    std::condition_variable work_, mending_;
+    std::condition_variable work_, disconnected_;
     mutable std::condition_variable ended_;
     Lanes lanes_;
     Gathering gathering_;
@@ -67,11 +67,11 @@ class WorkerQueue {
     unsigned under_way_ = 0;  ///< batches
     std::optional<MonotonicTime> waiting_since_;
     unsigned workers_, connected_ = 0, ended_count_ = 0;
-    /// All that waits is of clients that have something under way.
+    /// Every queued datagram belongs to a client that has another in progress.
     bool stuck_ = false;
     bool finishing_ = false;
-    /// When a worker that waits looks up by itself.
-    MonotonicTime watched_until_ = MonotonicTime::never();
+    /// When the next waiting worker wakes by its own timeout.
+    MonotonicTime next_wakeup_ = MonotonicTime::never();
 };
 
 }  // namespace leasehold

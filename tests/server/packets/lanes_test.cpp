@@ -99,7 +99,7 @@ TEST(Lanes, DatagramWhoseClientIsNotClearMakesABatchOfItsOwn) {
     parts.datagram.wire.insert(parts.datagram.wire.end(), type.begin(), type.end());
     parts.datagram.wire.insert(parts.datagram.wire.end(), twice.begin(), twice.end());
     parts.peek = peek4(parts.datagram.wire);
-    ASSERT_FALSE(parts.peek.clear);
+    ASSERT_FALSE(parts.peek.client_is_certain);
 
     Lanes lanes(8);
     lanes.push(queued(numbered(kRequest, 1, 1)));

@@ -16,7 +16,7 @@ TEST(Peek, ReadsTheTypeAndWhatIsUrgent) {
     }
     EXPECT_FALSE(peek(discover()).urgent);
     EXPECT_EQ(peek(discover()).type, 1);
-    EXPECT_TRUE(peek(discover()).clear);
+    EXPECT_TRUE(peek(discover()).client_is_certain);
 }
 
 TEST(Peek, ReadsTheRelay) {
@@ -48,8 +48,8 @@ TEST(Peek, WhatIsNoDhcpIsNobodysAndStandsInAnyBatch) {
     wire[2] = 17;  // hlen
     for (const Bytes& none : {Bytes(), Bytes(239), Bytes(300), wire}) {
         Peek nobody;
-        nobody.clear = true;
-        nobody.whole = peek4(none).whole;
+        nobody.client_is_certain = true;
+        nobody.message_hash = peek4(none).message_hash;
         EXPECT_EQ(peek4(none), nobody);
     }
     ASSERT_FALSE(decode4(wire));
@@ -63,16 +63,16 @@ TEST(Peek, OverloadedMessageStandsAlone) {
                      wire.insert(wire.end(), options.begin(), options.end());
                      return wire;
                  }())
-                     .clear);
+                     .client_is_certain);
 }
 
 TEST(Peek, OptionThatRunsOverTheEndIsNoHarm) {
     Bytes wire = encode(discover(), 1472);
     wire.resize(240);
     wire.push_back(61);
-    EXPECT_TRUE(peek4(wire).clear);
+    EXPECT_TRUE(peek4(wire).client_is_certain);
     wire.push_back(200);
-    EXPECT_TRUE(peek4(wire).clear);
+    EXPECT_TRUE(peek4(wire).client_is_certain);
 }
 
 }  // namespace
