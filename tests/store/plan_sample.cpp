@@ -149,7 +149,7 @@ std::vector<PlanSample::Call> PlanSample::calls() const {
          {one(least_), one(2048), one(second), one(second), one(second)},
          15'000},
         {&statements::kHeld, {batch}, 1000},
-        {&statements::kRecord, records_.arguments(LeaseEvent::OfClaim, frontend_), 1000},
+        {&statements::kRecord, records_.arguments(LeaseEvent::AssignedOrRenewed, frontend_), 1000},
         {&statements::kRecordChange, record_change_arguments(change_rows_, texts_, frontend_),
          1000},
         {&statements::kReclaimChoose, {batch, one(second), one(second), one(second), one(7)}, 1000},

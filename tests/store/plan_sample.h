@@ -39,7 +39,7 @@ class PlanSample {
     std::vector<Change> changes_;
     std::vector<ClaimRow> claim_rows_;
     std::vector<ChangeRow> change_rows_;
-    Records records_;
+    HistoryRecords records_;
     mutable std::vector<std::string> texts_;
     std::vector<std::string> identifiers_, host_addresses_;
     std::string frontend_ = "east";

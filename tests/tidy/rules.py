@@ -118,7 +118,7 @@ BANS = [
      "name what is used"),
     # Between two attempts to reach a database that owes an answer there is nothing to wait for; nor does a
     # talk that lets the time of a real database pass wait for anything else.
-    ("sleep", r"(frontend|admin|tests)/", r"frontend/store/sql/(sql_commit|lease_loader)\.|tests/talks/talk_run\.", SLEEP,
+    ("sleep", r"(frontend|admin|tests)/", r"frontend/store/sql/(commit_reconnector|lease_loader)\.|tests/talks/talk_run\.", SLEEP,
      "no sleeps: wait for a condition, or move tick(now)"),
 ]
 

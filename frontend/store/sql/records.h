@@ -1,6 +1,6 @@
 #pragma once
-// What becomes of leases, for the table `lease_change` (lease-history): which rows
-// were just written, as the parameters of kRecord and kRecordChange.
+// Builds the arguments of kRecord and kRecordChange, which copy lease rows into the history table
+// `lease_change` (lease-history).
 
 #include <span>
 #include <string>
@@ -10,23 +10,24 @@
 
 namespace leasehold {
 
-/// Numbers stand in the database and in the view lease_history: only append.
+/// The database and the view lease_history use these numbers, so only append new ones.
 enum class LeaseEvent : std::uint8_t {
-    OfClaim = 0,  ///< not stored: the database tells Assigned from Renewed
+    AssignedOrRenewed = 0,  ///< never stored: kRecord decides which of the two applies
     Assigned = 1,
     Renewed = 2,
     Released = 3,
     Declined = 4,
-    Moved = 5,    ///< let go, because its client took another address
-    Expired = 6,  ///< reclaimed
-    Removed = 7,  ///< forgotten
+    Moved = 5,    ///< ended because the client took another address
+    Expired = 6,  ///< marked as reclaimed
+    Removed = 7,  ///< the row was deleted
 };
 
-class Records {
+/// The rows to record. kRecord skips a row that does not have the given write_id.
+class HistoryRecords {
   public:
     void add(const Ip& address, std::uint64_t write_id);
     bool empty() const { return rows_.empty(); }
-    /// For kRecord. They look into this object, and at the frontend's name.
+    /// The arguments of kRecord. They point into this object and into `frontend`.
     std::vector<Argument> arguments(LeaseEvent event, const std::string& frontend) const;
 
   private:
@@ -38,7 +39,8 @@ class Records {
     std::vector<Entry> rows_;
 };
 
-/// For kRecordChange. They look into the rows and the texts, which are made here.
+/// The arguments of kRecordChange. They point into `rows`, `frontend` and `texts`, which this
+/// function fills with the addresses as text.
 std::vector<Argument> record_change_arguments(std::span<const ChangeRow> rows,
                                               std::vector<std::string>& texts,
                                               const std::string& frontend);

@@ -19,28 +19,29 @@
 namespace leasehold {
 namespace {
 
-/// How often a read, or housekeeping, is run again after a loss or a collision.
+/// Attempts at a read or at housekeeping, if connections are lost or other writers collide.
 constexpr unsigned kTriesMax = 3;
-/// Questions in one statement. With a few subnets and candidates each, that is far below the number
-/// of parameters that a database takes.
+/// Questions per statement. With a few subnets and candidates each, the statement stays far below
+/// every database's limit on parameters.
 constexpr std::size_t kQuestionsAtOnce = 256;
-/// Rows that reclaim looks at in one statement.
+/// Rows that reclaim() scans per statement.
 constexpr std::int64_t kReclaimPage = 2048;
-/// Statements of that kind in one call, so that its cost does not grow with the table (promise P7).
-/// An expired row can be claimed whether it is marked or not.
+/// Pages per call of reclaim(), so that its cost does not grow with the table (promise P7). Falling
+/// behind is harmless, because an expired row can be claimed whether it is marked or not.
 constexpr unsigned kReclaimPagesMax = 16;
-/// An IPv6 lease that ends within this time is renewed under the locks of a new one. Frontends of
-/// older releases revoke nothing (sql_overlap.h), and only those locks make them wait for a commit.
+/// Renewing an IPv6 lease that ends within this time takes the same locks as a new lease. Frontends
+/// of older releases do not reclaim expired leases before they overlap them (sql_overlap.h), so
+/// only these locks make them wait for the renewal's commit.
 constexpr Duration kEndsSoon = seconds(30);
 
-/// The answers of kLookUp and kList: now, and the rows there are.
-struct Read {
+/// The result of kLookUp or kList: the database's time, and the leases found.
+struct LeasesRead {
     DatabaseTime now;
     std::vector<Lease> rows;
 };
 
-Result<Read> read_rows(Answer answer) {
-    Read read;
+Result<LeasesRead> read_rows(Answer answer) {
+    LeasesRead read;
     read.rows.reserve(answer.rows.size());
     if (!answer.rows.empty()) read.now = {number_of(answer.rows.front().front())};
     for (Row& row : answer.rows) {
@@ -52,7 +53,7 @@ Result<Read> read_rows(Answer answer) {
     return read;
 }
 
-/// Rows by one of their columns, which is no other's.
+/// An index of rows by a column whose values are unique.
 template <class Column>
 class RowsBy {
   public:
@@ -75,8 +76,9 @@ class RowsBy {
     std::vector<const Lease*> sorted_;
 };
 
-Result<std::vector<Facts>> sort_out(std::span<const Question> questions,
-                                    std::span<const std::vector<Bytes>> owners, const Read& read) {
+Result<std::vector<Facts>> facts_per_question(std::span<const Question> questions,
+                                              std::span<const std::vector<Bytes>> owners,
+                                              const LeasesRead& read) {
     const RowsBy by_owner(read.rows, &Lease::owner);
     const RowsBy by_address(read.rows, &Lease::address);
     std::vector<Facts> answers(questions.size());
@@ -114,48 +116,50 @@ Result<void> SqlLeaseStore::connect() {
     return {};
 }
 
-/// Whatever may run twice: reads, and writes that do nothing the second time.
+/// Runs `work` again after a lost connection or a collision. It must be a read, or a write that is
+/// safe to repeat.
 template <class Work>
-auto SqlLeaseStore::until_done(Work work) -> Result<typename decltype(work())::value_type> {
+auto SqlLeaseStore::with_retries(Work work) -> Result<typename decltype(work())::value_type> {
     const Session::Deadline deadline = start_call();
     for (unsigned tries = 1;; ++tries) {
         if (auto connected = connect(); !connected) return tl::unexpected(connected.error());
         auto answer = work();
         if (answer) return std::move(*answer);
         const SessionError::Kind kind = answer.error().kind;
-        const bool again = kind == SessionError::Kind::Lost ||
-                           kind == SessionError::Kind::InDoubt || kind == SessionError::Kind::Retry;
-        // After the deadline there is nothing but another reason to be had.
-        if (again && tries < kTriesMax && Session::Deadline::clock::now() < deadline) continue;
+        const bool retryable = kind == SessionError::Kind::Lost ||
+                               kind == SessionError::Kind::InDoubt ||
+                               kind == SessionError::Kind::Retry;
+        // A retry after the deadline would fail too, and hide the original error.
+        if (retryable && tries < kTriesMax && Session::Deadline::clock::now() < deadline) continue;
         busy_ = kind == SessionError::Kind::Retry;
         return fail(answer.error().message);
     }
 }
 
 Result<Answer> SqlLeaseStore::run(const Statement& statement, std::span<const Argument> arguments) {
-    return until_done([&] { return session_->run(statement, arguments); });
+    return with_retries([&] { return session_->run(statement, arguments); });
 }
 
 Result<std::vector<Facts>> SqlLeaseStore::look_up(std::span<const Question> questions) {
     check(questions.size() <= kQuestionsMax, "more questions than kQuestionsMax");
     std::vector<std::vector<Bytes>> owners;
     for (const Question& question : questions) owners.push_back(question.owners());
-    return until_done([&] { return ask(questions, owners); })
+    return with_retries([&] { return run_look_up(questions, owners); })
         .and_then(read_rows)
-        .and_then([&](const Read& read) {
-            going_on_.clear();
+        .and_then([&](const LeasesRead& read) {
+            renewable_.clear();
             for (const Lease& row : read.rows) {
                 if (row.kind != LeaseKind::V4 && row.expires_at > read.now + kEndsSoon) {
-                    going_on_.insert(row.address);
+                    renewable_.insert(row.address);
                 }
             }
-            return sort_out(questions, owners, read);
+            return facts_per_question(questions, owners, read);
         });
 }
 
-/// The answers to several statements are one, with the time of the first.
-SessionResult<Answer> SqlLeaseStore::ask(std::span<const Question> questions,
-                                         std::span<const std::vector<Bytes>> owners) {
+/// Concatenates the results if the questions need several statements. The first one gives the time.
+SessionResult<Answer> SqlLeaseStore::run_look_up(std::span<const Question> questions,
+                                                 std::span<const std::vector<Bytes>> owners) {
     Answer all;
     std::size_t next = 0;
     do {
@@ -183,34 +187,34 @@ Result<std::vector<Outcome>> SqlLeaseStore::commit(std::span<const Writes> batch
     std::vector<Pending> pending;
     for (std::size_t i = 0; i < batch.size(); ++i) {
         if (outcomes[i].kind != Outcome::Kind::Applied || batch[i].empty()) continue;
-        pending.push_back({&batch[i], write_ids[i], &outcomes[i], renews(batch[i])});
+        pending.push_back({&batch[i], write_ids[i], &outcomes[i], only_renews(batch[i])});
     }
-    SqlCommit run(*session_, options_, start_call());
-    if (auto settled = run.settle(pending); !settled) return tl::unexpected(settled.error());
+    SqlCommit sql_commit(*session_, options_, start_call());
+    if (auto done = sql_commit.commit(pending); !done) return tl::unexpected(done.error());
     return outcomes;
 }
 
-bool SqlLeaseStore::renews(const Writes& writes) const {
+bool SqlLeaseStore::only_renews(const Writes& writes) const {
     return writes.changes.empty() && std::ranges::all_of(writes.claims, [&](const Claim& claim) {
-               return !claim.offers && going_on_.contains(claim.lease.address);
+               return !claim.offers && renewable_.contains(claim.lease.address);
            });
 }
 
 Result<Page<Lease>> SqlLeaseStore::list(const LeaseFilter& filter, const Cursor& cursor) {
-    const Bytes least;
-    const Bytes greatest(17, 0xff);  // behind every address of 4 or 16 bytes
+    const Bytes lowest;
+    const Bytes highest(17, 0xff);  // sorts after every address of 4 or 16 bytes
     std::vector<Argument> arguments = {
         Argument::scalar(filter.with_prefixes ? 0 : static_cast<std::int64_t>(filter.kind)),
-        Argument::scalar(filter.range ? filter.range->first.bytes() : ByteView(least)),
-        Argument::scalar(cursor.after ? cursor.after->bytes() : ByteView(least)),
-        Argument::scalar(filter.range ? filter.range->last.bytes() : ByteView(greatest)),
+        Argument::scalar(filter.range ? filter.range->first.bytes() : ByteView(lowest)),
+        Argument::scalar(cursor.after ? cursor.after->bytes() : ByteView(lowest)),
+        Argument::scalar(filter.range ? filter.range->last.bytes() : ByteView(highest)),
         Argument::scalar(filter.subnet_id ? std::int64_t{*filter.subnet_id} : std::int64_t{-1}),
         Argument::scalar(static_cast<std::int64_t>(cursor.limit) + 1)};
     const bool searches = filter.state || filter.key;
     const bool by_name = filter.key && filter.key->by == LeaseKey::By::Hostname;
     const std::string name = by_name ? to_string(filter.key->value) : "";
     if (searches) {
-        const ByteView value = filter.key && !by_name ? filter.key->value : least;
+        const ByteView value = filter.key && !by_name ? filter.key->value : lowest;
         const auto number = [](const auto& wanted) {
             return Argument::scalar(wanted ? static_cast<std::int64_t>(*wanted) : std::int64_t{-1});
         };
@@ -221,7 +225,7 @@ Result<Page<Lease>> SqlLeaseStore::list(const LeaseFilter& filter, const Cursor&
     }
     return (searches ? search(filter, std::move(arguments)) : run(statements::kList, arguments))
         .and_then(read_rows)
-        .map([&](Read read) {
+        .map([&](LeasesRead read) {
             Page<Lease> page{std::move(read.rows), true};
             if (page.rows.size() > cursor.limit) {
                 page.last = false;
@@ -231,13 +235,13 @@ Result<Page<Lease>> SqlLeaseStore::list(const LeaseFilter& filter, const Cursor&
         });
 }
 
-/// `arguments`: those of kSearch. Where the index cannot help, all leases are read.
+/// Takes the arguments of kSearch. Uses the lease index if it can, and otherwise scans all leases.
 Result<Answer> SqlLeaseStore::search(const LeaseFilter& filter, std::vector<Argument> arguments) {
     const bool is_indexed = filter.key && !filter.key->value.empty() &&
                             filter.key->by != LeaseKey::By::RelayId &&
                             filter.key->by != LeaseKey::By::RemoteId;
     if (is_indexed) {
-        const auto until = until_done([&] { return SqlLeaseIndex(*session_).complete_until(); });
+        const auto until = with_retries([&] { return SqlLeaseIndex(*session_).complete_until(); });
         if (until.value_or(std::nullopt)) {
             arguments.push_back(Argument::scalar(std::int64_t{search_hash(filter.key->value)}));
             arguments.push_back(Argument::scalar((*until)->us));
@@ -250,10 +254,10 @@ Result<Answer> SqlLeaseStore::search(const LeaseFilter& filter, std::vector<Argu
 }
 
 Result<Changes> SqlLeaseStore::changed_since(const Mark& mark) {
-    const Bytes greatest(17, 0xff);  // behind every address of 4 or 16 bytes
+    const Bytes highest(17, 0xff);  // sorts after every address of 4 or 16 bytes
     const std::vector<Argument> arguments = {
         Argument::scalar((mark.place ? mark.place->changed_at : mark.seen - mark.overlap).us),
-        Argument::scalar(mark.place ? mark.place->address.bytes() : ByteView(greatest)),
+        Argument::scalar(mark.place ? mark.place->address.bytes() : ByteView(highest)),
         Argument::scalar(static_cast<std::int64_t>(kChangesPage))};
     return run(statements::kChangedSince, arguments)
         .and_then([&](Answer answer) -> Result<Changes> {
@@ -268,7 +272,7 @@ Result<Changes> SqlLeaseStore::changed_since(const Mark& mark) {
                 changes.rows.push_back(std::move(*changed));
             }
             if (changes.rows.size() < kChangesPage) return changes;
-            // Whoever writes faster than this is read does not keep the reader for ever.
+            // Stop at changes made after the first page, or fast writers could keep this going.
             const Lease& end = changes.rows.back();
             changes.last = end.changed_at > begun;
             if (!changes.last) {
@@ -285,39 +289,40 @@ Result<std::size_t> SqlLeaseStore::reclaim(Share share, std::size_t max,
 }
 
 Result<std::size_t> SqlLeaseStore::reclaim_all(std::size_t max, std::uint32_t hold_seconds) {
-    reclaimed_up_to_.clear();
+    reclaim_cursor_.clear();
     return reclaim_pages({}, max, hold_seconds, std::numeric_limits<unsigned>::max());
 }
 
 Result<std::size_t> SqlLeaseStore::reclaim_pages(Share share, std::size_t max,
                                                  std::uint32_t hold_seconds, unsigned pages_max) {
-    const Bytes start = reclaimed_up_to_;
+    const Bytes start = reclaim_cursor_;
     bool wrapped = false;
     std::size_t touched = 0;
     for (unsigned pages = 0; touched < max && pages < pages_max; ++pages) {
         const std::vector<Argument> arguments = {
-            Argument::scalar(ByteView(reclaimed_up_to_)), Argument::scalar(kReclaimPage),
+            Argument::scalar(ByteView(reclaim_cursor_)), Argument::scalar(kReclaimPage),
             Argument::scalar(options_.skew_margin.us), Argument::scalar(seconds(hold_seconds).us),
             Argument::scalar(kMarkKept.us)};
         const auto page = run(statements::kReclaimPage, arguments);
         if (!page) return tl::unexpected(page.error());
 
         const Bytes last = bytes_of(page->rows.at(0).at(0));
-        std::vector<Ip> ripe;
+        std::vector<Ip> due;
         for (const Row& row : page->rows) {
             const auto address = Ip::from_bytes(bytes_of(row.at(1)));
-            if (address && in_share(*address, share)) ripe.push_back(*address);
+            if (address && in_share(*address, share)) due.push_back(*address);
         }
-        std::ranges::sort(ripe);
-        const bool all = ripe.size() <= max - touched;
-        if (!all) ripe.resize(max - touched);
-        const auto done = reclaim_rows(ripe, hold_seconds);
+        std::ranges::sort(due);
+        const bool all_fit = due.size() <= max - touched;
+        if (!all_fit) due.resize(max - touched);
+        const auto done = reclaim_rows(due, hold_seconds);
         if (!done) return done;
         touched += *done;
 
-        // The cursor stays at the last row looked after; behind the last one it starts anew.
-        reclaimed_up_to_ = all ? last : to_bytes(ripe.back().bytes());
-        if (wrapped && reclaimed_up_to_ >= start) break;
+        // Continue after the last row handled. At the end of the table `last` is empty, so the
+        // cursor wraps around.
+        reclaim_cursor_ = all_fit ? last : to_bytes(due.back().bytes());
+        if (wrapped && reclaim_cursor_ >= start) break;
         if (last.empty()) {
             if (wrapped || start.empty()) break;
             wrapped = true;
@@ -326,15 +331,15 @@ Result<std::size_t> SqlLeaseStore::reclaim_pages(Share share, std::size_t max,
     return touched;
 }
 
-/// First those that may go, then those that are marked: none is both.
+/// Deletes old rows first, then marks expired ones, so that no row is counted twice.
 Result<std::size_t> SqlLeaseStore::reclaim_rows(const std::vector<Ip>& addresses,
                                                 std::uint32_t hold_seconds) {
     if (addresses.empty()) return 0;
     SqlReclaim reclaim(*session_, options_, addresses);
     const std::uint64_t id = new_write_id(random_);
-    return until_done([&] { return reclaim.remove(hold_seconds, id); })
+    return with_retries([&] { return reclaim.remove(hold_seconds, id); })
         .and_then([&](std::size_t removed) {
-            return until_done([&] { return reclaim.mark(id); }).map([&](std::size_t marked) {
+            return with_retries([&] { return reclaim.mark(id); }).map([&](std::size_t marked) {
                 return removed + marked;
             });
         });
@@ -363,17 +368,18 @@ Result<std::size_t> SqlLeaseStore::forget_history(std::uint32_t retention_second
 Result<bool> SqlLeaseStore::count_leases(LeaseCounts& counts, const Configs& configs,
                                          Duration patience) {
     auto more =
-        until_done([&] { return SqlLeaseIndex(*session_).turn(counts, configs, patience); });
-    // The session is whole, and others need it: a right is missing, say, or somebody has a lock.
-    const bool is_whole = !more && session_->connected();
-    counts.trouble = is_whole && !busy_ ? more.error().message : "";
-    // Once, it may have been another frontend's turn.
-    if (std::exchange(count_was_locked_, is_whole && busy_) && count_was_locked_) {
+        with_retries([&] { return SqlLeaseIndex(*session_).turn(counts, configs, patience); });
+    // If counting failed on a working connection (a missing privilege, a lock), report that in
+    // `counts`. An error would tell the caller that the whole store is unusable.
+    const bool only_count_failed = !more && session_->connected();
+    counts.trouble = only_count_failed && !busy_ ? more.error().message : "";
+    // Report a lock only the second time in a row: once, another frontend may have been counting.
+    if (std::exchange(count_was_locked_, only_count_failed && busy_) && count_was_locked_) {
         counts.trouble =
             "another session holds a lock on lease_index, lease_index_state, lease_count or lease; "
             "leases are counted again when it ends its transaction";
     }
-    if (!is_whole) return more;
+    if (!only_count_failed) return more;
     busy_ = false;
     return false;
 }

@@ -1,7 +1,7 @@
 #pragma once
-// The contract over any SQL database: turns questions and writes into the statements of
-// statements.h, and their answers back. Connects when first used, and again when the session was
-// lost.
+// The LeaseStore for every SQL database. It translates questions and writes into the statements of
+// statements.h, and translates the results back. It connects on first use, and reconnects when the
+// connection is lost. Belongs to one thread.
 
 #include <memory>
 #include <set>
@@ -15,7 +15,7 @@ namespace leasehold {
 
 class SqlLeaseStore final : public LeaseStore {
   public:
-    /// `random` makes the write_ids.
+    /// `random` generates the write_ids.
     SqlLeaseStore(std::unique_ptr<Session> session, Random random, StoreOptions options = {});
 
     bool busy() const override { return busy_; }
@@ -33,11 +33,11 @@ class SqlLeaseStore final : public LeaseStore {
   private:
     Session::Deadline start_call();
     template <class Work>
-    auto until_done(Work work) -> Result<typename decltype(work())::value_type>;
+    auto with_retries(Work work) -> Result<typename decltype(work())::value_type>;
     Result<Answer> run(const Statement& statement, std::span<const Argument> arguments);
-    SessionResult<Answer> ask(std::span<const Question> questions,
-                              std::span<const std::vector<Bytes>> owners);
-    bool renews(const Writes& writes) const;
+    SessionResult<Answer> run_look_up(std::span<const Question> questions,
+                                      std::span<const std::vector<Bytes>> owners);
+    bool only_renews(const Writes& writes) const;
     Result<void> connect();
     Result<Answer> search(const LeaseFilter& filter, std::vector<Argument> arguments);
     Result<std::size_t> reclaim_pages(Share share, std::size_t max, std::uint32_t hold_seconds,
@@ -48,10 +48,11 @@ class SqlLeaseStore final : public LeaseStore {
     Random random_;
     StoreOptions options_;
     bool busy_ = false;
-    bool count_was_locked_ = false;  ///< the last count_leases() met locks
-    /// Of IPv6, as the last look_up found them: a hint for what comes next.
-    std::set<Ip> going_on_;
-    Bytes reclaimed_up_to_;  ///< where reclaim() goes on; empty: at the start of the table
+    bool count_was_locked_ = false;  ///< a lock blocked the last count_leases()
+    /// The IPv6 leases that the last look_up() found live and not about to end. The next commit
+    /// treats claims of them as probable renewals.
+    std::set<Ip> renewable_;
+    Bytes reclaim_cursor_;  ///< reclaim() continues after this address; empty at the start
 };
 
 }  // namespace leasehold

@@ -16,37 +16,38 @@
 namespace leasehold {
 namespace {
 
-/// New leases in one kAround. Each may lie in some forty larger prefixes, and SQLite takes 32,766
-/// parameters.
+/// New leases per kAround statement. Each adds some forty enclosing prefixes, and SQLite accepts
+/// 32,766 parameters.
 constexpr std::size_t kClaimsAtOnce = 256;
 
-/// Expired leases that one statement marks, and how many such statements a transaction runs. Beyond
-/// that they stay in the way until housekeeping has reclaimed them.
-constexpr std::size_t kRevokedAtOnce = 1000;
-constexpr unsigned kRevocationsMax = 64;
+/// Expired leases that one statement reclaims, and the limit on such statements for one check. Any
+/// further expired leases block the claim until housekeeping has reclaimed them.
+constexpr std::size_t kReclaimedAtOnce = 1000;
+constexpr unsigned kReclaimRoundsMax = 64;
 
-/// The lists that say where kAround or kClaimApart looks.
-class Surroundings {
+/// The addresses and ranges in which kAround or kClaimApart searches for overlapping leases.
+class SearchArea {
   public:
-    enum class For : std::uint8_t { Around, Alone };
+    enum class For : std::uint8_t { Around, ClaimApart };
 
-    Surroundings(std::span<const Claim* const> fresh, For whom) : for_alone_(whom == For::Alone) {
-        for (const Claim* claim : fresh) add(*claim);
-        // SQLite wants one at least: nothing is between an address and itself.
-        const Bytes some = to_bytes(fresh.front()->lease.address.bytes());
+    SearchArea(std::span<const Claim* const> claims, For statement)
+        : for_claim_apart_(statement == For::ClaimApart) {
+        for (const Claim* claim : claims) add(*claim);
+        // SQLite needs at least one range, so add an empty one if there is none.
+        const Bytes some = to_bytes(claims.front()->lease.address.bytes());
         if (ranges_.empty()) ranges_.emplace_back(some, some);
     }
 
-    /// They look into this object.
+    /// The arguments point into this object.
     std::vector<Argument> arguments() const {
-        std::vector<Argument> all(for_alone_ ? 6 : 3, Argument::list({}));
+        std::vector<Argument> all(for_claim_apart_ ? 6 : 3, Argument::list({}));
         for (const auto& [after, before] : ranges_) {
             all[0].values.emplace_back(ByteView(after));
             all[1].values.emplace_back(ByteView(before));
         }
-        for (const auto& [first, longest] : larger_) all[2].values.emplace_back(first.bytes());
-        if (!for_alone_) return all;
-        for (const auto& [first, longest] : larger_) {
+        for (const auto& [first, longest] : enclosing_) all[2].values.emplace_back(first.bytes());
+        if (!for_claim_apart_) return all;
+        for (const auto& [first, longest] : enclosing_) {
             all[3].values.emplace_back(std::int64_t{longest});
         }
         for (const auto& [first, last] : networks_) {
@@ -60,98 +61,100 @@ class Surroundings {
     void add(const Claim& claim) {
         if (claim.lease.kind == LeaseKind::V4) return;
         const Prefix wanted = space_of(claim.lease);
-        if (for_alone_ && wanted.length > kNetworkLength) {
+        if (for_claim_apart_ && wanted.length > kNetworkLength) {
             Bytes first = to_bytes(wanted.address.bytes());
             std::fill(first.begin() + kNetworkLength / 8, first.end(), std::uint8_t{0});
             add_network({*Ip::from_bytes(first), kNetworkLength});
         } else {
-            for (const Prefix& larger : prefixes_around(wanted)) add(larger);
+            for (const Prefix& enclosing : prefixes_around(wanted)) add(enclosing);
         }
         if (wanted.length == 128) return;
         Bytes after = to_bytes(wanted.address.bytes());
         if (claim.excluded && claim.excluded->length > wanted.length) {
-            // Whatever begins there may reach beyond it.
+            // A prefix that starts where the excluded part starts may extend beyond that part.
             add({claim.excluded->address, 128});
             ranges_.emplace_back(after, to_bytes(claim.excluded->address.bytes()));
             after = to_bytes(claim.excluded->last().bytes());
         }
-        // One octet more sorts behind the last address, and before the next.
+        // The bound is exclusive. An extra octet sorts after the last address and before the next.
         Bytes before = to_bytes(wanted.last().bytes());
         before.push_back(0);
         ranges_.emplace_back(std::move(after), std::move(before));
     }
 
-    /// Few networks have many clients: what is around one of them is looked for once.
+    /// Many clients share one /64 network, so each network is searched only once.
     void add_network(const Prefix& network) {
         if (!networks_.try_emplace(network.address, network.last()).second) return;
         add(network);
-        for (const Prefix& larger : prefixes_around(network)) add(larger);
+        for (const Prefix& enclosing : prefixes_around(network)) add(enclosing);
     }
 
-    void add(const Prefix& larger) {
-        std::uint8_t& longest = larger_[larger.address];
-        longest = std::max(longest, larger.length);
+    void add(const Prefix& enclosing) {
+        std::uint8_t& longest = enclosing_[enclosing.address];
+        longest = std::max(longest, enclosing.length);
     }
 
-    /// Longer prefixes than this are so rare that they have an index.
+    /// Prefixes longer than this are rare, and have an index of their own.
     static constexpr std::uint8_t kNetworkLength = 64;
 
-    const bool for_alone_;
+    const bool for_claim_apart_;
     std::vector<std::pair<Bytes, Bytes>> ranges_;
-    std::map<Ip, Ip> networks_;          ///< first and last addresses
-    std::map<Ip, std::uint8_t> larger_;  ///< where they begin, and the longest of those that count
+    std::map<Ip, Ip> networks_;             ///< first address to last address
+    std::map<Ip, std::uint8_t> enclosing_;  ///< first address to the longest length that overlaps
 };
 
-/// The block of 2^(128 - length) addresses, as a number: its bits, with a one behind them, but for
-/// the first, which tells no addresses apart that anybody delegates.
-std::int64_t number_of_block(std::uint64_t bits, unsigned length) {
+/// The advisory lock key for the address block of this prefix length: the prefix bits, followed by
+/// a 1 bit that encodes the length. The top address bit is dropped to make room; in practice no two
+/// delegated prefixes differ only in that bit.
+std::int64_t block_lock_key(std::uint64_t bits, unsigned length) {
     const unsigned rest = 64 - length;
     return std::bit_cast<std::int64_t>(bits >> rest << rest << 1 | std::uint64_t{1} << rest);
 }
 
-/// Nothing in PostgreSQL shows a row that is not committed. So a transaction locks the blocks that
-/// its new leases lie in: shared where it has a part of the block, exclusively where it has the
-/// whole. Blocks have 8, 16, … 64 bits, and a prefix of a length between counts as the larger one.
-/// It locks the owners too: otherwise two frontends that give one client a lease at once would meet
-/// at the unique key, which is an error in the server's log.
-BoundStatement hold_blocks(std::span<const Claim* const> claims) {
+/// PostgreSQL cannot see uncommitted rows, so a transaction locks the address blocks that contain
+/// its new leases. The lock is shared if the lease covers part of the block, and exclusive if it
+/// covers all of it. Blocks have prefix lengths 8, 16, ... 64, and a prefix of another length
+/// counts as the block that contains it. Owners are locked too. Otherwise two frontends that serve
+/// one client at the same time would violate the unique key, and the server would log an error.
+BoundStatement lock_blocks_and_owners(std::span<const Claim* const> claims) {
     constexpr unsigned kStep = 8, kLongest = 64;
-    std::map<std::int64_t, bool> alone;
+    std::map<std::int64_t, bool> exclusive;
     for (const Claim* claim : claims) {
         if (!claim->lease.owner.empty()) {
-            alone[std::bit_cast<std::int64_t>(hash64(claim->lease.owner, HashSeed::Known))] = true;
+            exclusive[std::bit_cast<std::int64_t>(hash64(claim->lease.owner, HashSeed::Known))] =
+                true;
         }
         if (claim->lease.kind == LeaseKind::V4) continue;
         const std::uint64_t bits = Reader(claim->lease.address.bytes()).u64();
         const unsigned length = claim->lease.prefix_length;
         const unsigned whole = std::clamp(length / kStep * kStep, kStep, kLongest);
         for (unsigned part = kStep; part < whole; part += kStep) {
-            alone.try_emplace(number_of_block(bits, part), false);
+            exclusive.try_emplace(block_lock_key(bits, part), false);
         }
-        // Two addresses are apart by their keys.
-        alone[number_of_block(bits, whole)] |= length < 128;
+        // Single addresses share the lock: the primary key already keeps them apart.
+        exclusive[block_lock_key(bits, whole)] |= length < 128;
         const std::uint64_t blocks = length < kStep ? 1U << (kStep - length) : 1;
         for (std::uint64_t next = 1; next < blocks; ++next) {
-            alone[number_of_block(bits + (next << (kLongest - kStep)), kStep)] = true;
+            exclusive[block_lock_key(bits + (next << (kLongest - kStep)), kStep)] = true;
         }
     }
     std::vector<Argument> arguments(2, Argument::list({}));
-    for (const auto& [number, is_alone] : alone) {
+    for (const auto& [number, is_exclusive] : exclusive) {
         arguments[0].values.emplace_back(number);
-        arguments[1].values.emplace_back(std::int64_t{is_alone ? 1 : 0});
+        arguments[1].values.emplace_back(std::int64_t{is_exclusive ? 1 : 0});
     }
     return {&statements::kHold, std::move(arguments)};
 }
 
-/// Calls `found` with each row of kAround or kAnnounced that is in the way of a claim, the row's
-/// address, and the claim's.
+/// Calls `found(row, row's address, claim's address)` for each row of kAround or kAnnounced that
+/// overlaps a claim.
 template <class Found>
-void each_in_way(const Answer& answer, std::span<const Claim* const> fresh, Found found) {
+void for_each_overlap(const Answer& answer, std::span<const Claim* const> claims, Found found) {
     for (const Row& row : answer.rows) {
         const auto address = Ip::from_bytes(bytes_of(row.at(0)));
         if (!address) continue;
         const Prefix taken{*address, static_cast<std::uint8_t>(number_of(row.at(1)))};
-        for (const Claim* claim : fresh) {
+        for (const Claim* claim : claims) {
             // The primary key decides between leases that begin at one address.
             if (taken.address != claim->lease.address && is_in_way(taken, *claim)) {
                 found(row, taken.address, claim->lease.address);
@@ -162,98 +165,105 @@ void each_in_way(const Answer& answer, std::span<const Claim* const> fresh, Foun
 
 }  // namespace
 
-SessionResult<Answer> claim_apart(Session& session, std::vector<Argument> arguments,
-                                  std::span<const Claim* const> claims, bool stays_open) {
-    const Surroundings surroundings(claims, Surroundings::For::Alone);
-    std::ranges::move(surroundings.arguments(), std::back_inserter(arguments));
-    const BoundStatement steps[] = {hold_blocks(claims),
+SessionResult<Answer> claim_unless_overlapping(Session& session, std::vector<Argument> arguments,
+                                               std::span<const Claim* const> claims,
+                                               bool leave_open) {
+    const SearchArea area(claims, SearchArea::For::ClaimApart);
+    std::ranges::move(area.arguments(), std::back_inserter(arguments));
+    const BoundStatement steps[] = {lock_blocks_and_owners(claims),
                                     {&statements::kClaimApart, std::move(arguments)}};
-    return stays_open ? session.begin_with(steps) : session.run_together(steps);
+    return leave_open ? session.begin_with(steps) : session.run_together(steps);
 }
 
 SessionResult<Answer> claim_offers(Session& session, std::vector<Argument> arguments,
                                    std::span<const Claim* const> offers) {
-    const BoundStatement steps[] = {hold_blocks(offers),
+    const BoundStatement steps[] = {lock_blocks_and_owners(offers),
                                     {&statements::kClaim, std::move(arguments)}};
     return session.run_together(steps);
 }
 
-OverlapGuard::OverlapGuard(Session& session, Duration skew_margin, std::uint64_t id,
+OverlapGuard::OverlapGuard(Session& session, Duration skew_margin, std::uint64_t write_id,
                            std::optional<std::string> recorded_as)
-    : session_(session), skew_margin_(skew_margin), id_(id), recorded_as_(std::move(recorded_as)) {
+    : session_(session),
+      skew_margin_(skew_margin),
+      write_id_(write_id),
+      recorded_as_(std::move(recorded_as)) {
     Writer octets;
     octets.u8(0);
-    octets.u64(id);
-    key_ = octets.take();
+    octets.u64(write_id);
+    announcement_key_ = octets.take();
 }
 
 OverlapGuard::~OverlapGuard() {
-    if (!told_.empty()) (void)withdraw(key_);
+    if (!announced_.empty()) (void)withdraw(announcement_key_);
 }
 
 SessionResult<void> OverlapGuard::begin(std::span<const Claim* const> expected) {
-    if (auto told = announce(); !told) return told;
-    held_.clear();
+    if (auto announced = announce(); !announced) return announced;
+    locked_.clear();
     if (session_.dialect() != Dialect::Postgres || expected.empty()) return session_.begin();
-    const BoundStatement hold = hold_blocks(expected);
-    if (auto begun = session_.begin_with({&hold, 1}); !begun) {
+    const BoundStatement locks = lock_blocks_and_owners(expected);
+    if (auto begun = session_.begin_with({&locks, 1}); !begun) {
         session_.rollback();
         return tl::unexpected(std::move(begun.error()));
     }
-    for (const Claim* claim : expected) held_.insert(claim->lease.address);
+    for (const Claim* claim : expected) locked_.insert(claim->lease.address);
     return {};
 }
 
-bool OverlapGuard::is_announced(std::span<const Claim* const> fresh) {
+bool OverlapGuard::is_announced(std::span<const Claim* const> claims) {
     if (session_.sees_all_locks()) return true;
-    for (const Claim* claim : fresh) {
-        if (!told_.contains(claim->lease.address)) coming_.push_back(claim->lease);
+    for (const Claim* claim : claims) {
+        if (!announced_.contains(claim->lease.address)) to_announce_.push_back(claim->lease);
     }
-    return coming_.empty();
+    return to_announce_.empty();
 }
 
-SessionResult<std::set<Ip>> OverlapGuard::find_overlapping(std::span<const Claim* const> fresh,
+SessionResult<std::set<Ip>> OverlapGuard::find_overlapping(std::span<const Claim* const> claims,
                                                            const AllowedOverlaps& allowed) {
-    const auto is_held = [&](const Claim* claim) { return held_.contains(claim->lease.address); };
-    if (session_.dialect() == Dialect::Postgres && !std::ranges::all_of(fresh, is_held)) {
-        const BoundStatement hold = hold_blocks(fresh);
-        auto held = session_.run(*hold.statement, hold.arguments);
-        if (!held) return tl::unexpected(held.error());
+    const auto is_locked = [&](const Claim* claim) {
+        return locked_.contains(claim->lease.address);
+    };
+    if (session_.dialect() == Dialect::Postgres && !std::ranges::all_of(claims, is_locked)) {
+        const BoundStatement locks = lock_blocks_and_owners(claims);
+        auto locked = session_.run(*locks.statement, locks.arguments);
+        if (!locked) return tl::unexpected(locked.error());
     }
-    // Announcements are read before leases: one that is withdrawn in between is a lease by then.
-    auto overlapping = session_.sees_all_locks() ? std::set<Ip>() : find_announced(fresh);
+    // Read announcements before leases. An announcement that is committed in between is then found
+    // as a lease.
+    auto overlapping = session_.sees_all_locks() ? std::set<Ip>() : find_announced(claims);
     if (!overlapping || !overlapping->empty()) return overlapping;
-    for (std::size_t at = 0; at < fresh.size(); at += kClaimsAtOnce) {
+    for (std::size_t at = 0; at < claims.size(); at += kClaimsAtOnce) {
         auto some =
-            find_leased(fresh.subspan(at, std::min(kClaimsAtOnce, fresh.size() - at)), allowed);
+            find_leased(claims.subspan(at, std::min(kClaimsAtOnce, claims.size() - at)), allowed);
         if (!some) return some;
         overlapping->merge(*some);
     }
     return overlapping;
 }
 
-/// If two transactions see each other's announcement, the one whose lease begins first stays: it
-/// comes again when the other has given way.
-SessionResult<std::set<Ip>> OverlapGuard::find_announced(std::span<const Claim* const> fresh) {
+/// If two transactions see each other's announcement, the lease with the lower address wins. Its
+/// transaction gets Retry, and succeeds once the other has withdrawn.
+SessionResult<std::set<Ip>> OverlapGuard::find_announced(std::span<const Claim* const> claims) {
     const std::vector<Argument> age = {Argument::scalar((kChangesOverlap + skew_margin_).us)};
     const auto announced = session_.run(statements::kAnnounced, age);
     if (!announced) return tl::unexpected(announced.error());
     std::set<Ip> overlapping;
     std::set<Bytes> outdated;
-    bool waits = false;
-    each_in_way(*announced, fresh, [&](const Row& row, const Ip& taken, const Ip& claimed) {
+    bool must_wait = false;
+    for_each_overlap(*announced, claims, [&](const Row& row, const Ip& taken, const Ip& claimed) {
         const Bytes& key = bytes_of(row.at(3));
-        if (key == key_) return;
+        if (key == announcement_key_) return;
         if (number_of(row.at(2)) == 0) {
             outdated.insert(key);
         } else if (taken < claimed) {
             overlapping.insert(claimed);
         } else {
-            waits = true;
+            must_wait = true;
         }
     });
     if (!overlapping.empty()) return overlapping;
-    if (waits) {
+    if (must_wait) {
         return tl::unexpected(SessionError{SessionError::Kind::Retry,
                                            "another node was about to lease a part of the same"});
     }
@@ -263,58 +273,59 @@ SessionResult<std::set<Ip>> OverlapGuard::find_announced(std::span<const Claim* 
     return overlapping;
 }
 
-/// Looks until no expired lease is left in the way, or none of them can be revoked.
-SessionResult<std::set<Ip>> OverlapGuard::find_leased(std::span<const Claim* const> fresh,
+/// Reclaims expired leases that overlap a claim, and searches again. An expired lease that cannot
+/// be reclaimed counts as an overlap.
+SessionResult<std::set<Ip>> OverlapGuard::find_leased(std::span<const Claim* const> claims,
                                                       const AllowedOverlaps& allowed) {
-    const Surroundings surroundings(fresh, Surroundings::For::Around);
-    std::vector<Argument> arguments = surroundings.arguments();
+    const SearchArea area(claims, SearchArea::For::Around);
+    std::vector<Argument> arguments = area.arguments();
     arguments.push_back(Argument::scalar(skew_margin_.us));
-    for (unsigned revocations_left = kRevocationsMax;;) {
+    for (unsigned rounds_left = kReclaimRoundsMax;;) {
         const auto answer = session_.run(statements::kAround, arguments);
         if (!answer) return tl::unexpected(answer.error());
         std::set<Ip> overlapping, expired;
-        each_in_way(*answer, fresh, [&](const Row& row, const Ip& taken, const Ip& claimed) {
+        for_each_overlap(*answer, claims, [&](const Row& row, const Ip& taken, const Ip& claimed) {
             if (allowed.contains({claimed, taken})) return;
-            if (number_of(row.at(2)) != 0 || revocations_left == 0) {
+            if (number_of(row.at(2)) != 0 || rounds_left == 0) {
                 overlapping.insert(claimed);
-            } else if (expired.size() < kRevokedAtOnce) {
+            } else if (expired.size() < kReclaimedAtOnce) {
                 expired.insert(taken);
             }
         });
         if (!overlapping.empty() || expired.empty()) return overlapping;
-        const auto revoked = revoke(expired);
-        if (!revoked) return tl::unexpected(revoked.error());
-        revocations_left = *revoked == 0 ? 0 : revocations_left - 1;
+        const auto reclaimed = reclaim_expired(expired);
+        if (!reclaimed) return tl::unexpected(reclaimed.error());
+        rounds_left = *reclaimed == 0 ? 0 : rounds_left - 1;
     }
 }
 
-/// Marks those rows as reclaimed that have expired and are not locked. Returns how many.
-SessionResult<std::size_t> OverlapGuard::revoke(const std::set<Ip>& expired) {
+/// Marks the rows as reclaimed if they are still expired and not locked. Returns how many.
+SessionResult<std::size_t> OverlapGuard::reclaim_expired(const std::set<Ip>& expired) {
     std::vector<Argument> arguments = {Argument::list({}), Argument::scalar(skew_margin_.us),
-                                       Argument::scalar(std::bit_cast<std::int64_t>(id_))};
+                                       Argument::scalar(std::bit_cast<std::int64_t>(write_id_))};
     for (const Ip& address : expired) arguments[0].values.emplace_back(address.bytes());
     const auto marked = session_.run(statements::kReclaimMark, arguments);
     if (!marked) return tl::unexpected(marked.error());
     if (!recorded_as_ || marked->affected == 0) return marked->affected;
-    Records records;
-    for (const Ip& address : expired) records.add(address, id_);
+    HistoryRecords records;
+    for (const Ip& address : expired) records.add(address, write_id_);
     return session_.run(statements::kRecord, records.arguments(LeaseEvent::Expired, *recorded_as_))
         .map([&](const Answer&) { return marked->affected; });
 }
 
 SessionResult<void> OverlapGuard::announce() {
-    if (coming_.empty()) return {};
+    if (to_announce_.empty()) return {};
     std::vector<Argument> arguments(4, Argument::list({}));
-    for (const Lease& lease : coming_) {
+    for (const Lease& lease : to_announce_) {
         arguments[0].values.emplace_back(static_cast<std::int64_t>(lease.kind));
         arguments[1].values.emplace_back(std::int64_t{lease.subnet_id});
         arguments[2].values.emplace_back(lease.address.bytes());
         arguments[3].values.emplace_back(std::int64_t{lease.prefix_length});
-        told_.insert(lease.address);
+        announced_.insert(lease.address);
     }
-    arguments.push_back(Argument::scalar(ByteView(key_)));
+    arguments.push_back(Argument::scalar(ByteView(announcement_key_)));
     auto made = session_.run(statements::kAnnounce, arguments);
-    coming_.clear();
+    to_announce_.clear();
     if (!made) return tl::unexpected(std::move(made.error()));
     return {};
 }
@@ -327,22 +338,22 @@ SessionResult<std::size_t> OverlapGuard::withdraw(ByteView key) {
 }
 
 SessionResult<void> OverlapGuard::commit() {
-    if (!told_.empty()) {
-        const auto withdrawn = withdraw(key_);
+    if (!announced_.empty()) {
+        const auto withdrawn = withdraw(announcement_key_);
         if (!withdrawn) {
             session_.rollback();
             return tl::unexpected(withdrawn.error());
         }
-        if (*withdrawn < told_.size()) {
+        if (*withdrawn < announced_.size()) {
             session_.rollback();
-            told_.clear();
-            (void)withdraw(key_);
+            announced_.clear();
+            (void)withdraw(announcement_key_);
             return tl::unexpected(SessionError{
                 SessionError::Kind::Retry, "another node has withdrawn this one's announcement"});
         }
     }
     auto done = session_.commit();
-    if (done) told_.clear();
+    if (done) announced_.clear();
     return done;
 }
 

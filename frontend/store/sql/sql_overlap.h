@@ -2,16 +2,18 @@
 // Checks that new IPv6 leases overlap no stored lease (domain/overlap.h), in the transaction that
 // writes them. A renewal is not checked, and any commit may take arbitrarily long.
 //
-// A new lease against a renewal: a lease that looks expired may have a renewal on its way. So it is
-// in the way until it is marked as reclaimed, which the new lease's transaction does itself. If the
-// renewal has locked the row, the mark fails and the new lease is refused. Otherwise the renewal
-// finds the mark, and is checked as a new lease. Galera aborts one of two writers of the row.
+// A new lease against a renewal: a lease that looks expired may have an uncommitted renewal. It
+// therefore blocks new leases until it is marked as reclaimed, and the new lease's transaction sets
+// that mark itself. If the renewal has locked the row, marking fails and the new lease is refused.
+// Otherwise the renewal finds the mark, and is checked as a new lease. On Galera, one of the two
+// writers of the row is aborted.
 //
-// Two new leases: one waits for the other's lock. The nodes of a Galera cluster do not see each
-// other's locks, but all commit in one order. So a frontend there announces new leases first, by a
-// commit of its own, and withdraws the announcement in the commit that has the leases. If two
-// overlap, the later one finds the other's announcement or its lease. After some seconds it may
-// withdraw the other's announcement, as that frontend may be dead. The other can then not commit.
+// Two new leases: one waits for the other's lock. Galera nodes do not see each other's locks, but
+// they all commit in the same order. On Galera a frontend therefore first announces its new leases
+// in a separate commit, and withdraws the announcement in the commit that writes them. If two
+// leases overlap, the later writer finds the other's announcement or its lease. Any frontend may
+// withdraw an announcement that is several seconds old, since its author may be dead. The author's
+// commit then fails.
 
 #include <optional>
 #include <set>
@@ -25,41 +27,43 @@
 
 namespace leasehold {
 
-/// PostgreSQL: claims in one round trip, or takes nothing if a lease may be in the way of any
-/// claim. `arguments` and the answer: as of kClaim. `stays_open`: the caller ends the transaction.
-SessionResult<Answer> claim_apart(Session& session, std::vector<Argument> arguments,
-                                  std::span<const Claim* const> claims, bool stays_open);
+/// PostgreSQL: locks and claims in one round trip. Writes nothing if a stored lease might overlap
+/// any claim. The arguments and the answer are those of kClaim. With `leave_open`, the caller must
+/// end the transaction.
+SessionResult<Answer> claim_unless_overlapping(Session& session, std::vector<Argument> arguments,
+                                               std::span<const Claim* const> claims,
+                                               bool leave_open);
 
-/// PostgreSQL: kClaim for offers of IPv4, as a transaction that first locks their owners. Several
-/// frontends may offer one client different addresses at once.
+/// PostgreSQL: runs kClaim for IPv4 offers, in a transaction that first locks their owners, because
+/// several frontends may offer one client different addresses at the same time.
 SessionResult<Answer> claim_offers(Session& session, std::vector<Argument> arguments,
                                    std::span<const Claim* const> offers);
 
-/// Pairs of a claim's address and that of a lease which may overlap with it.
+/// Overlaps to ignore, as pairs of a claim's address and a stored lease's address.
 using AllowedOverlaps = std::set<std::pair<Ip, Ip>>;
 
-/// Keeps the new leases of transactions apart from all others, one transaction at a time.
+/// Begins, checks and commits transactions that write new IPv6 leases, one at a time.
 class OverlapGuard {
   public:
-    /// `id` is a write_id that nothing else has. `recorded_as`: as in StoreOptions. The session
-    /// outlives this.
-    OverlapGuard(Session& session, Duration skew_margin, std::uint64_t id,
+    /// `write_id` must be unique; it tags announcements and reclaimed rows. For `recorded_as`, see
+    /// StoreOptions. The session outlives this object.
+    OverlapGuard(Session& session, Duration skew_margin, std::uint64_t write_id,
                  std::optional<std::string> recorded_as = std::nullopt);
-    /// Withdraws what was announced and did not become leases.
+    /// Withdraws any announcement whose leases were not committed.
     ~OverlapGuard();
     OverlapGuard(const OverlapGuard&) = delete;
     OverlapGuard& operator=(const OverlapGuard&) = delete;
 
-    /// Announces what is_announced() missed, and begins a transaction. `expected`: the claims that
-    /// are probably new. Their blocks are locked before any row, so that writers do not deadlock.
-    /// After an error no transaction is open.
+    /// Announces the claims that is_announced() queued, and begins a transaction. `expected` lists
+    /// the claims that are probably new. PostgreSQL locks their address blocks before any row, so
+    /// that writers do not deadlock. After an error no transaction is open.
     SessionResult<void> begin(std::span<const Claim* const> expected);
-    /// False: other nodes of a Galera cluster do not know of all these. The transaction must be
-    /// rolled back, and begin again.
-    bool is_announced(std::span<const Claim* const> fresh);
-    /// The addresses of those claims that must not stand. Error Retry: another node is about to
-    /// lease a part of them, and gives way.
-    SessionResult<std::set<Ip>> find_overlapping(std::span<const Claim* const> fresh,
+    /// Returns false if some claims have not been announced to the other Galera nodes, and queues
+    /// them. The caller must then roll back and call begin() again. Always true without Galera.
+    bool is_announced(std::span<const Claim* const> claims);
+    /// Returns the addresses of the new claims that overlap a lease and must be rolled back. Fails
+    /// with Retry if another node has announced an overlapping lease and is expected to yield.
+    SessionResult<std::set<Ip>> find_overlapping(std::span<const Claim* const> claims,
                                                  const AllowedOverlaps& allowed = {});
     /// Commits the transaction, and withdraws the announcement in it.
     SessionResult<void> commit();
@@ -67,19 +71,19 @@ class OverlapGuard {
   private:
     SessionResult<void> announce();
     SessionResult<std::size_t> withdraw(ByteView key);
-    SessionResult<std::set<Ip>> find_announced(std::span<const Claim* const> fresh);
-    SessionResult<std::set<Ip>> find_leased(std::span<const Claim* const> fresh,
+    SessionResult<std::set<Ip>> find_announced(std::span<const Claim* const> claims);
+    SessionResult<std::set<Ip>> find_leased(std::span<const Claim* const> claims,
                                             const AllowedOverlaps& allowed);
-    SessionResult<std::size_t> revoke(const std::set<Ip>& expired);
+    SessionResult<std::size_t> reclaim_expired(const std::set<Ip>& expired);
 
     Session& session_;
     const Duration skew_margin_;
-    const std::uint64_t id_;
+    const std::uint64_t write_id_;
     const std::optional<std::string> recorded_as_;
-    Bytes key_;                  ///< by which the announcement is withdrawn
-    std::set<Ip> held_;          ///< the claims whose blocks begin() has locked
-    std::vector<Lease> coming_;  ///< to be announced
-    std::set<Ip> told_;
+    Bytes announcement_key_;
+    std::set<Ip> locked_;  ///< the claims whose blocks begin() has locked
+    std::vector<Lease> to_announce_;
+    std::set<Ip> announced_;
 };
 
 }  // namespace leasehold

@@ -10,8 +10,8 @@ SqlReclaim::SqlReclaim(Session& session, const StoreOptions& options, std::span<
     : session_(session),
       options_(options),
       addresses_(addresses.begin(), addresses.end()),
-      list_(Argument::list({})) {
-    for (const Ip& address : addresses_) list_.values.emplace_back(address.bytes());
+      address_list_(Argument::list({})) {
+    for (const Ip& address : addresses_) address_list_.values.emplace_back(address.bytes());
 }
 
 SessionResult<std::size_t> SqlReclaim::run(const Statement& statement,
@@ -22,7 +22,7 @@ SessionResult<std::size_t> SqlReclaim::run(const Statement& statement,
 }
 
 template <class Work>
-SessionResult<std::size_t> SqlReclaim::transact(Work work) {
+SessionResult<std::size_t> SqlReclaim::in_transaction(Work work) {
     if (auto begun = session_.begin(); !begun) return tl::unexpected(begun.error());
     SessionResult<std::size_t> done = work();
     if (!done) {
@@ -36,34 +36,36 @@ SessionResult<std::size_t> SqlReclaim::transact(Work work) {
 }
 
 SessionResult<void> SqlReclaim::record(LeaseEvent event, std::uint64_t write_id) {
-    Records records;
+    HistoryRecords records;
     for (const Ip& address : addresses_) records.add(address, write_id);
     return session_.run(statements::kRecord, records.arguments(event, *options_.recorded_as))
         .map([](const Answer&) {});
 }
 
 SessionResult<std::size_t> SqlReclaim::remove(std::uint32_t hold_seconds, std::uint64_t write_id) {
-    std::vector<Argument> arguments = {list_, Argument::scalar(options_.skew_margin.us),
+    std::vector<Argument> arguments = {address_list_, Argument::scalar(options_.skew_margin.us),
                                        Argument::scalar(seconds(hold_seconds).us),
                                        Argument::scalar(kMarkKept.us)};
     if (!options_.recorded_as) return run(statements::kReclaimDelete, arguments);
+    // The history is copied from the rows, so tag them with the write_id, record them, and only
+    // then delete them.
     const Argument id = Argument::scalar(std::bit_cast<std::int64_t>(write_id));
     arguments.push_back(id);
-    return transact([&]() -> SessionResult<std::size_t> {
+    return in_transaction([&]() -> SessionResult<std::size_t> {
         const auto chosen = run(statements::kReclaimChoose, arguments);
         if (!chosen || *chosen == 0) return chosen;
         return record(LeaseEvent::Removed, write_id).and_then([&] {
-            return run(statements::kReclaimChosen, std::vector<Argument>{list_, id});
+            return run(statements::kReclaimChosen, std::vector<Argument>{address_list_, id});
         });
     });
 }
 
 SessionResult<std::size_t> SqlReclaim::mark(std::uint64_t write_id) {
     const std::vector<Argument> arguments = {
-        list_, Argument::scalar(options_.skew_margin.us),
+        address_list_, Argument::scalar(options_.skew_margin.us),
         Argument::scalar(std::bit_cast<std::int64_t>(write_id))};
     if (!options_.recorded_as) return run(statements::kReclaimMark, arguments);
-    return transact([&]() -> SessionResult<std::size_t> {
+    return in_transaction([&]() -> SessionResult<std::size_t> {
         const auto marked = run(statements::kReclaimMark, arguments);
         if (!marked || *marked == 0) return marked;
         return record(LeaseEvent::Expired, write_id).map([&] { return *marked; });

@@ -1,6 +1,6 @@
 #pragma once
-// What time makes of some rows of an SQL database (reclaim_rule.h), with its records where a
-// history is written. Every call may run twice: what the first did, the second leaves.
+// Applies reclaim_rule.h to a set of rows in an SQL database, and records the history if it is on.
+// Every call is safe to repeat: it skips the rows that an earlier call handled.
 
 #include <span>
 #include <vector>
@@ -14,24 +14,24 @@ namespace leasehold {
 
 class SqlReclaim {
   public:
-    /// Session and options outlive this. The addresses are sorted.
+    /// The session and the options outlive this object. `addresses` must be sorted.
     SqlReclaim(Session& session, const StoreOptions& options, std::span<const Ip> addresses);
 
-    /// Deletes those that were remembered long enough; returns how many.
+    /// Deletes the rows that have been kept long enough after their end. Returns how many.
     SessionResult<std::size_t> remove(std::uint32_t hold_seconds, std::uint64_t write_id);
-    /// Marks those that expired; returns how many.
+    /// Marks the expired rows as reclaimed. Returns how many.
     SessionResult<std::size_t> mark(std::uint64_t write_id);
 
   private:
     template <class Work>
-    SessionResult<std::size_t> transact(Work work);
+    SessionResult<std::size_t> in_transaction(Work work);
     SessionResult<std::size_t> run(const Statement& statement, std::span<const Argument> arguments);
     SessionResult<void> record(LeaseEvent event, std::uint64_t write_id);
 
     Session& session_;
     const StoreOptions& options_;
     std::vector<Ip> addresses_;
-    Argument list_;  ///< looks into addresses_
+    Argument address_list_;  ///< points into addresses_
 };
 
 }  // namespace leasehold

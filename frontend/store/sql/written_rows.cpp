@@ -12,18 +12,18 @@ const Bytes& written_address(const Row& row) { return bytes_of(row.front()); }
 
 }  // namespace
 
-void Written::add(Answer answer) {
+void WrittenRows::add(Answer answer) {
     std::ranges::move(answer.rows, std::back_inserter(rows_));
     std::ranges::sort(rows_, {}, written_address);
 }
 
-const Row* Written::find(const Ip& address) const {
+const Row* WrittenRows::find(const Ip& address) const {
     const Bytes wanted = to_bytes(address.bytes());
     const auto found = std::ranges::lower_bound(rows_, wanted, {}, written_address);
     return found != rows_.end() && written_address(*found) == wanted ? &*found : nullptr;
 }
 
-Lease claimed_row(const Claim& claim, std::uint64_t write_id, const Row& row) {
+Lease claimed_lease(const Claim& claim, std::uint64_t write_id, const Row& row) {
     Lease lease = claim.lease;
     lease.write_id = write_id;
     lease.expires_at = {number_of(row.at(1))};
@@ -31,7 +31,7 @@ Lease claimed_row(const Claim& claim, std::uint64_t write_id, const Row& row) {
     return lease;
 }
 
-Lease new_row(const Claim& claim, std::uint64_t write_id, DatabaseTime now) {
+Lease inserted_lease(const Claim& claim, std::uint64_t write_id, DatabaseTime now) {
     Lease lease = claim.lease;
     lease.write_id = write_id;
     lease.expires_at = end_of(now, lease.valid_lifetime);

@@ -8,8 +8,8 @@
 
 namespace leasehold {
 
-/// The rows that a write returned, by the address in their first column.
-class Written {
+/// The rows that a write returned, indexed by the address in their first column.
+class WrittenRows {
   public:
     void add(Answer answer);
     const Row* find(const Ip& address) const;
@@ -19,9 +19,9 @@ class Written {
     std::vector<Row> rows_;
 };
 
-/// The lease as it is in the database now. `row`: what kClaim returned for it.
-Lease claimed_row(const Claim& claim, std::uint64_t write_id, const Row& row);
-/// The same for a row that the claim inserted at `now`.
-Lease new_row(const Claim& claim, std::uint64_t write_id, DatabaseTime now);
+/// The lease that a claim stored. `row` is the row that kClaim returned for it.
+Lease claimed_lease(const Claim& claim, std::uint64_t write_id, const Row& row);
+/// The lease that a claim stored if it inserted a new row at `now`.
+Lease inserted_lease(const Claim& claim, std::uint64_t write_id, DatabaseTime now);
 
 }  // namespace leasehold

@@ -38,7 +38,7 @@ struct Sample {
     std::vector<ClaimRow> claim_rows;
     std::vector<ChangeRow> change_rows;
     std::vector<std::string> texts;
-    Records records;
+    HistoryRecords records;
     Argument addresses = Argument::list({});
     Argument owners = Argument::list({});
 };
@@ -70,7 +70,8 @@ bool Explain::packet_path() {
     good &= plan(statements::kClaim, claim_arguments(sample.claim_rows, kSkewMargin));
     good &= plan(statements::kChange, change_arguments(sample.change_rows));
     good &= plan(statements::kHeld, {sample.addresses});
-    good &= plan(statements::kRecord, sample.records.arguments(LeaseEvent::OfClaim, frontend));
+    good &= plan(statements::kRecord,
+                 sample.records.arguments(LeaseEvent::AssignedOrRenewed, frontend));
     good &= plan(statements::kRecordChange,
                  record_change_arguments(sample.change_rows, sample.texts, frontend));
     good &= plan(statements::kChangedSince,

@@ -1,4 +1,4 @@
-// In doubt (sql_commit.h): the same batch with the same write_ids until the database answers.
+// A commit in doubt (commit_reconnector.h) repeats its writes until the database answers.
 
 #include "store/sql/sql_lease_store.h"
 #include "tests/store/contract.h"
