@@ -31,17 +31,17 @@ class ReservationCheck {
 
     /// Frontends may disagree on a subnet's prefix while a change is rolled out.
     std::map<std::pair<Family, std::uint32_t>, std::vector<Prefix>> subnets_;
-    LoadedConfig loaded_;
+    Configs configs_;
     const OptionSchema standard4_{{}, nullptr, Family::V4}, standard6_{{}, nullptr, Family::V6};
     std::size_t rows_ = 0, problems_ = 0;
     std::vector<CheckLine> named_;
 };
 
 Result<void> ReservationCheck::read_configuration(const std::string& file) {
-    loaded_ = load_config(file, read_whole_file,
-                          [](const std::string&) { return std::optional<std::string>(); });
-    if (!loaded_.errors.empty()) return fail(loaded_.errors.front().text());
-    for (const Config* config : {loaded_.config.get(), loaded_.config6.get()}) {
+    const LoadedConfig loaded = load_config(file, {read_whole_file});
+    if (!loaded.errors.empty()) return fail(loaded.errors.front().text());
+    configs_ = loaded.configs;
+    for (const Config* config : {configs_.v4.get(), configs_.v6.get()}) {
         if (config == nullptr) continue;
         for (const Subnet& subnet : config->subnets)
             subnets_[{config->family, subnet.id}].push_back(subnet.prefix);
@@ -66,7 +66,7 @@ std::string ReservationCheck::problem_of_subnet(const Reservation& host, Family 
     const auto found = subnets_.find({family, host.subnet_id});
     if (found == subnets_.end()) {
         // Frontends publish only the subnets that have a pool.
-        const bool knows_all = (family == Family::V4 ? loaded_.config : loaded_.config6) != nullptr;
+        const bool knows_all = configs_.of(family) != nullptr;
         return knows_all ? "the configuration has no subnet with this id" : "";
     }
     const auto fits = [&](const Prefix& prefix) { return misplacement(host, prefix).empty(); };
@@ -75,7 +75,7 @@ std::string ReservationCheck::problem_of_subnet(const Reservation& host, Family 
 
 void ReservationCheck::check_row(const Row& row, Family family) {
     ++rows_;
-    const Config* config = (family == Family::V4 ? loaded_.config : loaded_.config6).get();
+    const Config* config = configs_.of(family).get();
     const OptionSchema& standard = family == Family::V4 ? standard4_ : standard6_;
     auto host = read_host(row, config != nullptr ? config->option_schema : standard);
     if (!host) return name(host.error().message);

@@ -15,14 +15,15 @@
 #include "admin/import/kea/kea_advice.h"
 #include "admin/migrate/migrator.h"
 #include "dbschema/schema_version.h"
+#include "domain/settings/process_settings.h"
 #include "server/database/database_wait.h"
 #include "server/folders.h"
 #include "server/fresh_start.h"
 #include "server/frontend.h"
 #include "server/health.h"
 #include "server/own_identifiers.h"
-#include "server/reload.h"
 #include "server/runtime/clock.h"
+#include "server/runtime/within_memory.h"
 #include "server/startup_control.h"
 #include "version.h"
 
@@ -89,15 +90,16 @@ DatabaseState look_at_hosts(const DatabaseConfig& database, Family family,
     return keas ? DatabaseState{DatabaseState::Kind::Unfit, *keas} : state;
 }
 
-WaitEnd wait_for_databases(const Config& config, const std::string& file, ClusterService& cluster,
+WaitEnd wait_for_databases(const Configs& configs, const std::string& file, ClusterService& cluster,
                            const StopAsked& stop_asked, const Log& log) {
-    const DatabaseConfig& leases = config.lease_database;
+    const DatabaseConfig& leases = configs.process->lease_database;
     WaitEnd waited = wait_for_database([&] { return look_at(leases, file, cluster, log); }, leases,
                                        stop_asked, log);
-    for (const DatabaseConfig& hosts : config.hosts_databases) {
+    for (const DatabaseConfig& hosts : configs.process->hosts_databases) {
         if (waited != WaitEnd::Ready) return waited;
-        waited = wait_for_database([&] { return look_at_hosts(hosts, config.family, file); }, hosts,
-                                   stop_asked, log);
+        waited =
+            wait_for_database([&] { return look_at_hosts(hosts, configs.main_family(), file); },
+                              hosts, stop_asked, log);
     }
     return waited;
 }
@@ -118,23 +120,22 @@ ExitCode failed(const std::string& message) {
 
 ExitCode serve(const Arguments& arguments) {
     const ConfigSource source = arguments.source(arguments.config_file);
-    const LoadedConfig loaded = load_and_report(source);
-    const Configs configs = configs_of(loaded);
+    LoadedConfig loaded = load_and_report(source);
+    const Configs& configs = loaded.configs;
     if (configs.empty()) return ExitCode::Failed;
-    const Config& config = *configs.main();
-
+    const ProcessSettings& process = *configs.process;
     const auto signals = Signals::open();
     if (!signals) return failed(signals.error().message);
-    const std::string name = name_of_node(arguments.name, config);
-    auto log = make_log_folders(config).and_then(
-        [&] { return Log::open(config.loggers, arguments.debug, config.family, name); });
+    const std::string name = name_of_node(arguments.name, process);
+    auto log = make_log_folders(process).and_then(
+        [&] { return Log::open(process.loggers, arguments.debug, configs.main_family(), name); });
     if (!log) return failed(log.error().message);
     tell_notes(loaded, *log);
     const auto gave_up = [&](const std::string& message) {
         log->error(LogTopic::Server, "DHCP4_INIT_FAIL", message);
         return failed(message);
     };
-    if (const auto made = make_folders(config); !made) return gave_up(made.error().message);
+    if (const auto made = make_folders(process); !made) return gave_up(made.error().message);
 
     ServiceManager manager(environment);
     const auto hung_up = [&] { start_afresh(arguments.all, source, *log); };
@@ -147,14 +148,14 @@ ExitCode serve(const Arguments& arguments) {
     allow_many_descriptors();
     if (!wait_for_named_addresses(configs, read_interfaces, signalled, *log)) return ExitCode::Done;
     auto addresses =
-        wait_for_addresses([&] { return gossip_interfaces_of(configs); }, config, signalled, *log);
+        wait_for_addresses([&] { return gossip_interfaces_of(configs); }, configs, signalled, *log);
     if (!addresses) return gave_up(arguments.config_file + ": " + addresses.error().message);
     if (!*addresses) return ExitCode::Done;
     Random random = system_random();
     Counters counters(configs.families());
     auto cluster = within_memory([&] {
         return ClusterService::make(
-            {name, kVersion, config.lease_database, config.cluster, gossip_config_of(configs),
+            {name, kVersion, process.lease_database, process.cluster, gossip_config_of(configs),
              own_identifiers(configs, **addresses), first_of(**addresses),
              configured_pools(configs), random.split()},
             counters, *log);
@@ -175,15 +176,16 @@ ExitCode serve(const Arguments& arguments) {
         }
         return end == WaitEnd::GivenUp ? ExitCode::Failed : static_cast<ExitCode>(asked);
     };
-    const WaitEnd waited = wait_for_databases(config, source.file, **cluster, stop_asked, *log);
+    const WaitEnd waited = wait_for_databases(configs, source.file, **cluster, stop_asked, *log);
     if (waited != WaitEnd::Ready) return code_of(waited);
     // Before the sockets are opened: a newcomer must not answer everybody.
     (*cluster)->join();
-    const auto frontend = Frontend::make(
-        {configs, source, arguments.name, arguments.server_port, arguments.client_port, name,
-         kVersion, std::move(control), random.split(), manager},
-        **cluster, counters, *log);
+    const auto frontend =
+        Frontend::make({source, arguments.server_port, arguments.client_port, name, kVersion,
+                        std::move(control), random.split(), manager},
+                       configs, **cluster, counters, *log);
     if (!frontend) return gave_up(frontend.error().message);
+    loaded = {};  // so that a reload frees the first configuration
     return (*frontend)->run(*signals);
 }
 

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "config/load.h"
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 
 namespace leasehold {
 

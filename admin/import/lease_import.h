@@ -11,7 +11,7 @@
 
 #include "admin/migrate/migrator.h"
 #include "base/result.h"
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 #include "store/sql/lease_loader.h"
 
 namespace leasehold {

@@ -43,13 +43,6 @@ std::string text_in(const ConfigNode& map, std::string_view key) {
     return node == nullptr ? "" : node->text;
 }
 
-/// The items of a list; none if it is not there.
-std::span<const ConfigNode> items_in(const ConfigNode& map, std::string_view key) {
-    const ConfigNode* node = map.find(key);
-    if (node == nullptr || node->kind != NodeKind::List) return {};
-    return node->children;
-}
-
 std::uint32_t lifetime_of_class(const ConfigNode& map) {
     return std::max({number_in(map, "valid-lifetime").value_or(0),
                      number_in(map, "min-valid-lifetime").value_or(0),
@@ -75,16 +68,16 @@ class PlanReader {
     void read(const ConfigNode& whole) {
         Inherited global = inherit(whole, {});
         read_reserved(whole);
-        for (const ConfigNode& one : items_in(whole, "client-classes"))
+        for (const ConfigNode& one : whole.items("client-classes"))
             class_lifetime_ = std::max(class_lifetime_, lifetime_of_class(one));
         const std::string_view key = kind_ == LeaseKind::V4 ? "subnet4" : "subnet6";
-        for (const ConfigNode& network : items_in(whole, "shared-networks")) {
+        for (const ConfigNode& network : whole.items("shared-networks")) {
             const Inherited shared = inherit(network, global);
             const std::size_t first = subnets_.size();
-            for (const ConfigNode& one : items_in(network, key)) read_subnet(one, shared);
+            for (const ConfigNode& one : network.items(key)) read_subnet(one, shared);
             join(std::span(subnets_).subspan(first));
         }
-        for (const ConfigNode& one : items_in(whole, key)) read_subnet(one, global);
+        for (const ConfigNode& one : whole.items(key)) read_subnet(one, global);
         std::ranges::stable_sort(subnets_, {}, &PlannedSubnet::id);
     }
 
@@ -98,10 +91,10 @@ class PlanReader {
             const auto ip = Ip::from_text(text);
             if (ip) reserved_.push_back({*ip, static_cast<std::uint8_t>(8 * ip->bytes().size())});
         };
-        for (const ConfigNode& host : items_in(node, "reservations")) {
+        for (const ConfigNode& host : node.items("reservations")) {
             add_address(text_in(host, "ip-address"));
-            for (const ConfigNode& one : items_in(host, "ip-addresses")) add_address(one.text);
-            for (const ConfigNode& one : items_in(host, "prefixes")) {
+            for (const ConfigNode& one : host.items("ip-addresses")) add_address(one.text);
+            for (const ConfigNode& one : host.items("prefixes")) {
                 if (const auto prefix = network_of(one.text)) reserved_.push_back(*prefix);
             }
         }
@@ -119,13 +112,13 @@ class PlanReader {
         subnet.kind = kind_;
         const auto prefix = network_of(text_in(node, "subnet"));
         if (!prefix || prefix->address.is_v4() != (kind_ == LeaseKind::V4)) {
-            problems_.error(node.line, "subnet", "expected 'subnet', the prefix of the subnet");
+            problems_.error(node.origin, "subnet", "expected 'subnet', the prefix of the subnet");
             return;
         }
         subnet.prefix = *prefix;
         const auto id = number_in(node, "id");
         if (!id && node.find("id") != nullptr) {
-            problems_.error(node.line, subnet.prefix.text(),
+            problems_.error(node.origin, subnet.prefix.text(),
                             "expected a number as 'id': leases name their subnet by it");
         }
         subnet.id = ids_.of(id.value_or(0));
@@ -138,18 +131,20 @@ class PlanReader {
     }
 
     void read_pools(const ConfigNode& node, PlannedSubnet& subnet) {
-        for (const ConfigNode& pool : items_in(node, "pools")) {
+        for (const ConfigNode& pool : node.items("pools")) {
             const auto range = pool_range(text_in(pool, "pool"));
             if (!range) {
-                problems_.error(pool.line, subnet.prefix.text(), "pool: " + range.error().message);
+                problems_.error(pool.origin, subnet.prefix.text(),
+                                "pool: " + range.error().message);
             } else if (!subnet.prefix.contains(range->first) ||
                        !subnet.prefix.contains(range->last)) {
-                problems_.error(pool.line, subnet.prefix.text(), "expected 'pool' in this subnet");
+                problems_.error(pool.origin, subnet.prefix.text(),
+                                "expected 'pool' in this subnet");
             } else {
                 subnet.pools.push_back(*range);
             }
         }
-        for (const ConfigNode& pool : items_in(node, "pd-pools")) {
+        for (const ConfigNode& pool : node.items("pd-pools")) {
             const auto prefix =
                 Prefix::from_text(text_in(pool, "prefix") + "/" +
                                   std::to_string(number_in(pool, "prefix-len").value_or(0)));
@@ -158,7 +153,7 @@ class PlanReader {
                     number_in(pool, "delegated-len").value_or(0), prefix->length, 128);
                 subnet.delegated.push_back({*prefix, static_cast<std::uint8_t>(length)});
             } else {
-                problems_.error(pool.line, subnet.prefix.text(),
+                problems_.error(pool.origin, subnet.prefix.text(),
                                 "expected 'prefix' and 'prefix-len' of the delegated prefixes");
             }
         }

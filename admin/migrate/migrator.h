@@ -8,7 +8,7 @@
 
 #include "admin/migrate/migration.h"
 #include "base/result.h"
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 
 namespace leasehold {
 

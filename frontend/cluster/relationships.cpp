@@ -6,12 +6,12 @@
 
 namespace leasehold {
 
-std::vector<HaRelationship> relationships_of(const Config& config) {
+std::vector<HaRelationship> relationships_of(const Config& config, const ClusterConfig& cluster) {
     if (!config.high_availability.empty()) return config.high_availability;
     HaRelationship all;
-    all.heartbeat_delay_ms = config.cluster.heartbeat_delay_ms;
-    all.max_response_delay_ms = config.cluster.max_response_delay_ms;
-    all.max_ack_delay_ms = config.cluster.max_ack_delay_ms;
+    all.heartbeat_delay_ms = cluster.heartbeat_delay_ms;
+    all.max_response_delay_ms = cluster.max_response_delay_ms;
+    all.max_ack_delay_ms = cluster.max_ack_delay_ms;
     all.max_unacked_clients = 0;
     return {all};
 }

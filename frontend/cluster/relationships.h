@@ -7,11 +7,13 @@
 
 #include "cluster/relationship.h"
 #include "domain/config.h"
+#include "domain/settings/cluster_settings.h"
 
 namespace leasehold {
 
-/// As configured; or one without peers, which all frontends of such configurations share.
-std::vector<HaRelationship> relationships_of(const Config& config);
+/// The relationships of high-availability. Without it there is one without peers, which has the
+/// timings of `cluster` and includes every frontend that is configured that way.
+std::vector<HaRelationship> relationships_of(const Config& config, const ClusterConfig& cluster);
 
 /// The place of the one that has a peer of this name; without a name of the only one. Error: which
 /// there are.

@@ -50,9 +50,9 @@ class Checker {
             const std::string at = joined(path, map.keys[i]);
             const Keyword* keyword = find_keyword(scope, map.keys[i]);
             if (keyword == nullptr) {
-                unknown(map.keys[i], map.children[i], map.key_lines[i], scope, at);
+                unknown(map.keys[i], map.children[i], map.key_origins[i], scope, at);
             } else {
-                check_value(map.children[i], *keyword, scope, map.key_lines[i], at, quiet);
+                check_value(map.children[i], *keyword, scope, map.key_origins[i], at, quiet);
             }
         }
     }
@@ -72,54 +72,55 @@ class Checker {
         return part ? "; between '{' and '}' a text with a ',' stands in quotes" : "";
     }
 
-    void unknown(const std::string& key, const ConfigNode& value, int line, Scope scope,
+    void unknown(const std::string& key, const ConfigNode& value, Origin origin, Scope scope,
                  const std::string& path) {
         if (scope == Scope::File && (key == "Logging" || key == "loggers")) {
-            return problems_.error(line, path,
+            return problems_.error(origin, path,
                                    "'Logging' beside Dhcp4 is Kea 1.x: move its 'loggers' into "
                                    "Dhcp4");
         }
         const std::string message =
             "unknown keyword in " + std::string(name_of(scope)) + hint_for(key, value, scope);
         if (kLenient.contain(scope)) {
-            problems_.note(line, path, message);
+            problems_.note(origin, path, message);
         } else {
-            problems_.error(line, path, message);
+            problems_.error(origin, path, message);
         }
     }
 
-    void check_value(const ConfigNode& value, const Keyword& keyword, Scope scope, int line,
+    void check_value(const ConfigNode& value, const Keyword& keyword, Scope scope, Origin origin,
                      const std::string& path, bool quiet) {
-        // What is missing in YAML has the line of whatever comes next.
-        const int value_line = value.kind == NodeKind::Null ? line : std::max(value.line, line);
+        // YAML gives a missing value the line of whatever follows it.
+        const Origin value_origin =
+            value.kind == NodeKind::Null ? origin : std::max(value.origin, origin);
         if (!has_type(value, keyword)) {
             // What stands where a secret belongs may be one: it is not repeated.
             const std::string got = is_secret(keyword) && value.kind == NodeKind::Plain
                                         ? "something else"
                                         : describe(value);
-            return problems_.error(value_line, path,
+            return problems_.error(value_origin, path,
                                    "expected " + expected(keyword) + ", got " + got);
         }
         if (is_secret(keyword) && value.text == kHiddenSecret) {
-            problems_.error(value_line, path,
+            problems_.error(value_origin, path,
                             "was hidden by config-get, which shows it to an admin only: write the "
                             "secret itself");
         }
         if (keyword.name != "comment" && !is_secret(keyword)) {
-            check_signs(value, value_line, path, takes_expression(keyword.name));
+            check_signs(value, value_origin, path, takes_expression(keyword.name));
         }
         if (keyword.type == ValueType::Text && kOfCallers.contain(scope) &&
             trimmed(value.text).size() != value.text.size()) {
-            problems_.note(value_line, path, "begins or ends with a blank, which counts");
+            problems_.note(value_origin, path, "begins or ends with a blank, which counts");
         }
         const bool asks = asks_for_something(value, keyword);
         const bool scalar = value.kind != NodeKind::Map && value.kind != NodeKind::List;
         if (keyword.status == KeywordStatus::NotYet && asks && !quiet) {
             quiet = true;
-            problems_.error(line, path, not_yet(keyword, scalar));
+            problems_.error(origin, path, not_yet(keyword, scalar));
         } else if (keyword.status == KeywordStatus::NoEffect && asks && !quiet) {
             quiet = true;
-            no_effect(keyword, scope, line, path);
+            no_effect(keyword, scope, origin, path);
         }
         check_inside(value, keyword, path, quiet);
     }
@@ -137,7 +138,7 @@ class Checker {
 
     /// What nobody sees in a text, and nobody means. An expression may name any octet, written as
     /// \u0001: there only those count that a backslash and a letter stand for.
-    void check_signs(const ConfigNode& value, int line, const std::string& path,
+    void check_signs(const ConfigNode& value, Origin origin, const std::string& path,
                      bool is_expression = false) {
         const auto is_control = [&](char c) {
             if (is_expression) {
@@ -146,19 +147,19 @@ class Checker {
             return (c >= 0 && c < ' ' && c != '\t' && c != '\r' && c != '\n') || c == 0x7f;
         };
         if (std::ranges::any_of(value.text, is_control)) {
-            problems_.error(line, path,
+            problems_.error(origin, path,
                             "has a control character, such as '\\b' stands for: write '\\\\' for "
                             "each backslash");
         } else if (const std::string sign = hidden_sign(value.text); !sign.empty()) {
-            problems_.error(line, path, "has " + sign);
+            problems_.error(origin, path, "has " + sign);
         }
     }
 
-    void no_effect(const Keyword& keyword, Scope scope, int line, const std::string& path) {
+    void no_effect(const Keyword& keyword, Scope scope, Origin origin, const std::string& path) {
         if (scope == Scope::HookParameters) return;  // said of the library
         // High availability has dozens of keywords and two reasons.
         const std::string topic = kHighAvailability.contain(scope) ? "" : std::string(keyword.name);
-        problems_.note_once(topic + "|" + std::string(keyword.says), line, path,
+        problems_.note_once(topic + "|" + std::string(keyword.says), origin, path,
                             "has no effect: " + std::string(keyword.says));
     }
 
@@ -181,12 +182,12 @@ class Checker {
                 const ConfigNode& item = value.children[i];
                 const bool maps = keyword.type == ValueType::MapList;
                 if (maps ? item.kind != NodeKind::Map : !is_text(item, json_)) {
-                    problems_.error(item.line, joined(path, i),
+                    problems_.error(item.origin, joined(path, i),
                                     std::string("expected ") +
                                         (maps ? "a map of keywords" : "a text") + ", got " +
                                         describe(item));
                 } else if (!maps) {
-                    check_signs(item, item.line, joined(path, i));
+                    check_signs(item, item.origin, joined(path, i));
                 } else {
                     check_map(item, keyword.inside, joined(path, i), quiet);
                 }

@@ -32,7 +32,7 @@ class ClassReader {
     ClassReader(const Section& dhcp, const OptionSchema& schema) : schema_(schema) {
         for (const Section& entry : dhcp.list("client-classes")) {
             const std::string name = entry.text("name").value_or("");
-            places_.emplace(name, entry.problems().place(entry.line("name")));
+            places_.emplace(name, entry.problems().place(entry.origin("name")));
         }
     }
 
@@ -175,7 +175,8 @@ class ListChecker {
             }
         }
         if (const auto name = section.text("client-class")) {
-            check_name(section, {*name, section.line("client-class"), section.path("client-class")},
+            check_name(section,
+                       {*name, section.origin("client-class"), section.path("client-class")},
                        guards);
         }
         for (const std::string_view key : {"subnet4", "subnet6", "pools", "pd-pools"}) {
@@ -195,18 +196,18 @@ class ListChecker {
         if (config_.client_class(name) != nullptr) return;
         if (name.starts_with(kServerClass)) {
             if (std::ranges::find(servers_, name) != servers_.end()) return;
-            return section.problems().note(item.line, item.path,
+            return section.problems().note(item.origin, item.path,
                                            "'" + name +
                                                "' is the class of no server that clients are "
                                                "divided among: nobody is in it");
         }
         if (is_built_in(name) || is_among(kSpecial, name)) return;
         if (is_guard && is_bare_peer(config_, name)) {
-            return section.problems().note(item.line, item.path,
+            return section.problems().note(item.origin, item.path,
                                            "'" + name + "' is a peer, no class: taken for HA_" +
                                                name + ", the class of its clients");
         }
-        section.problems().note(item.line, item.path,
+        section.problems().note(item.origin, item.path,
                                 "the class '" + name + "' is not defined: nobody is in it");
     }
 

@@ -40,7 +40,7 @@ std::vector<ClusterSeed> read_seeds(const Section& section, std::uint16_t standa
         if (const auto seed = endpoint_of(item.text, standard_port)) {
             seeds.push_back(*seed);
         } else {
-            section.problems().error(item.line, item.path,
+            section.problems().error(item.origin, item.path,
                                      "expected an address and perhaps a port, such as "
                                      "192.0.2.1:7946 or [2001:db8::1]:7946, got '" +
                                          item.text + "'");

@@ -8,6 +8,7 @@
 #include "config/document/secret_text.h"
 #include "config/document/value.h"
 #include "config/readers.h"
+#include "domain/settings/control_settings.h"
 
 namespace leasehold {
 namespace {
@@ -251,7 +252,7 @@ void expect_roles(const Section& file, const Section& socket, ControlSocketConfi
     const auto has_role = [](const Section& client) { return client.has("role"); };
     if (!clients.empty() && std::ranges::all_of(clients, has_role)) return;
     config.lacks_roles = true;
-    socket.problems().warn(socket.line(), socket.path(),
+    socket.problems().warn(socket.origin(), socket.path(),
                            "the library rbac limits nobody here, so users without a 'role' may "
                            "send all commands: give a 'role' to the control socket, or to each "
                            "client in its 'authentication'");
@@ -339,7 +340,7 @@ void compare_guards(const Section& entry, const ControlSocketConfig& peer,
     const std::string socket =
         "the socket that takes commands at port " + std::to_string(other.port) + " already";
     const auto warn = [&](const std::string& lack) {
-        entry.problems().warn(entry.line("url"), entry.path("url"),
+        entry.problems().warn(entry.origin("url"), entry.path("url"),
                               socket + " asks for no " + lack +
                                   ", and its rules count: let it ask, or choose another port here");
     };
@@ -354,7 +355,8 @@ void compare_guards(const Section& entry, const ControlSocketConfig& peer,
 
 }  // namespace
 
-void add_peer_sockets(const Section& dhcp, const ReadFile& read_file, Config& config) {
+void add_peer_sockets(const Section& dhcp, const ReadFile& read_file, const Config& config,
+                      std::vector<ControlSocketConfig>& sockets) {
     std::vector<Section> relationships;
     for (const Section& hook : dhcp.list("hooks-libraries")) {
         const auto parameters = hook.map("parameters");
@@ -374,9 +376,9 @@ void add_peer_sockets(const Section& dhcp, const ReadFile& read_file, Config& co
                 if (!other.host.empty()) return other.host == socket.host;
                 return other.address == socket.address || other.address.is_unspecified();
             };
-            const auto other = std::ranges::find_if(config.control_sockets, serves);
-            if (other == config.control_sockets.end()) {
-                config.control_sockets.push_back(std::move(socket));
+            const auto other = std::ranges::find_if(sockets, serves);
+            if (other == sockets.end()) {
+                sockets.push_back(std::move(socket));
             } else {
                 compare_guards(entry, socket, *other);
             }

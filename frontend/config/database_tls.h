@@ -4,7 +4,7 @@
 #include <optional>
 #include <string_view>
 
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 
 namespace leasehold {
 

@@ -3,6 +3,8 @@
 // socket stays there if it is in use there, or if this user cannot write to the standard folder.
 
 #include "config/readers.h"
+#include "domain/settings/control_settings.h"
+#include "domain/settings/log_settings.h"
 
 namespace leasehold {
 namespace {
@@ -63,7 +65,7 @@ class TwoPlaces {
         } else {
             return standard_;
         }
-        dhcp.problems().note_once("place of " + older_, dhcp.line(key), dhcp.path(key),
+        dhcp.problems().note_once("place of " + older_, dhcp.origin(key), dhcp.path(key),
                                   "uses " + older_ + " in the start folder, " + why +
                                       ": to choose, write the whole path");
         return older_;
@@ -98,8 +100,8 @@ std::string full_name(const std::string& name, FileUse use, const Environment& e
 }
 
 void place_logs(const Section& dhcp, const Environment& environment, const HostFacts& host,
-                Config& config, LogsFound& found) {
-    for (LoggerConfig& logger : config.loggers) {
+                std::vector<LoggerConfig>& loggers, LogsFound& found) {
+    for (LoggerConfig& logger : loggers) {
         for (LogOutputConfig& to : logger.outputs) {
             if (!is_file(to.output)) continue;
             const TwoPlaces places(to.output, FileUse::Log, environment, host);
@@ -111,8 +113,8 @@ void place_logs(const Section& dhcp, const Environment& environment, const HostF
 }
 
 void place_sockets(const Section& dhcp, const Environment& environment, const HostFacts& host,
-                   const LogsFound& logs, Config& config) {
-    for (ControlSocketConfig& socket : config.control_sockets) {
+                   const LogsFound& logs, std::vector<ControlSocketConfig>& sockets) {
+    for (ControlSocketConfig& socket : sockets) {
         const std::size_t given = socket.path.size();
         const TwoPlaces places(socket.path, FileUse::ControlSocket, environment, host);
         // A frontend removes its socket when it stops, and leaves it behind when it is killed. So

@@ -79,7 +79,7 @@ void read_url(const Section& entry, HaPeer& peer) {
     }
     if (peer.host.empty()) return;
     entry.problems().note_once(
-        "peer by name", entry.line("url"), entry.path("url"),
+        "peer by name", entry.origin("url"), entry.path("url"),
         "names a host by DNS, which gossip does not use: frontends find each other in the "
         "database, and each gossips by 'cluster.address' or the first address that it serves");
 }
@@ -192,7 +192,7 @@ class RelationshipReader {
     std::uint32_t timing(const Section& section, std::string_view key, std::uint32_t standard) {
         const bool clusters = cluster_ && cluster_->has(key);
         if (clusters && section.has(key)) {
-            cluster_->error(key, "stands at " + section.problems().place(section.line(key)) +
+            cluster_->error(key, "stands at " + section.problems().place(section.origin(key)) +
                                      " in high-availability too: keep one of them");
         }
         return (clusters ? *cluster_ : section).integer(key).value_or(standard);
@@ -214,7 +214,8 @@ class RelationshipReader {
             roles_known = roles_known && role.has_value();
             peer.role = role.value_or(HaRole::Backup);
             if (peer.role == HaRole::Primary && primary != nullptr) {
-                entry.error("role", "the peer at " + entry.problems().place(primary->line("role")) +
+                entry.error("role", "the peer at " +
+                                        entry.problems().place(primary->origin("role")) +
                                         " is the primary: there is only one");
             } else if (peer.role == HaRole::Primary) {
                 primary = &entry;
@@ -239,7 +240,7 @@ class RelationshipReader {
         for (std::size_t i = 0; i < entries.size(); ++i) {
             const std::string& name = made.peers[i].name;
             if (name.empty()) continue;
-            const Seen seen{entries[i].problems().place(entries[i].line("name")),
+            const Seen seen{entries[i].problems().place(entries[i].origin("name")),
                             name == made.own_name || name == written,
                             made.peers[i].role == HaRole::Primary};
             const auto [first, is_new] = here.emplace(name, seen);
@@ -316,7 +317,7 @@ void read_high_availability(const Section& dhcp, const Section& parameters,
                             const Environment& environment, Config& config) {
     const std::vector<Section> sections = parameters.list("high-availability");
     if (sections.empty()) return;
-    if (config.lease_database.type == DatabaseType::Memory) {
+    if (config.has_own_database) {
         parameters.error("high-availability",
                          "leases are never copied between servers: the lease-database must be one "
                          "that all of them share (postgresql, mysql; sqlite on one host)");
@@ -329,10 +330,9 @@ void read_high_availability(const Section& dhcp, const Section& parameters,
     RelationshipReader reader(dhcp.map("cluster"), OwnName(sections, environment));
     std::vector<HaRelationship>& relationships = config.high_availability;
     for (const Section& section : sections) relationships.push_back(reader.read(section));
-    config.server_name = relationships.front().own_name;
     if (!parameters.problems().ok()) return;
     if (std::ranges::all_of(relationships, [](const auto& r) { return r.own_peer() == nullptr; })) {
-        parameters.note("high-availability", "'" + config.server_name +
+        parameters.note("high-availability", "'" + relationships.front().own_name +
                                                  "', this server, is none of the peers: it is one "
                                                  "more that answers clients");
     }

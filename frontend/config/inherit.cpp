@@ -104,7 +104,7 @@ Lifetimes read_preferred(const Chain& chain, const Lifetimes& valid) {
     const Lifetimes times = read_lifetimes(chain, key, usual);
     if (times.standard > valid.standard) {
         const Section& from = chain.setter(key);
-        from.problems().note_once(key, from.line(key), from.path(key),
+        from.problems().note_once(key, from.origin(key), from.path(key),
                                   "is longer than valid-lifetime, " +
                                       std::to_string(valid.standard) +
                                       ": clients are told that one for both");

@@ -5,6 +5,7 @@
 #include "config/document/value.h"
 #include "config/log_format.h"
 #include "config/readers.h"
+#include "domain/settings/log_settings.h"
 
 namespace leasehold {
 namespace {
@@ -30,9 +31,9 @@ std::vector<InterfaceChoice> read_choices(const Section& interfaces_config) {
     for (const auto& item : interfaces_config.texts("interfaces")) {
         const auto choice = interface_choice(item.text, interfaces_config.family());
         if (!choice) {
-            interfaces_config.problems().error(item.line, item.path, choice.error().message);
+            interfaces_config.problems().error(item.origin, item.path, choice.error().message);
         } else if (std::ranges::find(choices, *choice) != choices.end()) {
-            interfaces_config.problems().error(item.line, item.path,
+            interfaces_config.problems().error(item.origin, item.path,
                                                "'" + item.text + "' stands here a second time");
         } else {
             choices.push_back(*choice);

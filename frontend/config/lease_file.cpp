@@ -138,9 +138,10 @@ std::string read_lease_file(const Section& section, bool memfile, const Environm
     return file;
 }
 
-void check_who_shares(const Section& dhcp, const HostFacts& host, const Config& config) {
-    const std::string& file = config.lease_database.name;
-    if (config.lease_database.type != DatabaseType::Sqlite) return;
+void check_who_shares(const Section& dhcp, const HostFacts& host, const DatabaseConfig& database,
+                      const Config& config) {
+    const std::string& file = database.name;
+    if (database.type != DatabaseType::Sqlite) return;
     for (const Other& other : others_elsewhere(config, host)) {
         const std::string who =
             "'" + other.name + "' at " + (other.host.empty() ? other.address.text() : other.host);

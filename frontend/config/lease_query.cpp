@@ -71,7 +71,7 @@ void read_lease_query_hook(const Section& hook, Config& config) {
             made.requesters.push_back(*requester);
         } else {
             parameters->problems().error(
-                item.line, item.path,
+                item.origin, item.path,
                 "expected an " + std::string(config.family == Family::V4 ? "IPv4" : "IPv6") +
                     " address or prefix, got '" + item.text + "'");
         }

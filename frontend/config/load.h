@@ -1,39 +1,40 @@
 #pragma once
-// Reads a configuration: YAML with Kea's keywords, or Kea's JSON as it is (comments, includes).
-// Every error at once, each with file, line and path; nothing is guessed. Reads files, keeps
-// nothing.
+// Loads a configuration: YAML with Kea's keywords, Kea's JSON with its comments and includes, or a
+// tree that a command has edited. Reports all errors at once, each with its file, line and path.
+// Keeps no state, so any thread may call it.
 
 #include <functional>
-#include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "base/ip.h"
 #include "config/document/problem.h"
-#include "domain/config.h"
+#include "domain/configs.h"
 
 namespace leasehold {
 
+struct ConfigTree;
+
 struct LoadedConfig {
-    /// What Dhcp4 says, and Dhcp6; nullptr: there is none, or errors. Beside each other both have
-    /// the same database, cluster, threads and control sockets.
-    std::shared_ptr<const Config> config, config6;
-    std::vector<ConfigProblem> errors;
-    /// Accepted, but worth a line at the start: keywords without effect, old spellings, and what
-    /// means something else here than in Kea (memfile: the embedded store).
-    std::vector<ConfigProblem> notes;
+    Configs configs;  ///< empty if there are errors
+    std::vector<ConfigProblem> errors = {};
+    /// Settings that were accepted but deserve a line in the log: keywords without effect, old
+    /// spellings, and words that mean something else than in Kea, such as memfile.
+    std::vector<ConfigProblem> notes = {};
 };
 
-/// Values of the environment that speak: LEASEHOLD_DB_PASSWORD, LEASEHOLD_DB_PASSWORD_FILE,
-/// LEASEHOLD_NAME; HOSTNAME where nothing else names the server; KEA_DHCP_DATA_DIR,
-/// KEA_LOG_FILE_DIR, KEA_CONTROL_SOCKET_DIR; PWD, the folder that the program was started from.
+/// Looks up an environment variable. The loader reads LEASEHOLD_DB_PASSWORD,
+/// LEASEHOLD_DB_PASSWORD_FILE, LEASEHOLD_NAME, HOSTNAME, KEA_DHCP_DATA_DIR, KEA_LOG_FILE_DIR,
+/// KEA_CONTROL_SOCKET_DIR, and PWD for the folder that the program was started in.
 using Environment = std::function<std::optional<std::string>(const std::string& name)>;
 
-/// What stands under the name of a file.
+/// The content of a file that is meant to hold leases.
 enum class FileKind : std::uint8_t {
     Missing,
-    Sqlite,     ///< or nothing yet: SQLite may have it
-    KeaLeases,  ///< the lines of a Kea with a memfile
+    Sqlite,     ///< an SQLite database, or an empty file that can become one
+    KeaLeases,  ///< Kea's memfile
     Other,
 };
 
@@ -44,22 +45,21 @@ struct OutputPlace {
     bool writable = true;
 };
 
-/// What only the host can tell on which the configuration is to serve. Without it nothing is there,
-/// and every address is this host's.
+/// The loader's questions about the host. By default no file exists, and every address is local.
 struct HostFacts {
     std::function<FileKind(const std::string& path)> kind_of_file = [](const std::string&) {
         return FileKind::Missing;
     };
-    /// By two names, through a link for example.
+    /// Do two names lead to one file, for example through a link?
     std::function<bool(const std::string& one, const std::string& other)> is_same_file =
         [](const std::string& one, const std::string& other) { return one == other; };
     std::function<bool(const Ip& address)> has_address = [](const Ip&) { return true; };
-    /// Has the frontend of this name, or at this address, been seen in this lease file lately?
+    /// Has a frontend with this name or address recently registered in this SQLite file?
     std::function<bool(const std::string& file, const std::string& name, const Ip& address)>
         is_in_file = [](const std::string&, const std::string&, const Ip&) { return false; };
-    /// Those of its interfaces, loopback left out.
+    /// The addresses of the host's interfaces, except loopback.
     std::function<std::vector<Ip>()> own_addresses = [] { return std::vector<Ip>{}; };
-    /// Is there a lease in this file of ours?
+    /// Does this SQLite file hold any lease?
     std::function<bool(const std::string& file)> has_leases = [](const std::string&) {
         return true;
     };
@@ -76,20 +76,28 @@ struct HostFacts {
     };
 };
 
-/// What becomes of the sections of Kea's other programs, which read one file together.
+/// How to treat a file that several of Kea's programs share.
 enum class OtherSections : std::uint8_t {
-    Check,            ///< Dhcp4 and Dhcp6 count, and what is not built is an error
-    Skip,             ///< as kea-dhcp4: Dhcp4 counts alone, and each other one is a note
-    SkipBesideDhcp6,  ///< the same as kea-dhcp6
+    Check,            ///< serve Dhcp4 and Dhcp6; a section that is not supported is an error
+    Skip,             ///< as kea-dhcp4: serve only Dhcp4, and skip each other section with a note
+    SkipBesideDhcp6,  ///< as kea-dhcp6: the same for Dhcp6
 };
 
-LoadedConfig load_config(const std::string& file, const ReadFile& read_file,
-                         const Environment& environment,
-                         OtherSections others = OtherSections::Check, const HostFacts& host = {});
+/// Everything that loading needs from outside. By default there are no files and no variables.
+struct LoadContext {
+    ReadFile read_file = [](const std::string& path) -> Result<std::string> {
+        return fail("no file '" + path + "'");
+    };
+    Environment environment = [](const std::string&) { return std::optional<std::string>(); };
+    OtherSections others = OtherSections::Check;
+    HostFacts host = {};
+};
 
-/// The same for a text in memory, with `file` as its name in messages.
-LoadedConfig parse_config(std::string_view text, const std::string& file, const ReadFile& read_file,
-                          const Environment& environment,
-                          OtherSections others = OtherSections::Check, const HostFacts& host = {});
+LoadedConfig load_config(const std::string& file, const LoadContext& context);
+/// Loads a text in memory. Messages call it `file`.
+LoadedConfig parse_config(std::string_view text, const std::string& file,
+                          const LoadContext& context = {});
+/// Loads a tree whose nodes come from JSON values or from a WrittenConfig.
+LoadedConfig compile_config(ConfigTree tree, const LoadContext& context = {});
 
 }  // namespace leasehold

@@ -43,14 +43,14 @@ std::vector<MacSource> read_mac_sources(const Section& dhcp) {
         }
         const auto* const named = std::ranges::find(kSources, item.text, &NamedSource::name);
         if (named == std::end(kSources)) {
-            dhcp.problems().error(item.line, item.path,
+            dhcp.problems().error(item.origin, item.path,
                                   "expected any, client-link-addr-option, duid, ipv6-link-local, "
                                   "remote-id, docsis-cmts or docsis-modem, got '" +
                                       item.text + "'");
         } else if (named->source) {
             add(*named->source);
         } else {
-            dhcp.problems().note(item.line, item.path,
+            dhcp.problems().note(item.origin, item.path,
                                  "'" + item.text + "' is not looked at for hardware addresses");
         }
     }

@@ -306,7 +306,7 @@ OptionSchema read_option_defs(const Section& section, const OptionSchema* outer)
                 same_code != codes.end() ? same_code->second : same_name->second;
             entry.error("", "the option '" + options[same].name + "' (" +
                                 std::to_string(options[same].code) + ") is defined already, at " +
-                                entry.problems().place(sections[same].line()));
+                                entry.problems().place(sections[same].origin()));
             continue;
         }
         codes[{option->space, option->code}] = options.size();

@@ -279,7 +279,7 @@ std::vector<std::uint16_t> read_relay_supplied_options(const Section& dhcp,
             const auto named = schema.find(numbered("dhcp", dhcp.family()), item.text);
             if (!named) {
                 dhcp.problems().error(
-                    item.line, item.path,
+                    item.origin, item.path,
                     "expected the name or the code of a DHCPv6 option, got '" + item.text + "'");
                 continue;
             }

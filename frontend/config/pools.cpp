@@ -156,7 +156,7 @@ std::vector<Pool> PoolReader::in_order(std::vector<Placed> pools, std::string_vi
         const Section& entry = placed.entry;
         if (!sorted.empty() && placed.pool.range.first <= sorted.back().range.last) {
             const Section& other = pools[sorted.size() - 1].entry;
-            entry.error(key, "overlaps the pool at " + other.problems().place(other.line(key)));
+            entry.error(key, "overlaps the pool at " + other.problems().place(other.origin(key)));
         }
         units_.push_back({placed.pool.range, placed.pool.length(), placed.pool.excluded, entry});
         sorted.push_back(std::move(placed.pool));
@@ -175,13 +175,13 @@ void PoolReader::check_units() {
             const std::string_view other_key = other->entry.has("prefix") ? "prefix" : "pool";
             ConfigProblems& problems = units.entry.problems();
             const std::string overlaps =
-                "overlaps the pool at " + problems.place(other->entry.line(other_key));
+                "overlaps the pool at " + problems.place(other->entry.origin(other_key));
             if (length != units.length) {
                 units.entry.error(key, overlaps + ", which gives " + units_of(length) +
                                            " where this one gives " + units_of(units.length) +
                                            ": two clients could have the same addresses");
-            } else if (!problems.has_error_at(units.entry.line(key), units.entry.path(key))) {
-                problems.note_once("overlapping pools", units.entry.line(key),
+            } else if (!problems.has_error_at(units.entry.origin(key), units.entry.path(key))) {
+                problems.note_once("overlapping pools", units.entry.origin(key),
                                    units.entry.path(key),
                                    overlaps +
                                        ": an address has one client in the whole database, so "

@@ -1,7 +1,7 @@
 #pragma once
-// The readers of the parts of a configuration: each turns sections into values of config.h and
-// tells the problems that only it can see. config/load.cpp calls them, once for each family: `dhcp`
-// is Dhcp4 or Dhcp6.
+// The readers of the parts of a configuration. Each turns sections of the tree into settings, and
+// reports the errors that only it can see. sections.cpp calls them once for each family; `dhcp` is
+// the section Dhcp4 or Dhcp6.
 
 #include <map>
 #include <string>
@@ -13,13 +13,18 @@
 #include "config/load.h"
 #include "domain/config.h"
 #include "domain/option_schema.h"
+#include "domain/settings/cluster_settings.h"
+#include "domain/settings/database_settings.h"
 
 namespace leasehold {
+
+struct ControlSocketConfig;  // domain/settings/control_settings.h
+struct LoggerConfig;         // domain/settings/log_settings.h
 
 inline bool is_of(const Ip& address, Family family) {
     return address.is_v4() == (family == Family::V4);
 }
-/// Of an IPv6 address among prefixes.
+/// The prefix length of a single IPv6 address.
 inline constexpr std::uint8_t kAddressLength6 = 128;
 
 /// client-classes, in the order of the file.
@@ -28,23 +33,23 @@ NamedList<ClientClass> read_client_classes(const Section& dhcp, const OptionSche
 ClassNames read_guard(const Section& section);
 /// evaluate-additional-classes, or Kea 2.x's require-client-classes.
 ClassNames read_additional_classes(const Section& section);
-/// Tells of lists that name classes which nobody is ever in, and finds whether `config` depends on
-/// classes at all. Comes last.
+/// Reports references to classes that can have no members, and sets Config::classifies. Call it
+/// after the subnets and reservations are read.
 void finish_classes(const Section& dhcp, Config& config);
 
-/// Collects the reservations of the file, and tells of what is reserved twice.
+/// Collects the reservations of the file, and reports duplicates.
 class ReservationReader {
   public:
     /// The schema must outlive this.
     ReservationReader(const Section& dhcp, const OptionSchema& schema);
 
-    /// reservations of a subnet, which has its id, or of the server (nullptr).
+    /// Reads the reservations of a subnet, whose id must be set, or the global ones (nullptr).
     void read(const Section& section, const Subnet* subnet);
-    /// Puts them into the configuration, whose subnets are read. Comes once.
+    /// Moves them into the configuration. Call it once, after the subnets are read.
     void finish(const Section& dhcp, Config& config);
 
   private:
-    /// What is kept for a host, and where its entry stands.
+    /// A reserved IPv6 address or prefix, with its entry in the tree.
     struct Kept {
         Prefix prefix;
         std::optional<Prefix> excluded;
@@ -61,14 +66,14 @@ class ReservationReader {
     bool unique_;
     const OptionSchema& schema_;
     std::vector<Reservation> hosts_;
-    std::vector<Kept> kept_;  ///< of DHCPv6
-    // Where in the files.
+    std::vector<Kept> kept_;  ///< DHCPv6 only
+    // The place of each in the files, for errors about duplicates.
     std::map<std::pair<HostIdentifier, std::uint32_t>, std::string> identifiers_;
     std::map<std::tuple<Ip, std::uint32_t, bool>, std::string> addresses_;  ///< true: a prefix
 };
 
-/// Keeps from others what the file reserves, wherever pools have it: the subnets and reservations
-/// are read.
+/// Marks the file's reservations in every pool that contains them, so that other clients do not get
+/// them. Call it after the subnets and reservations are read.
 void keep_reserved(Config& config);
 
 /// pools and pd-pools of subnets.
@@ -79,7 +84,7 @@ class PoolReader {
 
     /// `known`: the subnet's prefix could be read.
     void read(const Section& section, bool known, Subnet& subnet);
-    /// Tells of pools of different subnets that overlap. Comes last.
+    /// Reports overlaps between pools of different subnets. Call it after the last read().
     void check_units();
 
   private:
@@ -94,7 +99,7 @@ class PoolReader {
         std::optional<Prefix> excluded;
         Section entry;
 
-        /// Are these addresses of the links to the routers that have its prefixes?
+        /// True if `addresses` lie in the part that this pd-pool excludes from a prefix.
         bool leaves_out(const Units& addresses) const;
     };
 
@@ -105,12 +110,12 @@ class PoolReader {
     std::vector<Units> units_;
 };
 
-/// shared-networks and subnet4, or subnet6, with everything inherited resolved. The server's
-/// options and high-availability are read.
+/// shared-networks and subnet4, or subnet6, with inherited settings resolved. Call it after the
+/// global options and high-availability are read.
 void read_subnets(const Section& dhcp, const OptionSchema& schema, ReservationReader& reservations,
                   Config& config);
 
-/// Keeps what routers and this host use out of the pools; the subnets are read.
+/// Takes the addresses of routers and of this host out of the pools of the subnets in `config`.
 void leave_out_used_addresses(const Section& dhcp, const HostFacts& host, Config& config);
 
 /// Can options of the family be in a space of this name?
@@ -120,20 +125,20 @@ OptionSchema read_option_defs(const Section& section, const OptionSchema* outer 
 /// Which option an entry means by its 'name' and 'code'.
 struct NamedOption {
     std::uint16_t code = 0;
-    std::optional<OptionDef> def;  ///< nothing: nobody knows its type
+    std::optional<OptionDef> def;  ///< nullopt: the option has no definition
 };
-/// nullopt: it has been told why not.
+/// nullopt: an error was reported.
 std::optional<NamedOption> read_option_name(const Section& entry, const std::string& space,
                                             const OptionSchema& schema);
 /// The option-data of one scope.
 OptionSet read_options(const Section& section, const OptionSchema& schema);
-/// dhcp-server-identifier among them; DHCPv6 has none.
+/// The value of dhcp-server-identifier in these options. DHCPv6 has no such option.
 std::optional<Ip> configured_identifier(const OptionSet& options, Family family);
 
-/// relay-supplied-options, by name or code, beside what relays may always supply.
+/// relay-supplied-options, by name or code, plus the options that relays may always supply.
 std::vector<std::uint16_t> read_relay_supplied_options(const Section& dhcp,
                                                        const OptionSchema& schema);
-/// mac-sources, or what counts without it.
+/// mac-sources, or its default.
 std::vector<MacSource> read_mac_sources(const Section& dhcp);
 /// server-id.
 std::optional<ServerIdConfig> read_server_id(const Section& dhcp);
@@ -146,8 +151,8 @@ std::vector<DatabaseConfig> read_hosts_databases(const Section& dhcp, const Read
                                                  const Environment& environment,
                                                  const HostFacts& host);
 
-/// The SQLite file that a lease-database means (`memfile`: in Kea's word), or one of
-/// hosts-databases.
+/// The full name of the SQLite file of a lease-database, or of a hosts database. `memfile`: the
+/// section has Kea's type memfile.
 std::string read_lease_file(const Section& section, bool memfile, const Environment& environment,
                             const HostFacts& host);
 std::string read_hosts_file(const Section& section, const Environment& environment,
@@ -155,16 +160,16 @@ std::string read_hosts_file(const Section& section, const Environment& environme
 /// The lease file of a server that has no lease-database.
 std::string standard_lease_file(const Section& dhcp, const Environment& environment,
                                 const HostFacts& host);
-/// Refuses servers on several hosts, each with a lease file of its own. The database, the cluster
-/// and high-availability are read.
-void check_who_shares(const Section& dhcp, const HostFacts& host, const Config& config);
+/// Refuses high-availability peers on several hosts if each would have its own SQLite file.
+void check_who_shares(const Section& dhcp, const HostFacts& host, const DatabaseConfig& database,
+                      const Config& config);
 
 /// The kinds of files that have a folder of their own, as in Kea 3.
 enum class FileUse : std::uint8_t { Data, Log, ControlSocket };
-/// The file's full name: one without a folder is in that of its kind, wherever the program was
-/// started.
+/// The file's full name. A relative name is in the standard folder for its use, whichever folder
+/// the program was started in.
 std::string full_name(const std::string& name, FileUse use, const Environment& environment);
-/// Of a unix socket (sockaddr_un).
+/// The longest path of a unix socket (sockaddr_un).
 constexpr std::size_t kSocketPathMax = 107;
 /// Where logs without a folder already exist, which shows where the last run had its sockets.
 struct LogsFound {
@@ -173,34 +178,34 @@ struct LogsFound {
 };
 /// Gives each log file its full name, and adds to `found`.
 void place_logs(const Section& dhcp, const Environment& environment, const HostFacts& host,
-                Config& config, LogsFound& found);
+                std::vector<LoggerConfig>& loggers, LogsFound& found);
 /// Gives each unix control socket its full name. Comes after place_logs() for all sections.
 void place_sockets(const Section& dhcp, const Environment& environment, const HostFacts& host,
-                   const LogsFound& logs, Config& config);
+                   const LogsFound& logs, std::vector<ControlSocketConfig>& sockets);
 
 /// cluster.
 ClusterConfig read_cluster(const Section& dhcp);
-/// Do its timings go together? Comes after high-availability, which may have some of them.
+/// Checks that the timings fit together. Call it after lend_to_gossip(), which may change them.
 void check_timings(const Section& dhcp, const ClusterConfig& cluster);
-/// endpoint = IPv4 [":" port] | IPv6 | "[" IPv6 "]" [":" port]; nothing: it is none of these.
+/// endpoint = IPv4 [":" port] | IPv6 | "[" IPv6 "]" [":" port]; nullopt: the text is none of these.
 std::optional<ClusterSeed> endpoint_of(std::string_view text, std::uint16_t standard_port);
 
 /// control-sockets, or control-socket. `file` is the map that has `dhcp`.
 std::vector<ControlSocketConfig> read_control_sockets(const Section& file, const Section& dhcp,
                                                       const ReadFile& read_file);
-/// Control-agent, which stands beside Dhcp4: its sockets become this frontend's own.
+/// Adds the sockets of the section Control-agent, which this frontend then serves itself.
 void add_control_agent(const Section& file, const ReadFile& read_file,
                        std::vector<ControlSocketConfig>& sockets);
 
-/// This server's own url in each relationship of high-availability, where it takes ha- commands.
-/// The relationships and the other sockets are read.
-void add_peer_sockets(const Section& dhcp, const ReadFile& read_file, Config& config);
+/// Adds a socket for this server's own url in each relationship of `config`, unless one of
+/// `sockets` already listens there.
+void add_peer_sockets(const Section& dhcp, const ReadFile& read_file, const Config& config,
+                      std::vector<ControlSocketConfig>& sockets);
 
 /// lease-history.
 HistoryConfig read_history(const Section& dhcp, const DatabaseConfig& database);
 
-/// The expression under `key`, whose options are named as in the schema; nullopt: it has been told
-/// why not.
+/// The expression under `key`; the schema resolves option names. nullopt: an error was reported.
 std::optional<Expression> read_expression(const Section& section, std::string_view key,
                                           ExpressionType type, const OptionSchema& schema);
 /// The parameters of flex_option.
@@ -208,19 +213,19 @@ std::vector<FlexibleOption> read_flexible_options(const Section& parameters,
                                                   const OptionSchema& schema);
 /// The parameters of lease_query.
 void read_lease_query_hook(const Section& hook, Config& config);
-/// The parameters of ping_check, if it has any, and where subnets and shared networks have others,
-/// under ping-check in their user-context.
+/// The parameters of ping_check, and the overrides under ping-check in the user-context of subnets
+/// and shared networks.
 void read_ping_check(const Section& dhcp, const Section& hook, bool json, Config& config);
-/// hooks-libraries; fills in what a library's parameters say (high-availability, flex_id). The
-/// database and the cluster are read.
+/// Checks hooks-libraries, and reads the parameters that subnets depend on (high-availability,
+/// flex_id). Config::has_own_database must be set.
 void read_hooks(const Section& dhcp, bool json, const OptionSchema& schema,
                 const Environment& environment, Config& config);
-/// The libraries that speak of subnets and classes (ping_check, flex_option), which are read.
+/// Reads the libraries that depend on subnets and classes (ping_check, flex_option).
 void finish_hooks(const Section& dhcp, bool json, const OptionSchema& schema, Config& config);
 /// high-availability: the relationships.
 void read_high_availability(const Section& dhcp, const Section& parameters,
                             const Environment& environment, Config& config);
-/// What gossip has of them: it is one for all, and the most impatient one counts.
+/// Gives gossip the shortest timings of all relationships, and their peers as seeds.
 void lend_to_gossip(const std::vector<HaRelationship>& relationships, ClusterConfig& cluster);
 
 std::vector<LoggerConfig> read_loggers(const Section& dhcp);
@@ -230,7 +235,7 @@ InterfacesConfig read_interfaces(const Section& section);
 /// server.
 class Chain {
   public:
-    /// The innermost first; at least one. They must outlive this.
+    /// At least one section, the innermost first. They must outlive the chain.
     explicit Chain(std::vector<const Section*> sections) : sections_(std::move(sections)) {}
 
     /// The innermost section that has the key; the first if none has.
@@ -238,7 +243,7 @@ class Chain {
     /// The innermost section whose text under the key is not empty; the setter if there is none.
     const Section& filler(std::string_view key) const;
     std::optional<std::uint32_t> integer(std::string_view key) const;
-    /// How far out the key stands; as many as there are sections: nowhere.
+    /// The index of the innermost section that has the key; the number of sections if none has.
     std::size_t depth_of(std::string_view key) const;
     const std::vector<const Section*>& sections() const { return sections_; }
     Family family() const { return sections_.front()->family(); }
@@ -248,10 +253,10 @@ class Chain {
 };
 
 // Values along a chain (config/inherit.cpp).
-/// valid-lifetime, or another key, with its limits; `usual`: where nothing is said.
+/// valid-lifetime, or another key, with its limits. `usual` is the default.
 Lifetimes read_lifetimes(const Chain& chain, const std::string& key = "valid-lifetime",
                          std::uint32_t usual = Lifetimes{}.standard);
-/// preferred-lifetime of DHCPv6, beside the valid ones.
+/// DHCPv6's preferred-lifetime, whose default and limits depend on the valid lifetime.
 Lifetimes read_preferred(const Chain& chain, const Lifetimes& valid);
 RenewalTimes read_renewal_times(const Chain& chain);
 void read_boot_fields(const Chain& chain, Subnet& subnet);

@@ -131,7 +131,7 @@ void read_excluded(const Section& entry, std::size_t addresses, Reservation& hos
             host.excluded[addresses + i] = *part;
         } else {
             entry.problems().error(
-                items[i].line, items[i].path,
+                items[i].origin, items[i].path,
                 "expected a part of " + whole.text() + ", got '" + items[i].text + "'");
         }
     }
@@ -140,7 +140,7 @@ void read_excluded(const Section& entry, std::size_t addresses, Reservation& hos
 /// What a DHCPv6 host gets.
 void read_prefixes(const Section& entry, const Subnet* subnet, Reservation& host) {
     const auto refuse = [&](const Section::Item& item, const Error& error) {
-        entry.problems().error(item.line, item.path, error.message);
+        entry.problems().error(item.origin, item.path, error.message);
     };
     for (const Section::Item& item : entry.texts("ip-addresses")) {
         if (const auto address = host_address(item.text, entry.family(), subnet)) {
@@ -173,10 +173,10 @@ std::vector<IdentifierType> read_types(const Section& dhcp) {
             std::ranges::find(all, item.text, [](IdentifierType type) { return name_of(type); });
         if (found == all.end()) {
             dhcp.problems().error(
-                item.line, item.path,
+                item.origin, item.path,
                 "expected one of " + identifier_names(dhcp.family()) + ", got '" + item.text + "'");
         } else if (std::ranges::find(types, *found) != types.end()) {
-            dhcp.problems().error(item.line, item.path, "stands in the list already");
+            dhcp.problems().error(item.origin, item.path, "stands in the list already");
         } else {
             types.push_back(*found);
         }
@@ -252,7 +252,7 @@ void ReservationReader::read_host(const Section& entry, const Subnet* subnet) {
 
 /// Tells of what is reserved twice in one place, naming both.
 bool ReservationReader::is_new(const Section& entry, const Reservation& host) {
-    const std::string here = entry.problems().place(entry.line());
+    const std::string here = entry.problems().place(entry.origin());
     const std::string where =
         host.subnet_id == kGlobalReservations ? "for all subnets" : "in this subnet";
     const auto [known, is_first] =
@@ -328,7 +328,7 @@ void ReservationReader::check_overlaps() {
         }
         const std::string inside = " is a part of " + outer->prefix.text() +
                                    ", which is reserved at " +
-                                   kept.entry.problems().place(outer->entry.line());
+                                   kept.entry.problems().place(outer->entry.origin());
         if (kept.prefix.length == kAddressLength6) {
             kept.entry.note("ip-addresses",
                             kept.prefix.address.text() + inside +

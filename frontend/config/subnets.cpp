@@ -23,14 +23,14 @@ std::vector<Ip> read_relays(const Section& section) {
     if (!relay) return addresses;
     std::vector<Section::Item> items = relay->texts("ip-addresses");
     if (const auto one = relay->text("ip-address")) {
-        items.push_back({*one, relay->line("ip-address"), relay->path("ip-address")});
+        items.push_back({*one, relay->origin("ip-address"), relay->path("ip-address")});
     }
     for (const auto& item : items) {
         const auto address = Ip::from_text(trimmed(item.text));
         if (address && is_of(*address, section.family())) {
             addresses.push_back(*address);
         } else {
-            section.problems().error(item.line, item.path,
+            section.problems().error(item.origin, item.path,
                                      "expected " + numbered("an IPv", section.family()) +
                                          " address, got '" + item.text + "'");
         }
@@ -107,7 +107,7 @@ class SubnetReader {
         const auto id = section.integer("id");
         if (id == 0U || !section.has("id")) {
             dhcp_.problems().note_once(
-                "subnet id", section.line(), section.path(),
+                "subnet id", section.origin(), section.path(),
                 std::string(id ? "the id 0 stands for none" : "has no 'id'") +
                     ": ids are counted from 1 in the order of the file, shared networks first, as "
                     "in Kea 2.x; give each subnet an id before the order changes");
@@ -216,7 +216,7 @@ std::vector<SharedNetwork> read_networks(const Section& dhcp, const OptionSchema
         if (!is_new && !name.empty()) {
             const Section& other = first->second;
             section.error("name", "the shared network at " +
-                                      other.problems().place(other.line("name")) +
+                                      other.problems().place(other.origin("name")) +
                                       " has the name '" + name + "' too");
         }
         for (const Section& subnet : section.list(numbered("subnet", section.family()))) {
@@ -233,7 +233,7 @@ void check_ids(const std::vector<Placed>& subnets) {
         const auto [first, is_new] = seen.emplace(placed.subnet.id, &placed.section);
         if (is_new) continue;
         const Section& other = *first->second;
-        placed.section.error("id", "the subnet at " + other.problems().place(other.line("id")) +
+        placed.section.error("id", "the subnet at " + other.problems().place(other.origin("id")) +
                                        " has the id " + std::to_string(placed.subnet.id) + " too");
     }
 }
@@ -252,7 +252,7 @@ void check_prefixes(std::vector<Placed>& subnets) {
         const Prefix& prefix = subnets[i].subnet.prefix;
         const auto place = [&](std::size_t index) {
             const Section& other = subnets[index].section;
-            return other.problems().place(other.line("subnet"));
+            return other.problems().place(other.origin("subnet"));
         };
         const Prefix& outer = subnets[widest].subnet.prefix;
         const std::string written = subnets[i].subnet.written_text();
@@ -261,7 +261,7 @@ void check_prefixes(std::vector<Placed>& subnets) {
         } else if (prefix == subnets[i - 1].subnet.prefix) {
             subnets[i].subnet.shares_prefix = subnets[i - 1].subnet.shares_prefix = true;
             section.problems().note_once(
-                "equal subnets", section.line("subnet"), section.path("subnet"),
+                "equal subnets", section.origin("subnet"), section.path("subnet"),
                 written + " is the same network as the subnet at " + place(i - 1) +
                     ": 'relay', 'interface' or 'client-classes' must tell their clients apart, or "
                     "else the lower id serves them, as in Kea");
@@ -269,7 +269,7 @@ void check_prefixes(std::vector<Placed>& subnets) {
             widest = i;
         } else {
             section.problems().note_once(
-                "overlapping subnets", section.line("subnet"), section.path("subnet"),
+                "overlapping subnets", section.origin("subnet"), section.path("subnet"),
                 prefix.text() + " is inside " + outer.text() + " at " + place(widest) +
                     ": of subnets that hold a client's link the one with the lowest id that lets "
                     "it in serves it, as in Kea");

@@ -37,7 +37,7 @@ void leave_out_used_addresses(const Section& dhcp, const HostFacts& host, Config
                 subnet.reserved.add(address);
                 subnet.used.add(address);
                 dhcp.problems().note_once(
-                    "used addresses " + whose, dhcp.line(subnets), dhcp.path(subnets),
+                    "used addresses " + whose, dhcp.origin(subnets), dhcp.path(subnets),
                     "a pool of subnet " + std::to_string(subnet.id) + " has " + address.text() +
                         ", which is " + whose + ": this frontend gives it to nobody. Leave it out");
             }

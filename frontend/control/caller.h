@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "control/envelope.h"
-#include "domain/config.h"
+#include "domain/settings/role.h"
 
 namespace leasehold {
 

@@ -18,6 +18,8 @@
 #include "base/time.h"
 #include "cluster/client_traces.h"
 #include "cluster/cluster_status.h"
+#include "config/document/tree.h"
+#include "domain/config.h"
 #include "domain/configs.h"
 #include "store/lease_store.h"
 #include "store/sql/host_table.h"
@@ -100,10 +102,10 @@ class ConfigurationTopic : public virtual FrontendBasics {
     /// Reads the configuration file again. After an error nothing has changed.
     virtual Result<void> reload() = 0;
     /// Uses this configuration until the next reload. After an error nothing has changed.
-    virtual Result<void> use(const std::string& document) = 0;
+    virtual Result<void> use(ConfigTree tree) = 0;
     /// Validates a configuration. Returns why it needs a restart, or an empty string if it does
     /// not.
-    virtual Result<std::string> check(const std::string& document) const = 0;
+    virtual Result<std::string> check(ConfigTree tree) const = 0;
     /// The folders of data, logs and sockets, which Kea's variables may move. Each ends in "/".
     virtual std::vector<std::string> own_folders() const = 0;
     /// The file that reload() reads.

@@ -4,13 +4,16 @@
 
 #include "codec/option_value.h"
 #include "config/document/section.h"
+#include "config/document/tree_json.h"
+#include "config/written.h"
+#include "domain/settings/process_settings.h"
 #include "domain/subnet_ids.h"
 
 namespace leasehold {
 namespace {
 
-// Kea's defaults that are ours, too. What depends on the configuration is filled in below. In names
-// that both families have, '#' stands for 4 or 6.
+// The defaults that we share with Kea. Completion adds those that depend on the configuration. In
+// names, '#' stands for 4 or 6.
 constexpr const char* kServer = R"({
     "allocator": "iterative", "cache-threshold": 0.25, "client-classes": [],
     "ddns-conflict-resolution-mode": "check-with-dhcid", "ddns-generated-prefix": "myhost",
@@ -70,7 +73,7 @@ constexpr const char* kLogOutput =
 constexpr const char* kHost = R"({ "client-classes": [], "hostname": "", "option-data": [] })";
 constexpr const char* kHost6 = R"({ "ip-addresses": [], "prefixes": [] })";
 
-/// Adds what is not there.
+/// Adds the entries of `standard` that `map` lacks, also within nested maps.
 void fill(Json& map, const Json& standard) {
     for (const auto& [key, value] : standard.items()) {
         Json& own = map[key];
@@ -107,7 +110,7 @@ void spell_octets(Json& written, bool separated) {
     written = std::move(text);
 }
 
-/// People may have written it into a database, where no reader has checked it.
+/// An option from a hosts database may be malformed, because the loader never saw it.
 bool is_option(const Json& option) {
     const auto has = [&](const char* key, bool (Json::*is)() const noexcept) {
         const auto found = option.find(key);
@@ -134,7 +137,7 @@ void complete_loggers(Json& loggers, const std::string& program) {
     }
 }
 
-/// The defaults of one kind of map, read once: what both families have, and what one has besides.
+/// The defaults for one kind of map, parsed once: those of both families, plus those of this one.
 class Defaults {
   public:
     Defaults(Family family, std::string both, const char* of4 = "{}", const char* of6 = "{}") {
@@ -148,25 +151,39 @@ class Defaults {
     Json map_;
 };
 
+/// Roughly the length of the node as JSON text.
+std::size_t text_size_of(const ConfigNode& node) {
+    std::size_t size = node.text.size() + 2;
+    for (const std::string& key : node.keys) size += key.size() + 3;
+    for (const ConfigNode& child : node.children) size += text_size_of(child);
+    return size;
+}
+
+bool uses_key(const ConfigNode& node, std::string_view key) {
+    return node.has(key) || std::ranges::any_of(node.children, [&](const ConfigNode& child) {
+               return uses_key(child, key);
+           });
+}
+
+/// Adds the defaults to the parts of one section.
 class Completion {
   public:
     explicit Completion(const Config& config) : config_(config) {}
 
-    void run(Json& dhcp) {
+    /// `has_old_mode`: some level of the section uses Kea 1's reservation-mode.
+    void run(Json& dhcp, const ProcessSettings& process, bool has_old_mode) {
         move_comments(dhcp);
         Defaults(config_.family, kServer, kServer4, kServer6)(dhcp);
         add_libraries(dhcp["hooks-libraries"]);
-        // What stands in an older keyword would not count any more beside the newer one.
-        if (config_.document.find("\"reservation-mode\"") == std::string::npos) {
-            fill(dhcp, Json::parse(kModes));
-        }
+        // The defaults of newer keywords would override the older keywords that they replace.
+        if (!has_old_mode) fill(dhcp, Json::parse(kModes));
         const Json& ddns = dhcp["dhcp-ddns"];
         const bool old_names = ddns.contains("qualifying-suffix") ||
                                ddns.contains("hostname-char-set") ||
                                ddns.contains("hostname-char-replacement");
         if (!old_names) fill(dhcp, Json::parse(kNames));
         if (!dhcp.contains("control-socket")) fill(dhcp, {{"control-sockets", Json::array()}});
-        fill(dhcp, server_values());
+        fill(dhcp, server_values(process));
         fill_lifetime(dhcp, Json::object());
         definitions(dhcp);
         options(dhcp);
@@ -177,7 +194,7 @@ class Completion {
         for (Json& subnet : dhcp[numbered("subnet", family_)]) complete_subnet(subnet);
     }
 
-    /// `dhcp`: the server's lifetimes at least.
+    /// `dhcp` must have at least the global lifetimes.
     void complete_network(Json& network, Json& dhcp) {
         fill_lifetime(dhcp, Json::object());
         network_defaults_(network);
@@ -209,7 +226,7 @@ class Completion {
         class_defaults_(one);
         for (Json& option : one["option-data"]) {
             option_defaults_(option);
-            // It may be defined in the class itself.
+            // An option that the class defines itself is not in the global schema.
             if (definition_of(option)) complete_option(option);
         }
     }
@@ -227,7 +244,7 @@ class Completion {
     }
 
   private:
-    /// Stork and pykeadhcp look here for which commands there are.
+    /// Stork and pykeadhcp decide by the libraries which commands they may send.
     static void add_libraries(Json& libraries) {
         for (const std::string name :
              {"libdhcp_lease_cmds.so", "libdhcp_host_cmds.so", "libdhcp_stat_cmds.so"}) {
@@ -238,7 +255,7 @@ class Completion {
         }
     }
 
-    Json server_values() const {
+    Json server_values(const ProcessSettings& process) const {
         Json identifiers = Json::array();
         for (const IdentifierType type : config_.host_identifiers) {
             identifiers.push_back(std::string(name_of(type)));
@@ -249,10 +266,10 @@ class Completion {
             {"host-reservation-identifiers", identifiers},
             {"lease-database", {{"type", "memfile"}}},
             {"multi-threading",
-             {{"thread-pool-size", config_.workers}, {"packet-queue-size", config_.lane_size}}}};
+             {{"thread-pool-size", process.workers}, {"packet-queue-size", process.lane_size}}}};
     }
 
-    /// As it is found when it is not said: within the limits that are.
+    /// A missing valid-lifetime is inherited from `outer`, and clamped to the limits that apply.
     static void fill_lifetime(Json& map, const Json& outer) {
         if (map.contains("valid-lifetime")) return;
         const auto said = [&](const char* key, std::uint32_t otherwise) {
@@ -325,48 +342,59 @@ class Completion {
 
 }  // namespace
 
-Json effective_document(const Config& config) {
-    // Measured: the values, with the defaults that are added, and one copy of them.
-    require_memory(30 * config.document.size() + 6000 * config.subnets.size());
-    Json document = Json::parse(config.document, nullptr, false);
-    Completion(config).run(document[numbered("Dhcp", config.family)]);
-    return document;
-}
-
-Json effective_agent(const Config& config) {
-    Json document = Json::parse(config.agent_document);
-    for (Json& agent : document) {
-        if (agent.contains("loggers")) complete_loggers(agent["loggers"], "kea-ctrl-agent");
+Json effective_document(const Configs& configs) {
+    Json document = Json::object();
+    for (const Family family : configs.families()) {
+        const Config& config = *configs.of(family);
+        const ConfigNode& written = *configs.written->section(family).node;
+        // Measured: the values, with the defaults that are added, and one copy of them.
+        require_memory(30 * text_size_of(written) + 6000 * config.subnets.size());
+        Json& dhcp = document[numbered("Dhcp", family)] = json_of(written);
+        Completion(config).run(dhcp, *configs.process, uses_key(written, "reservation-mode"));
     }
     return document;
 }
 
-Json effective_subnet(const Subnet& subnet, const Config& config) {
-    Json json = Json::parse(config.parts.subnets.at(subnet.id).text.of(config.document));
+Json effective_agent(const Configs& configs) {
+    const ConfigNode* written = configs.written->root().find("Control-agent");
+    if (written == nullptr) return Json::object();
+    Json agent = json_of(*written);
+    if (agent.contains("loggers")) complete_loggers(agent["loggers"], "kea-ctrl-agent");
+    return {{"Control-agent", std::move(agent)}};
+}
+
+Json effective_subnet(const Subnet& subnet, const Configs& configs, Family family) {
+    Json json = json_of(*configs.written->section(family).subnets.at(subnet.id).node);
     json["id"] = subnet.id;
     move_comments(json);
-    Completion(config).complete_subnet(json);
+    Completion(*configs.of(family)).complete_subnet(json);
     return json;
 }
 
-Json effective_network(std::size_t place, const Config& config) {
-    const auto& [text, subnet_ids] = config.parts.networks.at(place);
-    Json network = Json::parse(text.of(config.document));
+Json effective_network(std::size_t place, const Configs& configs, Family family) {
+    const WrittenSection& section = configs.written->section(family);
+    const std::vector<std::uint32_t>& subnet_ids = section.network_subnets.at(place);
+    Json network = json_of(section.node->items("shared-networks")[place]);
     for (std::size_t i = 0; i < subnet_ids.size(); ++i) {
-        network[numbered("subnet", config.family)][i]["id"] = subnet_ids[i];
+        network[numbered("subnet", family)][i]["id"] = subnet_ids[i];
     }
     move_comments(network);
-    Json dhcp =
-        written_values(config, {"valid-lifetime", "min-valid-lifetime", "max-valid-lifetime"});
-    Completion(config).complete_network(network, dhcp);
+    Json dhcp = Json::object();
+    for (const char* key : {"valid-lifetime", "min-valid-lifetime", "max-valid-lifetime"}) {
+        if (section.node->has(key)) dhcp[key] = json_of(*section.node->find(key));
+    }
+    Completion(*configs.of(family)).complete_network(network, dhcp);
     return network;
 }
 
-Json effective_classes(const Config& config) {
-    Json classes = written_values(config, {"client-classes"})["client-classes"];
-    move_comments(classes);
-    Completion completion(config);
-    for (Json& one : classes) completion.complete_class(one);
+Json effective_classes(const Configs& configs, Family family) {
+    Json classes = Json::array();
+    Completion completion(*configs.of(family));
+    for (const ConfigNode& one : configs.written->section(family).node->items("client-classes")) {
+        Json& shown = classes.emplace_back(json_of(one));
+        move_comments(shown);
+        completion.complete_class(shown);
+    }
     return classes;
 }
 
@@ -375,16 +403,6 @@ void remove_late_defaults(Json& dhcp) {
     for (const char* key : {"mac-sources", "server-id"}) {
         if (dhcp.contains(key) && dhcp[key] == defaults[key]) dhcp.erase(key);
     }
-}
-
-Json written_values(const Config& config, std::initializer_list<std::string_view> keywords) {
-    Json values = Json::object();
-    for (const std::string_view keyword : keywords) {
-        const auto part = config.parts.server.find(keyword);
-        if (part == config.parts.server.end()) continue;
-        values[part->first] = Json::parse(part->second.of(config.document));
-    }
-    return values;
 }
 
 void complete_hosts(std::vector<Json>& hosts, const Config& config) {

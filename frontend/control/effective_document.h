@@ -1,32 +1,32 @@
 #pragma once
-// The configuration as clients of Kea's control API expect it: with what it leaves to defaults.
+// Shows a configuration as clients of Kea's control API expect it: the written settings, plus the
+// effective values of those that were left out.
 
 #include <vector>
 
 #include "control/envelope.h"
 #include "domain/config.h"
+#include "domain/configs.h"
 
 namespace leasehold {
 
-/// What was written, and beside it the effective values of what was not: those of the server, the
-/// shared networks, subnets, pools, options, classes and hosts that Kea shows. Loaded again it
-/// is the same configuration.
-Json effective_document(const Config& config);
-/// The same of {"Control-agent": …}; an empty map if there is none.
-Json effective_agent(const Config& config);
-// Parts of it, without the work for the rest.
-Json effective_subnet(const Subnet& subnet, const Config& config);
-/// `place`: in Config::shared_networks.
-Json effective_network(std::size_t place, const Config& config);
-Json effective_classes(const Config& config);
-/// Shows these hosts in the same way.
+/// {"Dhcp4": …, "Dhcp6": …} for the families in `configs`, with the defaults that Kea shows for the
+/// server, shared networks, subnets, pools, options, classes and hosts. Loading it gives the same
+/// configuration again.
+Json effective_document(const Configs& configs);
+/// The same for {"Control-agent": …}; an empty map if there is no such section.
+Json effective_agent(const Configs& configs);
+
+// These show one part, and take no time for the rest.
+Json effective_subnet(const Subnet& subnet, const Configs& configs, Family family);
+/// `place` is an index into Config::shared_networks.
+Json effective_network(std::size_t place, const Configs& configs, Family family);
+Json effective_classes(const Configs& configs, Family family);
+/// Adds the defaults to these reservations.
 void complete_hosts(std::vector<Json>& hosts, const Config& config);
 
 /// Removes the defaults that earlier releases did not show, so that frontends of different releases
-/// agree on a configuration's hash. `dhcp`: a section of effective_document().
+/// agree on a configuration's hash. `dhcp` is a section of effective_document().
 void remove_late_defaults(Json& dhcp);
-
-/// A map of what Dhcp4 or Dhcp6 says to these keywords, as it was written.
-Json written_values(const Config& config, std::initializer_list<std::string_view> keywords);
 
 }  // namespace leasehold

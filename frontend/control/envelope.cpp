@@ -136,6 +136,10 @@ Json to_json(CommandAnswer answer) {
     return json;
 }
 
+std::string file_text(const Json& document) {
+    return document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+}
+
 std::string to_text(const Json& json) {
     return json.dump(-1, ' ', false, Json::error_handler_t::replace);
 }

@@ -78,5 +78,7 @@ Result<Command> read_command(Json message);
 Json to_json(CommandAnswer answer);
 /// In one line; octets that are no UTF-8 are replaced.
 std::string to_text(const Json& json);
+/// The same, indented, as config-write writes a file.
+std::string file_text(const Json& document);
 
 }  // namespace leasehold

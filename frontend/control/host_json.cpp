@@ -5,8 +5,10 @@
 #include "base/text.h"
 #include "codec/option_value.h"
 #include "config/document/section.h"
+#include "config/document/tree_json.h"
 #include "config/load.h"
 #include "config/stored_options.h"
+#include "config/written.h"
 #include "control/arguments.h"
 #include "control/effective_document.h"
 #include "domain/clients/hosts.h"
@@ -21,7 +23,7 @@ std::span<const std::string_view> columns_of(Family family) {
     return kHostColumns6;
 }
 
-/// Null: nothing stands there.
+/// Null if the column is NULL.
 Json value_in(const Row& row, Family family, std::string_view column) {
     const auto columns = columns_of(family);
     const Cell& cell =
@@ -59,34 +61,32 @@ void show_addresses(const HostRows& rows, Json& host) {
     if (excludes) host["excluded-prefixes"] = std::move(excluded);
 }
 
-/// A column of JSON, which people may have written.
+/// Reads a JSON column. Users write these tables too, so a wrong value gives `otherwise`.
 Json json_in(const Row& row, Family family, std::string_view column, const Json& otherwise) {
     Json value = stored_json(text_in(row, family, column));
     return value.type() == otherwise.type() ? value : otherwise;
 }
 
-/// What a reservation means is what it would mean in the file. `around`: the rules there.
-Result<Reservation> read_as_file(Json reservation, const Config& config, Json around) {
-    const std::string name = numbered("Dhcp", config.family);
+/// Loads a configuration that has only this reservation and the settings that it depends on. So a
+/// reservation from a command means the same as one in the file.
+Result<Reservation> read_as_file(Json reservation, const Configs& configs, Family family) {
     Arguments arguments(reservation);
     const std::uint32_t id = arguments.number("subnet-id", kGlobalReservations);
     if (arguments.wrong()) return fail(arguments.wrong()->text);
     reservation.erase("subnet-id");
-    Json reservations = Json::array({std::move(reservation)});
-    if (id == kGlobalReservations) {
-        around["reservations"] = std::move(reservations);
-    } else {
-        const Subnet* subnet = config.subnet(id);
-        if (subnet == nullptr) return fail(no_subnet(id, config.family));
-        around[numbered("subnet", config.family)] = {
-            {{"id", id}, {"subnet", subnet->text()}, {"reservations", std::move(reservations)}}};
+    Json dhcp{{"reservations", Json::array({std::move(reservation)})}};
+    if (id != kGlobalReservations) {
+        const Subnet* subnet = configs.of(family)->subnet(id);
+        if (subnet == nullptr) return fail(no_subnet(id, family));
+        dhcp.update({{"id", id}, {"subnet", subnet->text()}});
+        dhcp = {{numbered("subnet", family), Json::array({std::move(dhcp)})}};
     }
-    const ReadFile no_file = [](const std::string&) -> Result<std::string> {
-        return fail("a command includes no files");
-    };
+    const ConfigNode& written = *configs.written->section(family).node;
+    for (const char* key : {"option-def", "ip-reservations-unique"}) {
+        if (written.has(key)) dhcp[key] = json_of(*written.find(key));
+    }
     const LoadedConfig loaded =
-        parse_config(to_text({{name, std::move(around)}}), "reservation", no_file,
-                     [](const std::string&) { return std::nullopt; });
+        compile_config({tree_of({{numbered("Dhcp", family), dhcp}}), Origins("reservation")});
     if (!loaded.errors.empty()) {
         const ConfigProblem& error = loaded.errors.front();
         constexpr std::string_view kHostPath = "reservations[0]";
@@ -95,8 +95,7 @@ Result<Reservation> read_as_file(Json reservation, const Config& config, Json ar
             at == error.path.npos ? error.path : error.path.substr(at + kHostPath.size());
         return fail((place.starts_with('/') ? place.substr(1) + ": " : "") + error.message);
     }
-    const auto& read = config.family == Family::V4 ? loaded.config : loaded.config6;
-    return read->reservations.all().front();
+    return loaded.configs.of(family)->reservations.all().front();
 }
 
 Cell cell_of(const std::string& text) {
@@ -163,22 +162,23 @@ Json host_to_json(const HostRows& rows, Family family) {
     return host;
 }
 
-std::vector<Json> hosts_of_file(const Config& config, const HostSearch& search,
+std::vector<Json> hosts_of_file(const Configs& configs, Family family, const HostSearch& search,
                                 std::uint64_t skip) {
-    std::size_t place = 0, end = config.parts.reservations.size();
+    const WrittenSection& section = configs.written->section(family);
+    std::size_t place = 0, end = section.reservations.size();
     if (search.subnet_id) {
-        const auto subnet = config.parts.subnets.find(*search.subnet_id);
-        if (subnet == config.parts.subnets.end()) return {};
+        const auto subnet = section.subnets.find(*search.subnet_id);
+        if (subnet == section.subnets.end()) return {};
         place = subnet->second.first_reservation;
         end = subnet->second.end_reservation;
     }
     std::vector<Json> hosts;
     for (place += std::min<std::uint64_t>(skip, end); place < end && hosts.size() < search.limit;
          ++place) {
-        const Reservation& loaded = config.reservations.written(place);
+        const Reservation& loaded = configs.of(family)->reservations.written(place);
         if (!is_searched(loaded, search)) continue;
         Json& host = hosts.emplace_back(Json{{"subnet-id", loaded.subnet_id}});
-        const Json written = Json::parse(config.parts.reservations[place].of(config.document));
+        const Json written = json_of(*section.reservations[place]);
         for (const auto& [key, value] : written.items()) {
             if (!value.is_null()) host[key] = value;
         }
@@ -191,14 +191,14 @@ std::string no_subnet(std::uint32_t id, Family family) {
            "' is not configured";
 }
 
-Result<WantedHost> wanted_host(const Json& reservation, const Config& config) {
+Result<WantedHost> wanted_host(const Json& reservation, const Configs& configs, Family family) {
     if (const auto fits = check_size(reservation); !fits) return tl::unexpected(fits.error());
-    const Json rules = written_values(config, {"option-def", "ip-reservations-unique"});
-    const auto read = read_as_file(reservation, config, rules);
+    const auto read = read_as_file(reservation, configs, family);
     if (!read) return tl::unexpected(read.error());
     WantedHost wanted;
     wanted.host = *read;
-    wanted.is_shared = rules.value("ip-reservations-unique", Json()) == false;
+    wanted.is_shared =
+        configs.written->section(family).node->text_at("ip-reservations-unique") == "false";
     std::string classes;
     for (const std::string& name : read->classes) {
         if (read_stored_classes(name) != ClassNames{name}) {
@@ -215,7 +215,7 @@ Result<WantedHost> wanted_host(const Json& reservation, const Config& config) {
         Row& row = wanted.rows.emplace_back(key);
         row.insert(row.end(), rest.begin(), rest.end());
     };
-    if (config.family == Family::V4) {
+    if (family == Family::V4) {
         const auto server = read->next_server.is_unspecified() ? "" : read->next_server.text();
         add({cell_of(read->address ? read->address->text() : ""), cell_of(read->hostname),
              cell_of(server), cell_of(read->server_hostname), cell_of(read->boot_file_name),
@@ -226,7 +226,7 @@ Result<WantedHost> wanted_host(const Json& reservation, const Config& config) {
         const auto whole =
             i < read->prefixes.size() ? std::optional(read->prefixes[i]) : std::nullopt;
         const auto part = i < read->excluded.size() ? read->excluded[i] : std::nullopt;
-        const bool first = i == 0;  // it has all the rest
+        const bool first = i == 0;  // only the first row has name, classes and options
         add({static_cast<std::int64_t>(i + 1), cell_of(whole),
              std::int64_t{whole ? whole->length : 128}, cell_of(part),
              part ? Cell(std::int64_t{part->length}) : Cell(),

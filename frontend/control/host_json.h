@@ -5,16 +5,17 @@
 
 #include "control/envelope.h"
 #include "domain/config.h"
+#include "domain/configs.h"
 #include "store/sql/host_table.h"
 
 namespace leasehold {
 
-/// What the tables have of one client.
+/// `rows` are the rows of one client's reservation.
 Json host_to_json(const HostRows& rows, Family family);
 
-/// The reservations of the configuration file as written, each with its `subnet-id`: those
-/// that are searched, behind the first `skip` of the file or of the subnet.
-std::vector<Json> hosts_of_file(const Config& config, const HostSearch& search,
+/// The file's reservations that match the search, as they were written, each with its `subnet-id`.
+/// Starts after the first `skip` reservations of the file, or of the subnet that is searched.
+std::vector<Json> hosts_of_file(const Configs& configs, Family family, const HostSearch& search,
                                 std::uint64_t skip = 0);
 
 struct WantedHost {
@@ -26,8 +27,8 @@ struct WantedHost {
 /// Kea's words for a subnet that is not configured.
 std::string no_subnet(std::uint32_t id, Family family);
 
-/// `reservation`: as in the configuration file, with its `subnet-id`. Error: what the file's reader
-/// finds wrong with it.
-Result<WantedHost> wanted_host(const Json& reservation, const Config& config);
+/// `reservation`: as in the configuration file, with its `subnet-id`. It is checked as it would be
+/// in the file.
+Result<WantedHost> wanted_host(const Json& reservation, const Configs& configs, Family family);
 
 }  // namespace leasehold

@@ -1,16 +1,24 @@
 #pragma once
-// What one file says: a section for each family of DHCP that is served.
+// One whole configuration: the tree as it was written, and what the loader compiled from it. Its
+// parts never change, so any thread may keep a copy. Only the parts in use need their headers.
 
 #include <memory>
 #include <vector>
 
-#include "domain/config.h"
+#include "codec/family.h"
 
 namespace leasehold {
 
-/// nullptr: the family is not served. A value; none at all is served only before a file is read.
+struct Config;           // domain/config.h
+struct ProcessSettings;  // domain/settings/process_settings.h
+class WrittenConfig;     // config/written.h
+
+/// All members are nullptr if the configuration could not be loaded.
 struct Configs {
+    /// The rules of each family; nullptr: the family is not served.
     std::shared_ptr<const Config> v4, v6;
+    std::shared_ptr<const ProcessSettings> process = nullptr;
+    std::shared_ptr<const WrittenConfig> written = nullptr;
 
     bool empty() const { return v4 == nullptr && v6 == nullptr; }
     const std::shared_ptr<const Config>& of(Family family) const {
@@ -23,11 +31,13 @@ struct Configs {
         }
         return served;
     }
-    /// V6 only where DHCPv6 is served alone.
+    /// The family that names the loggers and that commands mean by default: V4 if it is served.
     Family main_family() const { return v4 != nullptr ? Family::V4 : Family::V6; }
-    /// Its section says what both share: the databases, the cluster, who may send commands, the
-    /// log, the workers.
-    const std::shared_ptr<const Config>& main() const { return of(main_family()); }
+    /// The same configuration without the rules of the other family.
+    Configs only(Family family) const {
+        return {family == Family::V4 ? v4 : nullptr, family == Family::V6 ? v6 : nullptr, process,
+                written};
+    }
 };
 
 }  // namespace leasehold

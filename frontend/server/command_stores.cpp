@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "domain/settings/process_settings.h"
 #include "server/control/lease_file_writer.h"
 #include "server/startup.h"
 #include "store/sql/session_factory.h"
@@ -20,7 +21,7 @@ bool CommandStores::post(std::function<void(StoreAccess&)> job) {
 
 std::vector<HostTable*> CommandStores::host_tables() {
     if (host_tables_.empty()) {
-        for (const DatabaseConfig& database : configs_().main()->hosts_databases) {
+        for (const DatabaseConfig& database : configs_().process->hosts_databases) {
             auto session = make_session(database);
             if (session) host_tables_.emplace_back(std::move(*session), database.readonly);
         }
@@ -31,7 +32,7 @@ std::vector<HostTable*> CommandStores::host_tables() {
 }
 
 Result<std::string> CommandStores::write_leases(const LeaseFile& file) {
-    return replace_lease_file(file, *configs_().main(), environment);
+    return replace_lease_file(file, *configs_().process, environment);
 }
 
 }  // namespace leasehold

@@ -14,8 +14,9 @@
 #include "base/text.h"
 #include "config/document/tree.h"
 #include "config/readers.h"
+#include "config/written.h"
 #include "control/configuration/named_files.h"
-#include "control/effective_document.h"
+#include "domain/settings/process_settings.h"
 #include "server/runtime/config_file.h"
 #include "server/startup.h"
 
@@ -118,8 +119,8 @@ class UsedFiles {
     }
 
     void add_databases(const Configs& configs) {
-        std::vector<DatabaseConfig> databases = configs.main()->hosts_databases;
-        databases.push_back(configs.main()->lease_database);
+        std::vector<DatabaseConfig> databases = configs.process->hosts_databases;
+        databases.push_back(configs.process->lease_database);
         for (const DatabaseConfig& database : databases) {
             if (database.type != DatabaseType::Sqlite) continue;
             add({database.name, Purpose::Database, "a database of this frontend"});
@@ -131,27 +132,21 @@ class UsedFiles {
     }
 
     void add_outputs(const Configs& configs) {
-        for (const LoggerConfig& logger : configs.main()->loggers) {
+        for (const LoggerConfig& logger : configs.process->loggers) {
             for (const LogOutputConfig& to : logger.outputs) {
                 if (!to.output.starts_with('/') && !to.output.starts_with("./")) continue;
                 add({to.output, Purpose::Log, "a log",
                      to.size_max == 0 ? 0 : std::max(to.versions_max, 1U)});
             }
         }
-        for (const ControlSocketConfig& socket : configs.main()->control_sockets) {
+        for (const ControlSocketConfig& socket : configs.process->control_sockets) {
             if (!socket.path.empty()) add({socket.path, Purpose::Socket, "a control socket"});
         }
     }
 
     /// Keys, certificates and password files.
     void add_inputs(const Configs& configs) {
-        Json parts = Json::array({Json::parse(configs.main()->agent_document, nullptr, false)});
-        for (const Family family : configs.families()) {
-            parts.push_back(written_values(
-                *configs.of(family), {"control-socket", "control-sockets", "hooks-libraries",
-                                      "hosts-database", "hosts-databases", "lease-database"}));
-        }
-        for (const NamedFile& file : named_files(parts)) {
+        for (const NamedFile& file : named_files(configs.written->root())) {
             if (file.use != NamedFile::Use::Read || file.keyword == "directory") continue;
             add({file.path(), Purpose::Input, "a '" + file.keyword + "' of the configuration"});
         }
@@ -299,11 +294,11 @@ Result<void> check_own_files(const Configs& configs, const std::string& config_f
     return check_no_double_use(files_of(configs, config_file));
 }
 
-Result<void> check_files_to_read(const std::string& document, const Configs& running) {
+Result<void> check_files_to_read(const ConfigNode& root, const Configs& running) {
     UsedFiles live;
     live.add_databases(running);
     if (live.all().empty()) return {};
-    for (const NamedFile& file : named_files(Json::parse(document, nullptr, false))) {
+    for (const NamedFile& file : named_files(root)) {
         if (file.use == NamedFile::Use::Output) continue;
         // SQLite itself looks at a database, which is safe for the main file only.
         const bool by_sqlite = file.use == NamedFile::Use::Database;

@@ -9,6 +9,7 @@
 #include <string>
 
 #include "base/result.h"
+#include "config/document/tree.h"
 #include "domain/configs.h"
 
 namespace leasehold {
@@ -19,7 +20,7 @@ Result<void> check_own_files(const Configs& configs, const std::string& config_f
 
 /// Comes before a command's configuration is loaded. Error: loading would open a file of a running
 /// database.
-Result<void> check_files_to_read(const std::string& document, const Configs& running);
+Result<void> check_files_to_read(const ConfigNode& root, const Configs& running);
 /// Comes after it is loaded. Error: as check_own_files(), also for the files of `running`; or a new
 /// log would write to, or rotate over, a file that is no log.
 Result<void> check_files_to_write(const Configs& wanted, const Configs& running,

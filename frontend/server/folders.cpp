@@ -13,6 +13,7 @@
 #include <set>
 #include <system_error>
 
+#include "domain/settings/process_settings.h"
 #include "server/runtime/descriptor.h"
 
 namespace leasehold {
@@ -30,9 +31,9 @@ struct Need {
     fs::path folder() const { return fs::path(file).parent_path(); }
 };
 
-std::vector<Need> log_needs(const Config& config) {
+std::vector<Need> log_needs(const std::vector<LoggerConfig>& loggers) {
     std::vector<Need> needs;
-    for (const LoggerConfig& logger : config.loggers) {
+    for (const LoggerConfig& logger : loggers) {
         for (const LogOutputConfig& to : logger.outputs) {
             if (to.output.starts_with('/')) needs.push_back({to.output, "loggers"});
         }
@@ -40,12 +41,12 @@ std::vector<Need> log_needs(const Config& config) {
     return needs;
 }
 
-std::vector<Need> all_needs(const Config& config) {
-    std::vector<Need> needs = log_needs(config);
-    if (config.lease_database.type == DatabaseType::Sqlite) {
-        needs.push_back({config.lease_database.name, kLeases});
+std::vector<Need> all_needs(const ProcessSettings& process) {
+    std::vector<Need> needs = log_needs(process.loggers);
+    if (process.lease_database.type == DatabaseType::Sqlite) {
+        needs.push_back({process.lease_database.name, kLeases});
     }
-    for (const ControlSocketConfig& socket : config.control_sockets) {
+    for (const ControlSocketConfig& socket : process.control_sockets) {
         if (socket.type == ControlSocketConfig::Type::Unix) {
             needs.push_back({socket.path, "control-sockets"});
         }
@@ -110,10 +111,12 @@ bool is_permitted(const fs::path& path, int mode) {
 
 }  // namespace
 
-Result<void> make_log_folders(const Config& config) { return make_all(log_needs(config)); }
+Result<void> make_log_folders(const ProcessSettings& process) {
+    return make_all(log_needs(process.loggers));
+}
 
-Result<void> make_folders(const Config& config) {
-    const std::vector<Need> needs = all_needs(config);
+Result<void> make_folders(const ProcessSettings& process) {
+    const std::vector<Need> needs = all_needs(process);
     if (auto done = make_all(needs); !done) return done;
     for (const Need& need : needs) {
         std::error_code ignored;
@@ -126,9 +129,9 @@ Result<void> make_folders(const Config& config) {
     return {};
 }
 
-std::vector<std::string> impossible_folders(const Config& config) {
+std::vector<std::string> impossible_folders(const ProcessSettings& process) {
     std::vector<std::string> impossible;
-    for (const Need& need : all_needs(config)) {
+    for (const Need& need : all_needs(process)) {
         const fs::path there = nearest_existing(need.folder());
         std::error_code ignored;
         const bool missing = there != need.folder();
@@ -166,11 +169,10 @@ bool is_listened_at(const std::string& path) {
 
 HostFacts facts_for_command(HostFacts host, const Configs& running) {
     std::set<std::string> in_use;
-    for (const Family family : running.families()) {
-        for (const Need& need : all_needs(*running.of(family))) {
-            if (need.keyword != kLeases) in_use.insert(need.file);
-        }
+    for (const Need& need : all_needs(*running.process)) {
+        if (need.keyword != kLeases) in_use.insert(need.file);
     }
+    for (const Need& need : log_needs(running.process->unused_loggers)) in_use.insert(need.file);
     host.allows_in_start_folder = [in_use](const std::string& path) {
         return in_use.contains(path);
     };

@@ -1,27 +1,26 @@
 #pragma once
-// The folders of the files that a frontend writes: leases, logs, control sockets. A fresh machine
-// has none of them.
+// Creates the folders for a frontend's leases, logs and control sockets, which a fresh machine
+// lacks.
 
 #include <string>
 #include <vector>
 
 #include "base/result.h"
 #include "config/load.h"
-#include "domain/config.h"
 #include "domain/configs.h"
 
 namespace leasehold {
 
-/// Makes those of the log files that are missing: comes before the log is opened.
-Result<void> make_log_folders(const Config& config);
+/// Creates the missing folders of the log files. Call it before the log is opened.
+Result<void> make_log_folders(const ProcessSettings& process);
 
-/// Makes all that are missing, for this user and its group only, since leases, names and hardware
-/// addresses are in them. Error: names the folder and says what to do.
-Result<void> make_folders(const Config& config);
+/// Creates all missing folders, for this user and its group only, because the files hold names and
+/// hardware addresses. An error names the folder and the remedy.
+Result<void> make_folders(const ProcessSettings& process);
 
-/// Those that nobody could make, each with the reason. Changes nothing; of what depends on the user
-/// it says nothing, since the frontend may run as another one.
-std::vector<std::string> impossible_folders(const Config& config);
+/// An error for each folder that no user could create. It ignores permissions, since the frontend
+/// may run as another user, and changes nothing.
+std::vector<std::string> impossible_folders(const ProcessSettings& process);
 
 /// For HostFacts. Both change nothing.
 OutputPlace output_place_at(const std::string& path);

@@ -16,14 +16,14 @@ void start_afresh(char** arguments, const ConfigSource& source, const Log& log) 
     for (const ConfigProblem& error : loaded.errors) {
         log.error(LogTopic::Server, "DHCP4_CONFIG_LOAD_FAIL", error.text());
     }
-    const Configs configs = configs_of(loaded);
-    if (configs.empty()) return tell_reload_failed(source, log);
+    const Configs configs = loaded.configs;
+    if (configs.empty()) return log_reload_failed(source, log);
     // What the start would fail of, and end the process.
     const auto fits = gossip_interfaces_of(configs).and_then(
-        [&](const auto&) { return make_folders(*configs.main()); });
+        [&](const auto&) { return make_folders(*configs.process); });
     if (!fits) {
         log.error(LogTopic::Server, "DHCP4_CONFIG_LOAD_FAIL", fits.error().message);
-        return tell_reload_failed(source, log);
+        return log_reload_failed(source, log);
     }
     log.settle();
     // Of the sockets that libraries open, not all close by themselves.

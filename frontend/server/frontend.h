@@ -1,6 +1,7 @@
 #pragma once
-// The frontend, assembled bottom-up: sockets, workers, housekeeping, and the loop that reads the
-// sockets until a signal says to leave.
+// A running frontend: it connects the services to each other, and runs the main loop. That loop
+// handles signals, reloads, and the commands that change the frontend. Packets never pass through
+// it.
 
 #include <atomic>
 #include <cstdint>
@@ -12,15 +13,13 @@
 #include "base/random.h"
 #include "server/cluster/cluster_service.h"
 #include "server/database/host_databases.h"
-#include "server/database/housekeeping.h"
-#include "server/family_services.h"
-#include "server/frontend_control.h"
+#include "server/database/housekeeping_service.h"
 #include "server/packets/observer_packets.h"
 #include "server/packets/worker.h"
 #include "server/queries/lease_queries.h"
 #include "server/runtime/service_manager.h"
 #include "server/runtime/signals.h"
-#include "server/runtime/tick_thread.h"
+#include "server/served_families.h"
 #include "server/sockets/answer_watch.h"
 #include "server/sockets/pinger.h"
 #include "server/startup.h"
@@ -30,12 +29,10 @@
 namespace leasehold {
 
 struct FrontendSetup {
-    Configs configs;
-    ConfigSource source;     ///< read again at SIGHUP
-    std::string given_name;  ///< --name
-    /// Where clients are heard, of either family; nothing: at the standard ports.
+    ConfigSource source;  ///< read again at SIGHUP
+    /// -p: the port to listen on, for both families; nullopt: the standard ports.
     std::optional<std::uint16_t> server_port;
-    /// Where all replies go instead of the port that the rules say: for tests (-P).
+    /// -P, for tests: send every reply to this port.
     std::optional<std::uint16_t> client_port;
     std::string name;
     std::string version;
@@ -46,55 +43,50 @@ struct FrontendSetup {
 
 class Frontend {
   public:
-    /// Opens the sockets and makes the stores. Error: says what could not be had.
-    /// What it is given outlives it; `cluster` has joined.
-    static Result<std::unique_ptr<Frontend>> make(FrontendSetup setup, ClusterService& cluster,
-                                                  Counters& counters, Log& log);
-    /// Serves until a signal, then commits and answers what was received, and ends within 5 s.
+    /// Opens the sockets. The references must outlive the frontend, and `cluster` must have joined.
+    static Result<std::unique_ptr<Frontend>> make(FrontendSetup setup, const Configs& configs,
+                                                  ClusterService& cluster, Counters& counters,
+                                                  Log& log);
+    /// Serves until it is told to stop. Then it answers the messages that it has already received,
+    /// and returns within 5 s.
     ExitCode run(const Signals& signals);
 
   private:
-    Frontend(FrontendSetup setup, StoreMaker maker, ClusterService& cluster, Counters& counters,
-             Log& log);
+    Frontend(FrontendSetup setup, const Configs& configs, StoreMaker maker, ClusterService& cluster,
+             Counters& counters, Log& log);
+    void add_services();
 
+    // The connections between services. Any thread may call these.
     OpenStore open_store();
-    HostsConfig hosts_config();
-    ServedFamily context_of(FamilyService& service);
+    ServedFamily context_of(Family family);
+    std::vector<ServedFamily> served_contexts();
     WorkerContext worker_context();
-    /// The database is given up: the tries that the configuration gives are used up.
+    /// Ends the process, because the configured tries to reconnect are used up.
     void give_up_database();
-    /// on-fail stop-retry-exit serves nobody while a session is missing.
+    /// False after dhcp-disable, and under on-fail stop-retry-exit while a session is missing.
     bool may_serve();
     Answering answering();
     void send(std::span<const Outgoing> all);
-    void read(Sockets& sockets);
+    void receive(Received received);
     void dispatch(std::vector<Datagram> datagrams);
-    /// Error: the configuration wants pings, and may not have them.
-    Result<void> start_pinger(const Configs& configs);
-    /// Tells the cluster by what clients name this frontend, if that changed.
-    void tell_identifiers();
-    void keep_listening();
-    /// Once a second at most. A frontend that stands still says nothing, and is started anew.
-    void tell_manager();
-    /// Reads what comes within `patience`. False: time to leave.
-    bool wait_and_read(const Signals& signals, Duration patience);
-    /// SIGHUP or config-reload: all of the new configuration, or nothing. Error: why nothing; the
-    /// log says so, too.
+
+    // The main loop.
+    /// Waits up to `patience` for an event, and handles it. False: the frontend must stop.
+    bool turn(const Signals& signals, Duration patience);
+    void follow_interfaces();
+    /// Gives the cluster this frontend's server identifiers, if they have changed.
+    void announce_identifiers();
+    /// At most once a second. A frontend that is stuck sends no keep-alive, so systemd restarts it.
+    void notify_manager();
     Result<void> reload();
-    /// config-set.
-    Result<void> use(const std::string& document);
-    /// The common part of both. `read_configs` logs its own errors.
-    Result<void> take(const std::function<Result<Configs>()>& read_configs);
-    /// What of status-get this loop knows.
-    void tell_status(FrontendStatus& status);
-    /// The names of those where clients are heard.
+    /// Switches all services to the configuration that `load` returns. `load` logs its own errors.
+    Result<void> reconfigure(const std::function<Result<Configs>(const Configs& in_use)>& load);
+    void report(FrontendStatus& status);
+    /// The names of the interfaces that are served.
     std::vector<std::string> interfaces(bool look_again);
-    Result<void> adopt(const Configs& configs);
-    /// From now on everybody answers by these.
-    void publish(const Configs& configs);
-    std::string started_text(std::span<FamilyService* const> services) const;
-    void tell_started(std::string_view id) const;
-    /// Answers until somebody knows that this frontend leaves.
+    std::string started_text(std::span<FamilyState* const> families) const;
+    void log_started(std::string_view id) const;
+    /// Announces the departure, and keeps serving until another frontend has heard of it.
     void hand_over(const Signals& signals);
     ExitCode leave(const Signals& signals);
 
@@ -102,25 +94,26 @@ class Frontend {
     ClusterService& cluster_;
     Counters& counters_;
     Log& log_;
-    FamilyServices services_;
-    std::shared_ptr<const Listening> listening_;  ///< as keep_listening() saw it last
-    MonotonicTime started_at_ = MonotonicTime::never(), tell_manager_at_;
+    ServedFamilies families_;
+    std::shared_ptr<const Listening> listening_;  ///< as follow_interfaces() saw it last
+    MonotonicTime started_at_ = MonotonicTime::never(), notify_at_;
     AnswerWatch answer_watch_;
     StoreMaker maker_;
     std::mutex random_mutex_;
     PacketObserver observer_;
     ReconnectPlan plan_;
-    ServerIdentifiers told_;             ///< what the cluster knows
-    std::atomic<bool> gave_up_ = false;  ///< the database, or the sockets
+    ServerIdentifiers announced_;
+    std::atomic<bool> gave_up_ = false;  ///< on the database or on the sockets
     HostDatabasesMaker hosts_;
+    /// A share of its own, because commands_ is destroyed first.
+    std::shared_ptr<SharedValue<LeaseCounts>> lease_counts_;
+    HousekeepingService housekeeping_;
     WorkerGroup workers_;
     Pinger pinger_;
     LeaseQueries queries_;
-    std::shared_ptr<SharedValue<LeaseCounts>> lease_counts_;
-    std::optional<Housekeeping> housekeeping_;
-    std::optional<TickThread> housekeeping_thread_;
-    std::unique_ptr<StartupControl> commands_;  ///< ends first: it asks all the others
-    FrontendControl* control_ = nullptr;        ///< in `commands_`
+    std::unique_ptr<StartupControl> commands_;
+    FrontendControl* control_ = nullptr;  ///< in `commands_`
+    Services services_;
 };
 
 }  // namespace leasehold

@@ -7,6 +7,7 @@
 
 #include "config/document/section.h"
 #include "config/readers.h"
+#include "domain/settings/process_settings.h"
 #include "server/file_guard.h"
 #include "server/host_facts.h"
 #include "server/reload.h"
@@ -72,13 +73,18 @@ FrontendControl::FrontendControl(ProgramVersion version, ConfigSource source,
       stores_(configs_, std::move(open_store), log),
       server_(std::in_place, static_cast<ControlledFrontend&>(*this), log) {}
 
-Result<std::shared_ptr<ControlServer::Opened>> FrontendControl::open(const Config& config) {
-    return server_->open(names_.resolved(config.control_sockets));
+Result<std::shared_ptr<ControlServer::Opened>> FrontendControl::open(
+    const ProcessSettings& process) {
+    return server_->open(names_.resolved(process.control_sockets));
 }
 
-void FrontendControl::use(const std::shared_ptr<ControlServer::Opened>& opened) {
-    server_->use(opened);
-    configured_ = monotonic_now();
+Result<Switch> FrontendControl::prepare(const Configs& wanted, const Configs&) {
+    return open(*wanted.process).map([this](const auto& opened) {
+        return Switch{[this, opened] {
+            server_->use(opened);
+            configured_ = monotonic_now();
+        }};
+    });
 }
 
 bool FrontendControl::service_on() const {
@@ -133,11 +139,11 @@ void FrontendControl::with_history(const std::function<void(StatisticHistory&)>&
 }
 
 void FrontendControl::open_named_sockets(MonotonicTime now) {
-    const std::shared_ptr<const Config> config = configs_().main();
-    if (!names_.tick(config->control_sockets, now)) return;
-    const auto opened = open(*config);
+    const std::shared_ptr<const ProcessSettings> process = configs_().process;
+    if (!names_.tick(process->control_sockets, now)) return;
+    const auto opened = open(*process);
     if (opened) return server_->use(*opened);
-    for (const ControlSocketConfig& socket : config->control_sockets) {
+    for (const ControlSocketConfig& socket : process->control_sockets) {
         if (!socket.host.empty()) names_.give_up(socket.host, opened.error().message, now);
     }
 }
@@ -157,17 +163,17 @@ Result<void> FrontendControl::reload() {
     return done;
 }
 
-Result<void> FrontendControl::use(const std::string& document) {
-    if (auto safe = check_files_to_read(document, configs_()); !safe) return safe;
+Result<void> FrontendControl::use(ConfigTree tree) {
+    if (auto safe = check_files_to_read(tree.root, configs_()); !safe) return safe;
     Result<void> done = fail("this frontend is leaving");
-    calls_.call([&] { done = actions_.use(document); });
+    calls_.call([&] { done = actions_.use(std::move(tree)); });
     return done;
 }
 
-Result<std::string> FrontendControl::check(const std::string& document) const {
+Result<std::string> FrontendControl::check(ConfigTree tree) const {
     const Configs running = configs_();
-    return check_files_to_read(document, running).and_then([&] {
-        return check_document(document, source_, running);
+    return check_files_to_read(tree.root, running).and_then([&] {
+        return test_sent_tree(std::move(tree), source_, running);
     });
 }
 

@@ -1,6 +1,6 @@
 #pragma once
 // Implements the topics that commands use, and owns the control server. Changes to the running
-// frontend are handed to the main loop, which makes them between two datagrams.
+// frontend are handed to the main loop, which makes them one at a time.
 
 #include <functional>
 #include <memory>
@@ -16,6 +16,7 @@
 #include "server/control/control_server.h"
 #include "server/control/loop_calls.h"
 #include "server/observer/counters.h"
+#include "server/runtime/service.h"
 #include "server/runtime/shared_value.h"
 #include "server/startup.h"
 
@@ -24,7 +25,7 @@ namespace leasehold {
 /// The actions that the main loop performs for commands.
 struct LoopActions {
     std::function<Result<void>()> reload;
-    std::function<Result<void>(const std::string& document)> use;
+    std::function<Result<void>(ConfigTree tree)> use;
     /// Fills in the fields that only the main loop knows.
     std::function<void(FrontendStatus&)> status;
     /// The interfaces that the frontend listens on. `look_again` rescans them first.
@@ -33,7 +34,7 @@ struct LoopActions {
     };
 };
 
-class FrontendControl : private ControlledFrontend {
+class FrontendControl final : public Service, private ControlledFrontend {
   public:
     /// `configs` returns the configurations in use, and must be thread-safe. `open_store` opens the
     /// session of the store thread. `counts` must outlive this object.
@@ -50,19 +51,18 @@ class FrontendControl : private ControlledFrontend {
     void tick(MonotonicTime now);
     /// The exit code that a shutdown command has asked for.
     std::optional<int> stop_asked() const { return stop_; }
-    /// Opens the sockets of a new configuration without using them. use() then cannot fail.
-    Result<std::shared_ptr<ControlServer::Opened>> open(const Config& config);
-    void use(const std::shared_ptr<ControlServer::Opened>& opened);
+    /// Opens the new control sockets. They accept commands after the switch.
+    Result<Switch> prepare(const Configs& wanted, const Configs& in_use) override;
 
     /// False while dhcp-disable is in effect. Thread-safe.
     bool service_on() const;
-    /// Refuses further commands that need the store. Returns false if one still waits for the
-    /// database after `patience`.
-    bool end_store(Duration patience) { return stores_.stop(patience); }
+    /// Refuses further commands that need the store.
+    bool stop(Duration patience) override { return stores_.stop(patience); }
 
   private:
     /// The store thread posts its answers to the server, so it must end first.
     void end_work();
+    Result<std::shared_ptr<ControlServer::Opened>> open(const ProcessSettings& process);
     /// Opens the socket at this server's own url once its DNS name is resolved.
     void open_named_sockets(MonotonicTime now);
 
@@ -77,8 +77,8 @@ class FrontendControl : private ControlledFrontend {
     void with_history(const std::function<void(StatisticHistory&)>& use) override;
     WallTime host_time() const override;
     Result<void> reload() override;
-    Result<void> use(const std::string& document) override;
-    Result<std::string> check(const std::string& document) const override;
+    Result<void> use(ConfigTree tree) override;
+    Result<std::string> check(ConfigTree tree) const override;
     std::vector<std::string> own_folders() const override;
     std::string config_file() const override { return source_.file; }
     Result<std::string> read_file(const std::string& path) const override;

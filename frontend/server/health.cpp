@@ -8,6 +8,7 @@
 #include <thread>
 #include <utility>
 
+#include "domain/settings/process_settings.h"
 #include "server/runtime/clock.h"
 
 namespace leasehold {
@@ -53,9 +54,9 @@ ExitCode check_health(const ConfigSource& source, const std::string& given_name)
         std::cerr << why << "\n";
         return ExitCode::Failed;
     };
-    const Configs configs = configs_of(load_and_report(source));
+    const Configs configs = load_and_report(source).configs;
     if (configs.empty()) return ExitCode::Failed;
-    const DatabaseConfig& database = configs.main()->lease_database;
+    const DatabaseConfig& database = configs.process->lease_database;
     if (database.type == DatabaseType::Memory) {
         return ill("lease-database is in the memory of the frontend: nobody else can ask it");
     }
@@ -69,7 +70,7 @@ ExitCode check_health(const ConfigSource& source, const std::string& given_name)
     }
     const Result<Registered> table = answer.get();
     if (!table) return ill(table.error().message);
-    const std::string name = name_of_node(given_name, *configs.main());
+    const std::string name = name_of_node(given_name, *configs.process);
     const auto healthy = judge_health(*table, name);
     if (!healthy) return ill(healthy.error().message);
     std::cout << name << " serves\n";

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "domain/settings/process_settings.h"
 #include "server/control/control_keys.h"
 #include "server/file_guard.h"
 #include "server/folders.h"
@@ -27,8 +28,8 @@ std::string needs_start(const std::string& keyword) {
     return keyword + " has changed, which is read only at start: restart this frontend";
 }
 
-/// Nobody knows the lines of a document that came by a command.
-std::vector<std::string> errors_of_document(const LoadedConfig& loaded) {
+/// The sender of a command finds an error by its path, not by a line.
+std::vector<std::string> errors_by_path(const LoadedConfig& loaded) {
     std::vector<std::string> errors;
     for (const ConfigProblem& error : loaded.errors) {
         errors.push_back(error.path + (error.path.empty() ? "" : ": ") + error.message);
@@ -36,28 +37,44 @@ std::vector<std::string> errors_of_document(const LoadedConfig& loaded) {
     return errors;
 }
 
-/// What the running frontend may go on with. `where`: "kea.conf: ", before what has no line there.
+/// Checks that the running frontend can switch to the loaded configuration. `where`, such as
+/// "kea.conf: ", is put before the errors that have no line.
 Result<Configs> fit(const LoadedConfig& loaded, std::vector<std::string> errors,
                     const std::string& where, const Configs& running, const std::string& given_name,
                     const Log& log) {
-    const Configs wanted = configs_of(loaded);
+    const Configs wanted = loaded.configs;
     if (wanted.empty()) return refused(errors, log);
     std::vector<std::string> fixed = needs_restart(running, wanted);
-    if (name_of_node(given_name, *wanted.main()) != name_of_node(given_name, *running.main())) {
+    if (name_of_node(given_name, *wanted.process) != name_of_node(given_name, *running.process)) {
         fixed.push_back("this-server-name");
     }
     for (const std::string& keyword : fixed) {
         errors.push_back(where + needs_start(keyword));
     }
     if (!fixed.empty()) return refused(errors, log);
-    if (const auto made = make_folders(*wanted.main()); !made) {
+    if (const auto made = make_folders(*wanted.process); !made) {
         return refused({where + made.error().message}, log);
     }
     tell_notes(loaded, log);
     return wanted;
 }
 
+class LogService final : public Service {
+  public:
+    explicit LogService(Log& log) : log_(log) {}
+
+    Result<Switch> prepare(const Configs& wanted, const Configs& in_use) override {
+        if (in_use.empty()) return Switch{};  // main() has opened the log
+        return log_.prepare(wanted.process->loggers).map([](auto apply) { return Switch{apply}; });
+    }
+
+  private:
+    Log& log_;
+};
+
 }  // namespace
+
+std::unique_ptr<Service> log_service(Log& log) { return std::make_unique<LogService>(log); }
 
 std::vector<std::string> needs_restart(const Configs& running, const Configs& wanted) {
     std::vector<std::string> keywords;
@@ -69,7 +86,7 @@ std::vector<std::string> needs_restart(const Configs& running, const Configs& wa
         if (was != is) keywords.push_back(section_of(family));
     }
     if (!keywords.empty()) return keywords;
-    const Config &before = *running.main(), &after = *wanted.main();
+    const ProcessSettings &before = *running.process, &after = *wanted.process;
     const auto compare = [&](const auto& was, const auto& is, const char* keyword) {
         if (was != is) keywords.push_back(section_of(wanted.main_family()) + "/" + keyword);
     };
@@ -92,17 +109,17 @@ Result<Configs> read_again(const ConfigSource& source, const Configs& running,
     return fit(loaded, std::move(errors), source.file + ": ", running, given_name, log);
 }
 
-Result<std::string> check_document(const std::string& document, const ConfigSource& source,
+Result<std::string> test_sent_tree(ConfigTree tree, const ConfigSource& source,
                                    const Configs& running) {
-    const LoadedConfig loaded = load_text(document, source, running);
-    std::vector<std::string> errors = errors_of_document(loaded);
-    const Configs wanted = configs_of(loaded);
+    const LoadedConfig loaded = load_tree(std::move(tree), source, running);
+    std::vector<std::string> errors = errors_by_path(loaded);
+    const Configs wanted = loaded.configs;
     for (const Family family : wanted.families()) {
         const auto chosen = interfaces_of(*wanted.of(family));
         if (!chosen) errors.push_back(chosen.error().message);
     }
     if (!errors.empty()) return fail(joined(errors));
-    if (const auto keys = check_control_keys(*wanted.main()); !keys) {
+    if (const auto keys = check_control_keys(*wanted.process); !keys) {
         return tl::unexpected(keys.error());
     }
     std::vector<std::string> fixed = needs_restart(running, wanted);
@@ -113,19 +130,18 @@ Result<std::string> check_document(const std::string& document, const ConfigSour
     return joined(fixed);
 }
 
-Result<Configs> read_document(const std::string& document, const ConfigSource& source,
-                              const Configs& running, const std::string& given_name,
-                              const Log& log) {
+Result<Configs> read_sent_tree(ConfigTree tree, const ConfigSource& source, const Configs& running,
+                               const std::string& given_name, const Log& log) {
     log.info(LogTopic::Server, "DHCP4_DYNAMIC_RECONFIGURATION",
              "takes a configuration from a command; " + source.file + " stays as it is");
-    const LoadedConfig loaded = load_text(document, source, running);
-    if (const auto free = check_files_to_write(configs_of(loaded), running, source.file); !free) {
+    const LoadedConfig loaded = load_tree(std::move(tree), source, running);
+    if (const auto free = check_files_to_write(loaded.configs, running, source.file); !free) {
         return refused({free.error().message}, log);
     }
-    return fit(loaded, errors_of_document(loaded), "", running, given_name, log);
+    return fit(loaded, errors_by_path(loaded), "", running, given_name, log);
 }
 
-void tell_reload_failed(const ConfigSource& source, const Log& log) {
+void log_reload_failed(const ConfigSource& source, const Log& log) {
     log.error(LogTopic::Server, "DHCP4_DYNAMIC_RECONFIGURATION_FAIL",
               source.file + " is not used; the configuration stays as it was");
 }

@@ -17,6 +17,7 @@
 
 #include "base/text.h"
 #include "config/document/text.h"
+#include "domain/settings/process_settings.h"
 #include "server/control/control_keys.h"
 #include "server/database/reconnecting_store.h"
 #include "server/file_guard.h"
@@ -56,14 +57,14 @@ Environment environment_of(const ConfigSource& source) {
     };
 }
 
-/// ConfigSource::beside_dhcp4. All that gossip there do so one port higher.
+/// Applies ConfigSource::beside_dhcp4. The seeds move too, since their kea-dhcp6 does the same.
 LoadedConfig placed(LoadedConfig loaded, const ConfigSource& source) {
-    if (!source.beside_dhcp4 || loaded.config6 == nullptr) return loaded;
-    Config config = *loaded.config6;
-    config.server_name = (config.server_name.empty() ? host_name() : config.server_name) + "-v6";
-    if (config.cluster.port != 0) ++config.cluster.port;
-    for (ClusterSeed& seed : config.cluster.seeds) ++seed.port;
-    loaded.config6 = std::make_shared<const Config>(std::move(config));
+    if (!source.beside_dhcp4 || loaded.configs.empty()) return loaded;
+    ProcessSettings process = *loaded.configs.process;
+    process.server_name = name_of_node("", process) + "-v6";
+    if (process.cluster.port != 0) ++process.cluster.port;
+    for (ClusterSeed& seed : process.cluster.seeds) ++seed.port;
+    loaded.configs.process = std::make_shared<const ProcessSettings>(std::move(process));
     return loaded;
 }
 
@@ -74,25 +75,21 @@ std::optional<std::string> environment(const std::string& name) {
     return value == nullptr ? std::nullopt : std::optional<std::string>(value);
 }
 
-Configs configs_of(const LoadedConfig& loaded) { return {loaded.config, loaded.config6}; }
-
 LoadedConfig load(const ConfigSource& source) {
     LoadedConfig loaded = placed(
-        load_config(source.file, read_file, environment_of(source), source.others, host_facts()),
+        load_config(source.file, {read_file, environment_of(source), source.others, host_facts()}),
         source);
-    const Configs configs = configs_of(loaded);
-    if (configs.empty()) return loaded;
-    auto fit = check_own_files(configs, source.file);
-    if (fit) fit = check_control_keys(*configs.main());
-    if (!fit) return {nullptr, nullptr, {{source.file, 0, "", fit.error().message}}, {}};
+    if (loaded.configs.empty()) return loaded;
+    auto fit = check_own_files(loaded.configs, source.file);
+    if (fit) fit = check_control_keys(*loaded.configs.process);
+    if (!fit) return {{}, {{source.file, 0, "", fit.error().message}}};
     return loaded;
 }
 
-LoadedConfig load_text(const std::string& text, const ConfigSource& source,
-                       const Configs& running) {
-    return placed(parse_config(text, source.file, read_file, environment_of(source), source.others,
-                               facts_for_command(host_facts(), running)),
-                  source);
+LoadedConfig load_tree(ConfigTree tree, const ConfigSource& source, const Configs& running) {
+    const LoadContext context{read_file, environment_of(source), source.others,
+                              facts_for_command(host_facts(), running)};
+    return placed(compile_config(std::move(tree), context), source);
 }
 
 LoadedConfig load_and_report(const ConfigSource& source) {
@@ -128,7 +125,7 @@ Result<std::vector<Interface>> gossip_interfaces6(std::vector<Interface> served)
 }  // namespace
 
 Result<std::vector<Interface>> gossip_interfaces_of(const Configs& configs) {
-    const Config& config = *configs.main();
+    const Config& config = *configs.of(configs.main_family());
     if (config.interfaces.choices.empty()) return read_interfaces().transform(gossip_interfaces);
     auto served = interfaces_of(config);
     if (!served || config.family == Family::V4) return served;
@@ -138,7 +135,7 @@ Result<std::vector<Interface>> gossip_interfaces_of(const Configs& configs) {
 ExitCode check_configuration(const ConfigSource& source, bool on_this_host) {
     const std::string& file = source.file;
     const LoadedConfig loaded = load_and_report(source);
-    const Configs configs = configs_of(loaded);
+    const Configs& configs = loaded.configs;
     if (configs.empty()) return ExitCode::Failed;
     const auto failed = [&](const std::string& why) {
         std::cerr << file << ": " << why << "\n";
@@ -155,7 +152,7 @@ ExitCode check_configuration(const ConfigSource& source, bool on_this_host) {
             return failed(chosen.error().message);
         }
     }
-    const std::vector<std::string> missing = impossible_folders(*configs.main());
+    const std::vector<std::string> missing = impossible_folders(*configs.process);
     if (!missing.empty()) return failed(missing.front());
     for (const ConfigProblem& note : loaded.notes) std::cout << note.text() << "\n";
     std::cout << file << ": no errors, " << counted(subnets, "subnet")
@@ -164,10 +161,10 @@ ExitCode check_configuration(const ConfigSource& source, bool on_this_host) {
     return ExitCode::Done;
 }
 
-std::string name_of_node(const std::string& given, const Config& config) {
+std::string name_of_node(const std::string& given, const ProcessSettings& process) {
     // The loader has settled LEASEHOLD_NAME against this-server-name.
     if (!given.empty()) return given;
-    return config.server_name.empty() ? host_name() : config.server_name;
+    return process.server_name.empty() ? host_name() : process.server_name;
 }
 
 void tell_notes(const LoadedConfig& loaded, const Log& log) {
@@ -219,11 +216,12 @@ bool pause_for(Duration pause, const StopAsked& stop_asked) {
 /// The addresses that sockets other than those of DHCP are bound to.
 std::vector<Ip> other_bound_addresses(const Configs& configs) {
     std::vector<Ip> named;
+    const ProcessSettings& process = *configs.process;
+    if (process.cluster.address) named.push_back(*process.cluster.address);
+    for (const ControlSocketConfig& one : process.control_sockets) named.push_back(one.address);
     for (const Family family : configs.families()) {
-        const Config& config = *configs.of(family);
-        if (config.cluster.address) named.push_back(*config.cluster.address);
-        if (config.lease_query.bulk) named.push_back(config.lease_query.address);
-        for (const ControlSocketConfig& one : config.control_sockets) named.push_back(one.address);
+        const LeaseQueryConfig& queries = configs.of(family)->lease_query;
+        if (queries.bulk) named.push_back(queries.address);
     }
     return named;
 }
@@ -260,8 +258,9 @@ bool wait_for_named_addresses(const Configs& configs,
 }
 
 Result<std::optional<std::vector<Ip>>> wait_for_addresses(
-    const std::function<Result<std::vector<Interface>>()>& look, const Config& config,
+    const std::function<Result<std::vector<Interface>>()>& look, const Configs& configs,
     const StopAsked& stop_asked, const Log& log) {
+    const Config& config = *configs.of(configs.main_family());
     const Duration wait = milliseconds(config.interfaces.socket_retry_wait_ms);
     std::uint32_t left = config.interfaces.socket_retries_max;
     while (true) {
@@ -269,7 +268,7 @@ Result<std::optional<std::vector<Ip>>> wait_for_addresses(
         if (!chosen) return tl::unexpected(chosen.error());
         std::vector<Ip> addresses = ips_of(*chosen);
         const bool settles = std::ranges::any_of(*chosen, &Interface::settles);
-        if (!addresses.empty() || config.cluster.address || (left == 0 && !settles)) {
+        if (!addresses.empty() || configs.process->cluster.address || (left == 0 && !settles)) {
             return addresses;
         }
         if (!settles) {

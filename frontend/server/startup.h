@@ -10,6 +10,7 @@
 
 #include "config/load.h"
 #include "domain/configs.h"
+#include "domain/settings/database_settings.h"
 #include "server/observer/observer_log.h"
 #include "server/runtime/signals.h"
 #include "server/sockets/interfaces.h"
@@ -29,12 +30,9 @@ struct ConfigSource {
     bool beside_dhcp4 = false;
 };
 
-/// What is served of it; none if there are errors.
-Configs configs_of(const LoadedConfig& loaded);
-
 LoadedConfig load(const ConfigSource& source);
-/// The same for a text that came by a command.
-LoadedConfig load_text(const std::string& text, const ConfigSource& source, const Configs& running);
+/// The same for a tree from a command.
+LoadedConfig load_tree(ConfigTree tree, const ConfigSource& source, const Configs& running);
 /// As load(); every error is a line on stderr.
 LoadedConfig load_and_report(const ConfigSource& source);
 
@@ -53,7 +51,7 @@ Result<std::vector<Interface>> gossip_interfaces_of(const Configs& configs);
 ExitCode check_configuration(const ConfigSource& source, bool on_this_host);
 
 /// `given` (--name) over LEASEHOLD_NAME over this-server-name over the host's name.
-std::string name_of_node(const std::string& given, const Config& config);
+std::string name_of_node(const std::string& given, const ProcessSettings& process);
 
 /// One line for everything in the configuration that is taken otherwise than its author may think.
 void tell_notes(const LoadedConfig& loaded, const Log& log);
@@ -76,7 +74,7 @@ bool wait_for_named_addresses(const Configs& configs,
 /// often as service-sockets-max-retries says, and for as long as one is being checked. Error:
 /// `look`'s own. Nothing: it was asked to stop.
 Result<std::optional<std::vector<Ip>>> wait_for_addresses(
-    const std::function<Result<std::vector<Interface>>()>& look, const Config& config,
+    const std::function<Result<std::vector<Interface>>()>& look, const Configs& configs,
     const StopAsked& stop_asked, const Log& log);
 
 }  // namespace leasehold

@@ -18,7 +18,7 @@ constexpr auto kWaits =
 StartupControl::Target waiting_target(Configs configs, std::string name) {
     return {[all = std::move(configs)] { return all; },
             LoopActions{[]() -> Result<void> { return fail(kWaits); },
-                        [](const std::string&) -> Result<void> { return fail(kWaits); },
+                        [](const ConfigTree&) -> Result<void> { return fail(kWaits); },
                         [own = std::move(name)](FrontendStatus& status) {
                             status.name = own;
                             status.disabled_by.push_back(kOriginDatabase);
@@ -37,14 +37,13 @@ StartupControl::StartupControl(ProgramVersion version, ConfigSource source, Conf
       control_(
           std::move(version), std::move(source), [this] { return target_.current()->configs(); },
           cluster, counters, log,
-          LoopActions{[this] { return target_.current()->actions.reload(); },
-                      [this](const std::string& document) {
-                          return target_.current()->actions.use(document);
-                      },
-                      [this](FrontendStatus& status) { target_.current()->actions.status(status); },
-                      [this](bool look_again) {
-                          return target_.current()->actions.interfaces(look_again);
-                      }},
+          LoopActions{
+              [this] { return target_.current()->actions.reload(); },
+              [this](ConfigTree tree) { return target_.current()->actions.use(std::move(tree)); },
+              [this](FrontendStatus& status) { target_.current()->actions.status(status); },
+              [this](bool look_again) {
+                  return target_.current()->actions.interfaces(look_again);
+              }},
           [this] { return target_.current()->open_store(); }, *lease_counts_) {}
 
 FrontendControl& StartupControl::hand_over(Target target) {
@@ -53,8 +52,8 @@ FrontendControl& StartupControl::hand_over(Target target) {
 }
 
 Result<void> StartupControl::open() {
-    return control_.open(*target_.current()->configs().main()).map([this](const auto& opened) {
-        control_.use(opened);
+    return control_.prepare(target_.current()->configs(), {}).map([](const Switch& sockets) {
+        sockets.apply();
     });
 }
 

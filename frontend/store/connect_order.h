@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "config/database_hosts.h"
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 #include "store/session.h"
 
 namespace leasehold {

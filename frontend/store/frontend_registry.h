@@ -13,7 +13,7 @@
 #include "base/ip.h"
 #include "base/result.h"
 #include "base/time.h"
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 #include "store/configured_pool.h"
 #include "store/session.h"
 #include "store/standbys.h"

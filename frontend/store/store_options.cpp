@@ -2,9 +2,9 @@
 
 namespace leasehold {
 
-StoreOptions store_options_of(const Config& config, const std::string& frontend) {
+StoreOptions store_options_of(const HistoryConfig& history, const std::string& frontend) {
     StoreOptions options;
-    if (config.lease_history.enabled) options.recorded_as = frontend;
+    if (history.enabled) options.recorded_as = frontend;
     return options;
 }
 

@@ -121,10 +121,10 @@ TEST(ConfigCluster, TellsWhatIsOutOfRangeOrUnknown) {
 
 TEST(ConfigCluster, KnowsWhomRelaysSendTo) {
     const auto sends_to_all = [](const std::string& global, const std::string& inner) {
-        const Config config = loaded("Dhcp4: { " + global +
-                                     "subnet4: [ { id: 1, subnet: "
-                                     "192.0.2.0/24" +
-                                     inner + " } ] }");
+        const config_test::Settings config = loaded("Dhcp4: { " + global +
+                                                    "subnet4: [ { id: 1, subnet: "
+                                                    "192.0.2.0/24" +
+                                                    inner + " } ] }");
         return config.subnets.at(0).relay_sends_to_all;
     };
     EXPECT_TRUE(sends_to_all("", ""));

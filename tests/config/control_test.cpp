@@ -13,7 +13,7 @@ using config_test::parse;
 using config_test::texts;
 using Type = ControlSocketConfig::Type;
 
-Config with_sockets(const std::string& list, const config_test::Words& files = {}) {
+config_test::Settings with_sockets(const std::string& list, const config_test::Words& files = {}) {
     return loaded("{\"Dhcp4\": {\"control-sockets\": [" + list + "]}}", files);
 }
 
@@ -22,7 +22,7 @@ std::string errors_of(const std::string& list, const config_test::Words& files =
 }
 
 TEST(ConfigControl, ReadsEveryKindOfSocket) {
-    const Config config = with_sockets(R"(
+    const config_test::Settings config = with_sockets(R"(
         { "socket-type": "unix", "socket-name": "/run/kea/kea4-ctrl-socket" },
         { "socket-type": "http" },
         { "socket-type": "http", "socket-address": "::1", "socket-port": 8001 },
@@ -41,7 +41,7 @@ TEST(ConfigControl, ReadsEveryKindOfSocket) {
 }
 
 TEST(ConfigControl, TakesTheOldKeyword) {
-    const Config config = loaded(
+    const config_test::Settings config = loaded(
         R"({"Dhcp4": {"control-socket": {"socket-type": "unix", "socket-name": "/run/k"}}})");
     ASSERT_EQ(config.control_sockets.size(), 1U);
     EXPECT_EQ(config.control_sockets[0].path, "/run/k");
@@ -52,7 +52,7 @@ TEST(ConfigControl, TakesTheOldKeyword) {
 }
 
 TEST(ConfigControl, ReadsWhoMaySendCommands) {
-    const Config config = with_sockets(
+    const config_test::Settings config = with_sockets(
         R"({ "socket-type": "http", "authentication": {
         "type": "basic", "realm": "l\u00e4ases", "directory": "/etc/kea", "clients": [
             { "user": "admin", "password": "1234" },
@@ -67,7 +67,7 @@ TEST(ConfigControl, ReadsWhoMaySendCommands) {
 }
 
 TEST(ConfigControl, ReadsRoles) {
-    const Config config = with_sockets(R"(
+    const config_test::Settings config = with_sockets(R"(
         { "socket-type": "unix", "socket-name": "a", "role": "operator" },
         { "socket-type": "http", "role": "read-only", "authentication": { "clients": [
             { "user": "grafana", "password": "1234" },
@@ -127,7 +127,7 @@ TEST(ConfigControl, ReadsFilesOfUsersAndPasswordsAsEditorsSaveThem) {
     const std::string client = with_client(R"({ "user-file": "/u", "password-file": "/p" })");
     for (const std::string end : {"", "\n", "\r\n", "\r", "\n# since May\n"}) {
         for (const std::string mark : {"", "\xef\xbb\xbf"}) {
-            const Config config = with_sockets(
+            const config_test::Settings config = with_sockets(
                 client, {{"/u", mark + "b\xc3\xa4r" + end}, {"/p", mark + "a b" + end}});
             EXPECT_EQ(config.control_sockets.at(0).clients,
                       (std::vector<ControlClient>{{"b\xc3\xa4r", "a b"}}));
@@ -225,7 +225,7 @@ TEST(ConfigControl, WarnsOfRbacWhicheverSectionNamesIt) {
          {"Dhcp4: {control-socket: {socket-type: http}, " + rbac + "}",
           "Dhcp4: {control-sockets: [{socket-type: http}]}\nDhcp6: {" + rbac + "}",
           "Dhcp4: {" + rbac + "}\nControl-agent: {http-port: 8001}"}) {
-        const LoadedConfig read = parse(text);
+        const config_test::Parsed read = parse(text);
         ASSERT_NE(read.config, nullptr) << texts(read.errors);
         EXPECT_TRUE(read.config->control_sockets.at(0).lacks_roles) << text;
         EXPECT_EQ(std::ranges::count(read.notes, true, &ConfigProblem::is_warning), 1) << text;
@@ -236,7 +236,8 @@ TEST(ConfigControl, ServesTlsWhereCertificatesAreNamed) {
     EXPECT_NE(errors_of(R"({ "socket-type": "https" })").find("https needs"), std::string::npos);
     EXPECT_NE(errors_of(R"({ "socket-type": "http", "cert-file": "me.pem" })").find("all of them"),
               std::string::npos);
-    const Config config = with_sockets(R"({ "socket-type": "http", "trust-anchor": "ca.pem",
+    const config_test::Settings config =
+        with_sockets(R"({ "socket-type": "http", "trust-anchor": "ca.pem",
                                             "cert-file": "me.pem", "key-file": "me.key" })");
     EXPECT_EQ(config.control_sockets.at(0).type, Type::Https);
 }
@@ -273,7 +274,7 @@ TEST(ConfigControl, MapsAControlAgentToControlSockets) {
     const std::string text = R"({ "Dhcp4": {}, "Control-agent": {
         "http-host": "192.0.2.5", "http-port": 8001, "control-sockets": {
             "dhcp4": { "comment": "main", "socket-type": "unix", "socket-name": "/run/kea4" } } } })";
-    const Config config = loaded(text);
+    const config_test::Settings config = loaded(text);
     ASSERT_EQ(config.control_sockets.size(), 2U);
     EXPECT_EQ(config.control_sockets[0].address.text(), "192.0.2.5");
     EXPECT_EQ(config.control_sockets[0].port, 8001);
@@ -364,10 +365,10 @@ TEST(ConfigControl, AsksForNoPasswordOfAPeerThatNamesNoUser) {
 }
 
 TEST(ConfigDocument, IsTheSameForFilesThatSayTheSame) {
-    const Config json = loaded(R"({ "Dhcp4": { // a comment
+    const config_test::Settings json = loaded(R"({ "Dhcp4": { // a comment
         "valid-lifetime": 4000, "user-context": { "b": [1, 2.5, null, "3"], "a": true },
         "subnet4": [ { "id": 1, "subnet": "192.0.2.0/24", "comment": "12" } ] } })");
-    const Config yaml = loaded(
+    const config_test::Settings yaml = loaded(
         "Dhcp4:\n"
         "  subnet4: [{subnet: 192.0.2.0/24, comment: 12, id: 1}]\n"
         "  user-context: {a: true, b: [1, 2.5, null, '3']}\n"
@@ -386,7 +387,7 @@ TEST(ConfigDocument, WritesNumbersAsJsonHasThem) {
 
 TEST(ConfigDocument, WritesTextsThatJsonHasToEscape) {
     EXPECT_EQ(loaded("Dhcp4: {comment: \"a\\tb\\\"c\\\\\"}\n").document,
-              R"({"Dhcp4":{"comment":"a\u0009b\"c\\"}})");
+              R"({"Dhcp4":{"comment":"a\tb\"c\\"}})");
 }
 
 }  // namespace

@@ -85,7 +85,7 @@ TEST(ConfigDatabase, TakesTheFirstLineOfAPasswordFile) {
 TEST(ConfigDatabase, TakesWhatAPasswordFileSaysAlthoughItLooksWrong) {
     const std::string text = database(kPostgres + std::string(", password-file: /p"));
     const auto told = [&](const std::string& file) {
-        const LoadedConfig result = config_test::parse(text, {{"/p", file}});
+        const config_test::Parsed result = config_test::parse(text, {{"/p", file}});
         EXPECT_TRUE(result.config) << file;
         return result.config->lease_database.password + "|" + config_test::texts(result.notes);
     };
@@ -248,7 +248,7 @@ TEST(ConfigDatabase, ReadsHostsDatabases) {
     second.user = "keatest";
     DatabaseConfig third;
     third.name = "/tmp/hosts.db";
-    const Config both = loaded(
+    const config_test::Settings both = loaded(
         hosts("{ type: postgresql, name: inventory, user: reader, host: 192.0.2.9, readonly: true, "
               "retry-on-startup: false }, { " +
               std::string(kMySql) + " }, { type: sqlite, name: /tmp/hosts.db }"));
@@ -281,9 +281,10 @@ TEST(ConfigDatabase, RefusesHostsDatabasesThatHaveNoHosts) {
 
 TEST(ConfigDatabase, AHostsDatabaseHasAPasswordOfItsOwnOrThatOfTheEnvironment) {
     const Words environment = {{"LEASEHOLD_DB_PASSWORD", "of leases"}};
-    const Config config = loaded(hosts("{ " + std::string(kMySql) + ", password: own }, { " +
-                                       kMySql + " }, { " + kMySql + ", password-file: /secret }"),
-                                 {{"/secret", "filed\n"}}, environment);
+    const config_test::Settings config =
+        loaded(hosts("{ " + std::string(kMySql) + ", password: own }, { " + kMySql + " }, { " +
+                     kMySql + ", password-file: /secret }"),
+               {{"/secret", "filed\n"}}, environment);
     EXPECT_EQ(config.hosts_databases.at(0).password, "own");
     EXPECT_EQ(config.hosts_databases.at(1).password, "of leases");
     EXPECT_EQ(config.hosts_databases.at(2).password, "filed");

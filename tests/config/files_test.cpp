@@ -14,7 +14,7 @@ struct StartedInSrv {
     bool by_command = false;
     std::string log_folder = {};
 
-    LoadedConfig load() const {
+    config_test::Parsed load() const {
         HostFacts facts;
         facts.output_place = [this](const std::string& path) {
             return places.contains(path) ? places.at(path) : OutputPlace{};

@@ -53,7 +53,7 @@ std::string said(const std::string& relationships, const Words& environment = {}
 }
 
 TEST(ConfigHighAvailability, ReadsEveryKeyword) {
-    const Config config = loaded(
+    const config_test::Settings config = loaded(
         dhcp4("{this-server-name: c, mode: load-balancing, heartbeat-delay: 1000, "
               "max-response-delay: 10000, max-ack-delay: 5000, max-unacked-clients: 0, peers: ["
               "{name: d, url: 'https://[2001:db8::4]:8443/x', role: backup, auto-failover: false}, "
@@ -112,7 +112,7 @@ const std::string kNamedPair =
     "{name: b, role: standby, url: 'http://dhcp_b'}]}";
 
 TEST(ConfigHighAvailability, TakesPeersThatAreNamedByDns) {
-    const Config config = loaded(dhcp4(kNamedPair));
+    const config_test::Settings config = loaded(dhcp4(kNamedPair));
     EXPECT_EQ(config.high_availability.at(0).peers.at(1).host, "dhcp_b");
     EXPECT_EQ(config.control_sockets.at(0).host, "dhcp-a.example.com");
     EXPECT_EQ(config.control_sockets.at(0).port, 8005);
@@ -185,12 +185,12 @@ TEST(ConfigHighAvailability, TakesASecondaryOfHotStandbyForAStandby) {
 
 // Kea wants exactly two.
 TEST(ConfigHighAvailability, TakesAnyNumberOfServers) {
-    const Config five = loaded(dhcp4(relationship(
+    const config_test::Settings five = loaded(dhcp4(relationship(
         "load-balancing", "c",
         {"a/primary", "b/secondary", "c/secondary", "d/secondary", "e/secondary", "f/backup"})));
     EXPECT_EQ(five.high_availability.at(0).scope_count(), 5U);
     for (const std::string mode : {"load-balancing", "hot-standby", "passive-backup"}) {
-        const Config one = loaded(dhcp4(relationship(mode, "a", {"a/primary"})));
+        const config_test::Settings one = loaded(dhcp4(relationship(mode, "a", {"a/primary"})));
         EXPECT_EQ(one.high_availability.at(0).scope_count(), 1U);
     }
 }
@@ -198,7 +198,7 @@ TEST(ConfigHighAvailability, TakesAnyNumberOfServers) {
 TEST(ConfigHighAvailability, KnowsWhoThisServerIs) {
     const std::string text = dhcp4(kPair);
     const auto own_name = [](const std::string& of, const Words& environment) {
-        const Config config = loaded(of, {}, environment);
+        const config_test::Settings config = loaded(of, {}, environment);
         EXPECT_EQ(config.server_name, config.high_availability.at(0).own_name);
         return config.server_name;
     };
@@ -223,7 +223,7 @@ const std::string kHub = relationship("hot-standby", "hub-1", {"spoke1/primary",
 
 TEST(ConfigHighAvailability, KnowsAHubByTheNameOfEachRelationship) {
     const auto own_names = [](const std::string& name) {
-        const Config config = loaded(dhcp4(kHub), {}, {{"LEASEHOLD_NAME", name}});
+        const config_test::Settings config = loaded(dhcp4(kHub), {}, {{"LEASEHOLD_NAME", name}});
         return config.high_availability.at(0).own_name + " " +
                config.high_availability.at(1).own_name;
     };
@@ -331,7 +331,8 @@ TEST(ConfigHighAvailability, LendsGossipItsTimingsAndAddresses) {
 TEST(ConfigHighAvailability, TakesATimingFromOnePlace) {
     const std::string pair =
         relationship("load-balancing", "a", {"a/primary", "b/secondary"}, "heartbeat-delay: 500, ");
-    const Config config = loaded(dhcp4(pair, "  cluster: {max-response-delay: 2000}\n"));
+    const config_test::Settings config =
+        loaded(dhcp4(pair, "  cluster: {max-response-delay: 2000}\n"));
     EXPECT_EQ(config.cluster.heartbeat_delay_ms, 500U);
     EXPECT_EQ(config.cluster.max_response_delay_ms, 2000U);
     EXPECT_EQ(config.high_availability.at(0).max_response_delay_ms, 2000U);

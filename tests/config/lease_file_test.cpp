@@ -16,7 +16,7 @@ struct Host {
     std::string linked = {};        ///< another name of whatever it is compared with
     bool empty = false;             ///< there are no leases in a file of ours
 
-    LoadedConfig load(const std::string& text) const {
+    config_test::Parsed load(const std::string& text) const {
         HostFacts facts;
         facts.kind_of_file = [this](const std::string& path) {
             const auto found = files.find(path);
@@ -35,7 +35,7 @@ struct Host {
     std::string errors(const std::string& text) const { return texts(load(text).errors); }
     std::string notes(const std::string& text) const { return texts(load(text).notes); }
     std::string file(const std::string& text) const {
-        const LoadedConfig result = load(text);
+        const config_test::Parsed result = load(text);
         return result.config ? result.config->lease_database.name : texts(result.errors);
     }
 };
@@ -56,16 +56,16 @@ TEST(ConfigFiles, HaveOneFolderForEachKindAsInKea3) {
         "  loggers: [{name: kea-dhcp4, output-options: [{output: kea-dhcp4.log}, {output: "
         "stdout},\n"
         "             {output: syslog}, {output: /tmp/elsewhere.log}]}]\n";
-    const Config standard = loaded(text);
+    const config_test::Settings standard = loaded(text);
     EXPECT_EQ(standard.lease_database.name, "/var/lib/leasehold/kea-leases4.sqlite");
     EXPECT_EQ(standard.control_sockets.at(0).path, "/run/kea/kea4-ctrl-socket");
     EXPECT_EQ(standard.loggers.at(0).outputs,
               (std::vector<LogOutputConfig>{
                   {"/var/log/kea/kea-dhcp4.log"}, {"stdout"}, {"syslog"}, {"/tmp/elsewhere.log"}}));
-    const Config moved = loaded(text, {},
-                                {{"KEA_DHCP_DATA_DIR", "/kea/data"},
-                                 {"KEA_LOG_FILE_DIR", "/kea/logs/"},
-                                 {"KEA_CONTROL_SOCKET_DIR", "/kea/run"}});
+    const config_test::Settings moved = loaded(text, {},
+                                               {{"KEA_DHCP_DATA_DIR", "/kea/data"},
+                                                {"KEA_LOG_FILE_DIR", "/kea/logs/"},
+                                                {"KEA_CONTROL_SOCKET_DIR", "/kea/run"}});
     EXPECT_EQ(moved.lease_database.name, "/kea/data/kea-leases4.sqlite");
     EXPECT_EQ(moved.control_sockets.at(0).path, "/kea/run/kea4-ctrl-socket");
     EXPECT_EQ(moved.loggers.at(0).outputs.at(0).output, "/kea/logs/kea-dhcp4.log");

@@ -17,7 +17,7 @@ std::string subnet(const std::string& keywords) {
 }
 
 TEST(ConfigDhcp6, LoadsAPlainKeaConfiguration) {
-    const LoadedConfig result = parse(R"({ "Dhcp6": {
+    const config_test::Parsed result = parse(R"({ "Dhcp6": {
         "preferred-lifetime": 3000, "valid-lifetime": 4000,
         "renew-timer": 1000, "rebind-timer": 2000,
         "subnet6": [ { "id": 7, "subnet": "2001:db8:1::/64",
@@ -25,7 +25,7 @@ TEST(ConfigDhcp6, LoadsAPlainKeaConfiguration) {
     EXPECT_EQ(texts(result.errors) + texts(result.notes), "");
     EXPECT_EQ(result.config, nullptr);
     ASSERT_NE(result.config6, nullptr);
-    const Config& config = *result.config6;
+    const config_test::Settings& config = *result.config6;
     EXPECT_EQ(config.family, Family::V6);
     EXPECT_EQ(config.host_identifiers,
               (std::vector<IdentifierType>{IdentifierType::HwAddress, IdentifierType::Duid}));
@@ -57,7 +57,7 @@ TEST(ConfigDhcp6, ReadsPreferredLifetimes) {
     EXPECT_EQ(errors(subnet("preferred-lifetime: 300, min-preferred-lifetime: 400")),
               "test.conf:3: Dhcp6/subnet6[0]/min-preferred-lifetime: expected "
               "min-preferred-lifetime 400 ≤ preferred-lifetime 300 ≤ max-preferred-lifetime 300\n");
-    const Config config = loaded6(
+    const config_test::Settings config = loaded6(
         "Dhcp6: {client-classes: [{name: a, preferred-lifetime: 60, valid-lifetime: 90}]}\n");
     EXPECT_EQ(config.client_classes.at(0).preferred, (Lifetimes{60, 60, 60}));
     EXPECT_EQ(config.client_classes.at(0).lifetimes, (Lifetimes{90, 90, 90}));
@@ -101,7 +101,7 @@ TEST(ConfigDhcp6, ReadsWhereASubnetIs) {
 }
 
 TEST(ConfigDhcp6, InheritsEverySettingOnItsWayToTheSubnet) {
-    const Config config = loaded6(
+    const config_test::Settings config = loaded6(
         "Dhcp6:\n"
         "  shared-networks:\n"
         "  - {name: floor, interface: eth1, interface-id: port7, rapid-commit: true,\n"
@@ -125,7 +125,7 @@ TEST(ConfigDhcp6, InheritsEverySettingOnItsWayToTheSubnet) {
 
 TEST(ConfigDhcp6, ReadsClassesThatTestDhcpv6) {
     const std::string classes = "Dhcp6:\n  client-classes:\n    - {name: a, test: \"";
-    const Config config =
+    const config_test::Settings config =
         loaded6(classes + "pkt6.msgtype == 1 and relay6[0].linkaddr == 2001:db8::1\"}\n");
     EXPECT_EQ(config.client_classes.at(0).test->family(), Family::V6);
     EXPECT_TRUE(config.classifies);
@@ -213,7 +213,7 @@ TEST(ConfigDhcp6, TakesItsSocketOfAControlAgent) {
         "Control-agent: {http-port: 8001, control-sockets: {\n"
         "  dhcp4: {socket-type: unix, socket-name: /run/kea4},\n"
         "  dhcp6: {socket-type: unix, socket-name: /run/kea6}}}\n";
-    const Config config = loaded6(text);
+    const config_test::Settings config = loaded6(text);
     ASSERT_EQ(config.control_sockets.size(), 2U);
     EXPECT_EQ(config.control_sockets[0].port, 8001);
     EXPECT_EQ(config.control_sockets[1].path, "/run/kea6");
@@ -222,7 +222,7 @@ TEST(ConfigDhcp6, TakesItsSocketOfAControlAgent) {
 
 // One server has one of each, whichever section says it.
 TEST(ConfigBothFamilies, WhatOneSectionSaysOfTheServerCountsForBoth) {
-    const LoadedConfig result = parse(
+    const config_test::Parsed result = parse(
         "Dhcp4:\n"
         "  lease-database: {type: postgresql, name: l, user: u}\n"
         "  subnet4: [{id: 1, subnet: 192.0.2.0/24}]\n"
@@ -240,7 +240,7 @@ TEST(ConfigBothFamilies, WhatOneSectionSaysOfTheServerCountsForBoth) {
         ASSERT_EQ(config->control_sockets.size(), 1U);
         EXPECT_EQ(config->control_sockets[0].path, "/run/both");
         // Each document says it all, so that it is the same configuration when it is loaded alone.
-        const LoadedConfig again = parse(config->document);
+        const config_test::Parsed again = parse(config->document);
         const auto& alone = config->family == Family::V4 ? again.config : again.config6;
         ASSERT_NE(alone, nullptr) << texts(again.errors);
         EXPECT_TRUE(*alone == *config) << config->document;
@@ -275,12 +275,12 @@ TEST(ConfigBothFamilies, MustAgreeOnWhatAServerHasOnce) {
 
 // Kea's programs share one file.
 TEST(ConfigBothFamilies, KeaDhcp6ReadsItsOwnSectionAlone) {
-    const auto no_file = [](const std::string&) -> Result<std::string> { return fail("none"); };
-    const auto nothing = [](const std::string&) { return std::optional<std::string>(); };
     const auto read = [&](const std::string& text) {
-        return parse_config(text, "test.conf", no_file, nothing, OtherSections::SkipBesideDhcp6);
+        return config_test::Parsed{
+            parse_config(text, "test.conf", {.others = OtherSections::SkipBesideDhcp6})};
     };
-    const LoadedConfig loaded = read("Dhcp4: {valid-lifetime: x}\nDhcp6: {valid-lifetime: 60}\n");
+    const config_test::Parsed loaded =
+        read("Dhcp4: {valid-lifetime: x}\nDhcp6: {valid-lifetime: 60}\n");
     EXPECT_EQ(loaded.config, nullptr);
     ASSERT_NE(loaded.config6, nullptr);
     EXPECT_EQ(texts(loaded.notes), "test.conf:1: Dhcp4: skipped: kea-dhcp6 serves Dhcp6 alone\n");
@@ -294,7 +294,7 @@ TEST(ConfigBothFamilies, GossipGoesByTheRelationshipsOfBoth) {
         "    {mode: hot-standby, this-server-name: a, heartbeat-delay: 500, peers: [\n"
         "    {name: a, role: primary, url: 'http://192.0.2.1:8006/'},\n"
         "    {name: b, role: standby, url: 'http://192.0.2.2:8006/'}]}]}}]\n";
-    const LoadedConfig result =
+    const config_test::Parsed result =
         parse("Dhcp4:\n  lease-database: {type: postgresql, name: l, user: u}\nDhcp6:\n" + ha);
     ASSERT_EQ(texts(result.errors), "");
     for (const auto& config : {result.config, result.config6}) {

@@ -7,7 +7,7 @@
 namespace leasehold {
 namespace {
 
-LoadedConfig example(const std::string& name) {
+config_test::Parsed example(const std::string& name) {
     const ReadFile read_file = [](const std::string& path) -> Result<std::string> {
         std::ifstream file(path);
         if (!file) return fail("cannot open '" + path + "'");
@@ -15,13 +15,12 @@ LoadedConfig example(const std::string& name) {
         text << file.rdbuf();
         return text.str();
     };
-    const Environment none = [](const std::string&) { return std::optional<std::string>(); };
-    return load_config("docs/" + name, read_file, none);
+    return {load_config("docs/" + name, {read_file})};
 }
 
 TEST(ConfigExample, LoadsInBothFormatsAndIsTheSame) {
-    const LoadedConfig yaml = example("example.yaml");
-    const LoadedConfig json = example("example.json");
+    const config_test::Parsed yaml = example("example.yaml");
+    const config_test::Parsed json = example("example.json");
     ASSERT_EQ(config_test::texts(yaml.errors) + config_test::texts(json.errors), "");
     EXPECT_EQ(config_test::texts(yaml.notes) + config_test::texts(json.notes), "");
     EXPECT_EQ(*yaml.config, *json.config);

@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "config/load.h"
+#include "tests/config/parsing.h"
 
 namespace leasehold {
 namespace {
@@ -39,14 +40,13 @@ std::vector<std::string> examples(const std::string& folder) {
 }
 
 void load_each(const std::vector<std::string>& files,
-               std::shared_ptr<const Config> LoadedConfig::* config) {
+               std::shared_ptr<const config_test::Settings> config_test::Parsed::* config) {
     const ReadFile read = [](const std::string& path) -> Result<std::string> {
         return text_of(path);
     };
-    const Environment none = [](const std::string&) { return std::optional<std::string>(); };
     for (const std::string& file : files) {
         const std::string reason = refused_for(text_of(file));
-        const LoadedConfig loaded = load_config(file, read, none);
+        const config_test::Parsed loaded{load_config(file, {read})};
         std::string said;
         for (const ConfigProblem& problem : loaded.errors) {
             said += problem.text() + "\n";
@@ -63,13 +63,13 @@ void load_each(const std::vector<std::string>& files,
 TEST(ConfigExamples, EachLoadsOrIsRefusedByName) {
     const std::vector<std::string> files = examples("tests/configurations");
     EXPECT_GE(files.size(), 60U);
-    load_each(files, &LoadedConfig::config);
+    load_each(files, &config_test::Parsed::config);
 }
 
 TEST(ConfigExamples, EachOfDhcpv6LoadsOrIsRefusedByName) {
     const std::vector<std::string> files = examples("tests/configurations6");
     EXPECT_GE(files.size(), 30U);
-    load_each(files, &LoadedConfig::config6);
+    load_each(files, &config_test::Parsed::config6);
 }
 
 }  // namespace

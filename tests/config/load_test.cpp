@@ -14,7 +14,7 @@ std::string subnet(const std::string& keywords) {
     return "Dhcp4:\n  subnet4:\n    - {id: 1, subnet: 192.0.2.0/24, " + keywords + "}\n";
 }
 
-std::string ranges(const Config& config) {
+std::string ranges(const config_test::Settings& config) {
     std::string out;
     for (const Pool& pool : config.subnets.at(0).pools) {
         out += pool.range.first.text() + "-" + pool.range.last.text() + "#" +
@@ -24,7 +24,7 @@ std::string ranges(const Config& config) {
 }
 
 TEST(ConfigLoad, LoadsAPlainKeaConfiguration) {
-    const Config config = loaded(R"(// Kea's JSON
+    const config_test::Settings config = loaded(R"(// Kea's JSON
 { "Dhcp4": {
     "valid-lifetime": 3600, # seconds
     /* one subnet */
@@ -43,7 +43,7 @@ TEST(ConfigLoad, LoadsAPlainKeaConfiguration) {
         subnet.hostnames.unwanted.reset(static_cast<unsigned char>(c));
     }
     subnet.pools = {{{*Ip::from_text("192.0.2.10"), *Ip::from_text("192.0.2.20")}, 0, {}}};
-    Config expected;
+    config_test::Settings expected;
     expected.subnets = {subnet};
     expected.watches_relays = true;
     expected.lease_database.name = "/var/lib/leasehold/leases.sqlite";
@@ -54,10 +54,10 @@ TEST(ConfigLoad, LoadsAPlainKeaConfiguration) {
 }
 
 TEST(ConfigLoad, ReadsTheSameFromYaml) {
-    const Config json = loaded(
+    const config_test::Settings json = loaded(
         R"({ "Dhcp4": { "subnet4": [
             { "id": 7, "subnet": "192.0.2.0/24", "interface": "eth0" } ] } })");
-    const Config yaml = loaded(
+    const config_test::Settings yaml = loaded(
         "Dhcp4:\n"
         "  subnet4:\n"
         "    - id: 7\n"
@@ -77,7 +77,7 @@ TEST(ConfigLoad, WantsTextsQuotedInJsonAndNumbersUnquotedEverywhere) {
 }
 
 TEST(ConfigLoad, ReadsGlobalSettings) {
-    const Config config = loaded(
+    const config_test::Settings config = loaded(
         "Dhcp4:\n"
         "  decline-probation-period: 60\n"
         "  expired-leases-processing: {hold-reclaimed-time: 0}\n"
@@ -118,7 +118,7 @@ TEST(ConfigLoad, ReadsEverySpellingOfAPool) {
 TEST(ConfigLoad, ReadsEverySpellingOfANetwork) {
     for (const std::string text :
          {"192.0.2.0/24 ", "192.0.2.0 / 24", "192.0.2.1/24", "\t192.0.2.255/24"}) {
-        const Config config =
+        const config_test::Settings config =
             loaded("{\"Dhcp4\": {\"subnet4\": [{\"id\": 1, \"subnet\": \"" + text +
                    "\", \"pools\": [{\"pool\": \"192.0.2.32 / 28\"}], "
                    "\"next-server\": \"192.0.2.1 \"}]}}");
@@ -182,7 +182,7 @@ TEST(ConfigLoad, TakesOnePrefixThatIsWrittenWithTwoAddresses) {
         "  subnet4:\n"
         "    - {id: 1, subnet: 10.1.0.0/16, pools: [{pool: 10.1.1.1-10.1.1.9}]}\n"
         "    - {id: 2, subnet: 10.1.0.1/16, pools: [{pool: 10.1.1.5-10.1.1.20}]}\n";
-    const Config config = loaded(text);
+    const config_test::Settings config = loaded(text);
     ASSERT_EQ(config.subnets.size(), 2U);
     EXPECT_EQ(config.subnets[1].text(), "10.1.0.1/16");
     EXPECT_EQ(config.subnet_of(Ip::from_text("10.1.1.20").value())->id, 2U);
@@ -208,7 +208,7 @@ TEST(ConfigLoad, TakesSubnetsThatHoldEachOtherAndSaysWhichCounts) {
 
 TEST(ConfigLoad, CountsMissingSubnetIdsFromOneAsKea2Did) {
     const std::string text = "Dhcp4: { subnet4: [ {subnet: 192.0.2.0/24}, {subnet: 10.0.0.0/8} ] }";
-    const Config config = loaded(text);
+    const config_test::Settings config = loaded(text);
     EXPECT_EQ(config.subnet(1)->prefix.text(), "192.0.2.0/24");
     EXPECT_EQ(config.subnet(2)->prefix.text(), "10.0.0.0/8");
     EXPECT_EQ(notes(text),
@@ -220,7 +220,7 @@ TEST(ConfigLoad, CountsMissingSubnetIdsFromOneAsKea2Did) {
 TEST(ConfigLoad, TakesTheSubnetId0ForNone) {
     const std::string text =
         "Dhcp4: { subnet4: [ {id: 0, subnet: 192.0.2.0/24}, {id: 0, subnet: 10.0.0.0/8} ] }";
-    const Config config = loaded(text);
+    const config_test::Settings config = loaded(text);
     EXPECT_EQ(config.subnet(1)->prefix.text(), "192.0.2.0/24");
     EXPECT_EQ(config.subnet(2)->prefix.text(), "10.0.0.0/8");
     EXPECT_EQ(notes(text),
@@ -230,7 +230,7 @@ TEST(ConfigLoad, TakesTheSubnetId0ForNone) {
 }
 
 TEST(ConfigLoad, ReadsInterfaces) {
-    const Config config = loaded(
+    const config_test::Settings config = loaded(
         "Dhcp4: { interfaces-config: { interfaces: [eth0, eth1/192.0.2.1, '*'], "
         "dhcp-socket-type: udp } }");
     EXPECT_EQ(
@@ -265,7 +265,7 @@ TEST(ConfigLoad, ReadsHowInterfacesAreServed) {
 }
 
 TEST(ConfigLoad, ReadsThreads) {
-    const Config config =
+    const config_test::Settings config =
         loaded("Dhcp4: { multi-threading: { thread-pool-size: 4, packet-queue-size: 64 } }");
     EXPECT_EQ(config.workers, 4U);
     EXPECT_EQ(config.lane_size, 64U);
@@ -281,7 +281,7 @@ TEST(ConfigLoad, ReadsThreads) {
 
 TEST(ConfigLoad, ReadsLoggers) {
     for (const std::string key : {"output-options", "output_options"}) {
-        const Config config = loaded(
+        const config_test::Settings config = loaded(
             "Dhcp4: { loggers: [ { name: kea-dhcp4, severity: debug, debuglevel: 40, " + key +
             ": [ {output: stdout, pattern: '%m'}, {output: /tmp/x.log}, {output: /tmp/y.log,"
             " maxsize: 0, maxver: 8, flush: false} ] }, { name: kea-dhcp4.leases } ] }");
@@ -298,7 +298,8 @@ TEST(ConfigLoad, ReadsLoggers) {
 }
 
 TEST(ConfigLoad, TakesWordsForLogsAsPeopleWriteThem) {
-    const Config config = loaded(R"({"Dhcp4": {"loggers": [{"name": "kea-dhcp4", "output-options": [
+    const config_test::Settings config =
+        loaded(R"({"Dhcp4": {"loggers": [{"name": "kea-dhcp4", "output-options": [
         {"output": "STDOUT"}, {"output": "syslog "}, {"output": "/tmp/X.log "}]}]}})");
     const std::vector<LogOutputConfig> expected{{"stdout"}, {"syslog"}, {"/tmp/X.log"}};
     EXPECT_EQ(config.loggers.at(0).outputs, expected);
@@ -355,26 +356,24 @@ TEST(ConfigLoad, TellsWhatElseMayStandBesideDhcp4) {
 
 // As Kea's programs share one file.
 TEST(ConfigLoad, SkipsTheSectionsOfOtherProgramsAsKeaDhcp4) {
-    const auto no_file = [](const std::string&) -> Result<std::string> { return fail("none"); };
-    const auto nothing = [](const std::string&) { return std::optional<std::string>(); };
     const std::string text =
         "Dhcp6: {valid-lifetime: x}\nDhcp4: {valid-lifetime: 60}\nDhcpDdns: {}\n";
-    const LoadedConfig loaded =
-        parse_config(text, "test.conf", no_file, nothing, OtherSections::Skip);
+    const config_test::Parsed loaded{
+        parse_config(text, "test.conf", {.others = OtherSections::Skip})};
     ASSERT_NE(loaded.config, nullptr);
     ASSERT_EQ(loaded.notes.size(), 2U);
     EXPECT_EQ(loaded.notes[0].text(), "test.conf:1: Dhcp6: skipped: kea-dhcp4 serves Dhcp4 alone");
     EXPECT_EQ(loaded.notes[1].path, "DhcpDdns");
     // What is not Kea's is as wrong as ever.
     EXPECT_FALSE(
-        parse_config("Dhcp4: {}\nDhcp5: {}\n", "test.conf", no_file, nothing, OtherSections::Skip)
+        parse_config("Dhcp4: {}\nDhcp5: {}\n", "test.conf", {.others = OtherSections::Skip})
             .errors.empty());
 }
 
 TEST(ConfigLoad, TellsThatAFileCannotBeRead) {
     const LoadedConfig result = load_config(
-        "/nowhere", [](const std::string&) -> Result<std::string> { return fail("no such file"); },
-        [](const std::string&) { return std::optional<std::string>(); });
+        "/nowhere",
+        {[](const std::string&) -> Result<std::string> { return fail("no such file"); }});
     EXPECT_EQ(config_test::texts(result.errors), "/nowhere: no such file\n");
 }
 

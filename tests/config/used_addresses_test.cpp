@@ -22,7 +22,7 @@ Ip ip(const char* text) { return Ip::from_text(text).value(); }
 TEST(ConfigUsedAddresses, AreOfferedToNobody) {
     HostFacts host;
     host.own_addresses = [] { return std::vector<Ip>{ip("203.0.113.5"), ip("203.0.113.200")}; };
-    const LoadedConfig loaded = parse(kText, {}, {}, host);
+    const config_test::Parsed loaded = parse(kText, {}, {}, host);
     ASSERT_NE(loaded.config, nullptr) << texts(loaded.errors);
     const auto& subnets = loaded.config->subnets;
     EXPECT_TRUE(subnets[0].reserved.contains(ip("192.0.2.1")));

@@ -11,7 +11,7 @@ namespace {
 
 std::string hash_of(const std::string& text) {
     const LoadedConfig loaded = config_test::parse(text);
-    return config_hash({loaded.config, loaded.config6});
+    return config_hash(loaded.configs);
 }
 
 std::string with_name(const std::string& name) {
@@ -62,7 +62,7 @@ TEST(ConfigHash, IsTheSameForWhatConfigGetShows) {
     const std::string text = R"({"Dhcp4": {"subnet4": [{"id": 1, "subnet": "192.0.2.0/24",
         "pools": [{"pool": "192.0.2.10-192.0.2.20"}]}]}})";
     const LoadedConfig loaded = config_test::parse(text);
-    EXPECT_EQ(hash_of(effective_document(*loaded.config).dump()), hash_of(text));
+    EXPECT_EQ(hash_of(effective_document(loaded.configs).dump()), hash_of(text));
     EXPECT_EQ(hash_of(text).size(), 64U);
 }
 

@@ -35,7 +35,7 @@ TEST(EffectiveDocument, LoadsAgainAsTheSameConfiguration) {
     std::size_t shown = 0;
     for (const auto& entry : std::filesystem::directory_iterator("tests/configurations")) {
         SCOPED_TRACE(entry.path().string());
-        const LoadedConfig written = config_test::parse(text_of(entry.path()));
+        const config_test::Parsed written = config_test::parse(text_of(entry.path()));
         if (!written.config) continue;
         test::SmallFrontend frontend;
         frontend.file = text_of(entry.path());
@@ -44,7 +44,7 @@ TEST(EffectiveDocument, LoadsAgainAsTheSameConfiguration) {
         const Json tested = ask(frontend, "config-test", document);
         EXPECT_EQ(tested["result"], 0) << tested["text"];
         document.erase("hash");
-        Config again = config_test::loaded(document.dump());
+        config_test::Settings again = config_test::loaded(document.dump());
         again.document = written.config->document;
         again.server_name = written.config->server_name;
         EXPECT_TRUE(again == *written.config) << document.dump(1);
@@ -57,10 +57,11 @@ TEST(EffectiveDocument, OfDhcpv6IsTheSameConfigurationToo) {
     std::size_t shown = 0;
     for (const auto& entry : std::filesystem::directory_iterator("tests/configurations6")) {
         SCOPED_TRACE(entry.path().string());
-        const auto written = config_test::parse(text_of(entry.path())).config6;
+        const config_test::Parsed parsed = config_test::parse(text_of(entry.path()));
+        const auto& written = parsed.config6;
         if (!written) continue;
-        const Json document = effective_document(*written);
-        Config again = config_test::loaded6(document.dump());
+        const Json document = effective_document(parsed.configs.only(Family::V6));
+        config_test::Settings again = config_test::loaded6(document.dump());
         again.document = written->document;
         // Kea's default names no DUID, so the cluster makes its own as without a server-id.
         if (!written->server_id && again.server_id == ServerIdConfig{}) again.server_id.reset();
@@ -89,17 +90,18 @@ TEST(EffectiveDocument, HasTheDefaultsThatKeaAlwaysShows) {
     EXPECT_EQ(ask(frontend, "config-set", shown)["result"], 0);
 }
 
-void expect_parts_of_the_whole(const Config& config) {
-    Json dhcp = effective_document(config)[numbered("Dhcp", config.family)];
-    EXPECT_EQ(effective_classes(config).size(), dhcp["client-classes"].size());
-    EXPECT_TRUE(std::ranges::equal(effective_classes(config), dhcp["client-classes"]));
+void expect_parts_of_the_whole(const Configs& configs, Family family) {
+    const Config& config = *configs.of(family);
+    Json dhcp = effective_document(configs)[numbered("Dhcp", config.family)];
+    EXPECT_EQ(effective_classes(configs, family).size(), dhcp["client-classes"].size());
+    EXPECT_TRUE(std::ranges::equal(effective_classes(configs, family), dhcp["client-classes"]));
     std::vector<Json> whole;
     const auto add_hosts = [&](Json& around, const Json& id) {
         for (const Json& host : around["reservations"]) whole.emplace_back(host)["subnet-id"] = id;
     };
     const auto add_subnets = [&](Json& around) {
         for (Json& subnet : around[numbered("subnet", config.family)]) {
-            EXPECT_EQ(effective_subnet(*config.subnet(subnet["id"]), config), subnet);
+            EXPECT_EQ(effective_subnet(*config.subnet(subnet["id"]), configs, family), subnet);
             add_hosts(subnet, subnet["id"]);
         }
     };
@@ -107,11 +109,11 @@ void expect_parts_of_the_whole(const Config& config) {
     for (std::size_t place = 0; place < config.shared_networks.size(); ++place) {
         Json& network = dhcp["shared-networks"][place];
         EXPECT_EQ(network["name"], config.shared_networks[place].name);
-        EXPECT_EQ(effective_network(place, config), network);
+        EXPECT_EQ(effective_network(place, configs, family), network);
         add_subnets(network);
     }
     add_subnets(dhcp);
-    std::vector<Json> hosts = hosts_of_file(config, {});
+    std::vector<Json> hosts = hosts_of_file(configs, family, {});
     complete_hosts(hosts, config);
     EXPECT_EQ(hosts, whole);
 }
@@ -121,14 +123,17 @@ TEST(EffectiveDocument, HasThePartsThatAreShownByThemselves) {
         for (const auto& entry : std::filesystem::directory_iterator(folder)) {
             SCOPED_TRACE(entry.path().string());
             const LoadedConfig loaded = config_test::parse(text_of(entry.path()));
-            if (loaded.config) expect_parts_of_the_whole(*loaded.config);
-            if (loaded.config6) expect_parts_of_the_whole(*loaded.config6);
+            for (const Family family : loaded.configs.families()) {
+                expect_parts_of_the_whole(loaded.configs, family);
+            }
         }
     }
-    expect_parts_of_the_whole(config_test::loaded(R"({"Dhcp4": {"comment": "\\\"],{:\\",
+    const LoadedConfig odd = config_test::parse(R"({"Dhcp4": {"comment": "\\\"],{:\\",
         "subnet4": [{"subnet": "10.0.2.0/24", "reservations": [{"flex-id": "'\"}'"}]}],
         "shared-networks": [{"name": "a", "subnet4": [{"subnet": "10.0.0.0/24"}]},
-                            {"name": "b", "subnet4": [{"subnet": "10.0.1.0/24"}]}]}})"));
+                            {"name": "b", "subnet4": [{"subnet": "10.0.1.0/24"}]}]}})");
+    ASSERT_FALSE(odd.configs.empty());
+    expect_parts_of_the_whole(odd.configs, Family::V4);
 }
 
 /// Stork and scripts ask for one subnet after the other.

@@ -3,7 +3,6 @@
 
 #include <gtest/gtest.h>
 
-#include "control/configuration/config_hash.h"
 #include "control/requests/requests.h"
 #include "tests/config/parsing.h"
 #include "tests/control/small_frontend.h"
@@ -16,11 +15,17 @@ const char* const kInUse =
     "  shared-networks: [{name: floor, subnet4: [{id: 7, subnet: 203.0.113.0/24}]}]\n"
     "  subnet4: [{id: 1, subnet: 192.0.2.0/24}, {id: 2, subnet: 198.51.100.0/24}]\n";
 
+void give_ids(Json& dhcp, const char* in_use) {
+    ConfigNode tree = tree_of(dhcp);
+    keep_ids(tree, config_test::loaded(in_use));
+    dhcp = json_of(tree);
+}
+
 /// The subnets of a section without the ids that these subnets need not have, as the command sends
 /// it; the answer has them.
 Json kept(const std::string& subnets, const char* in_use = kInUse) {
     Json dhcp{{"subnet4", Json::parse(subnets)}};
-    keep_ids(dhcp, config_test::loaded(in_use));
+    give_ids(dhcp, in_use);
     Json ids = Json::array();
     for (const Json& subnet : dhcp["subnet4"]) ids.push_back(subnet.value("id", Json()));
     return ids;
@@ -46,7 +51,7 @@ TEST(KeptIds, AreCountedAsInAFileWhereNoSubnetIsKnown) {
 TEST(KeptIds, ReachIntoSharedNetworks) {
     Json dhcp = Json::parse(
         R"({"shared-networks": [{"subnet4": [{"subnet": "192.0.2.0/24"}]}], "subnet4": []})");
-    keep_ids(dhcp, config_test::loaded(kInUse));
+    give_ids(dhcp, kInUse);
     EXPECT_EQ(dhcp["shared-networks"][0]["subnet4"][0]["id"], 1);
 }
 
@@ -55,7 +60,7 @@ TEST(KeptIds, OverlookWhatIsNoSubnet) {
                             R"({"shared-networks": [{}, 7], "subnet4": [{"subnet": "10"}]})"}) {
         Json dhcp = Json::parse(odd);
         const Json before = dhcp;
-        keep_ids(dhcp, config_test::loaded(kInUse));
+        give_ids(dhcp, kInUse);
         EXPECT_EQ(dhcp, before);
     }
 }
@@ -67,8 +72,9 @@ constexpr const char* kWhole =
     "  valid-lifetime: 600\n";
 
 Json completed(const Json& dhcp) {
-    const Json in_use = written_document({config_test::parse(kWhole).config, nullptr});
-    return with_kept_settings({{"Dhcp4", dhcp}}, in_use).at("Dhcp4");
+    ConfigNode sent = tree_of({{"Dhcp4", dhcp}});
+    keep_settings(sent, config_test::parse(kWhole).configs.written->root());
+    return json_of(sent).at("Dhcp4");
 }
 
 TEST(KeptSettings, AreTheControlSocketsAndWhatNeedsARestart) {
@@ -96,7 +102,7 @@ class KeptSockets : public testing::Test {
         return answer["arguments"];
     }
     std::vector<ControlSocketConfig> sockets() const {
-        return frontend_.configs().main()->control_sockets;
+        return frontend_.configs().process->control_sockets;
     }
     static Json listening_at(int port) {
         return {{"control-sockets", {{{"socket-type", "http"}, {"socket-port", port}}}}};

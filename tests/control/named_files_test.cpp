@@ -3,6 +3,7 @@
 
 #include <gtest/gtest.h>
 
+#include "config/document/tree_json.h"
 #include "control/requests/requests.h"
 #include "tests/control/small_frontend.h"
 
@@ -10,7 +11,8 @@ namespace leasehold {
 namespace {
 
 bool may_name(const char* sent, const char* in_use = "{}") {
-    return check_named_files(Json::parse(sent), Json::parse(in_use)).has_value();
+    const AllowedFiles files(named_files(tree_of(Json::parse(in_use))), {});
+    return files.check(tree_of(Json::parse(sent))).has_value();
 }
 
 TEST(NamedFiles, AreInTheFoldersOfKeaAndLeasehold) {
@@ -23,8 +25,7 @@ TEST(NamedFiles, AreInTheFoldersOfKeaAndLeasehold) {
 
 TEST(NamedFiles, MayBeWrittenWhereKeasVariablesPoint) {
     const auto allowed = [](const char* name) {
-        return check_named_files({{"socket-name", name}}, Json::object(), {"/srv/run/"})
-            .has_value();
+        return AllowedFiles({}, {"/srv/run/"}).check(tree_of({{"socket-name", name}})).has_value();
     };
     EXPECT_TRUE(allowed("/srv/run/second"));
     EXPECT_FALSE(allowed("/srv/run/../second"));

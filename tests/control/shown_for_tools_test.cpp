@@ -17,7 +17,7 @@ struct SeenByStork {
         frontend.file =
             "Dhcp4: {lease-database: {type: postgresql, name: l, user: u}, " + more + "}";
         EXPECT_TRUE(frontend.reload());
-        frontend.relationships.emplace_back(relationships_of(*frontend.configs().v4).at(0), "a",
+        frontend.relationships.emplace_back(relationships_of(*frontend.configs().v4, {}).at(0), "a",
                                             frontend.now);
         frontend.members.push_back({"a", {Ip::v4(0xc0000201), 7946}, 1, MemberState::Alive, true});
         for (const std::string& name : others) {

@@ -11,6 +11,7 @@
 #include "control/requests/requests.h"
 #include "control/service_switch.h"
 #include "control/statistics/statistic_history.h"
+#include "domain/settings/process_settings.h"
 #include "store/memory/memory_lease_store.h"
 
 namespace leasehold::test {
@@ -53,16 +54,17 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic {
         if (!loaded.errors.empty()) return fail(loaded.errors.front().text());
         return take(loaded);
     }
-    Result<void> use(const std::string& document) override {
-        return check(document).and_then([&](const auto&) { return take(parse(document)); });
+    Result<void> use(ConfigTree tree) override {
+        return check(tree).and_then(
+            [&](const auto&) { return take(compile_config(std::move(tree), context())); });
     }
-    Result<std::string> check(const std::string& document) const override {
-        const LoadedConfig loaded = parse(document);
+    Result<std::string> check(ConfigTree tree) const override {
+        const LoadedConfig loaded = compile_config(std::move(tree), context());
         if (!loaded.errors.empty()) {
             return fail(loaded.errors.front().path + ": " + loaded.errors.front().message);
         }
-        const Configs configs{loaded.config, loaded.config6};
-        for (const InterfaceChoice& one : configs.main()->interfaces.choices) {
+        const Config& config = *loaded.configs.of(loaded.configs.main_family());
+        for (const InterfaceChoice& one : config.interfaces.choices) {
             if (one.name == "eth9") return fail("this host has no interface \"eth9\"");
         }
         return only_after;
@@ -197,22 +199,22 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic {
 
   private:
     Result<void> take(const LoadedConfig& loaded) {
-        configs_ = {loaded.config, loaded.config6};
+        configs_ = loaded.configs;
         reloaded_ = now;
         return {};
     }
-    LoadedConfig parse(const std::string& text) const {
-        const ReadFile no_file = [](const std::string& path) -> Result<std::string> {
-            return fail("no file '" + path + "'");
-        };
-        return parse_config(text, "test.conf", no_file, [&](const std::string& name) {
+    LoadContext context() const {
+        return {.environment = [this](const std::string& name) {
             return name == "HOSTNAME" ? host_name : std::nullopt;
-        });
+        }};
+    }
+    LoadedConfig parse(const std::string& text) const {
+        return parse_config(text, "test.conf", context());
     }
 
     ProgramVersion version_{"3.0.0", "Leasehold 0.1.0, schema 1, speaks Kea 3.0.0", "compiled by a",
                             "0.1.0"};
-    Configs configs_{parse(file).config, nullptr};
+    Configs configs_ = parse(file).configs;
     MonotonicTime reloaded_{};
     ClientTraces traces_;
     std::optional<int> exit_value_;

@@ -156,11 +156,9 @@ std::string configuration(Dice& dice) {
 }
 
 std::shared_ptr<const Config> load(const std::string& text) {
-    const ReadFile none = [](const std::string&) -> Result<std::string> { return fail("none"); };
-    LoadedConfig loaded = parse_config(
-        text, "fuzz", none, [](const std::string&) { return std::optional<std::string>(); });
-    check((loaded.config == nullptr) == !loaded.errors.empty(), "a configuration or errors");
-    return std::move(loaded.config);
+    const LoadedConfig loaded = parse_config(text, "fuzz");
+    check(loaded.configs.empty() == !loaded.errors.empty(), "a configuration or errors");
+    return loaded.configs.v4;
 }
 
 class Deaf : public Observer {

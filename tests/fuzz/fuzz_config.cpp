@@ -5,7 +5,10 @@
 
 #include "base/bytes.h"
 #include "base/check.h"
+#include "config/document/tree_json.h"
 #include "config/load.h"
+#include "config/written.h"
+#include "domain/config.h"
 
 namespace leasehold {
 namespace {
@@ -48,17 +51,20 @@ extern "C" int LLVMFuzzerTestOneInput(  // NOLINT(readability-identifier-naming)
         if (path.ends_with("none")) return fail("no such file");
         return text.substr(std::min(cut + 1, text.size()));
     };
-    const Environment environment = [](const std::string&) { return std::optional<std::string>(); };
     const LoadedConfig loaded =
-        parse_config(std::string_view(text).substr(0, cut), "fuzz", read_file, environment);
-    const bool read = loaded.config != nullptr || loaded.config6 != nullptr;
-    check(read == loaded.errors.empty(), "a configuration or errors");
+        parse_config(std::string_view(text).substr(0, cut), "fuzz", {read_file});
+    check(!loaded.configs.empty() == loaded.errors.empty(), "a configuration or errors");
     for (const ConfigProblem& problem : loaded.errors) {
         check(!problem.file.empty() && !problem.message.empty(), "errors say what and where");
     }
-    for (const auto& config : {loaded.config, loaded.config6}) {
+    for (const auto& config : {loaded.configs.v4, loaded.configs.v6}) {
         if (config != nullptr) check_subnets(*config);
     }
+    if (loaded.configs.empty()) return 0;
+    // A command edits a copy of the kept tree, and loads that.
+    const ConfigTree& kept = loaded.configs.written->tree();
+    check(compile_config({tree_of(json_of(kept.root)), kept.origins}, {read_file}).errors.empty(),
+          "the tree of a valid configuration loads again, also after a trip through JSON");
     return 0;
 }
 

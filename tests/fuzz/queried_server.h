@@ -60,15 +60,12 @@ class QueriedServer {
 
     explicit QueriedServer(Family family) {
         const bool v4 = family == Family::V4;
-        const LoadedConfig loaded = parse_config(
-            v4 ? kConfig4 : kConfig6, "fuzz.conf",
-            [](const std::string&) -> Result<std::string> { return fail("no file"); },
-            [](const std::string&) { return std::optional<std::string>(); });
+        const LoadedConfig loaded = parse_config(v4 ? kConfig4 : kConfig6, "fuzz.conf");
         check(loaded.errors.empty(), loaded.errors.empty() ? "" : loaded.errors.front().text());
         const Ip requester = address(v4 ? "192.0.2.254" : "2001:db8:1::9");
         const Ip own = address(v4 ? "192.0.2.1" : "2001:db8:1::1");
         arrival = {requester, 1547, own, "eth0", own};
-        Config values = v4 ? *loaded.config : *loaded.config6;
+        Config values = *loaded.configs.of(family);
         values.lease_query.requesters = {{requester, static_cast<std::uint8_t>(v4 ? 32 : 128)}};
         values.lease_query.page_size = 2;
         config = std::make_shared<const Config>(std::move(values));

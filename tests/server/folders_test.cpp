@@ -5,13 +5,14 @@
 
 #include <fstream>
 
+#include "domain/settings/process_settings.h"
 #include "tests/support/scratch_folder.h"
 
 namespace leasehold {
 namespace {
 
-Config with_lease_file(const std::string& file) {
-    Config config;
+ProcessSettings with_lease_file(const std::string& file) {
+    ProcessSettings config;
     config.lease_database.name = file;
     return config;
 }
@@ -23,7 +24,7 @@ mode_t mode_of(const std::string& folder) {
 
 TEST(Folders, AreMadeForLeasesLogsAndSocketsAndNobodyElseReadsThem) {
     const test::ScratchFolder folder;
-    Config config = with_lease_file(folder.path() + "/data/of/ours/leases.sqlite");
+    ProcessSettings config = with_lease_file(folder.path() + "/data/of/ours/leases.sqlite");
     config.loggers.emplace_back().outputs = {{"stdout"}, {folder.path() + "/log/kea-dhcp4.log"}};
     config.control_sockets.emplace_back().path = folder.path() + "/run/socket";
     EXPECT_TRUE(impossible_folders(config).empty());
@@ -38,7 +39,7 @@ TEST(Folders, AreMadeForLeasesLogsAndSocketsAndNobodyElseReadsThem) {
 TEST(Folders, ThatNobodyCanMakeAreNamedWithWhatToDo) {
     const test::ScratchFolder folder;
     std::ofstream(folder.path() + "/file") << "text";
-    const Config config = with_lease_file(folder.path() + "/file/data/leases.sqlite");
+    const ProcessSettings config = with_lease_file(folder.path() + "/file/data/leases.sqlite");
     const auto made = make_folders(config);
     ASSERT_FALSE(made);
     EXPECT_TRUE(made.error().message.starts_with("lease-database: the folder " + folder.path() +
@@ -63,16 +64,17 @@ TEST(Folders, TellWhereALogIsOrCouldBe) {
 }
 
 TEST(Folders, LetACommandKeepOnlyItsOwnFilesInTheStartFolder) {
-    Config config = with_lease_file("/srv/leases");
+    ProcessSettings config = with_lease_file("/srv/leases");
     config.loggers.emplace_back().outputs = {{"/srv/log"}};
-    const HostFacts host = facts_for_command({}, {std::make_shared<Config>(config), nullptr});
+    const HostFacts host =
+        facts_for_command({}, {nullptr, nullptr, std::make_shared<ProcessSettings>(config)});
     EXPECT_TRUE(host.allows_in_start_folder("/srv/log"));
     EXPECT_FALSE(host.allows_in_start_folder("/srv/leases"));
     EXPECT_FALSE(host.allows_in_start_folder("/srv/.profile"));
 }
 
 TEST(Folders, DoNotMatterToADatabaseThatIsNoFile) {
-    Config config = with_lease_file("/proc/leasehold");
+    ProcessSettings config = with_lease_file("/proc/leasehold");
     config.lease_database.type = DatabaseType::Postgres;
     EXPECT_TRUE(make_folders(config));
     EXPECT_TRUE(impossible_folders(config).empty());

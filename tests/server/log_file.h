@@ -8,6 +8,7 @@
 #include <sstream>
 #include <string>
 
+#include "domain/settings/log_settings.h"
 #include "server/observer/observer_log.h"
 #include "tests/server/patience.h"
 

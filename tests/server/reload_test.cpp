@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include "config/document/normalise.h"
+#include "domain/config.h"
+#include "domain/settings/process_settings.h"
 #include "tests/server/log_file.h"
 #include "tests/support/scratch_folder.h"
 
@@ -19,12 +22,20 @@ std::string replaced(std::string text, const std::string& was, const std::string
     return text.replace(text.find(was), was.size(), is);
 }
 
+/// The tree that a command with this configuration would send.
+ConfigTree sent(const std::string& yaml) {
+    ConfigProblems problems("sent");
+    ConfigNode root = read_yaml(yaml, problems).value();
+    normalise(root);
+    return {std::move(root), problems.origins()};
+}
+
 /// A file that is read, changed, and read again.
 struct Reload {
     test::ScratchFolder folder;
     ConfigSource source{folder.path() + "/kea-dhcp4.conf", OtherSections::Check};
     LogFile file;
-    Configs running = (write(kGood), configs_of(load(source)));
+    Configs running = (write(kGood), load(source).configs);
 
     void write(const std::string& text) { std::ofstream(source.file) << text; }
     std::shared_ptr<const Config> read(const std::string& text) {
@@ -69,7 +80,8 @@ TEST(Reload, TakesNoFileThatIsGone) {
 TEST(Reload, TellsOfADocumentWithoutFileAndLine) {
     Reload reload;
     const std::string wrong = replaced(kGood, "3600", "x");
-    const auto read = read_document(wrong, reload.source, reload.running, "", reload.file.log());
+    const auto read =
+        read_sent_tree(sent(wrong), reload.source, reload.running, "", reload.file.log());
     ASSERT_FALSE(read);
     EXPECT_TRUE(read.error().message.starts_with("Dhcp4/valid-lifetime: ")) << read.error().message;
 }
@@ -78,7 +90,7 @@ TEST(Reload, ChecksADocumentAsItWouldBeTaken) {
     Reload reload;
     const auto checked = [&](const std::string& was, const std::string& is) {
         const std::string document = replaced(replaced(kGood, "eth0", "lo"), was, is);
-        const auto answer = check_document(document, reload.source, reload.running);
+        const auto answer = test_sent_tree(sent(document), reload.source, reload.running);
         return answer ? *answer : "refused: " + answer.error().message;
     };
     EXPECT_EQ(checked("3600", "1800"), "");
@@ -90,16 +102,18 @@ TEST(Reload, ChecksADocumentAsItWouldBeTaken) {
 }
 
 TEST(Reload, ListsEveryKeywordThatNeedsARestart) {
-    const Configs running{std::make_shared<const Config>(), nullptr};
+    const Configs running{std::make_shared<const Config>(), nullptr,
+                          std::make_shared<const ProcessSettings>()};
     EXPECT_TRUE(needs_restart(running, running).empty());
-    Config wanted;
+    ProcessSettings wanted;
     wanted.workers = 3;
     wanted.lane_size = 7;
     wanted.lease_database.host = "other";
     wanted.hosts_databases.emplace_back();
     wanted.lease_history = {true, 60};
     EXPECT_EQ(
-        needs_restart(running, {std::make_shared<const Config>(wanted), nullptr}),
+        needs_restart(running,
+                      {running.v4, nullptr, std::make_shared<const ProcessSettings>(wanted)}),
         (std::vector<std::string>{
             "Dhcp4/lease-database", "Dhcp4/hosts-databases", "Dhcp4/lease-history/enabled",
             "Dhcp4/multi-threading/thread-pool-size", "Dhcp4/multi-threading/packet-queue-size"}));

@@ -6,6 +6,7 @@
 
 #include <future>
 
+#include "domain/settings/process_settings.h"
 #include "server/database/database_wait.h"
 #include "tests/server/log_file.h"
 
@@ -48,6 +49,7 @@ struct Wait {
 /// Waits for the addresses of an interface that has one at the third look.
 struct WaitForAddresses {
     Config config;
+    ProcessSettings process;
     bool stopped = false, settles = false;
     std::size_t looks = 0;
     LogFile file;
@@ -67,7 +69,9 @@ struct WaitForAddresses {
             const auto signal = signals.wait(patience);
             return stopped = signal && asks_to_stop(*signal);
         };
-        return wait_for_addresses(look, config, stop_asked, file.log()).map([](const auto& found) {
+        const Configs configs{std::make_shared<const Config>(config), nullptr,
+                              std::make_shared<const ProcessSettings>(process)};
+        return wait_for_addresses(look, configs, stop_asked, file.log()).map([](const auto& found) {
             return found.value_or(std::vector<Ip>{});
         });
     }
@@ -100,7 +104,7 @@ TEST(WaitForAddresses, EndsWithTheLastRetry) {
 TEST(WaitForAddresses, NeedsNoneToGossipByIfOneIsNamed) {
     WaitForAddresses wait;
     wait.config.interfaces.socket_retries_max = 5;
-    wait.config.cluster.address = Ip::v4(0xc0000209);
+    wait.process.cluster.address = Ip::v4(0xc0000209);
     EXPECT_EQ(wait.run(), std::vector<Ip>{});
     EXPECT_EQ(wait.looks, 1U);
 }
@@ -188,7 +192,7 @@ TEST(LoadAndReport, SaysWhatAnEmptyFileLacks) {
 }
 
 TEST(NodeName, ComesFromTheCommandLineTheFileOrTheHost) {
-    Config config;
+    ProcessSettings config;
     EXPECT_FALSE(name_of_node("", config).empty());
     config.server_name = "node-a";
     EXPECT_EQ(name_of_node("", config), "node-a");

@@ -92,7 +92,9 @@ void ClusterPart::begin(const Registered& registered) {
     }
     around_.oracle.starts(self.name, self.incarnation);
     // One configuration for all: each is who it is.
-    std::vector<HaRelationship> configs = relationships_of(*around_.config.current());
+    ClusterConfig cluster;
+    cluster.max_ack_delay_ms = static_cast<std::uint32_t>(around_.scenario.max_ack_delay.us / 1000);
+    std::vector<HaRelationship> configs = relationships_of(*around_.config.current(), cluster);
     for (HaRelationship& each : configs) each.own_name = row_.name;
     views_.emplace(FamilyRelationships{{Family::V4, configs}}, row_.name, process_.clock(),
                    holders_);

@@ -82,7 +82,6 @@ std::shared_ptr<const Config> make_config(const Scenario& scenario, const Layout
         config->client_limits = {kGreedLeasesMax, kGreedDeclinesMax};
     config->hold_reclaimed_s = 60;
     config->renewals_in_outage = family == Family::V4 && scenario.renewals_in_outage;
-    config->cluster.max_ack_delay_ms = static_cast<std::uint32_t>(scenario.max_ack_delay.us / 1000);
     if (scenario.mode) {
         config->high_availability = {make_relationship(scenario)};
         for (Subnet& subnet : config->subnets) subnet.relationship = 0;

@@ -6,9 +6,9 @@ namespace leasehold {
 namespace {
 
 TEST(StoreOptionsOf, RecordsAsThisFrontendWhereItIsAskedTo) {
-    Config config;
+    HistoryConfig config;
     EXPECT_EQ(store_options_of(config, "alpha").recorded_as, std::nullopt);
-    config.lease_history.enabled = true;
+    config.enabled = true;
     EXPECT_EQ(store_options_of(config, "alpha").recorded_as, "alpha");
 }
 

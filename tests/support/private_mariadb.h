@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 #include "tests/support/scratch_folder.h"
 
 namespace leasehold::test {

@@ -6,7 +6,7 @@
 
 #include <string>
 
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 #include "tests/support/scratch_folder.h"
 
 namespace leasehold::test {

@@ -210,15 +210,10 @@ Json usual_server(Family family) {
 }
 
 /// Error: what the loader says.
-Result<std::shared_ptr<const Config>> load(Family family, const Json& dhcp) {
+Result<Configs> load(Family family, const Json& dhcp) {
     const std::string text = Json{{family == Family::V4 ? "Dhcp4" : "Dhcp6", dhcp}}.dump(1);
-    const auto none = [](const std::string&) { return std::optional<std::string>(); };
-    const auto no_files = [](const std::string& path) -> Result<std::string> {
-        return fail("a talk reads no files: " + path);
-    };
-    const LoadedConfig loaded = parse_config(text, "talk", no_files, none);
-    const auto& config = family == Family::V4 ? loaded.config : loaded.config6;
-    if (config) return config;
+    const LoadedConfig loaded = parse_config(text, "talk");
+    if (!loaded.configs.empty()) return loaded.configs;
     std::string problems = "the configuration is refused:";
     for (const ConfigProblem& problem : loaded.errors) problems += "\n    " + problem.text();
     return fail(problems + "\n" + text);
@@ -235,7 +230,7 @@ std::vector<Word> config_words(const Talk& talk) {
     return words;
 }
 
-Result<std::shared_ptr<const Config>> config_of(std::span<const Word> words) {
+Result<Configs> config_of(std::span<const Word> words) {
     const Family family = family_of(words);
     const std::string subnet_list = family == Family::V4 ? "subnet4" : "subnet6";
     Json dhcp = usual_server(family);

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "domain/config.h"
+#include "domain/configs.h"
 #include "talk.h"
 
 namespace leasehold::talks {
@@ -13,7 +14,7 @@ namespace leasehold::talks {
 /// Keys before the first subnet= are global, later ones belong to the subnet or, after pool=,
 /// option values still to the subnet; pool.option.NAME= belongs to the last pool. Dots nest. Error:
 /// what the loader says.
-Result<std::shared_ptr<const Config>> config_of(std::span<const Word> words);
+Result<Configs> config_of(std::span<const Word> words);
 
 /// The words of all `config` lines.
 std::vector<Word> config_words(const Talk& talk);

@@ -76,10 +76,11 @@ Result<std::size_t> Frontends::SeverableStore::reclaim(Share share, std::size_t 
     return store_->reclaim(share, max, hold_seconds);
 }
 
-Frontends::Frontends(const Backend& backend, const ConfigHolder& config, Observer& observer,
-                     unsigned count, bool elects)
+Frontends::Frontends(const Backend& backend, const ConfigHolder& config,
+                     const Duration& max_ack_delay, Observer& observer, unsigned count, bool elects)
     : backend_(backend),
       config_(config),
+      max_ack_delay_(max_ack_delay),
       family_(config.current()->family),
       observer_(observer),
       elects_(elects),
@@ -114,10 +115,10 @@ void Frontends::publish_views() {
             {name_of(i), {address_of(family_, i), 7946}, 1, state, !frontends_[i]->store.away});
         identifiers.ours.push_back(address_of(family_, i));
     }
-    const Duration delay = milliseconds(config_.current()->cluster.max_ack_delay_ms);
     for (std::size_t i = 0; i < alive_.size(); ++i) {
-        frontends_[i]->cluster.publish(std::make_shared<const ClusterView>(ClusterView{
-            identifiers, Election(name_of(i), members, delay), others_serve(name_of(i), members)}));
+        frontends_[i]->cluster.publish(std::make_shared<const ClusterView>(
+            ClusterView{identifiers, Election(name_of(i), members, max_ack_delay_),
+                        others_serve(name_of(i), members)}));
     }
 }
 

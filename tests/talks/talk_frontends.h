@@ -16,8 +16,9 @@ namespace leasehold::talks {
 
 class Frontends {
   public:
-    Frontends(const Backend& backend, const ConfigHolder& config, Observer& observer,
-              unsigned count, bool elects);
+    /// A reload changes `config` and `max_ack_delay`.
+    Frontends(const Backend& backend, const ConfigHolder& config, const Duration& max_ack_delay,
+              Observer& observer, unsigned count, bool elects);
 
     /// New Responders: what they believed of addresses is forgotten.
     void forget();
@@ -81,6 +82,7 @@ class Frontends {
 
     const Backend& backend_;
     const ConfigHolder& config_;
+    const Duration& max_ack_delay_;
     const Family family_;
     Observer& observer_;
     bool elects_;

@@ -4,6 +4,7 @@
 #include <thread>
 #include <vector>
 
+#include "domain/settings/process_settings.h"
 #include "server/packets/responder.h"
 #include "talk_config.h"
 #include "talk_frontends.h"
@@ -88,7 +89,8 @@ class Player {
         }
         backend_.clear();
         const bool elects = talk_.cluster > 0;
-        frontends_.emplace(backend_, config_, observer_, elects ? talk_.cluster : count_, elects);
+        frontends_.emplace(backend_, config_, max_ack_delay_, observer_,
+                           elects ? talk_.cluster : count_, elects);
         for (const Step& step : talk_.steps) {
             std::string problem = take(step);
             if (!problem.empty()) return at(step) + std::move(problem);
@@ -100,7 +102,8 @@ class Player {
     std::string configure(std::span<const Word> words) {
         auto config = config_of(words);
         if (!config) return config.error().message;
-        config_.publish(*std::move(config));
+        config_.publish(config->of(config->main_family()));
+        max_ack_delay_ = milliseconds(config->process->cluster.max_ack_delay_ms);
         if (frontends_) frontends_->serve();
         return "";
     }
@@ -237,6 +240,7 @@ class Player {
     const Backend& backend_;
     unsigned count_;
     ConfigHolder config_;
+    Duration max_ack_delay_;
     TalkObserver observer_;
     std::optional<Frontends> frontends_;
     std::vector<Outgoing> answers_;

@@ -21,7 +21,7 @@ FLOORS = {
 
 # Folders of one floor, the lowest first: each may include those before it.
 ROOMS = (
-    "domain", "domain/expression", "domain/pools", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
+    "domain", "domain/settings", "domain/expression", "domain/pools", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
     "config/keywords", "config/document", "config",
     "store", "store/statements", "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/sql",
     "control", "control/service", "control/configuration", "control/stores", "control/statistics",
@@ -35,7 +35,7 @@ ROOMS = (
 # Third-party header → the files that adapt it. Tests may use any of them.
 THIRD_PARTY = {
     r"tl/": r"frontend/(base/result|store/session)\.h",
-    r"nlohmann/": r"frontend/(codec|control)/.*|admin/import/lists/windows_json\.cpp",
+    r"nlohmann/": r"frontend/(codec/|control/|config/document/tree_json\.).*|admin/import/lists/windows_json\.cpp",
     r"expat\.h": r"admin/import/lists/windows_xml\.cpp",
     r"yaml-cpp/": r"frontend/config/document/\w+\.(h|cpp)",
     r"sqlite3\.h": r"frontend/store/sqlite/\w+\.(h|cpp)",

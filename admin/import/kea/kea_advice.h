@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 
 namespace leasehold {
 

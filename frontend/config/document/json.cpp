@@ -38,7 +38,7 @@ class JsonReader {
     std::optional<ConfigNode> run() {
         while (ok_ && position_ < text_.size()) token();
         if (ok_ && !open_.empty()) {
-            fail(open_.back().node.line,
+            fail(open_.back().node.origin,
                  quoted(bracket_of(open_.back())) + " is opened here and never closed");
         }
         if (!ok_) return std::nullopt;
@@ -130,7 +130,7 @@ class JsonReader {
             open_.back().key = kind == NodeKind::Null ? "null" : std::move(text);
             open_.back().key_line = line_;
         } else {
-            add({kind, line_, std::move(text), {}, {}, {}});
+            add({kind, line_, std::move(text)});
         }
     }
 
@@ -164,7 +164,7 @@ class JsonReader {
         Open& parent = open_.back();
         if (parent.node.kind == NodeKind::Map) {
             parent.node.keys.push_back(std::move(parent.key));
-            parent.node.key_lines.push_back(parent.key_line);
+            parent.node.key_origins.push_back(parent.key_line);
         }
         parent.node.children.push_back(std::move(node));
     }
@@ -178,7 +178,7 @@ class JsonReader {
             return fail(line_, "more than 64 brackets are open here");
         }
         const NodeKind kind = c == '{' ? NodeKind::Map : NodeKind::List;
-        open_.push_back({{kind, line_, "", {}, {}, {}}, "", 0});
+        open_.push_back({{kind, line_}, "", 0});
         last_ = Last::Open;
         ++position_;
     }
@@ -188,7 +188,7 @@ class JsonReader {
         const char bracket = bracket_of(open_.back());
         if ((bracket == '{') != (c == '}')) {
             return fail(line_, quoted(bracket) + ", opened at " +
-                                   problems_.place(open_.back().node.line) + ", is closed by " +
+                                   problems_.place(open_.back().node.origin) + ", is closed by " +
                                    quoted(c));
         }
         if (last_ == Last::Keyword) return fail(line_, std::string(kNoColon));

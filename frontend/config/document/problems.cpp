@@ -15,52 +15,43 @@ std::string ConfigProblem::text() const {
     return printable(out + ": " + message);
 }
 
-void ConfigProblems::set_origins(std::vector<std::string> files, std::vector<LineOrigin> origins) {
-    files_ = std::move(files);
-    origins_ = std::move(origins);
-}
-
-ConfigProblem ConfigProblems::problem(int line, const std::string& path,
+ConfigProblem ConfigProblems::problem(Origin origin, const std::string& path,
                                       const std::string& message) const {
-    ConfigProblem made{files_.front(), std::max(line, 0), without_secrets(path, secrets_),
-                       without_secrets(message, secrets_)};
-    if (line <= 0 || origins_.empty()) return made;
-    const auto index = std::min(static_cast<std::size_t>(line), origins_.size()) - 1;
-    made.file = files_[origins_[index].file];
-    made.line = origins_[index].line;
-    return made;
+    Origins::Place place = origins_.place_of(origin);
+    return {std::move(place.source), place.line, without_secrets(path, secrets_),
+            without_secrets(message, secrets_)};
 }
 
-void ConfigProblems::error(int line, const std::string& path, const std::string& message) {
-    const ConfigProblem found = problem(line, path, message);
+void ConfigProblems::error(Origin origin, const std::string& path, const std::string& message) {
+    const ConfigProblem found = problem(origin, path, message);
     if (!topics_.insert("error " + found.text()).second) return;
     errors_.push_back(found);
     error_places_.insert(ConfigProblem{found.file, found.line, found.path, ""}.text());
 }
 
-bool ConfigProblems::has_error_at(int line, const std::string& path) const {
-    return error_places_.contains(problem(line, path, "").text());
+bool ConfigProblems::has_error_at(Origin origin, const std::string& path) const {
+    return error_places_.contains(problem(origin, path, "").text());
 }
 
-void ConfigProblems::note(int line, const std::string& path, const std::string& message) {
-    const ConfigProblem found = problem(line, path, message);
+void ConfigProblems::note(Origin origin, const std::string& path, const std::string& message) {
+    const ConfigProblem found = problem(origin, path, message);
     if (topics_.insert("note " + found.text()).second) notes_.push_back(found);
 }
 
-void ConfigProblems::warn(int line, const std::string& path, const std::string& message) {
-    ConfigProblem found = problem(line, path, "warning: " + message);
+void ConfigProblems::warn(Origin origin, const std::string& path, const std::string& message) {
+    ConfigProblem found = problem(origin, path, "warning: " + message);
     found.is_warning = true;
     if (topics_.insert("note " + found.text()).second) notes_.push_back(std::move(found));
 }
 
-void ConfigProblems::note_once(const std::string& topic, int line, const std::string& path,
+void ConfigProblems::note_once(const std::string& topic, Origin origin, const std::string& path,
                                const std::string& message) {
-    if (topics_.insert("topic " + topic).second) note(line, path, message);
+    if (topics_.insert("topic " + topic).second) note(origin, path, message);
 }
 
-std::string ConfigProblems::place(int line) const {
-    const ConfigProblem here = problem(line, "", "");
-    return here.file + ":" + std::to_string(here.line);
+std::string ConfigProblems::place(Origin origin) const {
+    const ConfigProblem here = problem(origin, "", "");
+    return here.line == 0 ? here.file : here.file + ":" + std::to_string(here.line);
 }
 
 namespace {
@@ -75,11 +66,11 @@ std::vector<ConfigProblem> in_order(std::vector<ConfigProblem> problems,
 }  // namespace
 
 std::vector<ConfigProblem> ConfigProblems::take_errors() {
-    return in_order(std::exchange(errors_, {}), files_);
+    return in_order(std::exchange(errors_, {}), origins_.files());
 }
 
 std::vector<ConfigProblem> ConfigProblems::take_notes() {
-    return in_order(std::exchange(notes_, {}), files_);
+    return in_order(std::exchange(notes_, {}), origins_.files());
 }
 
 }  // namespace leasehold

@@ -1,6 +1,7 @@
 #include "config/document/secrets.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "base/signs.h"
 #include "base/text.h"
@@ -175,6 +176,24 @@ std::vector<std::string_view> passwords_of_urls(std::string_view text) {
     return passwords;
 }
 
+void sort_longest_first(std::vector<std::string_view>& secrets) {
+    std::ranges::sort(secrets, [](std::string_view left, std::string_view right) {
+        return left.size() != right.size() ? left.size() > right.size() : left < right;
+    });
+    secrets.erase(std::unique(secrets.begin(), secrets.end()), secrets.end());
+}
+
+/// `is_secret`: the node is, or lies within, the value of a key that names a secret.
+void add_from_tree(const ConfigNode& node, bool is_secret, std::vector<std::string_view>& secrets) {
+    if (is_secret) add_secret(node.text, secrets);
+    std::ranges::copy(find_secrets(node.text), std::back_inserter(secrets));
+    for (std::size_t i = 0; i < node.children.size(); ++i) {
+        const std::string_view key = node.keys.empty() ? std::string_view() : node.keys[i];
+        std::ranges::copy(find_secrets(key), std::back_inserter(secrets));
+        add_from_tree(node.children[i], is_secret || (!key.empty() && names_secret(key)), secrets);
+    }
+}
+
 }  // namespace
 
 bool names_secret(std::string_view key) {
@@ -220,11 +239,15 @@ std::vector<std::string_view> find_secrets(std::string_view text) {
         }
     }
     for (const std::string_view password : passwords_of_urls(text)) add_secret(password, secrets);
-    std::ranges::sort(secrets, [](std::string_view left, std::string_view right) {
-        return left.size() != right.size() ? left.size() > right.size() : left < right;
-    });
-    secrets.erase(std::unique(secrets.begin(), secrets.end()), secrets.end());
+    sort_longest_first(secrets);
     return secrets;
+}
+
+std::vector<std::string> find_secrets_in_tree(const ConfigNode& root) {
+    std::vector<std::string_view> secrets;
+    add_from_tree(root, /*is_secret=*/false, secrets);
+    sort_longest_first(secrets);
+    return {secrets.begin(), secrets.end()};
 }
 
 std::string without_secrets(std::string message, const std::vector<std::string_view>& secrets) {

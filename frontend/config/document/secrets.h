@@ -1,6 +1,6 @@
 #pragma once
-// Passwords and keys of a configuration, found in its text even where a colon or a quote is
-// missing: no message may repeat them, whatever went wrong around them.
+// Finds the passwords and keys of a configuration, even in a text that lacks a colon or a quote.
+// No error message may repeat them.
 
 #include <string>
 #include <string_view>
@@ -8,7 +8,9 @@
 
 namespace leasehold {
 
-/// What stands in place of a secret for whoever may not see it, as in Kea's logs.
+struct ConfigNode;
+
+/// Shown instead of a secret to a user who may not see it, as in Kea's logs.
 constexpr std::string_view kHiddenSecret = "*****";
 
 /// Does this key hold a secret, in whatever spelling? basic-auth-password, dbPassword, API_TOKEN
@@ -19,9 +21,11 @@ bool names_secret(std::string_view key);
 /// `password=` on. They are parts of `text`, in their order.
 std::vector<std::string_view> secrets_in_value(std::string_view text);
 
-/// What stands behind the keywords of secrets (password, secret, key …), the longest first: parts
-/// of `text`.
+/// The values that follow keywords such as password, secret or key, the longest first. They are
+/// views into `text`.
 std::vector<std::string_view> find_secrets(std::string_view text);
+/// The same for a tree that came without a text.
+std::vector<std::string> find_secrets_in_tree(const ConfigNode& root);
 
 /// The message with every secret replaced by "(hidden)".
 std::string without_secrets(std::string message, const std::vector<std::string_view>& secrets);

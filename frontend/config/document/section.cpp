@@ -59,7 +59,7 @@ std::vector<Section::Item> Section::texts(std::string_view key) const {
     for (std::size_t i = 0; i < node->children.size(); ++i) {
         const ConfigNode& child = node->children[i];
         if (!is_text(child, false)) continue;
-        items.push_back({child.text, child.line, path(key) + "[" + std::to_string(i) + "]"});
+        items.push_back({child.text, child.origin, path(key) + "[" + std::to_string(i) + "]"});
     }
     return items;
 }
@@ -69,24 +69,24 @@ void Section::error(std::string_view key, const std::string& message) const {
     const ConfigNode* value = node_->find(key);
     const bool scalar =
         value != nullptr && value->kind != NodeKind::Map && value->kind != NodeKind::List;
-    if (scalar && problems_->has_error_at(line(key), path(key))) return;
+    if (scalar && problems_->has_error_at(origin(key), path(key))) return;
     const std::string sign = scalar ? odd_sign(value->text) : "";
-    problems_->error(line(key), has(key) ? path(key) : path_,
+    problems_->error(origin(key), has(key) ? path(key) : path_,
                      sign.empty() ? message : message + " (it has " + sign + ")");
 }
 
 void Section::note(std::string_view key, const std::string& message) const {
-    problems_->note(line(key), has(key) ? path(key) : path_, message);
+    problems_->note(origin(key), has(key) ? path(key) : path_, message);
 }
 
-int Section::line(std::string_view key) const {
+Origin Section::origin(std::string_view key) const {
     const auto found = std::ranges::find(node_->keys, key);
-    if (found == node_->keys.end()) return node_->line;
+    if (found == node_->keys.end()) return node_->origin;
     const auto index = static_cast<std::size_t>(found - node_->keys.begin());
     const ConfigNode& value = node_->children[index];
     // In YAML a map or list begins on the line after its keyword.
     const bool block = value.kind == NodeKind::Map || value.kind == NodeKind::List;
-    return block ? node_->key_lines[index] : value.line;
+    return block ? node_->key_origins[index] : value.origin;
 }
 
 std::string Section::path(std::string_view key) const {

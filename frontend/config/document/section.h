@@ -36,7 +36,7 @@ class Section {
 
     struct Item {
         std::string text;
-        int line;
+        Origin origin;
         std::string path;
     };
     /// The texts of a list.
@@ -45,8 +45,8 @@ class Section {
     /// At the value of `key`, or at this map if it has none.
     void error(std::string_view key, const std::string& message) const;
     void note(std::string_view key, const std::string& message) const;
-    int line(std::string_view key) const;
-    int line() const { return node_->line; }
+    Origin origin(std::string_view key) const;
+    Origin origin() const { return node_->origin; }
     const std::string& path() const { return path_; }
     std::string path(std::string_view key) const;
     ConfigProblems& problems() const { return *problems_; }

@@ -249,7 +249,7 @@ std::optional<SourceText> read_source(std::string_view text, const std::string& 
     const bool json = starts_json(head);
     Splicer splicer(read_file, json);
     const bool ok = splicer.append(std::move(first), file, "", 0);
-    problems.set_origins(splicer.files(), splicer.origins);
+    problems.origins().set_lines(splicer.files(), splicer.origins);
     if (!ok) {
         const ConfigProblem& why = splicer.failed();
         // Its line is one of the file itself, not of the spliced text.
@@ -259,7 +259,7 @@ std::optional<SourceText> read_source(std::string_view text, const std::string& 
                                                    splicer.files().begin());
             origin.line = why.line;
         }
-        problems.set_origins(splicer.files(), std::move(origins));
+        problems.origins().set_lines(splicer.files(), std::move(origins));
         problems.error(std::max(why.line, 1), "", why.message);
         return std::nullopt;
     }

@@ -1,9 +1,10 @@
 #pragma once
-// A configuration as a tree of plain nodes, each with the line it stands on. JSON and YAML have a
-// reader each; config/document/yaml.cpp is the only file that knows yaml-cpp.
+// A configuration as a tree of plain nodes, each with its origin. The readers of JSON and YAML
+// build it, commands edit it, and config/load.h compiles it.
 
 #include <cstdint>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -14,39 +15,59 @@
 namespace leasehold {
 
 enum class NodeKind : std::uint8_t {
-    Null,    ///< nothing, ~ or null
+    Null,    ///< no value, ~ or null
     Plain,   ///< 4000, true, eth0
     Quoted,  ///< "4000": always a text
     Map,
     List
 };
 
-/// How deep lists and maps may stand inside each other.
+/// How deeply lists and maps may be nested.
 constexpr std::size_t kTreeDepthMax = 64;
 
 struct ConfigNode {
     NodeKind kind = NodeKind::Null;
-    int line = 0;      ///< of the spliced text, from 1
-    std::string text;  ///< of a scalar
-    /// Items of a list, or values of a map in the order of the file.
-    std::vector<ConfigNode> children;
-    std::vector<std::string> keys;  ///< of a map, parallel to children
-    std::vector<int> key_lines;
+    Origin origin = 0;
+    std::string text = {};  ///< the value of a scalar
+    /// The items of a list, or the values of a map.
+    std::vector<ConfigNode> children = {};
+    /// The keys of a map and their origins, parallel to `children`.
+    std::vector<std::string> keys = {};
+    std::vector<Origin> key_origins = {};
 
-    /// Of a key that stands twice, which is an error, the first counts.
-    const ConfigNode* find(std::string_view key) const;
     bool empty() const { return text.empty() && children.empty(); }
+    /// nullptr: this is no map, or it lacks the key. A repeated key is an error; the first is used.
+    const ConfigNode* find(std::string_view key) const;
+    ConfigNode* find(std::string_view key);
+    bool has(std::string_view key) const { return find(key) != nullptr; }
+    /// The text of the scalar under this key; empty if there is none.
+    std::string_view text_at(std::string_view key) const;
+    /// The items of the list under this key; empty if there is no such list.
+    std::span<const ConfigNode> items(std::string_view key) const;
+    std::span<ConfigNode> items(std::string_view key);
+
+    // These edit a map. They invalidate pointers to its values.
+    /// Adds or replaces an entry, and returns its value.
+    ConfigNode& set(std::string_view key, ConfigNode value);
+    void erase(std::string_view key);
 };
 
-/// nullopt: `problems` says why.
+/// A tree with the table that explains its origins.
+struct ConfigTree {
+    ConfigNode root;
+    Origins origins;
+};
+
+/// nullopt: the text is malformed, and `problems` has the error.
 std::optional<ConfigNode> read_tree(const SourceText& source, ConfigProblems& problems);
 
-/// Kea's JSON without its comments. The first error only; a comma too many is a note, as in Kea.
+/// Reads Kea's JSON, whose comments are already blanked. Reports only the first error. As in Kea, a
+/// trailing comma is only a note.
 std::optional<ConfigNode> read_json(std::string_view text, ConfigProblems& problems);
-/// YAML with merge keys, one document.
+/// Reads one YAML document, with aliases and merge keys.
 std::optional<ConfigNode> read_yaml(const std::string& text, ConfigProblems& problems);
 
-/// Tells of keys that stand twice in a map that is complete.
+/// Reports the repeated keys of a map.
 void check_keys(const ConfigNode& map, ConfigProblems& problems);
 
 }  // namespace leasehold

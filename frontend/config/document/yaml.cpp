@@ -64,7 +64,7 @@ class TreeBuilder : public YAML::EventHandler {
     void OnDocumentStart(const YAML::Mark& mark) override { mark_ = mark; }
     void OnDocumentEnd() override {}
     void OnNull(const YAML::Mark& mark, YAML::anchor_t anchor) override {
-        add({NodeKind::Null, line_of(mark), "", {}, {}, {}}, mark, anchor);
+        add({NodeKind::Null, line_of(mark)}, mark, anchor);
     }
     void OnAlias(const YAML::Mark& mark, YAML::anchor_t anchor) override {
         const auto found = anchors_.find(anchor);
@@ -91,7 +91,7 @@ class TreeBuilder : public YAML::EventHandler {
         if (const std::string why = unstorable_text(value); !why.empty()) throw Refusal(mark, why);
         const bool null = !quoted && (value.empty() || value == "~" || value == "null");
         const NodeKind kind = null ? NodeKind::Null : quoted ? NodeKind::Quoted : NodeKind::Plain;
-        add({kind, line_of(mark), null ? "" : value, {}, {}, {}}, mark, anchor);
+        add({kind, line_of(mark), null ? "" : value}, mark, anchor);
     }
     void OnSequenceStart(const YAML::Mark& mark, const std::string&, YAML::anchor_t anchor,
                          YAML::EmitterStyle::value) override {
@@ -127,7 +127,7 @@ class TreeBuilder : public YAML::EventHandler {
     void open(NodeKind kind, const YAML::Mark& mark, YAML::anchor_t anchor) {
         if (stack_.size() == kTreeDepthMax) throw Refusal(mark, kTooDeep);
         mark_ = mark;
-        stack_.push_back({{kind, line_of(mark), "", {}, {}, {}}, anchor, false, false, "", 0, {}});
+        stack_.push_back({{kind, line_of(mark)}, anchor, false, false, "", 0, {}});
     }
 
     void close() {
@@ -147,7 +147,7 @@ class TreeBuilder : public YAML::EventHandler {
             for (std::size_t i = 0; i < other.keys.size(); ++i) {
                 if (!keys.insert(other.keys[i]).second) continue;
                 map.keys.push_back(std::move(other.keys[i]));
-                map.key_lines.push_back(other.key_lines[i]);
+                map.key_origins.push_back(other.key_origins[i]);
                 map.children.push_back(std::move(other.children[i]));
             }
         }
@@ -169,7 +169,7 @@ class TreeBuilder : public YAML::EventHandler {
             parent.key_waits = true;
             parent.merges = node.kind == NodeKind::Plain && node.text == kMergeKey;
             parent.key = std::move(node.text);
-            parent.key_line = node.line;
+            parent.key_line = node.origin;
         } else {
             add_entry(parent, std::move(node), mark);
         }
@@ -179,7 +179,7 @@ class TreeBuilder : public YAML::EventHandler {
         parent.key_waits = false;
         if (parent.merges) return add_merged(parent, std::move(node), mark);
         parent.node.keys.push_back(std::move(parent.key));
-        parent.node.key_lines.push_back(parent.key_line);
+        parent.node.key_origins.push_back(parent.key_line);
         parent.node.children.push_back(std::move(node));
     }
 
@@ -223,7 +223,7 @@ std::optional<ConfigNode> read_yaml(const std::string& text, ConfigProblems& pro
         TreeBuilder second(text, problems);
         // Lines of plain words would be a document each.
         if (root.kind == NodeKind::Map && parser.HandleNextDocument(second)) {
-            problems.error(second.take().line, "", "expected one document, not several");
+            problems.error(second.take().origin, "", "expected one document, not several");
             return std::nullopt;
         }
         return root;

@@ -8,12 +8,12 @@
 namespace leasehold {
 namespace {
 
-/// What both families call alike stands here once.
+/// A class name that both families use is listed once.
 Json classes_of(const Configs& configs) {
     Json all = Json::array();
     std::set<std::string> names;
     for (const Family family : configs.families()) {
-        for (Json& one : effective_classes(*configs.of(family))) {
+        for (Json& one : effective_classes(configs, family)) {
             if (names.insert(one.value("name", "")).second) all.push_back(std::move(one));
         }
     }

@@ -14,29 +14,12 @@
 
 namespace leasehold {
 
-Json written_document(const Configs& configs) {
-    Json document = Json::parse(configs.main()->agent_document, nullptr, false);
-    for (const Family family : configs.families()) {
-        document.update(Json::parse(configs.of(family)->document, nullptr, false));
-    }
-    return document;
-}
-
-std::string file_text(const Json& document) {
-    return document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
-}
-
 std::string config_hash(const Configs& configs) {
-    Json document = Json::object();
-    for (const Family family : configs.families()) {
-        document.update(effective_document(*configs.of(family)));
-    }
-    return document_hash(std::move(document));
+    return document_hash(effective_document(configs));
 }
 
 std::string document_hash(Json document) {
-    // Settings of one host make no difference.
-    document.erase("Control-agent");
+    // Leave out the settings that may differ from host to host.
     for (Json& dhcp : document) {
         for (Json* relationship : relationships_in(dhcp)) relationship->erase("this-server-name");
         for (const char* key : {"control-socket", "control-sockets", "interfaces-config",

@@ -1,6 +1,5 @@
 #pragma once
-// One number for all that a configuration says, so that frontends which should be configured alike
-// can be compared.
+// A hash of a configuration, to find out whether frontends are configured alike.
 
 #include <string>
 
@@ -9,15 +8,11 @@
 
 namespace leasehold {
 
-/// What stands in the file, or came by config-set: {"Dhcp4": …, "Dhcp6": …, "Control-agent": …}.
-Json written_document(const Configs& configs);
-/// As config-write writes it.
-std::string file_text(const Json& document);
-/// SHA-256 in hexadecimal of all that clients notice, defaults included: the same for frontends
-/// that differ in their names, interfaces, sockets and logs alone. Every role sees it, so it covers
-/// no secret: a guess could be tried on it.
+/// SHA-256, in hexadecimal, of every setting that clients can notice, defaults included. Frontends
+/// that differ only in names, interfaces, sockets and logs have the same hash. Every role can see
+/// it, so it covers no secret: otherwise it could be used to test guesses.
 std::string config_hash(const Configs& configs);
-/// The same of its effective documents.
+/// The same, from effective_document().
 std::string document_hash(Json document);
 
 }  // namespace leasehold

@@ -2,15 +2,16 @@
 #include <filesystem>
 
 #include "config/document/tree.h"
+#include "config/document/tree_json.h"
+#include "config/written.h"
 #include "control/command.h"
-#include "control/configuration/config_hash.h"
 
 namespace leasehold {
 namespace {
 
 using Path = std::filesystem::path;
 
-/// As Kea 3 has it: beside the file that was loaded, and nowhere else.
+/// As in Kea 3, the file must be in the folder of the file that was loaded.
 Result<std::string> path_in(const Json& arguments, const Path& loaded) {
     if (arguments.is_null()) return loaded.string();
     if (!arguments.is_object()) return fail("Argument must be a map");
@@ -32,7 +33,7 @@ Result<std::string> path_in(const Json& arguments, const Path& loaded) {
     return wanted.string();
 }
 
-/// The sections of a file, such as those of Kea's other programs, that a document has not.
+/// Lists the sections of a file that `document` lacks, such as those of Kea's other programs.
 std::string others_in(const std::string& text, const std::string& path, const ReadFile& read_file,
                       const Json& document) {
     ConfigProblems ignored(path);
@@ -54,7 +55,7 @@ CommandAnswer config_write(const CommandContext& context) {
         return failed("not allowed to write config: " + free.error().message +
                       ": name another file by 'filename'");
     }
-    const Json document = written_document(frontend.configs());
+    const Json document = json_of(frontend.configs().written->root());
     const ReadFile read_file = [&](const std::string& name) { return frontend.read_file(name); };
     if (const auto old = read_file(*path)) {
         const std::string others = others_in(*old, *path, read_file, document);

@@ -1,9 +1,8 @@
 // This host's network interfaces: interface-list, interface-redetect, interface-add.
 #include <algorithm>
 
-#include "config/document/section.h"
 #include "control/command.h"
-#include "control/configuration/config_hash.h"
+#include "control/configuration/edits.h"
 
 namespace leasehold {
 namespace {
@@ -40,33 +39,17 @@ CommandAnswer interface_redetect(const CommandContext& context) {
     return listed(frontend.interfaces(true));
 }
 
-/// The configuration in use, with these interfaces in each section that was asked.
-Result<Json> document_with(const Json& arguments, const Configs& configs, const Asked& asked) {
-    if (!arguments.is_object()) return fail("Missing mandatory 'arguments' parameter.");
-    const auto names = arguments.find("interfaces");
-    if (names == arguments.end()) {
-        return fail("Missing mandatory 'interfaces' map parameter in 'arguments'.");
-    }
-    if (!names->is_array() || !std::ranges::all_of(*names, &Json::is_string)) {
-        return fail("'interfaces' parameter must be a list of names");
-    }
-    Json document = written_document(configs);
-    for (const Family family : asked.configs.families()) {
-        Json& served = document[numbered("Dhcp", family)]["interfaces-config"]["interfaces"];
-        for (const Json& name : *names) {
-            if (std::ranges::count(served, name) == 0) served.push_back(name);
-        }
-    }
-    return document;
-}
-
 CommandAnswer interface_add(const CommandContext& context) {
     const Json& arguments = context.arguments;
-    ControlledFrontend& frontend = context.frontend();
-    const Asked& asked = context.asked;
-    const auto document = document_with(arguments, frontend.configs(), asked);
-    if (!document) return failed(document.error().message);
-    const auto used = frontend.use(to_text(*document));
+    if (!arguments.is_object()) return failed("Missing mandatory 'arguments' parameter.");
+    const auto names = arguments.find("interfaces");
+    if (names == arguments.end()) {
+        return failed("Missing mandatory 'interfaces' map parameter in 'arguments'.");
+    }
+    if (!names->is_array() || !std::ranges::all_of(*names, &Json::is_string)) {
+        return failed("'interfaces' parameter must be a list of names");
+    }
+    const auto used = context.frontend().use(with_interfaces(*names, context.asked.configs));
     if (!used) return failed("Updating used interfaces failed: " + used.error().message);
     return {CommandResult::Done, "Interface configuration successfully updated.", nullptr};
 }

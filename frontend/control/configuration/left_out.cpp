@@ -7,18 +7,21 @@
 
 #include "config/document/section.h"
 #include "config/document/value.h"
+#include "domain/settings/control_settings.h"
 
 namespace leasehold {
 namespace {
 
-/// Keywords of which a section has one.
+/// A setting, which may have an older keyword too.
 struct Kept {
     std::string_view key, older = {};
     bool shared = true;  ///< either section sets it for both families
 
-    bool stands_in(const Json& dhcp) const { return dhcp.contains(key) || dhcp.contains(older); }
+    bool stands_in(const ConfigNode& dhcp) const {
+        return dhcp.has(key) || (!older.empty() && dhcp.has(older));
+    }
 };
-/// The way by which commands come, and the keywords that server/reload.cpp takes only at a start.
+/// The control sockets, and the keywords for which needs_restart() asks for a restart.
 constexpr Kept kKept[] = {{"control-sockets", "control-socket"},
                           {"hosts-databases", "hosts-database", false},
                           {"lease-database"},
@@ -26,125 +29,118 @@ constexpr Kept kKept[] = {{"control-sockets", "control-socket"},
                           {"cluster"},
                           {"multi-threading"}};
 
-/// The maps in a list, if it is one.
-void add_maps(Json& around, const std::string& key, std::vector<Json*>& maps) {
-    const auto list = around.find(key);
-    if (list == around.end() || !list->is_array()) return;
-    for (Json& one : *list) {
-        if (one.is_object()) maps.push_back(&one);
-    }
-}
-
-std::vector<Json*> subnets_of(Json& dhcp, Family family) {
-    std::vector<Json*> places{&dhcp}, subnets;
-    add_maps(dhcp, "shared-networks", places);
-    for (Json* place : places) add_maps(*place, numbered("subnet", family), subnets);
+std::vector<ConfigNode*> subnets_of(ConfigNode& dhcp, Family family) {
+    std::vector<ConfigNode*> subnets;
+    const auto add_from = [&](ConfigNode& parent) {
+        for (ConfigNode& subnet : parent.items(numbered("subnet", family))) {
+            if (subnet.kind == NodeKind::Map) subnets.push_back(&subnet);
+        }
+    };
+    add_from(dhcp);
+    std::ranges::for_each(dhcp.items("shared-networks"), add_from);
     return subnets;
 }
 
-/// 0 stands for none.
-bool has_id(const Json& subnet) {
-    const Json id = subnet.value("id", Json());
-    return !id.is_null() && id != 0;
+/// The id 0 means none.
+bool has_id(const ConfigNode& subnet) {
+    const ConfigNode* id = subnet.find("id");
+    return id != nullptr && id->kind != NodeKind::Null && integer_of(*id) != 0;
+}
+
+void set_id(ConfigNode& subnet, std::int64_t id) {
+    subnet.set("id", {NodeKind::Plain, subnet.origin, std::to_string(id)});
 }
 
 /// `as_written`: with the address that tells subnets of one prefix apart.
-std::string prefix_of(const Json& subnet, bool as_written = false) {
-    const auto text = subnet.find("subnet");
-    if (text == subnet.end() || !text->is_string()) return "";
-    const auto prefix = network_of(text->get<std::string>());
+std::string prefix_of(const ConfigNode& subnet, bool as_written = false) {
+    const std::string text(subnet.text_at("subnet"));
+    const auto prefix = network_of(text);
     if (!prefix) return "";
-    return Prefix{as_written ? *written_address_of(text->get<std::string>()) : prefix->address,
-                  prefix->length}
-        .text();
-}
-
-void keep_setting(const Kept& kept, const Json& sent, const Json& in_use, Json& document) {
-    const bool replaced =
-        kept.shared && std::any_of(sent.begin(), sent.end(),
-                                   [&](const Json& dhcp) { return kept.stands_in(dhcp); });
-    for (const char* section : {"Dhcp4", "Dhcp6"}) {
-        if (!in_use.contains(section)) continue;
-        if (sent.contains(section) && kept.stands_in(sent[section])) continue;
-        for (const std::string& key : {std::string(kept.key), std::string(kept.older)}) {
-            if (!in_use[section].contains(key)) continue;
-            if (replaced) {
-                document[section].erase(key);
-            } else {
-                document[section][key] = in_use[section][key];
-            }
-        }
-    }
+    return Prefix{as_written ? *written_address_of(text) : prefix->address, prefix->length}.text();
 }
 
 /// Would one of the section's HTTP sockets listen where the control agent does?
-bool replaces_agent(Json& dhcp, const Json& agent) {
+bool replaces_agent(const ConfigNode& dhcp, const ConfigNode& agent) {
     const ControlSocketConfig usual;
-    const Json port = usual.port, address = usual.address.text();
-    std::vector<Json*> sockets;
-    add_maps(dhcp, "control-sockets", sockets);
-    if (dhcp.contains("control-socket")) sockets.push_back(&dhcp["control-socket"]);
-    return std::ranges::any_of(sockets, [&](const Json* socket) {
-        if (!socket->contains("socket-type") || socket->contains("socket-name")) return false;
-        const Json own = socket->value("socket-address", address),
-                   its = agent.value("http-host", address);
-        const auto is_any = [](const Json& one) { return one == "0.0.0.0" || one == "::"; };
-        return socket->value("socket-port", port) == agent.value("http-port", port) &&
+    const std::string port = std::to_string(usual.port), address = usual.address.text();
+    const auto value = [](const ConfigNode& map, std::string_view key, std::string_view standard) {
+        return map.has(key) ? map.text_at(key) : standard;
+    };
+    const auto collides = [&](const ConfigNode& socket) {
+        if (!socket.has("socket-type") || socket.has("socket-name")) return false;
+        const std::string_view own = value(socket, "socket-address", address),
+                               its = value(agent, "http-host", address);
+        const auto is_any = [](std::string_view one) { return one == "0.0.0.0" || one == "::"; };
+        return value(socket, "socket-port", port) == value(agent, "http-port", port) &&
                (own == its || is_any(own) || is_any(its));
-    });
+    };
+    return std::ranges::any_of(dhcp.items("control-sockets"), collides) ||
+           (dhcp.has("control-socket") && collides(*dhcp.find("control-socket")));
 }
 
 }  // namespace
 
-Json with_kept_settings(const Json& sent, const Json& in_use) {
-    Json document = sent;
-    for (const auto& [name, section] : in_use.items()) {
-        if (!sent.contains(name)) document[name] = section;
+void keep_settings(ConfigNode& sent, const ConfigNode& in_use) {
+    // A shared setting in a section that was sent also replaces the one in the other section.
+    std::vector<Kept> replaced;
+    for (const Kept& kept : kKept) {
+        const auto has_it = [&](const ConfigNode& dhcp) { return kept.stands_in(dhcp); };
+        if (kept.shared && std::ranges::any_of(sent.children, has_it)) replaced.push_back(kept);
     }
-    for (const Kept& kept : kKept) keep_setting(kept, sent, in_use, document);
-    const auto agent = in_use.find("Control-agent");
-    if (agent == in_use.end() || !agent->is_object() || sent.contains(agent.key())) return document;
-    for (const auto& section : sent.items()) {
-        if (replaces_agent(document[section.key()], *agent)) document.erase(agent.key());
+    const ConfigNode* agent = sent.has("Control-agent") ? nullptr : in_use.find("Control-agent");
+    for (const std::string_view name : {"Dhcp4", "Dhcp6"}) {
+        const ConfigNode* old = in_use.find(name);
+        if (old == nullptr) continue;
+        if (!sent.has(name)) {
+            ConfigNode& copy = sent.set(name, *old);
+            for (const Kept& kept : replaced) {
+                copy.erase(kept.key);
+                copy.erase(kept.older);
+            }
+            continue;
+        }
+        ConfigNode& dhcp = *sent.find(name);
+        for (const Kept& kept : kKept) {
+            if (kept.stands_in(dhcp) || std::ranges::count(replaced, kept.key, &Kept::key) > 0) {
+                continue;
+            }
+            for (const std::string_view key : {kept.key, kept.older}) {
+                if (old->has(key)) dhcp.set(key, *old->find(key));
+            }
+        }
+        if (agent != nullptr && replaces_agent(dhcp, *agent)) agent = nullptr;
     }
-    return document;
+    if (agent != nullptr) sent.set("Control-agent", *agent);
 }
 
-void keep_ids(Json& dhcp, const Config& in_use) {
-    std::map<std::string, std::uint64_t> known;
-    std::set<std::uint64_t> taken;
+void keep_ids(ConfigNode& dhcp, const Config& in_use) {
+    std::map<std::string, std::int64_t> known;
+    std::set<std::int64_t> taken;
     for (const Subnet& subnet : in_use.subnets) known.emplace(subnet.written_text(), subnet.id);
     for (const Subnet& subnet : in_use.subnets) known.emplace(subnet.prefix.text(), subnet.id);
-    std::vector<Json*> nameless;
-    for (Json* subnet : subnets_of(dhcp, in_use.family)) {
+    std::vector<ConfigNode*> without_id;
+    for (ConfigNode* subnet : subnets_of(dhcp, in_use.family)) {
         if (!has_id(*subnet)) {
-            nameless.push_back(subnet);
-        } else if ((*subnet)["id"].is_number_unsigned()) {
-            taken.insert((*subnet)["id"].get<std::uint64_t>());
+            without_id.push_back(subnet);
+        } else if (const auto id = integer_of(*subnet->find("id"))) {
+            taken.insert(*id);
         }
     }
-    const auto is_known = [&](Json* subnet) { return known.contains(prefix_of(*subnet)); };
-    if (taken.empty() && std::ranges::none_of(nameless, is_known)) return;
-    std::erase_if(nameless, [&](Json* subnet) {
-        const auto own = known.find(prefix_of(*subnet, /*as_written=*/true));
-        if (own == known.end() || !taken.insert(own->second).second) return false;
-        (*subnet)["id"] = own->second;
-        return true;
-    });
-    std::vector<Json*> others;
-    for (Json* subnet : nameless) {
-        const auto own = known.find(prefix_of(*subnet));
-        if (own != known.end() && taken.insert(own->second).second) {
-            (*subnet)["id"] = own->second;
-        } else {
-            others.push_back(subnet);
-        }
+    const auto is_known = [&](ConfigNode* subnet) { return known.contains(prefix_of(*subnet)); };
+    if (taken.empty() && std::ranges::none_of(without_id, is_known)) return;
+    for (const bool as_written : {true, false}) {
+        std::erase_if(without_id, [&](ConfigNode* subnet) {
+            const auto own = known.find(prefix_of(*subnet, as_written));
+            if (own == known.end() || !taken.insert(own->second).second) return false;
+            set_id(*subnet, own->second);
+            return true;
+        });
     }
     for (const Subnet& subnet : in_use.subnets) taken.insert(subnet.id);
-    std::uint64_t next = 1;
-    for (Json* subnet : others) {
+    std::int64_t next = 1;
+    for (ConfigNode* subnet : without_id) {
         while (taken.contains(next)) ++next;
-        (*subnet)["id"] = next++;
+        set_id(*subnet, next++);
     }
 }
 

@@ -9,12 +9,12 @@
 namespace leasehold {
 namespace {
 
-/// Those that a frontend writes or listens in; a name without a folder is in one of them.
+/// The folders for logs, sockets and databases. A name without a folder ends up in one of them.
 constexpr std::string_view kWritten[] = {
     "/run/kea/",           "/run/leasehold/", "/var/run/kea/",       "/var/lib/kea/",
     "/var/lib/leasehold/", "/var/log/kea/",   "/var/log/leasehold/",
 };
-/// Those that it reads certificates and passwords from.
+/// The folders for certificates and password files.
 constexpr std::string_view kRead[] = {"/etc/kea/", "/etc/leasehold/", "/etc/ssl/"};
 
 constexpr std::string_view kDatabases[] = {"lease-database", "hosts-database", "hosts-databases"};
@@ -34,7 +34,7 @@ bool is_outside(const NamedFile& file, const std::vector<std::string>& own_folde
     return !is_in(kWritten, path) && (writes || !is_in(kRead, path));
 }
 
-/// `parent`: the keyword of the map that has this one.
+/// `parent` is the keyword of the map that contains `keyword`.
 std::optional<NamedFile::Use> use_of(std::string_view keyword, std::string_view parent) {
     if (keyword == "output" || keyword == "socket-name") return NamedFile::Use::Output;
     if (keyword == "name" && std::ranges::count(kDatabases, parent) > 0) {
@@ -47,81 +47,69 @@ std::optional<NamedFile::Use> use_of(std::string_view keyword, std::string_view 
 }
 
 /// Calls visit(map, file) for each file. `visit` may change that map.
-template <class Document, class Visit>
-void visit_files(Document& json, std::string_view parent, const std::string& directory,
+template <class Node, class Visit>
+void visit_files(Node& node, std::string_view parent, const std::string& directory,
                  const Visit& visit) {
-    const auto own = json.find("directory");
-    const bool has_directory = own != json.end() && own->is_string();
+    if (node.kind == NodeKind::List) {
+        for (Node& item : node.children) visit_files(item, parent, directory, visit);
+    }
     std::vector<NamedFile> files;
-    for (auto item = json.begin(); json.is_structured() && item != json.end(); ++item) {
-        if (json.is_array()) {
-            visit_files(*item, parent, directory, visit);
-            continue;
-        }
-        const std::string& keyword = item.key();
-        if (item->is_structured() && keyword != "user-context") {
-            const bool inside = has_directory && keyword == "clients";
-            visit_files(*item, keyword, inside ? own->template get<std::string>() : directory,
+    for (std::size_t i = 0; i < node.keys.size(); ++i) {
+        const std::string& keyword = node.keys[i];
+        Node& value = node.children[i];
+        if (!value.children.empty() && keyword != "user-context") {
+            const bool inside = keyword == "clients" && node.has("directory");
+            visit_files(value, keyword, inside ? std::string(node.text_at("directory")) : directory,
                         visit);
         }
-        const auto use = item->is_string() ? use_of(keyword, parent) : std::nullopt;
-        if (!use || *item == "") continue;
-        files.push_back({keyword, item->template get<std::string>(), *use, directory});
+        const auto use = value.kind == NodeKind::Quoted ? use_of(keyword, parent) : std::nullopt;
+        if (use && !value.text.empty()) files.push_back({keyword, value.text, *use, directory});
     }
-    for (const NamedFile& file : files) visit(json, file);
+    for (const NamedFile& file : files) visit(node, file);
 }
 
-/// A command may name files in the folders above, and the files of the configuration in use.
-class AllowedFiles {
-  public:
-    AllowedFiles(const Json& in_use, std::vector<std::string> own_folders)
-        : own_folders_(std::move(own_folders)) {
-        for (const NamedFile& file : named_files(in_use)) known_.insert(key_of(file));
-    }
+std::pair<std::string, bool> path_and_access(const NamedFile& file) {
+    return {file.path(), file.use == NamedFile::Use::Read};
+}
 
-    bool has(const NamedFile& file) const {
-        if (file.path() != file.name && !has({"directory", file.directory})) return false;
-        return !is_outside(file, own_folders_) || known_.contains(key_of(file));
-    }
-
-  private:
-    static std::pair<std::string, bool> key_of(const NamedFile& file) {
-        return {file.path(), file.use == NamedFile::Use::Read};
-    }
-
-    std::vector<std::string> own_folders_;
-    std::set<std::pair<std::string, bool>> known_;
-};
-
-void avoid_file(Json& map, const NamedFile& file) {
-    constexpr auto kStandIn = "not-opened";
+void avoid_file(ConfigNode& map, const NamedFile& file) {
+    const ConfigNode stand_in{NodeKind::Quoted, map.origin, "not-opened"};
     const std::string& keyword = file.keyword;
     const bool of_password = keyword.ends_with("password-file");
     if (!of_password && !keyword.ends_with("user-file")) {
-        map[keyword] = kStandIn;
+        map.set(keyword, stand_in);
         return;
     }
     map.erase(keyword);
-    map[keyword.substr(0, keyword.rfind('-'))] = kStandIn;
+    map.set(keyword.substr(0, keyword.rfind('-')), stand_in);
     // A password file may name the user too.
     const std::string user = keyword.starts_with("basic-auth-") ? "basic-auth-user" : "user";
-    if (of_password && !map.contains(user + "-file")) map.emplace(user, kStandIn);
+    if (of_password && !map.has(user + "-file") && !map.has(user)) map.set(user, stand_in);
 }
 
 }  // namespace
 
-std::vector<NamedFile> named_files(const Json& document) {
+std::vector<NamedFile> named_files(const ConfigNode& root) {
     std::vector<NamedFile> files;
-    visit_files(document, "", "",
-                [&](const Json&, const NamedFile& file) { files.push_back(file); });
+    visit_files(root, "", "",
+                [&](const ConfigNode&, const NamedFile& file) { files.push_back(file); });
     return files;
 }
 
-Result<void> check_named_files(const Json& document, const Json& in_use,
-                               const std::vector<std::string>& own_folders) {
-    const AllowedFiles allowed(in_use, own_folders);
-    for (const NamedFile& file : named_files(document)) {
-        if (allowed.has(file)) continue;
+AllowedFiles::AllowedFiles(const std::vector<NamedFile>& in_use,
+                           std::vector<std::string> own_folders)
+    : own_folders_(std::move(own_folders)) {
+    for (const NamedFile& file : in_use) in_use_.insert(path_and_access(file));
+}
+
+bool AllowedFiles::allows(const NamedFile& file) const {
+    if (file.path() != file.name && !allows({"directory", file.directory})) return false;
+    return !is_outside(file, own_folders_) || in_use_.contains(path_and_access(file));
+}
+
+Result<void> AllowedFiles::check(const ConfigNode& root) const {
+    for (const NamedFile& file : named_files(root)) {
+        if (allows(file)) continue;
         return fail(
             "'" + file.keyword + "': a command may not name the file '" + file.path() +
             "': " + (file.path().starts_with('/') ? "move it to" : "give its full path in") +
@@ -131,11 +119,9 @@ Result<void> check_named_files(const Json& document, const Json& in_use,
     return {};
 }
 
-void avoid_refused_files(Json& document, const Json& in_use,
-                         const std::vector<std::string>& own_folders) {
-    const AllowedFiles allowed(in_use, own_folders);
-    visit_files(document, "", "", [&](Json& map, const NamedFile& file) {
-        if (file.use != NamedFile::Use::Output && !allowed.has(file)) avoid_file(map, file);
+void AllowedFiles::avoid_refused(ConfigNode& root) const {
+    visit_files(root, "", "", [&](ConfigNode& map, const NamedFile& file) {
+        if (file.use != NamedFile::Use::Output && !allows(file)) avoid_file(map, file);
     });
 }
 

@@ -3,11 +3,13 @@
 // configuration that comes by a command may name files only in a few folders.
 
 #include <cstdint>
+#include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/result.h"
-#include "control/envelope.h"
+#include "config/document/tree.h"
 
 namespace leasehold {
 
@@ -16,24 +18,34 @@ struct NamedFile {
 
     std::string keyword, name;
     Use use = Use::Read;
-    std::string directory = {};  ///< of `authentication`, where a relative name is read
+    std::string directory = {};  ///< from `authentication`: the folder for a relative name
 
     std::string path() const {
         return directory.empty() || name.starts_with('/') ? name : directory + "/" + name;
     }
 };
 
-/// `document` is a configuration or a part of one, which need not be valid.
-std::vector<NamedFile> named_files(const Json& document);
+/// `root` is a configuration or a part of one, which need not be valid.
+std::vector<NamedFile> named_files(const ConfigNode& root);
 
-/// Error: a file outside the folders of Kea and Leasehold, which the configuration in use does not
-/// name for the same use, reading or writing. Says which, and under which keyword.
-Result<void> check_named_files(const Json& document, const Json& in_use,
-                               const std::vector<std::string>& own_folders = {});
+/// The files that a configuration from a command may name: those in the folders of Kea and
+/// Leasehold, and those that the configuration in use already reads or writes in the same way.
+class AllowedFiles {
+  public:
+    /// `own_folders`: further folders to write in, each with a "/" at its end.
+    AllowedFiles(const std::vector<NamedFile>& in_use, std::vector<std::string> own_folders);
 
-/// Replaces the files that check_named_files() refuses and that loading would open, so that
-/// config-test can check the rest without revealing anything about them.
-void avoid_refused_files(Json& document, const Json& in_use,
-                         const std::vector<std::string>& own_folders = {});
+    /// The error names the first file that is not allowed, and its keyword.
+    Result<void> check(const ConfigNode& root) const;
+    /// Replaces the refused files that loading would open, so that config-test can check the rest
+    /// without revealing anything about them.
+    void avoid_refused(ConfigNode& root) const;
+
+  private:
+    bool allows(const NamedFile& file) const;
+
+    std::vector<std::string> own_folders_;
+    std::set<std::pair<std::string, bool>> in_use_;  ///< a path, and whether it is only read
+};
 
 }  // namespace leasehold

@@ -8,7 +8,7 @@ namespace leasehold {
 
 namespace {
 
-/// Each is a path of keywords. A list on the way stands for all of its entries.
+/// Each is a path of keywords. Where a path meets a list, it applies to every item.
 constexpr std::string_view kOwnSettings[] = {
     "server-id",
     "data-directory",
@@ -41,8 +41,8 @@ constexpr std::pair<std::string_view, const char*> kOwnDefaults[] = {
     {"shared-networks/subnet6/interface", ""},
 };
 
-/// Gives the setting the value `standard`, or removes it if that is nullptr. A map that has nothing
-/// else goes too, as if it had not been written.
+/// Gives the setting the value `standard`, or removes it if that is nullptr. A map that becomes
+/// empty is removed too, as if it had not been written.
 void erase_at(Json& json, std::string_view path, const char* standard = nullptr) {
     if (json.is_array()) {
         for (Json& entry : json) erase_at(entry, path, standard);

@@ -1,5 +1,5 @@
 #pragma once
-// The settings that rightly differ between the frontends of one cluster, deep in a configuration.
+// The nested settings that may differ between the frontends of one cluster.
 
 #include "control/envelope.h"
 

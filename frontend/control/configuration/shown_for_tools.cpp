@@ -10,11 +10,11 @@
 namespace leasehold {
 namespace {
 
-/// A log viewer opens the name as it stands.
-void show_log_paths(Json& dhcp, const Config& config) {
+/// Stork's log viewer needs the full path.
+void show_log_paths(Json& dhcp, const std::vector<LoggerConfig>& loaded) {
     Json& loggers = dhcp["loggers"];
-    for (std::size_t i = 0; i < std::min(loggers.size(), config.loggers.size()); ++i) {
-        const std::vector<LogOutputConfig>& outputs = config.loggers[i].outputs;
+    for (std::size_t i = 0; i < std::min(loggers.size(), loaded.size()); ++i) {
+        const std::vector<LogOutputConfig>& outputs = loaded[i].outputs;
         for (const char* key : {"output-options", "output_options"}) {
             const auto shown = loggers[i].find(key);
             if (shown == loggers[i].end() || shown->size() != outputs.size()) continue;
@@ -79,10 +79,10 @@ void show_as_pair(Json& relationship, const HaRelationship& loaded, const std::s
 
 }  // namespace
 
-void show_for_tools(Json& document, const Config& config, const std::string& name,
-                    const ClusterStatus* cluster) {
+void show_for_tools(Json& document, const Config& config, const std::vector<LoggerConfig>& loggers,
+                    const std::string& name, const ClusterStatus* cluster) {
     Json& dhcp = document[numbered("Dhcp", config.family)];
-    show_log_paths(dhcp, config);
+    show_log_paths(dhcp, loggers);
     const auto status_at = [&](std::size_t place) {
         const bool is_known = cluster != nullptr && place < cluster->relationships.size();
         return is_known ? &cluster->relationships[place] : nullptr;

@@ -8,13 +8,14 @@
 #include "cluster/cluster_status.h"
 #include "control/envelope.h"
 #include "domain/config.h"
+#include "domain/settings/log_settings.h"
 
 namespace leasehold {
 
-/// Changes the section of `config` in an effective document: logs get their full names, and the
-/// frontends stand as one pair and its backups, as in status-get. The loader takes the latter back
-/// (config/document/tool_view.h). `name` is this frontend's; `cluster` is nullptr if not known.
-void show_for_tools(Json& document, const Config& config, const std::string& name,
-                    const ClusterStatus* cluster);
+/// Changes the section of `config` in an effective document. Logs get their full names from
+/// `loggers`. The frontends appear as one pair and its backups, as in status-get, which the loader
+/// undoes (config/document/tool_view.h). `name` is this frontend's; `cluster` may be nullptr.
+void show_for_tools(Json& document, const Config& config, const std::vector<LoggerConfig>& loggers,
+                    const std::string& name, const ClusterStatus* cluster);
 
 }  // namespace leasehold

@@ -68,11 +68,11 @@ CommandAnswer subnet_get(const CommandContext& context) {
     const auto subnet = named_subnet(context.arguments, config, wanted);
     if (!subnet) return failed(subnet.error().message);
     if (*subnet == nullptr) return {CommandResult::Empty, "No " + wanted + " found", nullptr};
-    return {
-        CommandResult::Done,
-        "Info about " + std::string(name_of(config.family)) + " subnet " + (*subnet)->text() +
-            " (id " + std::to_string((*subnet)->id) + ") returned",
-        {{numbered("subnet", config.family), Json::array({effective_subnet(**subnet, config)})}}};
+    return {CommandResult::Done,
+            "Info about " + std::string(name_of(config.family)) + " subnet " + (*subnet)->text() +
+                " (id " + std::to_string((*subnet)->id) + ") returned",
+            {{numbered("subnet", config.family),
+              Json::array({effective_subnet(**subnet, context.served, config.family)})}}};
 }
 
 CommandAnswer network_list(const CommandContext& context) {
@@ -95,7 +95,8 @@ CommandAnswer network_get(const CommandContext& context) {
         return {CommandResult::Done,
                 "Info about " + std::string(name_of(config.family)) + " shared network '" +
                     name->get<std::string>() + "' returned",
-                {{"shared-networks", Json::array({effective_network(place, config)})}}};
+                {{"shared-networks",
+                  Json::array({effective_network(place, context.served, config.family)})}}};
     }
     return {CommandResult::Empty, "No '" + name->get<std::string>() + "' shared network found",
             nullptr};

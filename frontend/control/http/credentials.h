@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "domain/config.h"
+#include "domain/settings/control_settings.h"
 
 namespace leasehold {
 

@@ -121,12 +121,12 @@ std::optional<std::string> answer_services(Command& command, const Caller& calle
     return std::move(list).finish(access);
 }
 
-/// Parses the body into `request.command` and frees it, or returns the refusal.
+/// Parses the body into `request.command`, or returns the refusal.
 std::optional<HttpAnswer> parse_unix(ControlRequest& request) {
     const auto refuse = [](std::string why) {
         return HttpAnswer{200, unix_refusal(std::move(why))};
     };
-    const std::string text = std::exchange(request.body, {});
+    const std::string& text = request.body;
     if (auto why = past_limit(text, request.caller)) return refuse(std::move(*why));
     auto command = parse_json(text).and_then(read_command);
     if (!command) return refuse(malformed(command.error()));
@@ -136,7 +136,7 @@ std::optional<HttpAnswer> parse_unix(ControlRequest& request) {
 }
 
 std::optional<HttpAnswer> parse_http(ControlRequest& request) {
-    const std::string text = std::exchange(request.body, {});
+    const std::string& text = request.body;
     if (const auto why = past_limit(text, request.caller)) return http_refusal(413, *why);
     auto message = parse_json(text);
     if (!message) return http_refusal(400, message.error().message);
@@ -147,6 +147,14 @@ std::optional<HttpAnswer> parse_http(ControlRequest& request) {
         return http_refusal(403, *why);
     }
     request.command = std::move(*command);
+    return std::nullopt;
+}
+
+/// A large request waits as text, and is parsed again later. Its values could take a hundred times
+/// the memory of the text, which is all that the connections' budget counts.
+std::nullopt_t wait_for_store(ControlRequest& request) {
+    constexpr std::size_t kParsedSizeMax = 4096;
+    if (request.body.size() > kParsedSizeMax) request.command.reset();
     return std::nullopt;
 }
 
@@ -162,7 +170,7 @@ std::optional<HttpAnswer> answer_unix(ControlRequest& request, ControlledFronten
                                       StoreAccess* access) {
     if (auto refused = request.command ? std::nullopt : parse_unix(request)) return refused;
     auto answer = run_command(*request.command, request.caller, frontend, access);
-    if (!answer) return std::nullopt;
+    if (!answer) return wait_for_store(request);
     AnswerWriter writer(request.caller.role);
     writer.add(std::move(*answer));
     writer.add_text("\n");
@@ -173,7 +181,7 @@ std::optional<HttpAnswer> answer_http(ControlRequest& request, ControlledFronten
                                       StoreAccess* access) {
     if (auto refused = request.command ? std::nullopt : parse_http(request)) return refused;
     auto answers = answer_services(*request.command, request.caller, frontend, access);
-    if (!answers) return std::nullopt;
+    if (!answers) return wait_for_store(request);
     return HttpAnswer{200, std::move(*answers)};
 }
 

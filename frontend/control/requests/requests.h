@@ -35,7 +35,7 @@ struct ControlRequest {
     Caller caller;
     std::string body = {};
     std::string target = {};  ///< the path and query of an HTTP request
-    /// Replaces the body once that is parsed, so that the store thread need not parse it again.
+    /// The parsed body, so that the store thread need not parse it again.
     std::optional<Command> command = {};
 };
 

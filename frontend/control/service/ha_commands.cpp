@@ -2,6 +2,7 @@
 // nothing to synchronise.
 #include "control/command.h"
 #include "control/service/ha_status.h"
+#include "domain/settings/process_settings.h"
 
 namespace leasehold {
 namespace {
@@ -119,7 +120,7 @@ CommandAnswer cluster_status(const CommandContext& context) {
     if (!cluster) return failed(cluster.error().message);
     Json json = to_json(*cluster, health_of(context.frontend().status()));
     const Configs configs = context.served;
-    for (const ControlSocketConfig& socket : configs.main()->control_sockets) {
+    for (const ControlSocketConfig& socket : configs.process->control_sockets) {
         if (!socket.lacks_roles) continue;
         json["warnings"].push_back(
             "the library rbac limits nobody, so users without a 'role' may "

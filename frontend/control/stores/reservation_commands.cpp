@@ -10,13 +10,13 @@
 #include "control/effective_document.h"
 #include "control/host_json.h"
 #include "domain/clients/hosts.h"
+#include "domain/settings/process_settings.h"
 
 namespace leasehold {
 namespace {
 
 /// The most reservations in a page, or in the answer to a search.
 constexpr std::size_t kHostsMax = 10'000;
-
 /// Limits for one read of reservation-get-all. A single reservation may exceed the size.
 constexpr std::size_t kHostsAtOnce = 250, kOctetsAtOnce = 512U << 10U;
 /// Kea's limit for "source-index". It is raised if there are more databases.
@@ -34,19 +34,18 @@ constexpr KnownArguments kHostKey{
 /// The places where a command looks for the reservations of its family.
 struct HostCommand {
     const Config& config;
-    std::shared_ptr<const Config> kept;  ///< keeps `config` alive for a long answer
-    std::vector<HostTable*> tables;      ///< of all hosts databases
-    HostTable* table;                    ///< the first writable table, or nullptr
+    const Configs& served;
+    std::vector<HostTable*> tables;  ///< of all hosts databases
+    HostTable* table;                ///< the first writable table, or nullptr
 };
 
 HostCommand host_command(const CommandContext& context) {
     const Config& config = context.config;
-    // Databases that only the other family names are never searched for a client of this one.
-    const bool of_other = !config.asks_hosts_databases && !config.hosts_databases.empty();
+    const bool any = !context.served.process->hosts_databases.empty();
+    const bool of_other = any && !config.asks_hosts_databases;  // only the other family uses them
     const auto tables = of_other ? std::vector<HostTable*>() : context.store().topic.host_tables();
     const auto writable = std::ranges::find(tables, false, &HostTable::readonly);
-    return {config, context.served.of(config.family), tables,
-            writable == tables.end() ? nullptr : *writable};
+    return {config, context.served, tables, writable == tables.end() ? nullptr : *writable};
 }
 
 /// Kea's operation-target: the sources to search.
@@ -92,7 +91,7 @@ HostSearch one_host(Arguments& arguments, Family family) {
 }
 
 bool is_in_file(const HostCommand& command, const HostSearch& search) {
-    return !hosts_of_file(command.config, search).empty();
+    return !hosts_of_file(command.served, command.config.family, search).empty();
 }
 
 /// Appends rows from a database to `hosts` as JSON.
@@ -116,7 +115,7 @@ void add_stored(const Config& config, const std::vector<HostRows>& stored,
 Result<std::vector<Json>> find_hosts(const HostCommand& command, const HostSearch& search,
                                      Target target) {
     std::vector<Json> hosts;
-    if (target.file) hosts = hosts_of_file(command.config, search);
+    if (target.file) hosts = hosts_of_file(command.served, command.config.family, search);
     complete_hosts(hosts, command.config);
     if (!target.database) return hosts;
     for (HostTable* table : command.tables) {
@@ -172,7 +171,8 @@ CommandAnswer get_host(const CommandContext& context) {
 
 /// A walk through the reservations of the file, and then through those of each database.
 struct HostWalk {
-    std::shared_ptr<const Config> config;
+    Configs served;  ///< a copy, because a long answer can outlast a reload
+    Family family;
     std::vector<HostTable*> tables;
     HostSearch search;
     Target target;
@@ -184,15 +184,15 @@ struct HostWalk {
     Result<std::vector<Json>> next_page() {
         std::vector<Json> page;
         if (source == 0 && target.file) {
-            page = hosts_of_file(*config, search, from);
-            complete_hosts(page, *config);
+            page = hosts_of_file(served, family, search, from);
+            complete_hosts(page, *served.of(family));
             from = page.empty() ? 0 : from + page.size();
         }
         if (page.empty()) source = std::max(source, 1U);
         while (page.empty() && target.database && source <= tables.size()) {
-            const auto stored = tables[source - 1]->page(config->family, search, from);
+            const auto stored = tables[source - 1]->page(family, search, from);
             if (!stored) return tl::unexpected(stored.error());
-            add_stored(*config, stored->hosts, page);
+            add_stored(*served.of(family), stored->hosts, page);
             from = stored->next;
             if (page.empty()) ++source;
         }
@@ -207,7 +207,7 @@ class HostList final : public LongList {
     std::string_view name() const override { return "hosts"; }
 
     std::optional<CommandAnswer> read(LeaseStore&, const Take& take) override {
-        const Config& config = *walk_.config;
+        const Config& config = *walk_.served.of(walk_.family);
         auto page = next_small_page();
         if (!page) return failed(page.error().message);
         for (Json& host : *page) take(std::move(host));
@@ -248,7 +248,8 @@ CommandAnswer get_all_hosts(const CommandContext& context) {
     HostSearch search;
     search.subnet_id = arguments.number("subnet-id");
     search.limit = kHostsAtOnce;
-    HostWalk walk{command.kept, command.tables, search, target_in(arguments)};
+    HostWalk walk{command.served, command.config.family, command.tables, search,
+                  target_in(arguments)};
     if (arguments.wrong()) return *arguments.wrong();
     return {CommandResult::Done, "", nullptr, std::make_shared<HostList>(std::move(walk))};
 }
@@ -296,7 +297,8 @@ CommandAnswer get_host_page(const CommandContext& context) {
                            ": send the 'next' of the page before");
     }
     if (arguments.wrong()) return *arguments.wrong();
-    HostWalk walk{command.kept, command.tables, search, target, source, from};
+    HostWalk walk{
+        command.served, command.config.family, command.tables, search, target, source, from};
     auto page = walk.next_page();
     if (!page) return failed(page.error().message);
     const std::size_t count = page->size();
@@ -402,7 +404,7 @@ CommandAnswer add_host(const CommandContext& context) {
                     reservation.contains("prefixes"))) {
         return failed("Mandatory 'subnet-id' parameter missing.");
     }
-    const auto host = wanted_host(reservation, command.config);
+    const auto host = wanted_host(reservation, command.served, command.config.family);
     if (!host) return failed(host.error().message);
     const auto why_not = find_duplicate(command, *host, false);
     if (!why_not || !why_not->empty()) return failed(why_not ? *why_not : why_not.error().message);
@@ -424,7 +426,7 @@ CommandAnswer update_host(const CommandContext& context) {
         arguments.complain("Mandatory 'subnet-id' parameter missing.");
     }
     if (arguments.wrong()) return *arguments.wrong();
-    const auto host = wanted_host(reservation, command.config);
+    const auto host = wanted_host(reservation, command.served, command.config.family);
     if (!host) return failed(host.error().message);
     const auto why_not = find_duplicate(command, *host, true);
     if (!why_not || !why_not->empty()) return failed(why_not ? *why_not : why_not.error().message);

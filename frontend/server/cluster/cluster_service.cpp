@@ -7,6 +7,7 @@
 #include "base/check.h"
 #include "base/text.h"
 #include "control/configuration/config_hash.h"
+#include "domain/settings/process_settings.h"
 #include "server/runtime/clock.h"
 
 namespace leasehold {
@@ -30,15 +31,15 @@ std::vector<Endpoint> seeds_of(const ClusterConfig& config) {
 }  // namespace
 
 GossipConfig gossip_config_of(const Configs& configs) {
-    const Config& config = *configs.main();
+    const ClusterConfig& cluster = configs.process->cluster;
     GossipConfig gossip;
-    gossip.timing.period = milliseconds(config.cluster.heartbeat_delay_ms);
-    gossip.timing.max_response_delay = milliseconds(config.cluster.max_response_delay_ms);
+    gossip.timing.period = milliseconds(cluster.heartbeat_delay_ms);
+    gossip.timing.max_response_delay = milliseconds(cluster.max_response_delay_ms);
     gossip.relationships.clear();
     for (const Family family : configs.families()) {
-        gossip.relationships[family] = relationships_of(*configs.of(family));
+        gossip.relationships[family] = relationships_of(*configs.of(family), cluster);
     }
-    gossip.weight = static_cast<std::uint16_t>(config.cluster.weight);
+    gossip.weight = static_cast<std::uint16_t>(cluster.weight);
     gossip.hash = std::stoull(config_hash(configs).substr(0, 16), nullptr, 16);
     gossip.subnets = subnet_keys(configs);
     return gossip;
@@ -57,7 +58,7 @@ ClusterService::ClusterService(ClusterSetup setup, const Log& log)
     publish_alone(setup_.identifiers);
 }
 
-/// Until others are heard of.
+/// Publishes a view without other members, which holds until gossip brings one.
 void ClusterService::publish_alone(ServerIdentifiers identifiers) {
     identifiers.duids.insert(identifiers.duids.end(), duids_.begin(), duids_.end());
     const auto alone = std::make_shared<const ClusterView>(ClusterView{std::move(identifiers), {}});
@@ -78,7 +79,7 @@ Result<std::unique_ptr<ClusterService>> ClusterService::make(ClusterSetup setup,
     return made;
 }
 
-/// Clients of a database in memory know the server no longer than it knows them.
+/// With a database in memory, the DUID lasts as long as the leases do.
 Result<void> ClusterService::make_duid() {
     const auto registry = make_registry(setup_.database);
     if (!registry) return tl::unexpected(registry.error());
@@ -125,7 +126,7 @@ FrontendRow ClusterService::own_row() {
     return row;
 }
 
-/// A row that somebody left behind is no reason to stay away; somebody who answers is.
+/// A row with our name may be left over from a crash. It blocks us only if its frontend answers.
 Result<void> ClusterService::ask_for_name() {
     const auto holder = registration_->holder_of_name();
     if (!holder) return tl::unexpected(holder.error());
@@ -192,8 +193,7 @@ void ClusterService::join() {
 }
 
 ClusterService::~ClusterService() {
-    // The gossip wakes the registration, and is told by it: one must be still before the other
-    // goes.
+    // The registration and the gossip call each other, so stop one before destroying the other.
     if (thread_) thread_->join();
     gossip_.reset();
 }
@@ -264,20 +264,18 @@ void ClusterService::serve_by(ServerIdentifiers identifiers) {
     hurry();
 }
 
-ClusterChange ClusterService::prepare(const Configs& configs) const {
-    if (!gossip_) return {};
-    return {configs.main()->cluster, gossip_config_of(configs), configured_pools(configs)};
-}
-
-void ClusterService::reconfigure(ClusterChange change) {
-    if (!gossip_) return;
-    gossip_->reconfigure(std::move(change.gossip));
-    {
-        const std::lock_guard lock(mutex_);
-        config_ = std::move(change.config);
-        new_pools_ = std::move(change.pools);
-    }
-    hurry();
+Result<Switch> ClusterService::prepare(const Configs& wanted, const Configs&) {
+    if (!gossip_) return Switch{};
+    return Switch{[this, config = wanted.process->cluster, gossip = gossip_config_of(wanted),
+                   pools = configured_pools(wanted)]() mutable {
+        gossip_->reconfigure(std::move(gossip));
+        {
+            const std::lock_guard lock(mutex_);
+            config_ = std::move(config);
+            new_pools_ = std::move(pools);
+        }
+        hurry();
+    }};
 }
 
 void ClusterService::note(const Unanswered& client) {
@@ -314,6 +312,9 @@ void ClusterService::say_leaving() {
 
 bool ClusterService::leave_heard() const { return !gossip_ || gossip_->leave_heard(); }
 
-bool ClusterService::end(Duration patience) { return !thread_ || thread_->stop(patience); }
+bool ClusterService::stop(Duration patience) {
+    serve_while({});  // the workers that it asks have stopped
+    return !thread_ || thread_->stop(patience);
+}
 
 }  // namespace leasehold

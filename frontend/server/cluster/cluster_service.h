@@ -1,7 +1,7 @@
 #pragma once
-// This frontend's part in the cluster, as one object: its row in the `frontend` table and its
-// gossip, each on a thread of its own, and the ClusterView that follows from both. A database in
-// memory makes a cluster of one, without threads.
+// This frontend's membership in the cluster. One thread keeps its row in the table `frontend`, and
+// another gossips; the ClusterView comes from both. With a database in memory the frontend is
+// alone, and there are no threads.
 
 #include <functional>
 #include <memory>
@@ -10,8 +10,10 @@
 #include <vector>
 
 #include "domain/configs.h"
+#include "domain/settings/cluster_settings.h"
 #include "server/cluster/gossip_loop.h"
 #include "server/cluster/registration.h"
+#include "server/runtime/service.h"
 #include "server/runtime/tick_thread.h"
 #include "server/sockets/answer_watch.h"
 
@@ -23,87 +25,75 @@ struct ClusterSetup {
     DatabaseConfig database;
     ClusterConfig config;
     GossipConfig gossip;  ///< gossip_config_of()
-    /// By what clients will name this frontend: its addresses of DHCPv4, and a DUID if it is
-    /// configured.
+    /// This frontend's server identifiers: its IPv4 addresses, and a DUID if one is configured.
     ServerIdentifiers identifiers;
-    /// Where it gossips if the configuration does not say.
+    /// The address for gossip if the configuration names none.
     std::optional<Ip> gossip_address;
-    /// What it will serve from, for reports.
+    /// Written to the table configured_pool, for reports.
     std::vector<ConfiguredPool> pools;
     Random random{0};
 };
 
 /// The settings of gossip. Throws std::bad_alloc if there is no memory to hash the configuration.
 GossipConfig gossip_config_of(const Configs& configs);
-/// What reports count against: the pools of both families.
+/// The pools of both families.
 std::vector<ConfiguredPool> configured_pools(const Configs& configs);
 
-/// The part of a configuration that the cluster takes while it runs.
-struct ClusterChange {
-    ClusterConfig config;
-    GossipConfig gossip;
-    std::vector<ConfiguredPool> pools;
-};
-
-/// How long a start waits for another frontend to tell who is there.
+/// How long a starting frontend waits for another one to send the list of members.
 inline constexpr Duration kJoinWait = milliseconds(500);
 
-class ClusterService {
+class ClusterService final : public Service {
   public:
-    /// Binds the gossip socket. Error: where, why, and which keyword says so.
+    /// Binds the gossip socket. An error names the address, the cause and the keyword.
     static Result<std::unique_ptr<ClusterService>> make(ClusterSetup setup, Counters& counters,
                                                         const Log& log);
-    /// Ends both threads; waits for a beat that runs.
-    ~ClusterService();
+    /// Ends both threads, after a heartbeat that is being written.
+    ~ClusterService() override;
 
-    /// Registers this frontend: once, before join(). Error: the database's; try again. May block as
-    /// long as the database does.
+    /// Registers this frontend in the database, and may block as long as the database does. Call it
+    /// before join(), and again after an error.
     Result<void> introduce();
-    /// introduce() failed since another frontend has this one's name, and lives: that will not
-    /// pass.
+    /// introduce() failed because a running frontend has the same name. Retrying will not help.
     bool name_is_taken() const { return name_taken_; }
     /// Starts the threads, and waits up to kJoinWait for an answer if others are known.
     void join();
-    /// `answering` says from now on whom this frontend answers; called from several threads.
+    /// From now on several threads call `answering` to learn which clients this frontend answers.
     void serve_while(std::function<Answering()> answering);
 
     const ClusterHolder& view(Family family = Family::V4) const { return views_.of(family); }
-    /// The devices whose decisions are logged, here and by the others.
+    /// The clients that all frontends trace in their logs.
     ClientTraces& traces() { return traces_; }
-    /// Who finds the database again calls the registration, and the other way round.
+    /// Lets the first thread that finds the database again wake the others.
     ReconnectSchedule& reconnects() { return reconnects_; }
-    /// Where gossip is heard; nothing: a cluster of one.
+    /// The address and port of gossip; nullopt with a database in memory.
     std::optional<Endpoint> endpoint() const;
-    /// By what clients name this frontend now; it is ours at once.
+    /// Replaces this frontend's server identifiers, with immediate effect.
     void serve_by(ServerIdentifiers identifiers);
-    /// The step of a reload that can fail, as gossip_config_of() does. Changes nothing.
-    ClusterChange prepare(const Configs& configs) const;
-    /// Takes new timings, seeds, keys and pools.
-    void reconfigure(ClusterChange change);
+    /// Computes the hash and the pools. The switch also brings new timings, seeds and keys.
+    Result<Switch> prepare(const Configs& wanted, const Configs& in_use) override;
 
-    /// A client of a partner that does not answer.
+    /// Records a client whose own frontend does not answer it.
     void note(const Unanswered& client);
     /// RelayWatch::note().
     void note(const RelayedMessage& relayed, MonotonicTime arrived);
-    /// GossipLoop::status() and order(). A cluster of one has neither.
+    /// GossipLoop::status() and order(). Both fail with a database in memory.
     Result<ClusterStatus> status();
     /// Has the database answered lately? Thread-safe.
     bool database_answers() const;
     Result<HaAnswer> order(const std::string& server_name,
                            std::function<HaAnswer(Relationship&, MonotonicTime)> what);
 
-    /// GossipLoop::wait_for_news(); where status() has an answer.
+    /// GossipLoop::wait_for_news(). Call it only if status() succeeds.
     void wait_for_news() { gossip_->wait_for_news(); }
 
     /// Registration::outdated().
     bool outdated() const { return registration_ && registration_->outdated(); }
 
-    /// Says that this frontend leaves. Its clients go to others as soon as they hear.
+    /// Announces that this frontend is leaving. The others take its clients as soon as they hear.
     void say_leaving();
     bool leave_heard() const;
-    /// Marks the row Left and ends the registration within `patience`. False: it still waits for
-    /// the database.
-    bool end(Duration patience);
+    /// Marks this frontend's row as Left, and ends the registration.
+    bool stop(Duration patience) override;
 
   private:
     ClusterService(ClusterSetup setup, const Log& log);
@@ -114,7 +104,7 @@ class ClusterService {
     FrontendRow own_row();
     Answering serving() const;
     Result<void> ask_for_name();
-    /// Error: that frontend, whose row has our name, lives.
+    /// Fails if the frontend whose row has our name answers a probe.
     Result<void> ask_holder(const FrontendRow& other);
     void hurry();
     Duration keep_registered();
@@ -124,17 +114,17 @@ class ClusterService {
     const Log& log_;
     ClusterHolders views_;
     ClientTraces traces_;
-    std::vector<Bytes> duids_;  ///< as introduced; later the view has them
+    std::vector<Bytes> duids_;  ///< as read at the start; later changes reach the views by gossip_
 
     mutable std::mutex mutex_;
     ClusterConfig config_;
     std::function<Answering()> answering_;
-    std::optional<std::vector<Ip>> new_addresses_;          ///< to be written
+    std::optional<std::vector<Ip>> new_addresses_;  ///< waiting for the registration's thread
     std::optional<std::vector<ConfiguredPool>> new_pools_;  ///< likewise
 
     RareLine no_keys_;
-    std::uint64_t asked_instance_ =
-        0;  ///< whose row has our name, and who was asked whether it lives
+    /// The frontend with our name that ask_holder() has probed last.
+    std::uint64_t asked_instance_ = 0;
     bool name_taken_ = false;
 
     ReconnectSchedule reconnects_;

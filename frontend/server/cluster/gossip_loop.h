@@ -27,7 +27,7 @@ inline constexpr std::size_t kGossipReadMax = 64;
 /// What a configuration says of the cluster, as far as it may change while it runs.
 struct GossipConfig {
     MembershipOptions timing;
-    FamilyRelationships relationships = {{Family::V4, relationships_of(Config())}};
+    FamilyRelationships relationships = {{Family::V4, relationships_of({}, {})}};
     std::uint16_t weight = 100;
     std::uint64_t hash = 0;  ///< of the whole configuration: others compare it
     std::vector<SubnetKey> subnets;

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "base/time.h"
-#include "domain/config.h"
+#include "domain/settings/control_settings.h"
 #include "server/observer/observer_log.h"
 
 namespace leasehold {

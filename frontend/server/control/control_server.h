@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "control/requests/requests.h"
+#include "domain/settings/control_settings.h"
 #include "server/observer/observer_log.h"
 
 namespace leasehold {

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "base/result.h"
-#include "domain/config.h"
+#include "domain/settings/control_settings.h"
 #include "server/runtime/descriptor.h"
 
 namespace leasehold {

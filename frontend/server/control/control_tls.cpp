@@ -4,6 +4,7 @@
 
 #include <string_view>
 
+#include "domain/settings/process_settings.h"
 #include "server/control/control_keys.h"
 
 namespace leasehold {
@@ -35,8 +36,8 @@ Result<void> check_key(const ControlSocketConfig& socket) {
 
 }  // namespace
 
-Result<void> check_control_keys(const Config& config) {
-    for (const ControlSocketConfig& socket : config.control_sockets) {
+Result<void> check_control_keys(const ProcessSettings& process) {
+    for (const ControlSocketConfig& socket : process.control_sockets) {
         if (socket.type != ControlSocketConfig::Type::Https) continue;
         if (auto matches = check_key(socket); !matches) return matches;
     }

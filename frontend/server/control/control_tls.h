@@ -7,7 +7,7 @@
 #include <boost/asio/ssl/context.hpp>
 
 #include "base/result.h"
-#include "domain/config.h"
+#include "domain/settings/control_settings.h"
 
 namespace leasehold {
 

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "config/readers.h"
+#include "domain/settings/process_settings.h"
 #include "server/runtime/descriptor.h"
 
 namespace leasehold {
@@ -46,9 +47,9 @@ Result<std::filesystem::path> lease_file_path(const std::string& name,
 }
 
 /// Also of a name that does not exist yet, and of a link.
-bool belongs_to_database(const std::filesystem::path& path, const Config& config) {
-    std::vector<DatabaseConfig> databases = config.hosts_databases;
-    databases.push_back(config.lease_database);
+bool belongs_to_database(const std::filesystem::path& path, const ProcessSettings& process) {
+    std::vector<DatabaseConfig> databases = process.hosts_databases;
+    databases.push_back(process.lease_database);
     for (const DatabaseConfig& database : databases) {
         if (database.type != DatabaseType::Sqlite) continue;
         // SQLite keeps its other files beside the target of a link.
@@ -68,10 +69,10 @@ bool belongs_to_database(const std::filesystem::path& path, const Config& config
 
 /// The mode for the new file. Error: the file that is there may not be replaced.
 Result<mode_t> check_old_file(const std::string& path, const LeaseFile& file,
-                              const Config& config) {
+                              const ProcessSettings& process) {
     const std::string remedy = ": choose another 'filename'";
     // Before it is opened: closing a file of SQLite's would end this process's locks on it.
-    if (belongs_to_database(path, config)) return fail(path + " belongs to a database" + remedy);
+    if (belongs_to_database(path, process)) return fail(path + " belongs to a database" + remedy);
     struct stat old{};
     if (lstat(path.c_str(), &old) != 0) {
         if (errno == ENOENT) return kLeaseFileMode;
@@ -130,12 +131,12 @@ class UnfinishedFile {
 
 }  // namespace
 
-Result<std::string> replace_lease_file(const LeaseFile& file, const Config& config,
+Result<std::string> replace_lease_file(const LeaseFile& file, const ProcessSettings& process,
                                        const Environment& environment) {
     const auto found = lease_file_path(file.name, environment);
     if (!found) return tl::unexpected(found.error());
     const std::string path = *found, what = "cannot write " + path;
-    const auto mode = check_old_file(path, file, config);
+    const auto mode = check_old_file(path, file, process);
     if (!mode) return tl::unexpected(mode.error());
     UnfinishedFile next(path);
     if (!next.exists() || !next.append(file.header + "\n")) return system_error(what);

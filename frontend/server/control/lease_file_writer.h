@@ -11,7 +11,7 @@ namespace leasehold {
 
 /// Returns the file's full name. A reader finds all of the old file or all of the new one, also
 /// after a power cut. Error: why nothing has changed.
-Result<std::string> replace_lease_file(const LeaseFile& file, const Config& config,
+Result<std::string> replace_lease_file(const LeaseFile& file, const ProcessSettings& process,
                                        const Environment& environment);
 
 }  // namespace leasehold

@@ -1,6 +1,6 @@
 #pragma once
-// Lets other threads run a function on the main loop. The loop wakes up and runs it between two
-// datagrams, while the caller waits. Thread-safe.
+// Lets other threads run a function on the main loop. The loop wakes up and runs it, while
+// the caller waits. Thread-safe.
 
 #include <condition_variable>
 #include <functional>

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "base/time.h"
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 #include "server/observer/observer_log.h"
 #include "server/runtime/signals.h"
 

@@ -122,9 +122,9 @@ DatabaseState look_at_hosts_database(const DatabaseConfig& database, Family fami
                    (is_v4 ? "reservation" : "reservation_ipv6") + " and schema_version");
 }
 
-HostDatabasesMaker::HostDatabasesMaker(const Config& config, HostsConfig current, const Log& log,
-                                       const std::function<void()>& gave_up)
-    : databases_(config.hosts_databases), current_(std::move(current)) {
+HostDatabasesMaker::HostDatabasesMaker(std::vector<DatabaseConfig> databases, HostsConfig current,
+                                       const Log& log, const std::function<void()>& gave_up)
+    : databases_(std::move(databases)), current_(std::move(current)) {
     for (std::size_t i = 0; i < databases_.size(); ++i) {
         const std::string name =
             "hosts-databases[" + std::to_string(i) + "] (" + databases_[i].name + ")";

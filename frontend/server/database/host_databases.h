@@ -70,7 +70,7 @@ DatabaseState look_at_hosts_database(const DatabaseConfig& database, Family fami
 /// configuration allows are used up.
 class HostDatabasesMaker {
   public:
-    HostDatabasesMaker(const Config& config, HostsConfig current, const Log& log,
+    HostDatabasesMaker(std::vector<DatabaseConfig> databases, HostsConfig current, const Log& log,
                        const std::function<void()>& gave_up);
     std::unique_ptr<HostStore> make() const;
 

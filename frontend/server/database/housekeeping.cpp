@@ -210,13 +210,13 @@ Result<void> Housekeeping::reclaim() {
     return {};
 }
 
-/// One frontend does it, the first in the election; two for a moment do each other no harm.
+/// Only the first frontend in the election deletes history. It is harmless if two do for a moment.
 Result<void> Housekeeping::forget() {
-    const HistoryConfig history = served_.front().config.current()->lease_history;
+    const std::uint32_t retention_s = retention_s_;
     const bool ours = served_.front().cluster.current()->election.position() == 0;
-    if (!history.enabled || history.retention_s == 0 || !ours) return {};
+    if (retention_s == 0 || !ours) return {};
     for (int call = 0; call < kForgetCalls; ++call) {
-        const auto gone = store_.forget_history(history.retention_s);
+        const auto gone = store_.forget_history(retention_s);
         if (!gone) return tl::unexpected(gone.error());
         if (*gone < kForgetMax) return {};
     }

@@ -35,6 +35,10 @@ class Housekeeping {
 
     /// A view has forgotten what it knew (PoolView::serve): the table is read again. Thread-safe.
     void fill_again() { fill_wanted_ = true; }
+    /// Sets how long the lease history is kept. Until then none is deleted. Thread-safe.
+    void keep_history(const HistoryConfig& history) {
+        retention_s_ = history.enabled ? history.retention_s : 0;
+    }
     /// Thread-safe.
     bool connected() const { return connected_; }
     /// Its store gave up (ReconnectingStore). Thread-safe.
@@ -73,6 +77,7 @@ class Housekeeping {
     bool told_trouble_ = false;  ///< the last that the log says of counts_
     const Log& log_;
     std::atomic<bool> connected_ = true, gave_up_ = false, fill_wanted_ = false;
+    std::atomic<std::uint32_t> retention_s_ = 0;  ///< 0: delete no history
     bool filled_ = false;
     unsigned setbacks_ = 0;  ///< of all views, when they were filled
     Mark mark_, settled_;

@@ -39,11 +39,6 @@ bool asks_to_delete(const Config& config) {
            config.lease_checks == LeaseChecks::FixOrDelete;
 }
 
-/// Frontends that share a database, even an SQLite file, may each know other subnets.
-bool has_own_database(const Config& config) {
-    return config.lease_database.type == DatabaseType::Memory;
-}
-
 /// Would a pass under one configuration find the same as under the other?
 bool check_alike(const Config& one, const Config& other) {
     const auto same = [](const Subnet& left, const Subnet& right) {
@@ -133,7 +128,7 @@ bool LeaseChecker::may_delete(const Lease& row, const Subnet* right) const {
     const bool may_be_reserved =
         row.kind == LeaseKind::Pd && right != nullptr && config_->asks_hosts_databases;
     // A declined address keeps its whole probation.
-    return asks_to_delete(*config_) && has_own_database(*config_) && !may_be_reserved &&
+    return asks_to_delete(*config_) && config_->has_own_database && !may_be_reserved &&
            row.state != LeaseState::Declined;
 }
 
@@ -172,7 +167,7 @@ void LeaseChecker::report() const {
     std::string text =
         "found " + counted(pass_->left, "lease") + " in a wrong subnet: " + pass_->example;
     if (!fixes_leases(*config_)) text += ". If a subnet's id has changed, set lease-checks to fix";
-    if (asks_to_delete(*config_) && !has_own_database(*config_)) {
+    if (asks_to_delete(*config_) && !config_->has_own_database) {
         text += ". lease-checks deletes nothing from a database that other frontends may share";
     }
     log_.warn(LogTopic::Leases, "DHCPSRV_LEASE_SANITY_FAIL", text);

@@ -12,7 +12,7 @@
 #include <string>
 
 #include "base/time.h"
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 #include "server/database/reconnect_schedule.h"
 #include "server/observer/observer_log.h"
 #include "store/lease_store.h"

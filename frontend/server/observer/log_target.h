@@ -7,7 +7,7 @@
 #include <memory>
 
 #include "base/result.h"
-#include "domain/config.h"
+#include "domain/settings/log_settings.h"
 #include "server/observer/log_lines.h"
 
 namespace leasehold {

@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "base/escape.h"
+#include "domain/settings/log_settings.h"
 #include "server/observer/log_ids.h"
 #include "server/observer/log_output.h"
 #include "server/observer/observer_pattern.h"
@@ -112,7 +113,7 @@ class OutputSink : public spdlog::sinks::base_sink<std::mutex> {
     spdlog::memory_buf_t line_;
 };
 
-/// What of a logger is not said is as with the one of the whole program.
+/// The logger of this name, with the settings that it inherits from the root logger.
 LoggerConfig logger_for(const std::vector<LoggerConfig>& loggers, std::string_view root_name,
                         std::string_view name) {
     const auto find = [&](std::string_view wanted) {
@@ -156,8 +157,8 @@ struct Log::State {
     std::atomic<bool> debugs = false;        ///< a topic is logged at DEBUG
 };
 
-/// Opens outputs, each once, since several loggers may share one. Those that are running go on in
-/// what was opened for them when all are open.
+/// Opens each output once, since several loggers may share one. An output that is already running
+/// moves to its newly opened target only in finish().
 class Log::Opening {
   public:
     Opening(std::shared_ptr<const Outputs> before, std::string_view logger,
@@ -230,13 +231,7 @@ Result<Log> Log::open(const std::vector<LoggerConfig>& loggers, bool everything,
 }
 
 Result<void> Log::reopen(const std::vector<LoggerConfig>& loggers) {
-    auto wanted = open_outputs(loggers);
-    if (!wanted) return tl::unexpected(wanted.error());
-    const auto debugs = [](const Outputs::Topic& one) { return one.least <= spdlog::level::debug; };
-    const std::lock_guard lock(state_->mutex);
-    state_->debugs = std::ranges::any_of((*wanted)->topics, debugs);
-    state_->outputs = std::move(*wanted);
-    return {};
+    return prepare(loggers).map([](const auto& switch_over) { switch_over(); });
 }
 
 bool Log::settle(Duration patience) const {
@@ -253,17 +248,16 @@ std::shared_ptr<const Log::Outputs> Log::outputs() const {
     return state_->outputs;
 }
 
-Result<std::shared_ptr<const Log::Outputs>> Log::open_outputs(
-    const std::vector<LoggerConfig>& loggers) const {
+Result<std::function<void()>> Log::prepare(const std::vector<LoggerConfig>& loggers) {
     auto wanted = std::make_shared<Outputs>();
     const auto& [root, topics] = loggers_of(state_->family);
-    Opening opening(outputs(), topics[0], state_->frontend);
+    const auto opening = std::make_shared<Opening>(outputs(), topics[0], state_->frontend);
     for (std::size_t i = 0; i < kTopics; ++i) {
         LoggerConfig config = logger_for(loggers, root, topics[i]);
         if (state_->everything) config = {config.name, LogSeverity::Debug, 99, {{"stdout"}}};
         std::vector<spdlog::sink_ptr> sinks;
         for (const LogOutputConfig& output : config.outputs) {
-            auto sink = opening.sink(output);
+            auto sink = opening->sink(output);
             if (!sink) {
                 return fail("logger " + config.name + ": cannot open output " + output.output +
                             ": " + sink.error().message);
@@ -275,8 +269,13 @@ Result<std::shared_ptr<const Log::Outputs>> Log::open_outputs(
         logger->set_level(spdlog::level::trace);
         wanted->topics[i] = {std::move(logger), level_of(*config.severity), config.debug_level};
     }
-    wanted->running = opening.finish();
-    return wanted;
+    return [state = state_.get(), opening, wanted] {
+        wanted->running = opening->finish();
+        const auto debugs = [](const auto& topic) { return topic.least <= spdlog::level::debug; };
+        const std::lock_guard lock(state->mutex);
+        state->debugs = std::ranges::any_of(wanted->topics, debugs);
+        state->outputs = wanted;
+    };
 }
 
 bool Log::Outputs::want(LogTopic topic, LogSeverity severity, unsigned debug_level) const {

@@ -1,8 +1,9 @@
 #pragma once
-// The log: Kea's loggers, severities, outputs and pattern (reference: Kea's ARM, "Logging"). A line
-// begins with its message id, by which people and tools find it. Thread-safe; nobody who logs waits
-// for an output (log_output.h).
+// The log, with Kea's loggers, severities, outputs and patterns (Kea's ARM, "Logging"). Each line
+// begins with a message id that people and tools search for. Thread-safe. A thread that logs never
+// waits for an output (log_output.h).
 
+#include <functional>
 #include <memory>
 #include <string>
 #include <string_view>
@@ -11,11 +12,13 @@
 #include "base/result.h"
 #include "base/time.h"
 #include "codec/family.h"
-#include "domain/config.h"
+#include "domain/settings/log_severity.h"
 
 namespace leasehold {
 
-/// Who speaks: one of Kea's loggers, "kea-dhcp4.leases" or "kea-dhcp6.leases".
+struct LoggerConfig;  // domain/settings/log_settings.h
+
+/// Selects one of Kea's loggers, such as "kea-dhcp4.leases".
 enum class LogTopic : std::size_t {
     Server,
     Packets,
@@ -34,32 +37,32 @@ inline constexpr Duration kLogPatience = milliseconds(250);
 
 class Log {
   public:
-    /// Opens every output. A topic follows the logger of its own name, and in what that does not
-    /// say the one of the whole program, kea-dhcp4, else INFO to stdout. `everything`: all
-    /// severities and debug levels, to stdout (the flag -d). `family`: V6 for who serves DHCPv6
-    /// alone, whose loggers and ids are those of kea-dhcp6. `frontend`: its name, for JSON. Error:
-    /// an output that cannot be opened.
+    /// Opens every output. A topic uses the logger of its own name, then the root logger, and by
+    /// default writes INFO to stdout. `everything` is the flag -d: all severities go to stdout.
+    /// `family` is V6 if only DHCPv6 is served; loggers and ids are then kea-dhcp6's. `frontend` is
+    /// the name in JSON lines.
     static Result<Log> open(const std::vector<LoggerConfig>& loggers, bool everything,
                             Family family = Family::V4, std::string frontend = "");
-    /// Opens every output anew, as a configuration that is reloaded says, or for files that were
-    /// rotated; lines before this go to the old ones. Error: nothing has changed.
+    /// Opens the outputs again, after a reload or a rotation. An error changes nothing.
     Result<void> reopen(const std::vector<LoggerConfig>& loggers);
+    /// The first half of reopen(). Lines go to the old outputs until the result is called.
+    Result<std::function<void()>> prepare(const std::vector<LoggerConfig>& loggers);
     Log(Log&&) noexcept;
-    /// Everything is written that can be within kLogPatience.
+    /// Waits up to kLogPatience for the remaining lines to be written.
     ~Log();
 
-    /// Waits until what was logged is written. False: an output takes longer. For who ends the
-    /// process, and for tests: everybody else has better things to do.
+    /// Waits until what was logged is written. False: an output takes longer. Only for the end of
+    /// the process and for tests.
     bool settle(Duration patience = kLogPatience) const;
 
-    /// While no topic is logged at DEBUG, to ask about that costs a relaxed load.
+    /// Asking about DEBUG costs only a relaxed load while no topic has that severity.
     bool wants(LogTopic topic, LogSeverity severity, unsigned debug_level = 0) const;
-    /// One line: `id`, a blank, `text`; nothing if the topic does not want it. `text` may hold
-    /// anything: it is escaped and limited here (base/escape.h).
+    /// Writes `id` and `text` as one line, if the topic's severity allows it. `text` may hold
+    /// anything: it is escaped and shortened here (base/escape.h).
     void write(LogTopic topic, LogSeverity severity, std::string_view id, std::string_view text,
                unsigned debug_level = 0) const;
 
-    /// The same, whatever the topic wants: for a client that is traced.
+    /// Ignores the topic's severity. It is for clients that are traced.
     void write_anyway(LogTopic topic, LogSeverity severity, std::string_view id,
                       std::string_view text) const;
 
@@ -72,8 +75,6 @@ class Log {
     struct State;
     explicit Log(std::unique_ptr<State> state);
     class Opening;
-    Result<std::shared_ptr<const Outputs>> open_outputs(
-        const std::vector<LoggerConfig>& loggers) const;
     std::shared_ptr<const Outputs> outputs() const;
 
     std::unique_ptr<State> state_;

@@ -143,7 +143,9 @@ bool WorkerGroup::any_connected() { return queue_.any_connected(); }
 bool WorkerGroup::all_connected() { return queue_.all_connected(); }
 
 bool WorkerGroup::stop(Duration patience) {
-    const MonotonicTime deadline = monotonic_now() + patience;
+    // Leaves the cluster some time to record the departure.
+    constexpr Duration kDrainMax = seconds(3);
+    const MonotonicTime deadline = monotonic_now() + std::min(patience, kDrainMax);
     queue_.finish();
     return queue_.ended_by(deadline);
 }

@@ -12,6 +12,7 @@
 #include "server/packets/observer_packets.h"
 #include "server/packets/responder.h"
 #include "server/packets/worker_queue.h"
+#include "server/runtime/service.h"
 #include "store/host_store.h"
 
 namespace leasehold {
@@ -66,12 +67,12 @@ class Worker {
     bool connected_ = false;  ///< as last reported to the queue
 };
 
-class WorkerGroup {
+class WorkerGroup final : public Service {
   public:
     WorkerGroup(WorkerContext context, unsigned workers, std::size_t lane_size);
-    ~WorkerGroup();
+    ~WorkerGroup() override;
 
-    void start();
+    void start() override;
     /// Queues the datagrams. Messages that need no store are answered even while no worker has a
     /// session. Messages that another frontend answers are dropped first: otherwise each of N
     /// frontends that receive everything could use only 1/N of its lanes. Thread-safe.
@@ -87,7 +88,7 @@ class WorkerGroup {
     std::array<double, 3> queue_averages() const { return queue_.averages(); }
     /// Answers the queued messages and ends all workers. Returns false if a worker still waits for
     /// the database after `patience`; no client has been told of its uncommitted leases.
-    bool stop(Duration patience);
+    bool stop(Duration patience) override;
 
   private:
     template <class Rules>

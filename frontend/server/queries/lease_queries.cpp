@@ -9,8 +9,7 @@ namespace leasehold {
 
 namespace {
 
-/// Leases in one answer over UDP: it says so much of them that a datagram would have no room for
-/// many more.
+/// The most leases in one answer over UDP. A datagram has no room for many more.
 constexpr std::size_t kLeasesMax = 500;
 /// How long a stop waits for requesters to take their last message.
 constexpr Duration kTerminationMin = milliseconds(100), kTerminationMax = seconds(1);
@@ -36,6 +35,11 @@ LeaseQueries::~LeaseQueries() {
     desk_.reset();
 }
 
+Result<Switch> LeaseQueries::prepare(const Configs& wanted, const Configs& in_use) {
+    return serve(wanted).map(
+        [&] { return Switch{.undo = [this, in_use] { (void)serve(in_use); }}; });
+}
+
 Result<void> LeaseQueries::serve(const Configs& configs) {
     if (!bulk_) {
         if (!may_anybody_ask(configs.v4.get()) && !may_anybody_ask(configs.v6.get())) return {};
@@ -48,7 +52,7 @@ Result<void> LeaseQueries::serve(const Configs& configs) {
 
 bool LeaseQueries::takes(const Datagram& datagram) {
     const Family family = datagram.family();
-    if (!bulk_ || !may_anybody_ask(context_->config(family).get())) return false;
+    if (!may_anybody_ask((family == Family::V4 ? v4_ : v6_).config.current().get())) return false;
     counters_.add(counter_of(family, Counter::Received));
     auto query = context_->read(family, datagram.wire, datagram.arrival, /*bulk=*/false);
     if (!query) return true;

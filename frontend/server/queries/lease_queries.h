@@ -1,7 +1,7 @@
 #pragma once
-// Answers lease queries, beside the workers: a search may take seconds, and no client waits for it.
-// Every frontend answers what it hears, since all see the same leases. Belongs to the thread that
-// reads the sockets.
+// Answers lease queries on a thread of its own, because a search may take seconds and no DHCP
+// client should wait for it. Every frontend answers the queries that it receives, since all see the
+// same leases.
 
 #include <optional>
 
@@ -10,23 +10,24 @@
 #include "server/queries/bulk_server.h"
 #include "server/queries/query_context.h"
 #include "server/queries/query_run.h"
+#include "server/runtime/service.h"
 
 namespace leasehold {
 
-class LeaseQueries {
+class LeaseQueries final : public Service {
   public:
-    /// `send` is called from another thread. What is given outlives this.
+    /// `send` is called from another thread. The references must outlive this object.
     LeaseQueries(ServedFamily v4, ServedFamily v6, OpenStore open, Send send, Counters& counters,
                  const Log& log);
-    ~LeaseQueries();
+    ~LeaseQueries() override;
 
-    /// Answers queries as the configurations say, from now on, and listens for those in bulk.
-    /// Error: it cannot listen, and nothing has changed. Without requesters it costs nothing.
+    Result<Switch> prepare(const Configs& wanted, const Configs& in_use) override;
+    bool stop(Duration patience) override;
+    /// Opens and closes the sockets for bulk queries. An error changes nothing. No thread is
+    /// started until some configuration has requesters.
     Result<void> serve(const Configs& configs);
-    /// A lease query (is_lease_query). False: nobody may ask any.
+    /// Takes a lease query (is_lease_query). False: no requesters are configured. Thread-safe.
     bool takes(const Datagram& datagram);
-    /// False: the database keeps one waiting for longer.
-    bool stop(Duration patience);
 
   private:
     void answer(LeaseStore& store, QueryRun& run, const Datagram& asked);
@@ -37,7 +38,7 @@ class LeaseQueries {
     const Send send_;
     Counters& counters_;
     const Log& log_;
-    // Nothing: nobody may ask yet.
+    // These are set before a configuration with requesters is published.
     std::optional<StoreThread> desk_;
     std::optional<QueryContext> context_;
     std::optional<BulkServer> bulk_;

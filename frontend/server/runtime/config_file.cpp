@@ -12,14 +12,14 @@
 #include <system_error>
 
 #include "config/document/text.h"
-#include "control/configuration/config_hash.h"
+#include "control/envelope.h"
 #include "server/runtime/descriptor.h"
 
 namespace leasehold {
 
 namespace {
 
-/// Of a file that is new: it may have passwords.
+/// The mode of a new file, which may contain passwords.
 constexpr mode_t kNewFileMode = 0640;
 
 bool write_all(int file, std::string_view text) {
@@ -31,7 +31,7 @@ bool write_all(int file, std::string_view text) {
     return fsync(file) == 0;
 }
 
-/// Else somebody edited it by hand, and wants his comments back one day.
+/// Otherwise the file was edited by hand, and may have comments that its author wants back.
 bool is_written_by_command(const std::string& path) {
     const auto text = read_file(path);
     if (!text) return false;
@@ -39,8 +39,8 @@ bool is_written_by_command(const std::string& path) {
     return !document.is_discarded() && *text == file_text(document);
 }
 
-/// Durable is a name only with its folder.
-void keep_names(const std::filesystem::path& folder) {
+/// A rename is durable only after its folder is synced.
+void sync_folder(const std::filesystem::path& folder) {
     const Descriptor opened(open(folder.empty() ? "." : folder.c_str(), O_RDONLY | O_DIRECTORY));
     if (opened.number() >= 0) (void)fsync(opened.number());
 }
@@ -114,7 +114,7 @@ Result<void> replace_file(const std::string& path, std::string_view text) {
         if (link(name.c_str(), before.c_str()) != 0) return give_up();
     }
     if (std::rename(next.c_str(), name.c_str()) != 0) return give_up();
-    keep_names(std::filesystem::path(name).parent_path());
+    sync_folder(std::filesystem::path(name).parent_path());
     return {};
 }
 

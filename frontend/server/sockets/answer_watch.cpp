@@ -2,10 +2,19 @@
 
 namespace leasehold {
 
-void AnswerWatch::turned(MonotonicTime now, const Hearing& hearing) {
+void AnswerWatch::turned(MonotonicTime now) {
     const std::lock_guard lock(mutex_);
     turned_at_ = now;
-    hearing_ = hearing;
+}
+
+void AnswerWatch::set_hearing(Hearing hearing) {
+    const std::lock_guard lock(mutex_);
+    hearing_ = std::move(hearing);
+}
+
+bool AnswerWatch::reader_stands_still(MonotonicTime now) const {
+    const std::lock_guard lock(mutex_);
+    return stands_still(turned_at_, now);
 }
 
 std::string AnswerWatch::trouble(MonotonicTime now,

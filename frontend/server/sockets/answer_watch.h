@@ -12,17 +12,17 @@
 
 namespace leasehold {
 
-/// Whom a frontend answers, of the clients that should reach it.
+/// Which of the clients that should reach a frontend get an answer.
 enum class Answering {
     Nobody,
-    Some,  ///< an interface is deaf: others answer its clients, and it those that nobody else does
+    Some,  ///< an interface is down, so this frontend answers only if no other one does
     Everybody
 };
 
 class AnswerWatch {
   public:
-    /// Messages, or the thread that reads them, may stand still for so long: a little longer than a
-    /// call to the database may take.
+    /// How long messages, or the thread that reads them, may make no progress. It is a little
+    /// longer than the deadline of a database call.
     static constexpr Duration kPatience = seconds(6);
 
     /// Has something waited since then, for too long?
@@ -32,13 +32,15 @@ class AnswerWatch {
 
     explicit AnswerWatch(const Log& log) : log_(log) {}
 
-    /// The thread that reads the sockets goes round once more. All times are awake_now().
-    void turned(MonotonicTime now, const Hearing& hearing);
-    /// `waiting_since`: since when something waits for the workers while they finish nothing. Tells
-    /// the log when the reason changes.
+    /// The thread that reads the sockets is still looping. All times are awake_now().
+    void turned(MonotonicTime now);
+    void set_hearing(Hearing hearing);
+    bool reader_stands_still(MonotonicTime now) const;
+    /// `waiting_since`: since when messages have waited while the workers finished none. Logs each
+    /// change of the reason.
     Answering answering(MonotonicTime now, std::optional<MonotonicTime> waiting_since);
 
-    /// What was wrong when answering() was asked last; empty: nothing.
+    /// The fault that the last call of answering() found; empty if there was none.
     std::string told() const {
         const std::lock_guard lock(mutex_);
         return told_;

@@ -1,8 +1,7 @@
 #pragma once
 // Runs the Listener of each family on a thread of its own: it follows the kernel's events about
 // interfaces, and retries sockets that could not be opened. Opening and closing a socket can wait
-// for the kernel's locks, so the thread that reads packets does neither, except in a reload.
-// Thread-safe.
+// for the kernel's locks, so the thread that reads packets does neither. Thread-safe.
 
 #include <atomic>
 #include <functional>

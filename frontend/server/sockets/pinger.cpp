@@ -48,7 +48,13 @@ int milliseconds_until(MonotonicTime due) {
 Pinger::Pinger(std::function<void(std::vector<Datagram>)> go_on, Counters& counters)
     : go_on_(std::move(go_on)), counters_(counters) {}
 
-Result<void> Pinger::start() {
+Result<Switch> Pinger::prepare(const Configs& wanted, const Configs&) {
+    const auto pings = [](const Subnet& subnet) { return subnet.ping_check.enabled; };
+    if (wanted.v4 == nullptr || std::ranges::none_of(wanted.v4->subnets, pings)) return Switch{};
+    return open().map([] { return Switch{}; });
+}
+
+Result<void> Pinger::open() {
     const std::lock_guard lock(mutex_);
     if (running_) return {};
     auto socket = open_socket();
@@ -63,14 +69,15 @@ Result<void> Pinger::start() {
     return {};
 }
 
-void Pinger::stop() {
+bool Pinger::stop(Duration) {
     {
         const std::lock_guard lock(mutex_);
-        if (!running_) return;
+        if (!running_) return true;
         stopping_ = true;
         wake();
     }
     if (thread_.joinable()) thread_.join();
+    return true;
 }
 
 void Pinger::wake() const {

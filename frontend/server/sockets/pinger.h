@@ -1,6 +1,6 @@
 #pragma once
-// Asks addresses by ICMP echo whether anybody uses them, in a thread of its own, while their
-// DISCOVERs wait (ping_table.h). Costs nothing until it is started. Thread-safe.
+// Pings addresses on a thread of its own, while the DISCOVERs that would be offered them wait
+// (ping_table.h). It has no socket or thread until a configuration enables pings. Thread-safe.
 
 #include <functional>
 #include <mutex>
@@ -10,24 +10,26 @@
 
 #include "server/observer/counters.h"
 #include "server/runtime/descriptor.h"
+#include "server/runtime/service.h"
 #include "server/sockets/ping_table.h"
 
 namespace leasehold {
 
-class Pinger {
+class Pinger final : public Service {
   public:
-    /// `go_on` gets the DISCOVERs whose pings are over, from the pinger's thread; it outlives this,
-    /// as `counters` does.
+    /// `go_on` is called on the pinger's thread with the DISCOVERs whose pings have ended. It must
+    /// outlive this object, and so must `counters`.
     Pinger(std::function<void(std::vector<Datagram>)> go_on, Counters& counters);
-    ~Pinger() { stop(); }
+    ~Pinger() override { stop({}); }
     Pinger(const Pinger&) = delete;
     Pinger& operator=(const Pinger&) = delete;
 
-    /// Opens its socket, once. Error: it may not.
-    Result<void> start();
-    /// Whose pings are not over then get no answer: they ask again, and another frontend hears
-    /// them.
-    void stop();
+    /// Calls open() if any subnet wants pings. An idle pinger has no effect, so it is not undone.
+    Result<Switch> prepare(const Configs& wanted, const Configs& in_use) override;
+    /// Opens the socket and starts the thread, once. Fails without CAP_NET_RAW.
+    Result<void> open();
+    /// Drops the DISCOVERs that still wait. Their clients retry, and another frontend answers.
+    bool stop(Duration patience) override;
     /// As WaitForPing.
     bool wait(const Datagram& discover, const Ip& address, const PingCheck& check);
 

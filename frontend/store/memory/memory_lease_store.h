@@ -25,7 +25,7 @@ class MemoryDatabase {
 
     std::vector<Facts> look_up(std::span<const Question> questions) const;
     /// What commit() does, with one write_id per Writes. The same batch with the same write_ids may
-    /// be applied again: what was applied answers Applied again (sql_commit.h, in doubt).
+    /// be applied again: what was applied answers Applied again (commit_reconnector.h).
     std::vector<Outcome> apply(std::span<const Writes> batch,
                                std::span<const std::uint64_t> write_ids);
     Page<Lease> list(const LeaseFilter& filter, const Cursor& cursor) const;

@@ -5,7 +5,7 @@
 
 #include <memory>
 
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 #include "store/session.h"
 
 namespace leasehold {

@@ -5,7 +5,7 @@
 #include <memory>
 
 #include "base/random.h"
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 #include "store/lease_store.h"
 #include "store/session.h"
 #include "store/store_options.h"

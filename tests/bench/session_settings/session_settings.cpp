@@ -11,6 +11,7 @@
 #include <sstream>
 
 #include "config/load.h"
+#include "domain/settings/process_settings.h"
 #include "store/sql/session_factory.h"
 
 namespace leasehold {
@@ -81,10 +82,9 @@ std::optional<std::string> environment(const std::string& name) {
 }
 
 Result<nlohmann::json> ask_all(const std::string& file) {
-    const LoadedConfig loaded = load_config(file, read_file, environment);
-    const auto& config = loaded.config ? loaded.config : loaded.config6;
-    if (!config) return fail(loaded.errors.front().text());
-    const auto session = open_session(config->lease_database);
+    const LoadedConfig loaded = load_config(file, {read_file, environment});
+    if (loaded.configs.empty()) return fail(loaded.errors.front().text());
+    const auto session = open_session(loaded.configs.process->lease_database);
     if (!session) return tl::unexpected(session.error());
     nlohmann::json said = nlohmann::json::object();
     for (const Setting& setting : settings((*session)->dialect())) {

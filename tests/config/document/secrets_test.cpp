@@ -47,7 +47,7 @@ TEST(ConfigSecrets, AreInNoMessageWhateverIsWrong) {
         {"Dhcp4:\n  cluster:\n    seeds: ['http://someone:@@192.0.2.1:x']\n", 3},
     };
     for (const Mistake& mistake : kMistakes) {
-        const LoadedConfig result = parse(written(mistake.text));
+        const config_test::Parsed result = parse(written(mistake.text));
         const std::string said = texts(result.errors) + texts(result.notes);
         ASSERT_FALSE(result.errors.empty()) << mistake.text;
         EXPECT_EQ(said.find("S3cret"), std::string::npos) << mistake.text << "\n" << said;

@@ -76,9 +76,9 @@ TEST(ConfigTree, KnowsTheLineOfEveryKeyword) {
     ConfigProblems problems("t");
     const auto root = read_tree({"a:\n  - x\n  - y: 1\nb: {c: 2}\n", false}, problems);
     ASSERT_TRUE(root);
-    EXPECT_EQ(root->key_lines, (std::vector<int>{1, 4}));
-    EXPECT_EQ(root->find("a")->children[1].key_lines, std::vector<int>{3});
-    EXPECT_EQ(root->find("b")->find("c")->line, 4);
+    EXPECT_EQ(root->key_origins, (std::vector<int>{1, 4}));
+    EXPECT_EQ(root->find("a")->children[1].key_origins, std::vector<int>{3});
+    EXPECT_EQ(root->find("b")->find("c")->origin, 4);
     EXPECT_EQ(root->find("z"), nullptr);
 }
 

@@ -81,8 +81,9 @@ void lease(test::SmallFrontend& frontend, const std::string& address, const std:
 
 /// Two pools that are one for Kea, with one lease.
 void have_pools(test::SmallFrontend& frontend) {
-    ASSERT_TRUE(frontend.use(R"({"Dhcp4": {"subnet4": [{"id": 7, "subnet": "192.0.2.0/24",
-        "pools": [{"pool": "192.0.2.10 - 192.0.2.19"}, {"pool": "192.0.2.30 - 192.0.2.39"}]}]}})"));
+    frontend.file = R"({"Dhcp4": {"subnet4": [{"id": 7, "subnet": "192.0.2.0/24",
+        "pools": [{"pool": "192.0.2.10 - 192.0.2.19"}, {"pool": "192.0.2.30 - 192.0.2.39"}]}]}})";
+    ASSERT_TRUE(frontend.reload());
     lease(frontend, "192.0.2.31", "02:00:00:00:00:01");
 }
 

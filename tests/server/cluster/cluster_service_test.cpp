@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "admin/migrate/migrator.h"
+#include "config/load.h"
 #include "store/sql/session_factory.h"
 #include "tests/server/log_file.h"
 #include "tests/server/patience.h"
@@ -21,11 +22,14 @@ struct Database {
     }
 };
 
-/// What a file says that says nothing.
-Config small_config() {
-    Config config;
-    config.document = R"({"Dhcp4": {}})";
-    return config;
+/// A quick heartbeat, and one subnet with this pool.
+Configs with_pool(const std::string& pool) {
+    return parse_config(
+               "Dhcp4: {cluster: {heartbeat-delay: 100}, subnet4: [{id: 1, subnet: 192.0.2.0/24, "
+               "pools: [{pool: " +
+                   pool + "}]}]}",
+               "test.conf")
+        .configs;
 }
 
 ClusterSetup setup(const std::string& name, const DatabaseConfig& database) {
@@ -33,9 +37,7 @@ ClusterSetup setup(const std::string& name, const DatabaseConfig& database) {
     made.name = name;
     made.database = database;
     made.config.port = 0;  // one that the system chooses
-    Config config = small_config();
-    config.cluster.heartbeat_delay_ms = 100;
-    made.gossip = gossip_config_of({std::make_shared<const Config>(config), nullptr});
+    made.gossip = gossip_config_of(with_pool("192.0.2.1-192.0.2.10"));
     made.identifiers.ours = {Ip::v4(0x7f000001)};
     made.gossip_address = Ip::v4(0x7f000001);
     made.random = Random(name.empty() ? 0 : static_cast<std::uint64_t>(name.front()));
@@ -68,7 +70,7 @@ TEST(ClusterService, IsAClusterOfOneOverADatabaseInMemory) {
     EXPECT_EQ(part.cluster->view().current()->identifiers.duids.size(), 1U);
     part.cluster->say_leaving();
     EXPECT_TRUE(part.cluster->leave_heard());
-    EXPECT_TRUE(part.cluster->end({}));
+    EXPECT_TRUE(part.cluster->stop({}));
 }
 
 TEST(ClusterService, NewcomersFindEachOtherByTheTable) {
@@ -85,7 +87,7 @@ TEST(ClusterService, NewcomersFindEachOtherByTheTable) {
     // Who leaves is heard, and marked.
     b.cluster->say_leaving();
     EXPECT_TRUE(comes_true([&] { return b.cluster->leave_heard(); }));
-    EXPECT_TRUE(b.cluster->end(kPatience));
+    EXPECT_TRUE(b.cluster->stop(kPatience));
     EXPECT_TRUE(comes_true([&] { return a.size() == 1; }));
     const auto table = make_registry(database.config).value()->read();
     EXPECT_EQ(table->rows[1].state, FrontendState::Left);
@@ -120,18 +122,14 @@ TEST(ClusterService, TellsReportsItsPoolsAtStartAndAfterAReload) {
         const auto read = session->run_raw("SELECT sum(addresses) FROM configured_pool");
         return read ? read->rows.at(0).at(0) : Cell();
     };
-    Config config = small_config();
-    config.subnets.resize(1);
-    config.subnets[0].pools = {{{Ip::v4(0xc0000201), Ip::v4(0xc000020a)}, 0, {}}};
-    config.cluster.heartbeat_delay_ms = 100;
+    const Configs config = with_pool("192.0.2.1-192.0.2.10");
     ClusterSetup its = setup("a", database.config);
     its.pools = configured_pools(config);
     Part a(std::move(its));
     ASSERT_TRUE(a.cluster->introduce());
     a.cluster->join();
     EXPECT_TRUE(comes_true([&] { return addresses() == Cell(std::int64_t{10}); }));
-    config.subnets[0].pools[0].range.last = Ip::v4(0xc0000214);
-    a.cluster->reconfigure(a.cluster->prepare({std::make_shared<const Config>(config), nullptr}));
+    a.cluster->prepare(with_pool("192.0.2.1-192.0.2.20"), config).value().apply();
     EXPECT_TRUE(comes_true([&] { return addresses() == Cell(std::int64_t{20}); }));
 }
 

@@ -39,7 +39,7 @@ struct Node {
         GossipStart start;
         start.config.relationships.clear();
         for (const Family family : families) {
-            start.config.relationships[family] = relationships_of(Config());
+            start.config.relationships[family] = relationships_of({}, {});
         }
         start.self.name = name;
         start.self.incarnation = static_cast<std::uint64_t>(kDatabase.us);

@@ -116,7 +116,7 @@ TEST_F(HostsTest, EndTheProgramWhenTheTriesThatAreGivenAreUsedUp) {
 }
 
 TEST_F(HostsTest, ThatAreNotConfiguredCostNothing) {
-    const HostDatabasesMaker maker(Config{}, {}, log_.log(), {});
+    const HostDatabasesMaker maker({}, {}, log_.log(), {});
     EXPECT_EQ(maker.make(), nullptr);
 }
 

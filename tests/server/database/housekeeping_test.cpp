@@ -334,9 +334,7 @@ TEST(Housekeeping, SaysOnceThatItMayNotCountAndOnceThatItDoesAgain) {
 class Archive : public testing::Test {
   protected:
     void record(int old, std::uint32_t retention_s) {
-        Config config = small_config();
-        config.lease_history = {true, retention_s};
-        lab_.config.publish(std::make_shared<const Config>(std::move(config)));
+        work_.keep_history({true, retention_s});
         bed_->sql("WITH RECURSIVE n(i) AS (SELECT 0 UNION ALL SELECT i + 1 FROM n WHERE i < " +
                   std::to_string(old) +
                   ") INSERT INTO lease_change SELECT '192.0.2.1', i, strftime('%Y-%m-%d "
@@ -373,9 +371,7 @@ TEST_F(Archive, ForgetsTheHistoryOfLongAgoInSmallPartsUntilItIsGone) {
     EXPECT_EQ(left(), 5001U);
     pass(kHousekeepingTick);
     EXPECT_EQ(left(), 1U) << "what is left is not put off";
-    Config shorter = small_config();
-    shorter.lease_history = {true, 60};
-    lab_.config.publish(std::make_shared<const Config>(std::move(shorter)));
+    work_.keep_history({true, 60});
     pass(seconds(10));
     EXPECT_EQ(left(), 0U) << "a reload may shorten it";
 }

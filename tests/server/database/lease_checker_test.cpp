@@ -34,7 +34,7 @@ struct CheckedTable {
     }
     void check(Config values, LeaseChecks checks, DatabaseType type = DatabaseType::Memory) {
         values.lease_checks = checks;
-        values.lease_database.type = type;
+        values.has_own_database = type == DatabaseType::Memory;
         config.publish(std::make_shared<const Config>(std::move(values)));
         ASSERT_TRUE(checker.step(lab.store));
     }

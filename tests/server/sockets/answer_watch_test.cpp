@@ -15,7 +15,7 @@ TEST(AnswerWatch, IsContentWhileMessagesAreReadAndAnswered) {
     const LogFile file;
     AnswerWatch watch(file.log());
     EXPECT_EQ(watch.answering(kBegun, std::nullopt), Answering::Everybody) << "not begun yet";
-    watch.turned(kBegun, {});
+    watch.turned(kBegun);
     EXPECT_EQ(watch.answering(kBegun + AnswerWatch::kPatience, kBegun), Answering::Everybody);
     EXPECT_EQ(file.text(), "");
 }
@@ -23,16 +23,16 @@ TEST(AnswerWatch, IsContentWhileMessagesAreReadAndAnswered) {
 TEST(AnswerWatch, TellsOnceWhyClientsAreNotAnswered) {
     const LogFile file;
     AnswerWatch watch(file.log());
-    watch.turned(kBegun, {});
+    watch.turned(kBegun);
     const MonotonicTime late = kBegun + AnswerWatch::kPatience + Duration{1};
     EXPECT_EQ(watch.answering(late, std::nullopt), Answering::Nobody);
-    watch.turned(late, {});
+    watch.turned(late);
     for (int look = 0; look < 3; ++look) {
         EXPECT_EQ(watch.answering(late, kBegun), Answering::Nobody);
     }
-    watch.turned(late, {"eth0 (removed)", false});
+    watch.set_hearing({"eth0 (removed)", false});
     EXPECT_EQ(watch.answering(late, late), Answering::Nobody);
-    watch.turned(late, {});
+    watch.set_hearing({});
     EXPECT_EQ(watch.answering(late, late), Answering::Everybody);
     EXPECT_EQ(file.text(),
               "WARN  [kea-dhcp4.dhcp4] LEASEHOLD_MUTE the sockets are not read: other frontends "
@@ -48,7 +48,7 @@ TEST(AnswerWatch, TellsOnceWhyClientsAreNotAnswered) {
 TEST(AnswerWatch, ServesOnWithTheInterfacesThatHear) {
     const LogFile file;
     AnswerWatch watch(file.log());
-    watch.turned(kBegun, {"eth1 (no carrier)", true});
+    watch.set_hearing({"eth1 (no carrier)", true});
     EXPECT_EQ(watch.answering(kBegun, std::nullopt), Answering::Some);
     EXPECT_NE(file.text().find("not heard on eth1 (no carrier)"), std::string::npos);
 }

@@ -1,0 +1,60 @@
+#pragma once
+// How to reach a database, and what the frontend keeps there besides leases.
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+namespace leasehold {
+
+enum class DatabaseType : std::uint8_t { Sqlite, Memory, Postgres, MySql };
+
+/// ssl-mode, in libpq's meaning.
+enum class SslMode : std::uint8_t { Disable, Prefer, Require, VerifyCa, VerifyFull };
+
+/// TLS for the connection to a database. Files are PEM; an empty name means none.
+struct DatabaseTls {
+    std::string trust_anchor;  ///< the CA that must have signed the server's certificate
+    std::string cert_file;     ///< our own certificate
+    std::string key_file;
+    std::string cipher_list;  ///< MySQL only
+    std::optional<SslMode> mode;
+
+    /// `mode` if it is set. Otherwise VerifyCa with a trust anchor, Require with any other setting,
+    /// and nullopt without one, which leaves the choice to the driver.
+    std::optional<SslMode> effective_mode() const;
+    bool operator==(const DatabaseTls&) const = default;
+};
+
+enum class OnFail : std::uint8_t { StopRetryExit, ServeRetryExit, ServeRetryContinue };
+
+/// lease-database, or one of hosts-databases. For SQLite, `name` is the file.
+struct DatabaseConfig {
+    DatabaseType type = DatabaseType::Sqlite;
+    std::string name;
+    std::string host = "localhost";  ///< one host or a list: config/database_hosts.h
+    std::uint16_t port = 0;          ///< 0: the driver's default
+    std::string user;
+    std::string password;
+    std::uint32_t connect_timeout_s = 5;
+    std::optional<std::uint32_t> read_timeout_s, write_timeout_s;  ///< MySQL; 0: no limit
+    std::optional<std::uint32_t> tcp_user_timeout_s;  ///< PostgreSQL; 0: the system's default
+    DatabaseTls tls;
+    bool readonly = false;  ///< hosts databases only: a read-only server is acceptable
+    /// Without these four settings the frontend retries for ever. As in Kea, an explicit 0 for
+    /// either number switches reconnecting off.
+    std::optional<bool> retry_on_startup;
+    std::optional<std::uint32_t> max_reconnect_tries;
+    std::optional<std::uint32_t> reconnect_wait_ms;
+    std::optional<OnFail> on_fail;
+    bool operator==(const DatabaseConfig&) const = default;
+};
+
+/// lease-history: record every change of a lease (store/sql/records.h). Kea lacks this keyword.
+struct HistoryConfig {
+    bool enabled = false;
+    std::uint32_t retention_s = 90 * 86400;  ///< how long a record is kept; 0: for ever
+    bool operator==(const HistoryConfig&) const = default;
+};
+
+}  // namespace leasehold

@@ -1,0 +1,55 @@
+#include "server/runtime/service.h"
+
+#include <utility>
+
+#include "server/runtime/clock.h"
+#include "server/runtime/within_memory.h"
+
+namespace leasehold {
+
+Services::~Services() {
+    while (!entries_.empty()) entries_.pop_back();
+}
+
+void Services::add(std::unique_ptr<Service> service) {
+    entries_.push_back({service.get(), /*was_running=*/false, std::move(service)});
+}
+
+Result<void> Services::switch_to(const Configs& wanted, const Configs& in_use) {
+    std::vector<Switch> prepared;
+    prepared.reserve(entries_.size());
+    for (const Entry& entry : entries_) {
+        if (entry.was_running && in_use.empty()) continue;
+        auto next = within_memory([&] { return entry.service->prepare(wanted, in_use); });
+        if (next) {
+            prepared.push_back(std::move(*next));
+            continue;
+        }
+        for (; !prepared.empty(); prepared.pop_back()) {
+            if (prepared.back().undo) prepared.back().undo();
+        }
+        return tl::unexpected(next.error());
+    }
+    for (const Switch& each : prepared) {
+        if (each.apply) each.apply();
+    }
+    return {};
+}
+
+void Services::start() {
+    for (const Entry& entry : entries_) entry.service->start();
+}
+
+void Services::report(FrontendStatus& status) {
+    for (const Entry& entry : entries_) entry.service->report(status);
+}
+
+bool Services::stop(MonotonicTime deadline) {
+    bool all = true;
+    for (auto entry = entries_.rbegin(); entry != entries_.rend(); ++entry) {
+        all = entry->service->stop(deadline - monotonic_now()) && all;
+    }
+    return all;
+}
+
+}  // namespace leasehold

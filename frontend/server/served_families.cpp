@@ -1,0 +1,71 @@
+#include "server/served_families.h"
+
+#include <utility>
+
+#include "codec/packet4.h"
+#include "codec/packet6.h"
+#include "control/controlled_frontend.h"
+
+namespace leasehold {
+
+ServedFamilies::ServedFamilies(const Configs& configs, std::optional<std::uint16_t> port,
+                               std::function<void()> view_was_reset, const Log& log)
+    : v4_(Family::V4, port.value_or(kServerPort4), log),
+      v6_(Family::V6, port.value_or(kServerPort6), log),
+      view_was_reset_(std::move(view_was_reset)) {
+    std::vector<Listener*> listeners;
+    for (const Family family : configs.families()) {
+        served_.push_back(&of(family));
+        listeners.push_back(&of(family).listener);
+    }
+    listeners_.emplace(std::move(listeners), log);
+    publish(configs);
+}
+
+Result<Switch> ServedFamilies::prepare(const Configs& wanted, const Configs& in_use) {
+    const auto undo = [this, in_use] {
+        if (!in_use.empty()) (void)listen(in_use);
+    };
+    if (const auto opened = listen(wanted); !opened) {
+        undo();
+        return tl::unexpected(opened.error());
+    }
+    return Switch{[this, wanted] {
+                      if (publish(wanted)) view_was_reset_();
+                  },
+                  undo};
+}
+
+Result<void> ServedFamilies::listen(const Configs& configs) {
+    return listeners_->listen(
+        [&](Family family) -> const InterfacesConfig& { return configs.of(family)->interfaces; });
+}
+
+/// A batch that is under way finishes with the rules that it began with.
+bool ServedFamilies::publish(const Configs& configs) {
+    bool was_reset = false;
+    for (FamilyState* each : served_) {
+        const std::shared_ptr<const Config>& config = configs.of(each->family);
+        if (each->config.current() == config) continue;
+        was_reset |= each->view.with([&](PoolView& view) {
+            view.leases().switch_on(config->renewals_in_outage);
+            return each->family == Family::V6 && view.serve(config->subnets);
+        });
+        old_rules_.push_back(each->config.current());
+        each->config.publish(config);
+    }
+    configs_.publish(std::make_shared<const Configs>(configs));
+    return was_reset;
+}
+
+void ServedFamilies::free_old_rules() {
+    std::erase_if(old_rules_, [](const auto& rules) { return rules.use_count() <= 1; });
+}
+
+void ServedFamilies::report(FrontendStatus& status) {
+    const std::shared_ptr<const Listening> listening = listeners_->state();
+    status.socket_errors = listening->errors;
+    status.sockets_retried = listening->retries;
+}
+
+}  // namespace leasehold

@@ -1,0 +1,35 @@
+#pragma once
+// The thread that reads the DHCP sockets and hands their datagrams to the workers. It does nothing
+// else, so that neither a reload nor a command delays a packet.
+
+#include <functional>
+#include <thread>
+#include <vector>
+
+#include "server/runtime/descriptor.h"
+#include "server/runtime/service.h"
+#include "server/sockets/answer_watch.h"
+#include "server/sockets/sockets.h"
+
+namespace leasehold {
+
+class PacketReader final : public Service {
+  public:
+    /// `take` is called on the reader's thread. The references must outlive this object.
+    PacketReader(Sockets& v4, Sockets& v6, AnswerWatch& watch, std::function<void(Received)> take);
+    ~PacketReader() override { stop({}); }
+
+    void start() override;
+    bool stop(Duration patience) override;
+
+  private:
+    void run();
+
+    Sockets &v4_, &v6_;
+    AnswerWatch& watch_;
+    const std::function<void(Received)> take_;
+    const Descriptor stop_event_;
+    std::thread thread_;
+};
+
+}  // namespace leasehold
