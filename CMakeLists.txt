@@ -84,6 +84,7 @@ find_package(PkgConfig REQUIRED)
 pkg_check_modules(SQLITE REQUIRED IMPORTED_TARGET sqlite3)
 pkg_check_modules(PQXX REQUIRED IMPORTED_TARGET libpqxx)
 pkg_check_modules(PQ REQUIRED IMPORTED_TARGET libpq)  # connecting by a deadline
+pkg_check_modules(LDNS REQUIRED IMPORTED_TARGET ldns)
 pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)  # its server is not used
 find_library(MYSQLCPPCONN mysqlcppconn REQUIRED)  # comes without a .pc file
 find_library(MARIADB libmariadb.so.3 REQUIRED)  # what the former is made of: mysql_greeting.cpp
@@ -115,7 +116,8 @@ leasehold_floor(domain frontend/domain leasehold_codec)
 leasehold_floor(config frontend/config leasehold_domain yaml-cpp::yaml-cpp)
 leasehold_floor(store frontend/store leasehold_config PkgConfig::SQLITE PkgConfig::PQXX PkgConfig::PQ ${MYSQLCPPCONN} ${MARIADB})
 leasehold_floor(cluster frontend/cluster leasehold_domain OpenSSL::Crypto)
-leasehold_floor(control frontend/control leasehold_store leasehold_cluster PkgConfig::PROMETHEUS)
+leasehold_floor(dns frontend/dns leasehold_store PkgConfig::LDNS OpenSSL::Crypto)
+leasehold_floor(control frontend/control leasehold_dns leasehold_cluster PkgConfig::PROMETHEUS)
 leasehold_floor(server frontend/server leasehold_control spdlog::spdlog OpenSSL::SSL Threads::Threads)
 leasehold_floor(admin admin leasehold_store CLI11::CLI11 EXPAT::EXPAT)
 

@@ -6,6 +6,7 @@
 #include <array>
 #include <cstdint>
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -21,6 +22,7 @@
 #include "config/document/tree.h"
 #include "domain/config.h"
 #include "domain/configs.h"
+#include "store/dns_store.h"
 #include "store/lease_store.h"
 #include "store/sql/host_table.h"
 
@@ -52,6 +54,8 @@ struct FrontendStatus {
     /// The frontend answers at least some of the clients that reach it.
     bool answers = true;
     std::string trouble;  ///< why it does not answer all of them
+    /// For each family with DNS updates, the cluster's backlog as it was read a few seconds ago.
+    std::map<Family, DnsBacklog> dns = {};
 };
 
 /// A network interface of this host, for interface-list.

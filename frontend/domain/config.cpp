@@ -46,6 +46,13 @@ const Subnet* Config::subnet_of(const Ip& address) const {
     return giving == subnets.end() ? &*found : &*giving;
 }
 
+const DdnsRules& Config::ddns_of(const Lease& lease) const {
+    const Subnet* own = subnet(lease.subnet_id);
+    if (own == nullptr) return ddns;
+    const Pool* pool = own->pool_of(lease.address);
+    return pool != nullptr && pool->ddns ? *pool->ddns : own->ddns;
+}
+
 const SharedNetwork* Config::network_of(const Subnet& subnet) const {
     return subnet.network ? &shared_networks.at(*subnet.network) : nullptr;
 }

@@ -13,6 +13,7 @@
 #include "codec/option_defs.h"
 #include "domain/address_set.h"
 #include "domain/client_limits.h"
+#include "domain/dns/ddns_rules.h"
 #include "domain/expression.h"
 #include "domain/high_availability.h"
 #include "domain/hostname.h"
@@ -106,6 +107,7 @@ struct Subnet {
     std::string server_hostname;
     std::string boot_file_name;
     HostnameRules hostnames;
+    DdnsRules ddns = {};
     /// relay-sends-to: relays send each message to every frontend, not just to one.
     bool relay_sends_to_all = true;
     /// relay-sends-to is auto: "all" holds only where gossip confirms it (cluster/relay_watch.h).
@@ -324,6 +326,8 @@ struct Config {
     Compatibility compatibility;
     std::vector<HaRelationship> high_availability;
     LeaseQueryConfig lease_query;
+    DhcpDdnsClient dhcp_ddns;
+    DdnsRules ddns;  ///< the global ones, for leases whose subnet is not configured
 
     /// True if any client could have a reservation.
     bool reserves() const { return asks_hosts_databases || !reservations.empty(); }
@@ -331,6 +335,9 @@ struct Config {
     /// The first subnet that contains the address. Among subnets with the same prefix, one whose
     /// pools or reservations have the address is preferred. nullptr: no subnet contains it.
     const Subnet* subnet_of(const Ip& address) const;
+    /// The ddns-* settings for a lease: those of its pool, else of its subnet, else the global
+    /// ones.
+    const DdnsRules& ddns_of(const Lease& lease) const;
     /// nullptr: the subnet is in no shared network.
     const SharedNetwork* network_of(const Subnet& subnet) const;
     /// nullptr: no such class is defined.

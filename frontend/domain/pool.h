@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "base/ip.h"
+#include "domain/dns/ddns_rules.h"
 #include "domain/option_set.h"
 
 namespace leasehold {
@@ -19,6 +20,8 @@ struct Pool {
     /// delegated-len: it gives prefixes; 0: addresses.
     std::uint8_t delegated_length = 0;
     std::optional<Prefix> excluded = std::nullopt;  ///< as it lies in the first prefix
+    /// Set if the pool has ddns-* settings of its own; it then has the inherited ones too.
+    std::optional<DdnsRules> ddns = std::nullopt;
 
     /// The prefix length of its addresses or prefixes.
     std::uint8_t length() const;

@@ -21,6 +21,7 @@
 
 namespace leasehold {
 
+class DnsStore;
 struct Configs;
 
 /// Exchanges in one commit.
@@ -164,6 +165,9 @@ class LeaseStore {
                                       Duration /*patience*/) {
         return false;
     }
+
+    /// The tables of DNS updates, over the same session. nullptr: this store has none.
+    virtual DnsStore* dns() { return nullptr; }
 };
 
 }  // namespace leasehold

@@ -34,7 +34,7 @@ SETTINGS
     local options=(--config-file "$apt/apt.conf" --quiet=2)
     apt-get "${options[@]}" update --error-on=any || fail "could not read the package lists of '$release'"
     apt-get "${options[@]}" install --download-only --no-install-recommends \
-        kea-dhcp4-server kea-dhcp6-server kea-admin kea-ctrl-agent
+        kea-dhcp4-server kea-dhcp6-server kea-dhcp-ddns-server kea-admin kea-ctrl-agent
 }
 
 unpack() {
@@ -53,7 +53,7 @@ write_programs() {
     loader=$(echo "$libraries"/ld-linux*.so.*)
     ln -s "$hooks" "$folder/hooks"
     mkdir "$folder/bin"
-    for program in kea-dhcp4 kea-dhcp6 kea-lfc perfdhcp; do
+    for program in kea-dhcp4 kea-dhcp6 kea-dhcp-ddns kea-lfc perfdhcp; do
         cat >"$folder/bin/$program" <<PROGRAM
 #!/bin/sh
 export KEA_HOOKS_PATH=$hooks KEA_LFC_EXECUTABLE=$folder/bin/kea-lfc

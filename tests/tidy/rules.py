@@ -14,19 +14,22 @@ FLOORS = {
     "config": ("base", "codec", "domain"),
     "store": ("base", "codec", "domain", "config"),
     "cluster": ("base", "codec", "domain"),
-    "control": ("base", "codec", "domain", "config", "store", "cluster"),
-    "server": ("base", "codec", "domain", "config", "store", "cluster", "control"),
+    "dns": ("base", "codec", "domain", "store"),
+    "control": ("base", "codec", "domain", "config", "store", "cluster", "dns"),
+    "server": ("base", "codec", "domain", "config", "store", "cluster", "dns", "control"),
     "admin": ("base", "codec", "domain", "config", "store", "cluster"),
 }
 
 # Folders of one floor, the lowest first: each may include those before it.
 ROOMS = (
-    "domain", "domain/settings", "domain/expression", "domain/pools", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
+    "domain/dns", "domain", "domain/settings", "domain/expression", "domain/pools", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
     "config/keywords", "config/document", "config",
     "store", "store/statements", "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/sql",
+    "dns", "dns/wire",
     "control", "control/service", "control/configuration", "control/stores", "control/statistics",
     "control/monitoring", "control/requests", "control/http",
     "server/runtime", "server/observer", "server/sockets", "server/database", "server/packets", "server/queries",
+    "server/dns",
     "server/control", "server/cluster", "server",
     "admin/command", "admin/migrate", "admin/import", "admin/import/isc", "admin/import/kea",
     "admin/import/lists", "admin/kea_views", "admin",
@@ -46,7 +49,8 @@ THIRD_PARTY = {
     # And the simulator's fibers.
     r"boost/": r"frontend/server/(cluster/gossip_loop\.cpp|(control/control|queries/bulk)_\w+\.(h|cpp))",
     r"prometheus/": r"frontend/control/monitoring/exposition\.(h|cpp)",
-    r"openssl/": r"frontend/(cluster/gossip_seal|control/configuration/config_hash)\.cpp",
+    r"openssl/": r"frontend/(cluster/gossip_seal|control/configuration/config_hash|dns/dhcid|dns/wire/\w+)\.cpp",
+    r"ldns/": r"frontend/dns/wire/\w+\.(h|cpp)",
     r"(gtest|gmock|benchmark)/": r"(?!)",
 }
 
@@ -80,9 +84,9 @@ BANS = [
      "loading a configuration may read files, but starts no thread and logs nothing"),
     ("domain-counters", r"frontend/(domain|config)/", r"", r"\bstd::atomic\b|#\s*include\s*<atomic>",
      "counters belong to control and server: return what happened as an Event"),
-    ("no-sockets", r"frontend/(cluster|control)/", r"", SOCKETS,
+    ("no-sockets", r"frontend/(cluster|dns|control)/", r"", SOCKETS,
      "this floor decides, server moves bytes: return what is to be sent"),
-    ("no-threads", r"frontend/control/", r"", THREADS,
+    ("no-threads", r"frontend/(dns|control)/", r"", THREADS,
      "threads live in server"),
     ("no-dhcp-rules", r"frontend/store/", r"",
      r"#\s*include\s*\"(codec/packet|domain/v4/)",

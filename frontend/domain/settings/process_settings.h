@@ -3,10 +3,12 @@
 // Dhcp4 or Dhcp6. The rules of DHCP never read them: those have a Config for each family.
 
 #include <cstddef>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "codec/family.h"
+#include "domain/dns/dns_settings.h"
 #include "domain/settings/cluster_settings.h"
 #include "domain/settings/control_settings.h"
 #include "domain/settings/database_settings.h"
@@ -30,6 +32,9 @@ struct ProcessSettings {
     std::vector<LoggerConfig> loggers;
     /// The loggers of Dhcp6 if the frontend serves both families. Only config-get shows them.
     std::vector<LoggerConfig> unused_loggers;
+    /// DhcpDdns, from this file or from dhcp-ddns/config-file. nullopt: there is none, and DNS
+    /// updates go to kea-dhcp-ddns.
+    std::optional<DnsSettings> dns;
     bool operator==(const ProcessSettings&) const = default;
 };
 

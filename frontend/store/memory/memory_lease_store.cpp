@@ -41,6 +41,15 @@ void MemoryDatabase::overwrite(std::span<const Lease> rows) {
     }
 }
 
+std::vector<Lease> MemoryDatabase::rows_at(std::span<const Ip> addresses) const {
+    const std::lock_guard lock(mutex_);
+    std::vector<Lease> found;
+    for (const Ip& address : addresses) {
+        if (const auto row = rows_.find(address); row != rows_.end()) found.push_back(row->second);
+    }
+    return found;
+}
+
 void MemoryDatabase::clear() {
     const std::lock_guard lock(mutex_);
     while (!rows_.empty()) remove(rows_.begin()->first);

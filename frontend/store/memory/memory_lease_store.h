@@ -14,6 +14,7 @@
 #include "base/random.h"
 #include "store/lease_index.h"
 #include "store/lease_store.h"
+#include "store/memory/memory_dns_store.h"
 #include "store/store_options.h"
 
 namespace leasehold {
@@ -39,6 +40,8 @@ class MemoryDatabase {
 
     /// Every row, ascending by address: for oracles.
     std::vector<Lease> rows() const;
+    std::vector<Lease> rows_at(std::span<const Ip> addresses) const;
+    DnsStore& dns() { return dns_; }
     DatabaseTime now() const;
     /// Stores the rows as they are, like a restore: for the simulator. Each owner must be left with
     /// one row (checked).
@@ -67,6 +70,7 @@ class MemoryDatabase {
     /// What this transaction found where it wrote; nothing: there was no row.
     std::vector<std::pair<Ip, std::optional<Lease>>> undo_;
     LeaseCounts counts_;
+    MemoryDnsStore dns_{*this};
 };
 
 class MemoryLeaseStore final : public LeaseStore {
@@ -82,6 +86,7 @@ class MemoryLeaseStore final : public LeaseStore {
     Result<std::size_t> reclaim(Share share, std::size_t max, std::uint32_t hold_seconds) override;
     Result<bool> count_leases(LeaseCounts& counts, const Configs& configs,
                               Duration patience) override;
+    DnsStore* dns() override { return &database_->dns(); }
 
   private:
     std::shared_ptr<MemoryDatabase> database_;

@@ -1,0 +1,64 @@
+#include "dns/dhcid.h"
+
+#include <openssl/sha.h>
+
+#include <array>
+
+#include "base/hash.h"
+#include "codec/domain_name.h"
+
+namespace leasehold {
+namespace {
+
+// RFC 4701 §3.3.
+constexpr std::uint16_t kFromHardware = 0, kFromClientId = 1, kFromDuid = 2;
+constexpr std::uint8_t kSha256 = 1, kEthernet = 1;
+
+/// Writes the client's identifier, and returns its type.
+std::uint16_t write_identity(const Lease& lease, Writer& out) {
+    if (lease.kind != LeaseKind::V4) {
+        out.bytes(lease.client_id);
+        return kFromDuid;
+    }
+    // RFC 4361 §6.1: the type 255 and an IAID come before a DUID.
+    constexpr std::size_t kBeforeDuid = 5;
+    const ByteView client_id = lease.client_id;
+    if (client_id.size() > kBeforeDuid && client_id.front() == 255) {
+        out.bytes(client_id.subspan(kBeforeDuid));
+        return kFromDuid;
+    }
+    // Only the owner key has the hardware type. With match-client-id off it has no client id.
+    const ByteView owner = lease.owner;
+    const bool by_hardware =
+        owner.size() > kOwnerKeyHeader &&
+        owner[kOwnerKeyHeader - 1] == static_cast<std::uint8_t>(ClientId::Kind::HardwareAddress);
+    if (!client_id.empty()) {
+        out.bytes(client_id);
+        return kFromClientId;
+    }
+    out.u8(by_hardware ? owner[kOwnerKeyHeader] : kEthernet);
+    out.bytes(lease.hwaddr);
+    return kFromHardware;
+}
+
+}  // namespace
+
+Bytes dhcid_of(const Lease& lease) {
+    Writer input, rdata;
+    rdata.u16(write_identity(lease, input));
+    if (!write_domain_name(lease.hostname, input)) return {};
+    std::array<std::uint8_t, SHA256_DIGEST_LENGTH> digest{};
+    SHA256(input.view().data(), input.size(), digest.data());
+    rdata.u8(kSha256);
+    rdata.bytes(digest);
+    return rdata.take();
+}
+
+std::uint64_t record_key(std::string_view name, ByteView dhcid) {
+    Writer both;
+    both.bytes(dhcid);
+    both.bytes(as_bytes(name));
+    return hash64(both.view(), HashSeed::Name) >> 1U;
+}
+
+}  // namespace leasehold

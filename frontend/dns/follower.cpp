@@ -1,0 +1,183 @@
+#include "dns/follower.h"
+
+#include <algorithm>
+#include <map>
+
+#include "base/hash.h"
+#include "dns/plan.h"
+
+namespace leasehold {
+namespace {
+
+constexpr Duration kChangesPeriod = milliseconds(250), kRecentOverlap = milliseconds(500);
+/// A new holder reads the changes of this much time. Its walk finds the older ones.
+constexpr Duration kTakeoverOverlap = seconds(20);
+/// The slow walk reads one page in each period, and pauses after a whole round.
+constexpr std::size_t kWalkPage = 1000;
+constexpr Duration kWalkPeriod = milliseconds(500), kWalkPause = seconds(5);
+/// Each request can add namesakes, and the sum must stay below kDnsKeysMax.
+constexpr std::size_t kRequestsAtOnce = 256;
+/// Bounds the memory for writes that were seen. Beyond it, a write is just planned twice.
+constexpr std::size_t kSeenMax = 200'000;
+
+LeaseKind named_kind(Family family) { return family == Family::V4 ? LeaseKind::V4 : LeaseKind::Na; }
+
+std::uint64_t hash_of_write(const Lease& row) {
+    return hash64(row.address.bytes(), HashSeed::Known) ^ row.write_id ^
+           (static_cast<std::uint64_t>(row.changed_at.us) << 12U);
+}
+
+}  // namespace
+
+LeaseFollower::LeaseFollower(DatabaseTime now)
+    : recent_{now - kTakeoverOverlap}, settled_{now - kTakeoverOverlap}, retry_before_(now) {}
+
+void LeaseFollower::review(DatabaseTime now) {
+    retry_before_ = now;
+    walk_ = {};
+    walks_fast_ = true;
+    walk_due_ = {};
+}
+
+Result<void> LeaseFollower::tick(const KeeperContext& context, Planned& planned) {
+    if (context.now >= changes_due_) {
+        auto done = follow_changes(context, recent_, kRecentOverlap, planned.urgent);
+        if (done) done = follow_requests(context, planned.urgent);
+        if (done && context.now >= settled_due_) {
+            done = follow_changes(context, settled_, kChangesOverlap, planned.urgent);
+            if (done && !settled_.place) {
+                settled_due_ = context.now + kChangesOverlap;
+                seen_before_ = std::exchange(seen_, {});
+            }
+        }
+        if (!done) return done;
+        const bool has_more = recent_.place || settled_.place;
+        changes_due_ = has_more ? context.now : context.now + kChangesPeriod;
+    }
+    return context.now >= walk_due_ ? walk(context, planned.other) : Result<void>();
+}
+
+Result<void> LeaseFollower::follow_changes(const KeeperContext& context, Mark& mark,
+                                           Duration overlap, std::vector<DnsRecord>& pending) {
+    mark.overlap = overlap;
+    const auto page = context.leases.changed_since(mark);
+    if (!page) return tl::unexpected(page.error());
+    std::vector<Ip> addresses;
+    std::vector<std::uint64_t> writes;
+    for (const Lease& row : page->rows) {
+        const std::uint64_t write = hash_of_write(row);
+        if (row.kind != named_kind(context.config.family) || seen_.contains(write)) continue;
+        writes.push_back(write);
+        if (!seen_before_.contains(write)) addresses.push_back(row.address);
+    }
+    if (auto done = reconcile(context, std::move(addresses), false, {}, pending); !done) {
+        return done;
+    }
+    if (seen_.size() < kSeenMax) seen_.insert(writes.begin(), writes.end());
+    mark = page->next;
+    return {};
+}
+
+Result<void> LeaseFollower::follow_requests(const KeeperContext& context,
+                                            std::vector<DnsRecord>& pending) {
+    const auto requests = context.records.requests(context.config.family, kRequestsAtOnce);
+    if (!requests) return tl::unexpected(requests.error());
+    if (requests->empty()) return {};
+    DnsChanges changes;
+    std::vector<Ip> addresses;
+    std::vector<std::string> names;
+    for (const auto& [id, record] : *requests) {
+        changes.requests_done.push_back(id);
+        addresses.push_back(record.id.address);
+        if (record.name.empty()) continue;
+        names.push_back(record.name);
+        changes.put.push_back(record);
+    }
+    // An update that the keeper did not know of may have displaced the name's rightful address.
+    const auto namesakes = context.records.records_named(names);
+    if (!namesakes) return tl::unexpected(namesakes.error());
+    for (const DnsRecord& other : *namesakes) {
+        const bool same_family = other.id.address.is_v4() == (context.config.family == Family::V4);
+        if (same_family && is_published(other.forward)) addresses.push_back(other.id.address);
+    }
+    return reconcile(context, std::move(addresses), /*resend=*/true, std::move(changes), pending);
+}
+
+Result<void> LeaseFollower::walk(const KeeperContext& context, std::vector<DnsRecord>& pending) {
+    const Family family = context.config.family;
+    std::vector<Ip> addresses;
+    Walk next{walk_.in_records};
+    if (walk_.in_records) {
+        const auto page = context.records.list(family, DnsRows::All, walk_.after, kWalkPage);
+        if (!page) return tl::unexpected(page.error());
+        for (const DnsRecord& record : *page) addresses.push_back(record.id.address);
+        if (page->size() == kWalkPage) next.after = page->back().id;
+    } else {
+        const auto after = walk_.after ? std::optional(walk_.after->address) : std::nullopt;
+        const auto page = context.leases.list({named_kind(family), {}, {}}, {after, kWalkPage});
+        if (!page) return tl::unexpected(page.error());
+        for (const Lease& lease : page->rows) {
+            if (wants_dns(lease)) addresses.push_back(lease.address);
+        }
+        if (!page->last && !page->rows.empty()) next.after = {page->rows.back().address};
+    }
+    if (auto done = reconcile(context, std::move(addresses), false, {}, pending); !done) {
+        return done;
+    }
+    const bool round_is_over = !next.after && walk_.in_records;
+    if (!next.after) next.in_records = !next.in_records;
+    walk_ = next;
+    if (round_is_over) walks_fast_ = false;
+    walk_due_ = context.now + (round_is_over ? kWalkPause : walks_fast_ ? Duration{} : kWalkPeriod);
+    return {};
+}
+
+Result<void> LeaseFollower::reconcile(const KeeperContext& context, std::vector<Ip> addresses,
+                                      bool resend, DnsChanges changes,
+                                      std::vector<DnsRecord>& pending) const {
+    struct Rows {
+        std::optional<Lease> lease;
+        std::vector<DnsRecord> records;
+    };
+    std::map<Ip, Rows> rows;
+    for (const Ip& address : addresses) rows[address];
+    addresses.clear();
+    for (const auto& entry : rows) addresses.push_back(entry.first);
+    for (std::size_t at = 0; at < addresses.size(); at += kDnsKeysMax) {
+        const auto some =
+            std::span(addresses).subspan(at, std::min(kDnsKeysMax, addresses.size() - at));
+        auto leases = context.records.leases_at(some);
+        if (!leases) return tl::unexpected(leases.error());
+        auto records = context.records.records_at(some);
+        if (!records) return tl::unexpected(records.error());
+        for (Lease& lease : *leases) rows[lease.address].lease = std::move(lease);
+        for (DnsRecord& record : *records) rows[record.id.address].records.push_back(record);
+    }
+    // Adopted records count as present, so that plan() either resends or removes them.
+    for (DnsRecord& adopted : std::exchange(changes.put, {})) {
+        std::vector<DnsRecord>& known = rows[adopted.id.address].records;
+        auto own = std::ranges::find(known, adopted.id, &DnsRecord::id);
+        if (own == known.end()) {
+            own = known.insert(own, {adopted.id, adopted.name, adopted.dhcid, {}, 0, adopted.mode});
+        }
+        if (adopted.forward != DnsState::Unused) own->forward = DnsState::Present;
+        if (adopted.reverse != DnsState::Unused) own->reverse = DnsState::Present;
+    }
+    const PlanContext planning{context.config, context.database_now, retry_before_,
+                               context.zones != nullptr};
+    for (auto& [address, at] : rows) {
+        const Lease* lease = at.lease ? &*at.lease : nullptr;
+        for (DnsRecord& record : plan(lease, std::move(at.records), planning, resend)) {
+            if (is_finished(record)) {
+                changes.erase.push_back(record.id);
+            } else {
+                changes.put.push_back(std::move(record));
+            }
+        }
+    }
+    if (auto written = context.write(changes); !written) return written;
+    std::ranges::copy_if(changes.put, std::back_inserter(pending), &DnsRecord::pending);
+    return {};
+}
+
+}  // namespace leasehold

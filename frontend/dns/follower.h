@@ -1,0 +1,57 @@
+#pragma once
+// Makes `dns_record` follow `lease`. It reads the leases that have changed, and the requests of
+// other frontends. It also walks both tables slowly, which finds late commits, deleted rows and
+// records that are due for a retry. So a change may be delayed, but is never lost.
+
+#include <optional>
+#include <unordered_set>
+#include <vector>
+
+#include "dns/keeper_context.h"
+
+namespace leasehold {
+
+class LeaseFollower {
+  public:
+    /// The records that have become pending. They are committed.
+    struct Planned {
+        std::vector<DnsRecord> urgent;  ///< a client or an operator is waiting for them
+        std::vector<DnsRecord> other;
+    };
+
+    /// For a frontend that has just got the duty. It starts with a fast walk.
+    explicit LeaseFollower(DatabaseTime now);
+
+    /// Walks the tables at full speed, and retries every record that has failed.
+    void review(DatabaseTime now);
+    /// Does a bounded amount of the work that is due. After an error, the next call repeats it.
+    Result<void> tick(const KeeperContext& context, Planned& planned);
+    MonotonicTime due() const { return std::min(changes_due_, walk_due_); }
+
+  private:
+    /// The position of the walk: first through `lease`, then through `dns_record`.
+    struct Walk {
+        bool in_records = false;
+        std::optional<DnsRecordId> after = {};
+    };
+
+    Result<void> follow_changes(const KeeperContext& context, Mark& mark, Duration overlap,
+                                std::vector<DnsRecord>& pending);
+    Result<void> follow_requests(const KeeperContext& context, std::vector<DnsRecord>& pending);
+    Result<void> walk(const KeeperContext& context, std::vector<DnsRecord>& pending);
+    /// Plans these addresses, and commits the result together with `changes`. The records in
+    /// changes.put count as if they were stored.
+    Result<void> reconcile(const KeeperContext& context, std::vector<Ip> addresses, bool resend,
+                           DnsChanges changes, std::vector<DnsRecord>& pending) const;
+
+    /// Changes are read twice: at once, and again when even the slowest commit has become visible.
+    Mark recent_, settled_;
+    /// Hashes of the lease writes that are planned already, in two generations.
+    std::unordered_set<std::uint64_t> seen_, seen_before_;
+    Walk walk_;
+    bool walks_fast_ = true;
+    DatabaseTime retry_before_;
+    MonotonicTime changes_due_, settled_due_, walk_due_;
+};
+
+}  // namespace leasehold

@@ -1,0 +1,169 @@
+#include "dns/jobs.h"
+
+#include <utility>
+
+namespace leasehold {
+namespace {
+
+/// BIND drops updates when more than 100 are queued (update-quota), and both families share that.
+constexpr std::size_t kSentMax = 32;
+/// Enough further jobs to keep a server busy until the publisher's next turn.
+constexpr std::size_t kWaitingMax = 224;
+/// Ends a job whose name keeps appearing and disappearing between two steps.
+constexpr unsigned kExchangesMax = 10;
+
+std::string advice_for(DnsCode code, const DnsServer& server) {
+    const std::string allow =
+        server.key ? "allow the key '" + server.key->name + "' to update the zone"
+                   : "give the zone a key-name, or allow updates from every frontend's address";
+    switch (code) {
+        case DnsCode::Refused:
+            return "the server answers REFUSED: " + allow;
+        case DnsCode::NotAuth:
+        case DnsCode::NotZone:
+            return "the server answers NOTAUTH or NOTZONE: make sure that it is the primary of a "
+                   "zone with exactly this name, and " +
+                   allow;
+        case DnsCode::ServFail:
+            return "the server answers SERVFAIL: see its log; it may be unable to load the zone or "
+                   "to write its journal";
+        default:
+            return "the server answers with the code " + std::to_string(static_cast<int>(code)) +
+                   ": see its log. If it lacks DHCID records, use no-check-without-dhcid";
+    }
+}
+
+}  // namespace
+
+bool DnsJobs::has_room(const DnsZone& zone) const {
+    const auto lane = lanes_.find(zone.servers.front().text());
+    return lane == lanes_.end() || lane->second.waiting.size() < kWaitingMax;
+}
+
+void DnsJobs::add(DnsJob job) {
+    names_.insert(job.record.name);
+    addresses_.insert(job.record.id.address);
+    lane_of(job).waiting.push_back(next_id_);
+    const UpdateStep step = first_step(job.forward, job.adds, job.record.mode);
+    jobs_.emplace(next_id_++, Running{std::move(job), step});
+}
+
+void DnsJobs::send_waiting(MonotonicTime now) {
+    first_new_ = next_id_;
+    for (auto& [server, lane] : lanes_) {
+        while (lane.sent < kSentMax && !lane.waiting.empty()) {
+            const std::uint64_t id = lane.waiting.front();
+            lane.waiting.pop_front();
+            ++lane.sent;
+            try_next_server(id, jobs_.at(id), now);
+        }
+    }
+}
+
+void DnsJobs::try_next_server(std::uint64_t id, Running& running, MonotonicTime now) {
+    const DnsZone& zone = running.job.zone;
+    const bool has_more = running.servers_tried++ < zone.servers.size();
+    running.server = has_more ? health_.choose(zone, now) : nullptr;
+    running.probes = false;
+    if (running.server != nullptr) return send(id, running);
+    finish(id, DnsJob::Outcome::Failed, health_.error_of(zone));
+}
+
+void DnsJobs::send(std::uint64_t id, Running& running) {
+    const DnsJob& job = running.job;
+    const DnsRecord& record = job.record;
+    if (job.through_kea) {
+        return sender_.send(id,
+                            NameChange{job.adds, job.forward, job.reverse, record.name,
+                                       record.id.address, record.dhcid, record.ttl, record.mode},
+                            *job.through_kea);
+    }
+    sender_.send(id,
+                 running.probes ? DnsUpdate{job.zone.name}
+                                : update_for(running.step, record, job.zone.name, job.owner),
+                 *running.server, job.timeout);
+}
+
+void DnsJobs::take(const DnsReply& reply, MonotonicTime now) {
+    const auto found = jobs_.find(reply.id);
+    if (found == jobs_.end()) return;
+    Running& running = found->second;
+    if (reply.kind == DnsReply::Kind::Answered) return advance(reply.id, running, reply.code, now);
+    if (reply.kind == DnsReply::Kind::Unreachable) {
+        health_.unreachable(running.job.zone, *running.server, reply.error, now);
+    } else {
+        health_.rejected(running.job.zone, *running.server, reply.error, now);
+    }
+    try_next_server(reply.id, running, now);
+}
+
+void DnsJobs::advance(std::uint64_t id, Running& running, DnsCode code, MonotonicTime now) {
+    using Kind = StepResult::Kind;
+    const DnsJob& job = running.job;
+    const StepResult result =
+        job.through_kea ? StepResult{} : after_step(running.step, job.record.mode, code);
+    if (result.kind == Kind::Failed) {
+        // One client's name must not stop a zone, so find out which of the two is at fault.
+        const bool may_be_name = code == DnsCode::Refused || code == DnsCode::NotZone ||
+                                 code == DnsCode::FormErr || code == DnsCode::NotAuth;
+        if (may_be_name && !std::exchange(running.probes, true)) return send(id, running);
+        health_.rejected(job.zone, *running.server, advice_for(code, *running.server), now);
+        return try_next_server(id, running, now);
+    }
+    recovered_ = health_.succeeded(job.zone, *running.server) || recovered_;
+    if (running.probes) {
+        return finish(
+            id, DnsJob::Outcome::Refused,
+            running.server->text() + " takes updates of " + job.zone.name +
+                ", but refuses this name: see its log, its update-policy and check-names");
+    }
+    if (result.kind == Kind::Next && ++running.exchanges < kExchangesMax) {
+        running.step = result.next;
+        return send(id, running);
+    }
+    finish(id, result.kind == Kind::Done ? DnsJob::Outcome::Done : DnsJob::Outcome::Conflict);
+}
+
+void DnsJobs::finish(std::uint64_t id, DnsJob::Outcome outcome, std::string error) {
+    DnsJob job = std::move(jobs_.extract(id).mapped().job);
+    --lane_of(job).sent;
+    job.outcome = outcome;
+    job.error = std::move(error);
+    finished_.push_back(std::move(job));
+}
+
+void DnsJobs::release(const DnsJob& job) {
+    names_.erase(job.record.name);
+    addresses_.erase(job.record.id.address);
+}
+
+std::vector<DnsJob> DnsJobs::take_finished() {
+    for (const DnsJob& job : finished_) release(job);
+    return std::exchange(finished_, {});
+}
+
+void DnsJobs::drop_new() {
+    for (auto& [server, lane] : lanes_) {
+        std::erase_if(lane.waiting, [&](std::uint64_t id) { return id >= first_new_; });
+    }
+    for (auto at = jobs_.lower_bound(first_new_); at != jobs_.end(); at = jobs_.erase(at)) {
+        release(at->second.job);
+    }
+}
+
+std::vector<DnsRecord> DnsJobs::abandon() {
+    sender_.cancel_all();
+    std::vector<DnsRecord> sent;
+    for (const DnsJob& job : finished_) sent.push_back(job.record);
+    for (const auto& [id, running] : jobs_) {
+        if (running.server != nullptr) sent.push_back(running.job.record);
+    }
+    jobs_.clear();
+    lanes_.clear();
+    finished_.clear();
+    names_.clear();
+    addresses_.clear();
+    return sent;
+}
+
+}  // namespace leasehold

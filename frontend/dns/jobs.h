@@ -1,0 +1,95 @@
+#pragma once
+// The updates that are under way. A job adds or removes one record, in one or more exchanges, and
+// tries the servers of its zone in turn. It never touches the database.
+
+#include <deque>
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "dns/sender.h"
+#include "dns/steps.h"
+#include "dns/target_health.h"
+
+namespace leasehold {
+
+struct DnsJob {
+    enum class Outcome : std::uint8_t { Done, Conflict, Refused, Failed };
+
+    DnsRecord record;  ///< as it was when the job began
+    bool adds = true;
+    /// Only a request to kea-dhcp-ddns can have both.
+    bool forward = false, reverse = false;
+    DnsZone zone;       ///< a copy, because a reload may come before the job ends
+    std::string owner;  ///< the name that is updated
+    Duration timeout = {};
+    std::optional<DhcpDdnsClient> through_kea = {};
+
+    Outcome outcome = Outcome::Failed;
+    std::string error = {};
+};
+
+class DnsJobs {
+  public:
+    /// The references must outlive this object.
+    DnsJobs(DnsSender& sender, TargetHealth& health) : sender_(sender), health_(health) {}
+
+    /// True if a job, running or finished, has the record's name or address.
+    bool is_busy(const DnsRecord& record) const {
+        return names_.contains(record.name) || addresses_.contains(record.id.address);
+    }
+    /// Each server has its own limit, so that a slow one takes no room from the others.
+    bool has_room(const DnsZone& zone) const;
+
+    /// Reserves the job's name and address. It is sent by the next send_waiting().
+    void add(DnsJob job);
+    void send_waiting(MonotonicTime now);
+    void take(const DnsReply& reply, MonotonicTime now);
+
+    std::size_t running() const { return jobs_.size(); }
+    const std::vector<DnsJob>& finished() const { return finished_; }
+    /// Hands out the finished jobs, and frees their names and addresses.
+    std::vector<DnsJob> take_finished();
+    /// Ends all jobs. Returns the records of those whose updates may have been sent.
+    std::vector<DnsRecord> abandon();
+    /// Drops the jobs that were added since the last send_waiting().
+    void drop_new();
+    /// True once after a failing server has come back.
+    bool take_recovery() { return std::exchange(recovered_, false); }
+
+  private:
+    struct Running {
+        DnsJob job;
+        UpdateStep step;
+        const DnsServer* server = nullptr;  ///< in job.zone; nullptr while the job waits
+        unsigned exchanges = 0;
+        std::size_t servers_tried = 0;
+        /// The server has refused, and an empty update is finding out whether it refuses all.
+        bool probes = false;
+    };
+    /// The jobs of all zones that have the same first server.
+    struct Lane {
+        std::deque<std::uint64_t> waiting;
+        std::size_t sent = 0;
+    };
+
+    Lane& lane_of(const DnsJob& job) { return lanes_[job.zone.servers.front().text()]; }
+    void send(std::uint64_t id, Running& running);
+    void try_next_server(std::uint64_t id, Running& running, MonotonicTime now);
+    void advance(std::uint64_t id, Running& running, DnsCode code, MonotonicTime now);
+    void finish(std::uint64_t id, DnsJob::Outcome outcome, std::string error = "");
+    void release(const DnsJob& job);
+
+    DnsSender& sender_;
+    TargetHealth& health_;
+    std::map<std::uint64_t, Running> jobs_;
+    std::map<std::string, Lane> lanes_;
+    std::vector<DnsJob> finished_;
+    std::set<std::string> names_;
+    std::set<Ip> addresses_;
+    std::uint64_t next_id_ = 0, first_new_ = 0;
+    bool recovered_ = false;
+};
+
+}  // namespace leasehold

@@ -1,0 +1,148 @@
+#include "dns/keeper.h"
+
+#include <algorithm>
+#include <utility>
+
+namespace leasehold {
+namespace {
+
+constexpr Duration kRenewPeriod = seconds(2), kTakePeriod = seconds(1);
+/// The holder stops sending well before its duty ends, so that its last updates have arrived by the
+/// time another frontend starts.
+constexpr Duration kSendsFor = seconds(7);
+constexpr Duration kPauseAfterError = milliseconds(500);
+/// If no frontend reaches a server, stepping down does not help, so each one waits longer next
+/// time.
+constexpr Duration kPatienceMin = seconds(30), kPatienceMax = seconds(960);
+constexpr Duration kPauseAfterSteppingDown = seconds(3);
+
+}  // namespace
+
+DnsKeeper::DnsKeeper(DutyClaim claim, DnsSender& sender, std::function<MonotonicTime()> clock,
+                     DnsEvents events)
+    : claim_(std::move(claim)),
+      clock_(std::move(clock)),
+      events_(std::move(events)),
+      publisher_(sender, events_),
+      patience_(kPatienceMin) {}
+
+void DnsKeeper::configure(std::shared_ptr<const Config> config,
+                          std::shared_ptr<const DnsSettings> zones) {
+    config_ = std::move(config);
+    zones_ = std::move(zones);
+    reconfigured_ = true;
+}
+
+MonotonicTime DnsKeeper::due() const {
+    const MonotonicTime next =
+        working_ ? std::min({duty_due_, follower_->due(), publisher_.due()}) : duty_due_;
+    return std::max(next, paused_until_);
+}
+
+MonotonicTime DnsKeeper::tick(LeaseStore& store) {
+    check_duty();
+    if (clock_() < paused_until_) return due();
+    if (const auto done = work(store); !done) {
+        events_(DnsEvent::StoreFailed, done.error().message);
+        paused_until_ = clock_() + kPauseAfterError;
+        duty_due_ = {};
+    }
+    if (check_duty()) publisher_.send(clock_());
+    return due();
+}
+
+void DnsKeeper::take(const DnsReply& reply) {
+    if (!check_duty()) return;
+    publisher_.take(reply, clock_());
+    publisher_.send(clock_());
+}
+
+Result<void> DnsKeeper::work(LeaseStore& store) {
+    DnsStore& records = *store.dns();
+    if (!in_doubt_.empty()) {
+        if (auto asked = records.request(in_doubt_); !asked) return asked;
+        in_doubt_.clear();
+    }
+    if (auto kept = keep_duty(records); !kept || !working_) return kept;
+    if (should_step_down()) {
+        events_(DnsEvent::SteppedDown,
+                "no DNS server takes this frontend's updates, so it lets another frontend try");
+        resign(store);
+        paused_until_ = clock_() + kPauseAfterSteppingDown;
+        return {};
+    }
+    const MonotonicTime now = clock_();
+    const KeeperContext context{store,
+                                records,
+                                claim_,
+                                *config_,
+                                zones_.get(),
+                                now,
+                                renewed_at_ + (now - renewed_locally_)};
+    if (std::exchange(reconfigured_, false)) {
+        follower_->review(context.database_now);
+        publisher_.review();
+    }
+    LeaseFollower::Planned planned;
+    const auto followed = follower_->tick(context, planned);
+    for (const DnsRecord& record : planned.urgent) publisher_.enqueue(record, /*urgent=*/true);
+    for (const DnsRecord& record : planned.other) publisher_.enqueue(record, /*urgent=*/false);
+    return followed.and_then([&] { return publisher_.tick(context); });
+}
+
+Result<void> DnsKeeper::keep_duty(DnsStore& store) {
+    const MonotonicTime asked = clock_();
+    if (asked < duty_due_) return {};
+    const auto state = store.take_duty(claim_, kDutyLength);
+    if (!state) return tl::unexpected(state.error());
+    duty_due_ = asked + (state->held ? kRenewPeriod : kTakePeriod);
+    if (!state->held || state->term != term_) {
+        held_until_ = {};
+        check_duty();
+        follower_.reset();
+    }
+    if (!state->held) return {};
+    term_ = state->term;
+    held_until_ = asked + kSendsFor;
+    renewed_at_ = state->now;
+    renewed_locally_ = clock_();
+    // If no other frontend has had the duty in between, the follower's position is still right.
+    if (!follower_) follower_.emplace(state->now);
+    if (!std::exchange(working_, true)) {
+        events_(DnsEvent::DutyTaken, "this frontend now sends the DNS updates of the cluster");
+    }
+    return {};
+}
+
+bool DnsKeeper::check_duty() {
+    if (!working_ || holds_duty()) return working_;
+    events_(
+        DnsEvent::DutyLost,
+        "this frontend could not renew its duty in the database, and stops sending DNS updates");
+    stop_working();
+    return false;
+}
+
+void DnsKeeper::stop_working() {
+    working_ = false;
+    held_until_ = {};
+    for (DnsRecord& record : publisher_.abandon()) in_doubt_.push_back(std::move(record));
+}
+
+bool DnsKeeper::should_step_down() {
+    const auto since = publisher_.failing_since();
+    if (!since || clock_() - *since < patience_) return false;
+    patience_ = std::min(patience_ + patience_, kPatienceMax);
+    return true;
+}
+
+void DnsKeeper::resign(LeaseStore& store) {
+    if (!working_) return;
+    stop_working();
+    duty_due_ = {};
+    // If this fails, the duty ends by itself, and the pending rows are sent again anyway.
+    if (in_doubt_.empty() || store.dns()->request(in_doubt_)) in_doubt_.clear();
+    (void)store.dns()->release_duty(claim_);
+}
+
+}  // namespace leasehold

@@ -1,0 +1,70 @@
+#pragma once
+// Makes DNS follow the leases of one family. Every frontend has a keeper, but only the one that
+// holds the duty works. It commits what it is about to send, so any other can take over at any
+// time. One thread uses a keeper. It has no sockets or clock of its own, so the simulator runs it
+// too.
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "dns/follower.h"
+#include "dns/publisher.h"
+
+namespace leasehold {
+
+/// The name of the duty in the table `duty`.
+inline std::string dns_duty(Family family) { return family == Family::V4 ? "dns4" : "dns6"; }
+
+/// Another frontend takes over this long after the holder's last renewal.
+inline constexpr Duration kDutyLength = seconds(10);
+
+class DnsKeeper {
+  public:
+    /// `claim.duty` is dns_duty(). `sender` must outlive the keeper.
+    DnsKeeper(DutyClaim claim, DnsSender& sender, std::function<MonotonicTime()> clock,
+              DnsEvents events);
+
+    /// Call it before the first tick, and after each reload. Without `zones`, requests go to
+    /// kea-dhcp-ddns.
+    void configure(std::shared_ptr<const Config> config, std::shared_ptr<const DnsSettings> zones);
+    /// Does the work that is due, and blocks as long as the database does. The store must have
+    /// dns(). Returns the time of the next call; take() may make that earlier, see due().
+    MonotonicTime tick(LeaseStore& store);
+    MonotonicTime due() const;
+    /// Takes a reply from the sender.
+    void take(const DnsReply& reply);
+    /// Gives up the duty, so that another frontend takes over at once.
+    void resign(LeaseStore& store);
+
+    bool holds_duty() const { return clock_() < held_until_; }
+
+  private:
+    Result<void> work(LeaseStore& store);
+    Result<void> keep_duty(DnsStore& store);
+    /// Stops sending if the duty may have passed to another frontend. False: it has stopped.
+    bool check_duty();
+    void stop_working();
+    bool should_step_down();
+
+    const DutyClaim claim_;
+    const std::function<MonotonicTime()> clock_;
+    const DnsEvents events_;
+    std::shared_ptr<const Config> config_;
+    std::shared_ptr<const DnsSettings> zones_;
+    bool reconfigured_ = false;
+
+    DnsPublisher publisher_;
+    std::optional<LeaseFollower> follower_;
+    /// Records whose updates may have arrived after the duty ended. The holder must check them.
+    std::vector<DnsRecord> in_doubt_;
+
+    bool working_ = false;
+    std::uint64_t term_ = 0;
+    DatabaseTime renewed_at_;
+    MonotonicTime renewed_locally_, held_until_, duty_due_, paused_until_;
+    Duration patience_;  ///< how long every update may fail before this frontend steps down
+};
+
+}  // namespace leasehold

@@ -1,0 +1,30 @@
+#pragma once
+// The things that the parts of a keeper share during one tick.
+
+#include "domain/config.h"
+#include "domain/dns/dns_settings.h"
+#include "store/dns_store.h"
+#include "store/lease_store.h"
+
+namespace leasehold {
+
+struct KeeperContext {
+    LeaseStore& leases;
+    DnsStore& records;
+    const DutyClaim& claim;
+    const Config& config;
+    const DnsSettings* zones;  ///< nullptr: requests go to kea-dhcp-ddns
+    MonotonicTime now;
+    DatabaseTime database_now;  ///< an estimate, from the last renewal of the duty
+
+    /// Commits the changes, and fails if the duty has passed to another frontend.
+    Result<void> write(const DnsChanges& changes) const {
+        if (changes.empty()) return {};
+        return records.write(claim, changes).and_then([](bool written) -> Result<void> {
+            if (!written) return fail("another frontend has taken over the DNS updates");
+            return {};
+        });
+    }
+};
+
+}  // namespace leasehold

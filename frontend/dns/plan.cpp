@@ -1,0 +1,120 @@
+#include "dns/plan.h"
+
+#include <algorithm>
+
+#include "dns/dhcid.h"
+
+namespace leasehold {
+namespace {
+
+/// An administrator may delete a conflicting record, or change a server's policy, at any time.
+constexpr Duration kRetryConflict = seconds(3600), kRetryRefusal = seconds(300);
+/// A removal that the server keeps refusing is given up after this time.
+constexpr Duration kStuckMax = seconds(7 * 86400);
+
+bool is_retry_due(DnsState state, const DnsRecord& record, const PlanContext& context) {
+    if (record.attempted_at < context.retry_before) return true;
+    const Duration age = context.now - record.attempted_at;
+    if (state == DnsState::Refused || state == DnsState::Stuck) return age >= kRetryRefusal;
+    return state == DnsState::Conflict && age >= kRetryConflict;
+}
+
+/// The next state of a direction that the lease asks for.
+DnsState when_wanted(DnsState state, const DnsRecord& record, const PlanContext& context) {
+    switch (state) {
+        case DnsState::Conflict:
+        case DnsState::NoZone:
+        case DnsState::Refused:
+            return is_retry_due(state, record, context) ? DnsState::Adding : state;
+        case DnsState::Sent:
+            return context.confirms ? DnsState::Adding : state;
+        case DnsState::Withheld:
+            return record.forward == DnsState::Unused ? DnsState::Adding : state;
+        case DnsState::Present:
+        case DnsState::Superseded:
+        case DnsState::Invalid:
+            return state;
+        default:
+            return DnsState::Adding;
+    }
+}
+
+/// A record that failed is removed as well, because an earlier attempt may have added it.
+DnsState when_unwanted(DnsState state, const DnsRecord& record, const PlanContext& context) {
+    if (state == DnsState::Unused || state == DnsState::NoZone || state == DnsState::Invalid) {
+        return DnsState::Unused;
+    }
+    if (state != DnsState::Stuck) return DnsState::Removing;
+    if (context.now - record.since > kStuckMax) return DnsState::Unused;
+    return is_retry_due(state, record, context) ? DnsState::Removing : state;
+}
+
+/// Brings the lease's own record up to date. True: DNS must hear of it again.
+bool follow_lease(DnsRecord& record, const Lease& lease, const PlanContext& context) {
+    const DdnsRules& rules = context.config.ddns_of(lease);
+    const std::uint32_t ttl = rules.ttl_for(lease.valid_lifetime);
+    bool resend = record.ttl != ttl;
+    record.ttl = ttl;
+    record.hwaddr = lease.hwaddr;
+    // A published record must be removed in the mode in which it was added.
+    if (record.mode != rules.conflict_mode && record.forward == DnsState::Conflict) {
+        record.mode = rules.conflict_mode;
+        resend = true;
+    }
+    const DatabaseTime since =
+        rules.update_on_renew ? std::max(begun_at(lease), lease.changed_at) : lease.changed_at;
+    if (since > record.since) {
+        record.since = since;
+        // The client has come back, and may now have the newest lease of its name.
+        resend = resend || rules.update_on_renew || record.forward == DnsState::Superseded;
+    }
+    return resend;
+}
+
+}  // namespace
+
+bool wants_dns(const Lease& lease) {
+    const bool live = lease.state == LeaseState::Assigned || lease.state == LeaseState::Registered;
+    return live && lease.kind != LeaseKind::Pd && !lease.hostname.empty() &&
+           (lease.fqdn_forward || lease.fqdn_reverse);
+}
+
+std::vector<DnsRecord> plan(const Lease* lease, std::vector<DnsRecord> records,
+                            const PlanContext& context, bool resend) {
+    std::optional<DnsRecordId> own;
+    if (lease != nullptr && wants_dns(*lease)) {
+        Bytes dhcid = dhcid_of(*lease);
+        own = {lease->address, record_key(lease->hostname, dhcid)};
+        const DdnsRules& rules = context.config.ddns_of(*lease);
+        if (rules.send_updates && std::ranges::count(records, *own, &DnsRecord::id) == 0) {
+            records.push_back({.id = *own,
+                               .name = lease->hostname,
+                               .dhcid = std::move(dhcid),
+                               .mode = rules.conflict_mode});
+        }
+    }
+    std::vector<DnsRecord> changed;
+    for (const DnsRecord& before : records) {
+        DnsRecord record = before;
+        const bool is_own = record.id == own;
+        const bool again = is_own && (follow_lease(record, *lease, context) || resend);
+        const auto next = [&](DnsState state, bool wanted) {
+            if (!wanted) return when_unwanted(state, record, context);
+            return again ? DnsState::Adding : when_wanted(state, record, context);
+        };
+        record.forward = next(record.forward, is_own && lease->fqdn_forward);
+        record.reverse = next(record.reverse, is_own && lease->fqdn_reverse);
+        // From here on, `since` is the time at which the name ended.
+        if (!is_own && !before.pending() && before.forward != DnsState::Stuck &&
+            before.reverse != DnsState::Stuck) {
+            record.since = context.now;
+        }
+        const bool has_work =
+            again || record.forward != before.forward || record.reverse != before.reverse;
+        if (has_work) record.planned_at = std::max(context.now, before.planned_at + Duration{1});
+        if (record != before) changed.push_back(std::move(record));
+    }
+    return changed;
+}
+
+}  // namespace leasehold

@@ -1,0 +1,33 @@
+#pragma once
+// Decides which records an address should have, from its lease alone. Pure functions.
+
+#include <vector>
+
+#include "domain/config.h"
+#include "domain/dns/dns_record.h"
+
+namespace leasehold {
+
+/// True if the lease asks for a record in DNS. This follows the lease's state and not the clock: an
+/// expired lease keeps its name until it is reclaimed, because it can still be renewed.
+bool wants_dns(const Lease& lease);
+
+struct PlanContext {
+    const Config& config;
+    DatabaseTime now;
+    /// Records that failed before this time are tried again: the configuration may have changed.
+    DatabaseTime retry_before = {};
+    bool confirms = true;  ///< updates go to DNS servers, not to kea-dhcp-ddns
+};
+
+/// Compares the records of one address with its lease, which is nullptr if there is none. Returns
+/// the records that are new or have changed. `resend` also sends those that are already in DNS.
+std::vector<DnsRecord> plan(const Lease* lease, std::vector<DnsRecord> records,
+                            const PlanContext& context, bool resend = false);
+
+/// True if nothing is left of the record, so that its row can be deleted.
+inline bool is_finished(const DnsRecord& record) {
+    return record.forward == DnsState::Unused && record.reverse == DnsState::Unused;
+}
+
+}  // namespace leasehold

@@ -1,0 +1,299 @@
+#include "dns/publisher.h"
+
+#include <algorithm>
+
+#include "base/signs.h"
+#include "dns/dhcid.h"
+
+namespace leasehold {
+namespace {
+
+constexpr std::size_t kQueuedMax = 4096, kScanPage = 1000;
+/// A turn starts at most this many jobs, and notes at most as many as can be under way.
+constexpr std::size_t kCandidatesMax = 256, kRunningMax = kDnsKeysMax - 2 * kCandidatesMax;
+/// A turn waits this long for more outcomes to share its commit, unless this many are there.
+constexpr Duration kTurnPeriod = milliseconds(20);
+constexpr std::size_t kOutcomesEnough = 128;
+constexpr Duration kTrialPeriod = milliseconds(500);
+/// The pause between two scans grows with their length, which bounds the load on the database.
+constexpr Duration kScanPause = seconds(2), kScanPausePerRow = {300};
+
+std::string text_of(const DnsRecord& record, bool forward) {
+    const std::string address = record.id.address.text();
+    return forward ? record.name + " (" + address + ")" : address + " (PTR " + record.name + ")";
+}
+
+DnsState& state_of(DnsRecord& record, bool forward) {
+    return forward ? record.forward : record.reverse;
+}
+
+DnsPlace place_of(const DnsRecord& record, bool forward, const DnsSettings& zones) {
+    return forward ? zones.forward_place(record.name) : zones.reverse_place(record.id.address);
+}
+
+/// kea-dhcp-ddns is treated like the only server of a zone.
+DnsZone zone_for(const DhcpDdnsClient& kea) {
+    return {"kea-dhcp-ddns", {{kea.server_address, kea.server_port}}};
+}
+
+/// Ends the attempt to add the forward record. As in Kea, no PTR points to a name that is not ours.
+void give_up_forward(DnsRecord& record, DnsState state) {
+    record.forward = state;
+    if (record.reverse == DnsState::Adding) record.reverse = DnsState::Withheld;
+}
+
+}  // namespace
+
+void DnsPublisher::enqueue(const DnsRecord& record, bool urgent) {
+    std::deque<DnsRecord>& queue = urgent ? urgent_ : backlog_;
+    if (queue.size() >= kQueuedMax) {
+        missed_ = true;
+    } else if (queued_.insert(record.id).second) {
+        queue.push_back(record);
+    }
+}
+
+void DnsPublisher::review() {
+    health_.retry_all();
+    missed_ = true;
+}
+
+MonotonicTime DnsPublisher::due() const {
+    MonotonicTime next = backlog_.size() >= kScanPage ? MonotonicTime::never()
+                         : missed_ || scanned_        ? MonotonicTime{}
+                                                      : scan_due_;
+    if (!trials_.empty()) next = std::min(next, trials_due_);
+    if (jobs_.finished().size() >= kOutcomesEnough) return {};
+    const bool has_work = !queued_.empty() || !jobs_.finished().empty();
+    return has_work ? std::min(next, turn_due_) : next;
+}
+
+Result<void> DnsPublisher::tick(const KeeperContext& context) {
+    if (jobs_.take_recovery()) missed_ = true;
+    if (context.now >= trials_due_) {
+        trials_due_ = context.now + kTrialPeriod;
+        for (const auto& [zone, record] : std::exchange(trials_, {})) enqueue(record, true);
+    }
+    if (auto scanned = scan(context); !scanned) return scanned;
+    if (context.now < turn_due_ && jobs_.finished().size() < kOutcomesEnough) return {};
+    turn_due_ = context.now + kTurnPeriod;
+    auto done = turn(context);
+    if (!done) {
+        // The rows are still pending, so their updates are repeated.
+        jobs_.drop_new();
+        missed_ = true;
+    }
+    return done;
+}
+
+Result<void> DnsPublisher::scan(const KeeperContext& context) {
+    const bool is_due = scanned_ || missed_ || context.now >= scan_due_;
+    if (!is_due || backlog_.size() >= kScanPage) return {};
+    const auto page =
+        context.records.list(context.config.family, DnsRows::Pending, scanned_, kScanPage);
+    if (!page) return tl::unexpected(page.error());
+    if (!scanned_) {
+        missed_ = false;
+        scanned_rows_ = 0;
+    }
+    for (const DnsRecord& record : *page) enqueue(record, false);
+    scanned_rows_ += page->size();
+    scanned_ = page->size() == kScanPage ? std::optional(page->back().id) : std::nullopt;
+    scan_due_ = context.now + kScanPause +
+                Duration{kScanPausePerRow.us * static_cast<std::int64_t>(scanned_rows_)};
+    return {};
+}
+
+std::vector<DnsRecord> DnsPublisher::take_candidates(const KeeperContext& context) {
+    // A record waits while a server that it needs is working at its limit.
+    const auto must_wait = [&](const DnsRecord& record) {
+        if (context.zones == nullptr) return !jobs_.has_room(zone_for(context.config.dhcp_ddns));
+        const DnsZone* zone = place_of(record, is_pending(record.forward), *context.zones).zone;
+        return zone != nullptr && !jobs_.has_room(*zone);
+    };
+    std::vector<DnsRecord> taken;
+    const bool is_full = jobs_.running() + jobs_.finished().size() >= kRunningMax;
+    for (std::deque<DnsRecord>* queue : {&urgent_, &backlog_}) {
+        std::erase_if(*queue, [&](const DnsRecord& record) {
+            if (is_full || taken.size() == kCandidatesMax || must_wait(record)) return false;
+            queued_.erase(record.id);
+            // Otherwise it is queued again when the job that is in its way ends.
+            if (!jobs_.is_busy(record)) taken.push_back(record);
+            return true;
+        });
+    }
+    return taken;
+}
+
+Result<void> DnsPublisher::turn(const KeeperContext& context) {
+    const std::vector<DnsJob> finished = jobs_.take_finished();
+    const std::vector<DnsRecord> candidates = take_candidates(context);
+    std::vector<const DnsRecord*> all;
+    for (const DnsJob& job : finished) all.push_back(&job.record);
+    for (const DnsRecord& record : candidates) all.push_back(&record);
+    if (all.empty()) return {};
+    auto set = WorkingSet::read(context.records, all);
+    if (!set) return tl::unexpected(set.error());
+    for (const DnsJob& job : finished) note_outcome(job, *set, context);
+    // The next step of a record that was worked on goes before new records.
+    for (const DnsRecord* record : all) {
+        const DnsRecord* stored = set->find(record->id);
+        if (stored != nullptr && stored->pending() && !jobs_.is_busy(*stored)) {
+            start(*stored, *set, context);
+        }
+    }
+    for (const DnsJob& job : finished) {
+        for (const DnsRecord* near : set->pending_near(job.record)) enqueue(*near, true);
+    }
+    return context.write(set->changes());
+}
+
+void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const KeeperContext& context) {
+    using Outcome = DnsJob::Outcome;
+    const DnsRecord* stored = set.find(job.record.id);
+    if (stored == nullptr) return;
+    // If the lease has changed meanwhile, the record stays pending for its new state.
+    if (stored->planned_at != job.record.planned_at) return;
+    DnsRecord& record = set.edit(*stored);
+    record.attempted_at = context.database_now;
+    // The other direction's error stays for as long as that direction is not in DNS.
+    const DnsState other = job.forward ? record.reverse : record.forward;
+    const bool other_failed = other > DnsState::Superseded && other != DnsState::Withheld;
+    if (!job.error.empty() || !other_failed) record.error = head_of(job.error, kDnsErrorMax);
+    const std::string text = text_of(record, job.forward);
+    if (job.outcome == Outcome::Failed) return;
+    if (job.outcome == Outcome::Conflict) return note_conflict(record, set);
+    if (job.outcome == Outcome::Refused) {
+        state_of(record, job.forward) = job.adds ? DnsState::Refused : DnsState::Stuck;
+        if (job.adds && job.forward) give_up_forward(record, DnsState::Refused);
+        set.wake_superseded(record);
+        if (job.record.error != record.error) events_(DnsEvent::Refused, text + ": " + job.error);
+        return;
+    }
+    const DnsState added = job.through_kea ? DnsState::Sent : DnsState::Present;
+    for (const bool forward : {true, false}) {
+        if (!(forward ? job.forward : job.reverse)) continue;
+        state_of(record, forward) = job.adds ? added : DnsState::Unused;
+        events_(job.adds ? DnsEvent::Added : DnsEvent::Removed, text_of(record, forward));
+    }
+    if (!job.forward) return;
+    if (!job.adds) return set.pass_name_on(record, /*confirmed=*/!job.through_kea);
+    if (record.reverse == DnsState::Withheld) record.reverse = DnsState::Adding;
+    set.supersede_others(record);
+}
+
+/// RFC 4703 lets a name have only one DHCID, but a dual-stack host usually has two identities. So
+/// its second lease borrows the DHCID of the first.
+void DnsPublisher::note_conflict(DnsRecord& record, WorkingSet& set) {
+    const bool has_borrowed = record.id.key != record_key(record.name, record.dhcid);
+    const DnsRecord* partner = set.other_family_of(record);
+    if (partner != nullptr && (!has_borrowed || is_published(partner->forward))) {
+        record.dhcid = partner->dhcid;
+        return;
+    }
+    give_up_forward(record, DnsState::Conflict);
+    set.wake_superseded(record);
+    record.error =
+        "the name belongs to another client or to a static record: give the client another name, "
+        "or delete the record and resend";
+    events_(DnsEvent::Conflict, text_of(record, true) + ": " + record.error);
+}
+
+void DnsPublisher::start(const DnsRecord& record, WorkingSet& set, const KeeperContext& context) {
+    if (const std::string fault = name_fault(record.name); !fault.empty()) {
+        DnsRecord& invalid = set.edit(record);
+        for (DnsState* state : {&invalid.forward, &invalid.reverse}) {
+            if (*state == DnsState::Adding) *state = DnsState::Invalid;
+            if (*state == DnsState::Removing) *state = DnsState::Unused;
+        }
+        invalid.error = fault;
+        return events_(DnsEvent::Invalid, text_of(record, true) + ": " + fault);
+    }
+    for (const bool forward : {true, false}) {
+        const DnsState state = forward ? record.forward : record.reverse;
+        if (!is_pending(state)) continue;
+        DnsJob job{record, state == DnsState::Adding, forward, !forward, {}, {}};
+        if (job.adds && !may_add(record, forward, set)) continue;
+        const bool ready = context.zones != nullptr ? prepare_update(job, set, context)
+                                                    : prepare_request(job, context);
+        if (!ready || !may_send(job, set, context)) continue;
+        // This is committed before the update is sent, so it survives a crash in between.
+        if (job.adds && forward) set.supersede_others(record);
+        job.record = record;
+        return jobs_.add(std::move(job));
+    }
+}
+
+bool DnsPublisher::may_add(const DnsRecord& record, bool forward, WorkingSet& set) {
+    if (!forward && record.forward == DnsState::Adding) return false;
+    if (const DnsRecord* removal = set.removal_before(record, forward)) {
+        enqueue(*removal, true);
+        return false;
+    }
+    if (!forward || !set.is_superseded(record)) return true;
+    DnsRecord& older = set.edit(record);
+    older.forward = DnsState::Superseded;
+    if (older.reverse == DnsState::Withheld) older.reverse = DnsState::Adding;
+    older.error.clear();
+    return false;
+}
+
+bool DnsPublisher::prepare_update(DnsJob& job, WorkingSet& set, const KeeperContext& context) {
+    auto [zone, owner] = place_of(job.record, job.forward, *context.zones);
+    // A client that is named like a zone must not change the zone's own addresses.
+    if (zone != nullptr && (!job.forward || zone->name != owner)) {
+        job.zone = *zone;
+        job.owner = std::move(owner);
+        job.timeout = context.zones->timeout;
+        return true;
+    }
+    DnsRecord& record = set.edit(job.record);
+    state_of(record, job.forward) = job.adds ? DnsState::NoZone : DnsState::Unused;
+    if (!job.adds) return false;
+    record.attempted_at = context.database_now;
+    // As in Kea, a configuration without any zone of one direction switches that direction off.
+    const DnsSettings& zones = *context.zones;
+    const bool is_off =
+        job.forward ? zones.forward.empty() : zones.reverse.empty() && zones.classless.empty();
+    if (is_off) return false;
+    if (job.forward) give_up_forward(record, DnsState::NoZone);
+    record.error = job.forward ? "no zone in forward-ddns contains the name: add the zone, or set "
+                                 "ddns-qualifying-suffix"
+                               : "no zone in reverse-ddns contains " + owner + ": add the zone";
+    events_(DnsEvent::NoZone, text_of(record, job.forward) + ": " + record.error);
+    return false;
+}
+
+bool DnsPublisher::prepare_request(DnsJob& job, const KeeperContext& context) {
+    // One request for both directions lets kea-dhcp-ddns skip the PTR after a conflict.
+    job.reverse = job.reverse || job.record.reverse == job.record.forward;
+    job.through_kea = context.config.dhcp_ddns;
+    job.zone = zone_for(*job.through_kea);
+    return true;
+}
+
+bool DnsPublisher::may_send(const DnsJob& job, WorkingSet& set, const KeeperContext& context) {
+    if (health_.is_open(job.zone, context.now)) {
+        if (jobs_.has_room(job.zone)) return true;
+        enqueue(job.record, true);
+        return false;
+    }
+    trials_.emplace(job.zone.name, job.record);
+    // The view shows the reason, which takes one write for each record and outage.
+    if (job.record.error.empty()) {
+        set.edit(job.record).error = head_of(health_.error_of(job.zone), kDnsErrorMax);
+    }
+    return false;
+}
+
+std::vector<DnsRecord> DnsPublisher::abandon() {
+    urgent_.clear();
+    backlog_.clear();
+    queued_.clear();
+    trials_.clear();
+    scanned_.reset();
+    review();
+    return jobs_.abandon();
+}
+
+}  // namespace leasehold

@@ -1,0 +1,66 @@
+#pragma once
+// Makes DNS follow `dns_record`. In each turn it notes the outcomes of finished jobs, picks the
+// next pending records, commits both, and only then sends. The backlog stays in the database:
+// memory holds only a few thousand records.
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "dns/jobs.h"
+#include "dns/keeper_context.h"
+#include "dns/working_set.h"
+
+namespace leasehold {
+
+class DnsPublisher {
+  public:
+    /// The references must outlive this object.
+    DnsPublisher(DnsSender& sender, const DnsEvents& events)
+        : events_(events), health_(events), jobs_(sender, health_) {}
+
+    /// Queues a pending record. If the queue is full, a scan of the table finds it later.
+    void enqueue(const DnsRecord& record, bool urgent);
+    /// Scans the table again at once, and gives every failing server another try.
+    void review();
+    /// Commits outcomes and prepares jobs, if that is due. It sends nothing.
+    Result<void> tick(const KeeperContext& context);
+    MonotonicTime due() const;
+
+    void send(MonotonicTime now) { jobs_.send_waiting(now); }
+    void take(const DnsReply& reply, MonotonicTime now) { jobs_.take(reply, now); }
+    /// Forgets all work. Returns the records whose updates may have been sent but are not noted.
+    std::vector<DnsRecord> abandon();
+    std::optional<MonotonicTime> failing_since() const { return health_.failing_since(); }
+
+  private:
+    Result<void> scan(const KeeperContext& context);
+    Result<void> turn(const KeeperContext& context);
+    /// Takes from the queues the records for which a job could start now.
+    std::vector<DnsRecord> take_candidates(const KeeperContext& context);
+    void note_outcome(const DnsJob& job, WorkingSet& set, const KeeperContext& context);
+    void note_conflict(DnsRecord& record, WorkingSet& set);
+    void start(const DnsRecord& record, WorkingSet& set, const KeeperContext& context);
+    /// False: this direction needs no job now.
+    bool prepare_update(DnsJob& job, WorkingSet& set, const KeeperContext& context);
+    bool prepare_request(DnsJob& job, const KeeperContext& context);
+    /// False: the job has to wait, or has become needless.
+    bool may_add(const DnsRecord& record, bool forward, WorkingSet& set);
+    bool may_send(const DnsJob& job, WorkingSet& set, const KeeperContext& context);
+
+    const DnsEvents& events_;
+    TargetHealth health_;
+    DnsJobs jobs_;
+    std::deque<DnsRecord> urgent_, backlog_;
+    std::set<DnsRecordId> queued_;
+    /// One waiting record of each failing zone, with which its servers are tried again.
+    std::map<std::string, DnsRecord> trials_;
+    std::optional<DnsRecordId> scanned_;  ///< the scan's position; nullopt between scans
+    std::size_t scanned_rows_ = 0;
+    bool missed_ = false;  ///< the queues may lack a record that could be sent
+    MonotonicTime scan_due_, turn_due_, trials_due_;
+};
+
+}  // namespace leasehold

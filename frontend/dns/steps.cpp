@@ -1,0 +1,135 @@
+#include "dns/steps.h"
+
+#include "codec/domain_name.h"
+
+namespace leasehold {
+namespace {
+
+bool checks(ConflictMode mode) {
+    return mode == ConflictMode::CheckWithDhcid || mode == ConflictMode::CheckExistsWithDhcid;
+}
+
+/// Writes the sections of an update in the notation of RFC 2136 §2.4 and §2.5.
+class UpdateWriter {
+  public:
+    UpdateWriter(const DnsRecord& record, const std::string& zone, const std::string& owner)
+        : record_(record), owner_(owner), update_{zone} {}
+
+    DnsUpdate take() { return std::move(update_); }
+
+    void require_none(DnsType type) { update_.prerequisites.push_back(rr(type, DnsClass::None)); }
+    void require_any(DnsType type) { update_.prerequisites.push_back(rr(type, DnsClass::Any)); }
+    void require(DnsType type) { update_.prerequisites.push_back(own(type, DnsClass::In, 0)); }
+    void remove_all(DnsType type) { update_.changes.push_back(rr(type, DnsClass::Any)); }
+    void remove(DnsType type) { update_.changes.push_back(own(type, DnsClass::None, 0)); }
+    void add(DnsType type) { update_.changes.push_back(own(type, DnsClass::In, record_.ttl)); }
+    void replace(DnsType type) {
+        remove_all(type);
+        add(type);
+    }
+
+    void require_ownership() {
+        if (record_.mode == ConflictMode::CheckWithDhcid) require(DnsType::Dhcid);
+        if (record_.mode == ConflictMode::CheckExistsWithDhcid) require_any(DnsType::Dhcid);
+    }
+
+  private:
+    DnsRr rr(DnsType type, DnsClass rr_class) const { return {owner_, type, rr_class}; }
+
+    DnsRr own(DnsType type, DnsClass rr_class, std::uint32_t ttl) const {
+        Writer data;
+        if (type == DnsType::Ptr) {
+            write_domain_name(record_.name, data);
+        } else {
+            data.bytes(type == DnsType::Dhcid ? record_.dhcid : record_.id.address.bytes());
+        }
+        return {owner_, type, rr_class, ttl, data.take()};
+    }
+
+    const DnsRecord& record_;
+    const std::string& owner_;
+    DnsUpdate update_;
+};
+
+}  // namespace
+
+UpdateStep first_step(bool forward, bool adds, ConflictMode mode) {
+    if (!forward) return adds ? UpdateStep::AddPointer : UpdateStep::RemovePointer;
+    if (!adds) return UpdateStep::RemoveAddress;
+    return checks(mode) ? UpdateStep::AddIfUnused : UpdateStep::Replace;
+}
+
+DnsUpdate update_for(UpdateStep step, const DnsRecord& record, const std::string& zone,
+                     const std::string& owner) {
+    const DnsType address = record.id.address.is_v4() ? DnsType::A : DnsType::Aaaa;
+    const bool with_dhcid = record.mode != ConflictMode::NoCheckWithoutDhcid;
+    UpdateWriter update(record, zone, owner);
+    switch (step) {
+        case UpdateStep::AddIfUnused:
+            update.require_none(DnsType::Any);
+            update.add(address);
+            update.add(DnsType::Dhcid);
+            break;
+        case UpdateStep::Replace:
+            // This tells a name that has just been removed from one that belongs to someone else.
+            if (checks(record.mode)) update.require_any(DnsType::Any);
+            update.require_ownership();
+            update.replace(address);
+            if (with_dhcid) update.replace(DnsType::Dhcid);
+            break;
+        case UpdateStep::RemoveAddress:
+            update.require_ownership();
+            update.remove(address);
+            break;
+        case UpdateStep::RemoveDhcid:
+            update.require_ownership();
+            update.require_none(DnsType::A);
+            update.require_none(DnsType::Aaaa);
+            update.remove_all(DnsType::Dhcid);
+            break;
+        case UpdateStep::AddPointer:
+            update.replace(DnsType::Ptr);
+            if (with_dhcid) update.replace(DnsType::Dhcid);
+            break;
+        case UpdateStep::RemovePointer:
+            update.require(DnsType::Ptr);
+            update.remove_all(DnsType::Ptr);
+            if (with_dhcid) update.remove_all(DnsType::Dhcid);
+            break;
+    }
+    return update.take();
+}
+
+StepResult after_step(UpdateStep step, ConflictMode mode, DnsCode code) {
+    using Kind = StepResult::Kind;
+    const bool prerequisite_failed = code == DnsCode::NxDomain || code == DnsCode::YxDomain ||
+                                     code == DnsCode::NxRrset || code == DnsCode::YxRrset;
+    if (code != DnsCode::NoError && !prerequisite_failed) return {Kind::Failed};
+    const bool accepted = code == DnsCode::NoError;
+    switch (step) {
+        case UpdateStep::AddIfUnused:
+            return accepted ? StepResult{} : StepResult{Kind::Next, UpdateStep::Replace};
+        case UpdateStep::Replace:
+            if (code == DnsCode::NxDomain) return {Kind::Next, UpdateStep::AddIfUnused};
+            return {accepted ? Kind::Done : Kind::Conflict};
+        case UpdateStep::RemoveAddress:
+            if (!accepted || mode == ConflictMode::NoCheckWithoutDhcid) return {};
+            return {Kind::Next, UpdateStep::RemoveDhcid};
+        case UpdateStep::AddPointer:
+            return {accepted ? Kind::Done : Kind::Failed};
+        default:
+            return {};  // a removal whose prerequisite fails has nothing of ours left to remove
+    }
+}
+
+std::string name_fault(const std::string& name) {
+    Writer wire;
+    if (name == "." || !write_domain_name(name, wire)) {
+        return "the name is not a domain name: it needs labels of 1 to 63 visible ASCII characters";
+    }
+    // A wildcard would answer for every name of the zone that has no record of its own.
+    if (name.find('*') != std::string::npos) return "a client's name may not contain '*'";
+    return "";
+}
+
+}  // namespace leasehold

@@ -1,0 +1,38 @@
+#pragma once
+// The exchanges that add or remove one record, in each conflict mode (RFC 4703 §5.3 to §5.5). Pure
+// functions. Every step may be repeated, so a lost answer does no harm.
+
+#include <cstdint>
+#include <string>
+
+#include "dns/message.h"
+#include "domain/dns/dns_record.h"
+
+namespace leasehold {
+
+enum class UpdateStep : std::uint8_t {
+    AddIfUnused,    ///< add the address, provided that the name has no records at all
+    Replace,        ///< replace the name's addresses of this family, if the mode's check passes
+    RemoveAddress,  ///< remove this one address
+    RemoveDhcid,    ///< remove the DHCID, provided that the name has no address left
+    AddPointer,
+    RemovePointer,  ///< provided that it still points to this name
+};
+
+/// The outcome of an answer.
+struct StepResult {
+    enum class Kind : std::uint8_t { Next, Done, Conflict, Failed };
+    Kind kind = Kind::Done;
+    UpdateStep next = UpdateStep::AddIfUnused;  ///< for Next
+};
+
+UpdateStep first_step(bool forward, bool adds, ConflictMode mode);
+/// `owner` is the name that the update changes: the client's, or the reverse name of its address.
+DnsUpdate update_for(UpdateStep step, const DnsRecord& record, const std::string& zone,
+                     const std::string& owner);
+StepResult after_step(UpdateStep step, ConflictMode mode, DnsCode code);
+
+/// Why a client's name must not be sent to DNS at all; empty if it may.
+std::string name_fault(const std::string& name);
+
+}  // namespace leasehold

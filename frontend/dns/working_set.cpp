@@ -1,0 +1,164 @@
+#include "dns/working_set.h"
+
+#include <algorithm>
+#include <tuple>
+
+#include "dns/plan.h"
+
+namespace leasehold {
+namespace {
+
+/// Ties go to the lower address, which is the first in a DHCPv6 reply.
+bool is_newer(const DnsRecord& one, const DnsRecord& other) {
+    return std::tie(one.since, other.id) > std::tie(other.since, one.id);
+}
+
+/// True if adding `one` would replace the address of `other`, which has the same name and family.
+bool competes(const DnsRecord& one, const DnsRecord& other) {
+    return one.mode != ConflictMode::CheckWithDhcid || one.dhcid == other.dhcid;
+}
+
+bool has_or_gets_name(const DnsRecord* record) {
+    return is_published(record->forward) || record->forward == DnsState::Adding;
+}
+
+const DnsRecord* newest_in(const std::vector<const DnsRecord*>& records, DnsState state) {
+    const auto found = std::ranges::find(records, state, &DnsRecord::forward);
+    return found == records.end() ? nullptr : *found;
+}
+
+}  // namespace
+
+Result<WorkingSet> WorkingSet::read(DnsStore& store, const std::vector<const DnsRecord*>& records) {
+    std::set<Ip> addresses;
+    std::set<std::string> names;
+    for (const DnsRecord* record : records) {
+        addresses.insert(record->id.address);
+        names.insert(record->name);
+    }
+    auto at = store.records_at(std::vector(addresses.begin(), addresses.end()));
+    if (!at) return tl::unexpected(at.error());
+    auto named = store.records_named(std::vector(names.begin(), names.end()));
+    if (!named) return tl::unexpected(named.error());
+    WorkingSet set;
+    for (const auto* rows : {&*at, &*named}) {
+        for (const DnsRecord& row : *rows) {
+            if (set.records_.emplace(row.id, row).second) set.by_name_.emplace(row.name, row.id);
+        }
+    }
+    return set;
+}
+
+const DnsRecord* WorkingSet::find(const DnsRecordId& id) const {
+    const auto found = records_.find(id);
+    return found == records_.end() ? nullptr : &found->second;
+}
+
+DnsRecord& WorkingSet::edit(const DnsRecord& record) {
+    edited_.insert(record.id);
+    return records_.at(record.id);
+}
+
+DnsChanges WorkingSet::changes() const {
+    DnsChanges changes;
+    for (const DnsRecordId& id : edited_) {
+        const DnsRecord& record = records_.at(id);
+        if (is_finished(record)) {
+            changes.erase.push_back(id);
+        } else {
+            changes.put.push_back(record);
+        }
+    }
+    for (const Ip& address : requested_) changes.new_requests.push_back({{address}, ""});
+    return changes;
+}
+
+std::vector<const DnsRecord*> WorkingSet::namesakes(const DnsRecord& record,
+                                                    bool same_family) const {
+    std::vector<const DnsRecord*> found;
+    const auto [first, last] = by_name_.equal_range(record.name);
+    for (auto entry = first; entry != last; ++entry) {
+        const DnsRecordId& id = entry->second;
+        const bool is_same = id.address.is_v4() == record.id.address.is_v4();
+        if (id != record.id && is_same == same_family) found.push_back(&records_.at(id));
+    }
+    std::ranges::sort(found, [](auto* one, auto* other) { return is_newer(*one, *other); });
+    return found;
+}
+
+std::vector<const DnsRecord*> WorkingSet::pending_near(const DnsRecord& record) const {
+    std::vector<const DnsRecord*> near = namesakes(record, /*same_family=*/true);
+    const Ip& address = record.id.address;
+    for (auto at = records_.lower_bound({address}); at != records_.end(); ++at) {
+        if (at->first.address != address) break;
+        if (at->second.name != record.name) near.push_back(&at->second);
+    }
+    std::erase_if(near, [](const DnsRecord* other) { return !other->pending(); });
+    return near;
+}
+
+const DnsRecord* WorkingSet::removal_before(const DnsRecord& record, bool forward) const {
+    // Only the same name at the same address matters: a removal touches nothing else. It happens
+    // when a device comes back with another client identifier.
+    for (const DnsRecord* other : namesakes(record, /*same_family=*/true)) {
+        const DnsState state = forward ? other->forward : other->reverse;
+        if (other->id.address == record.id.address && state == DnsState::Removing) return other;
+    }
+    // The name's previous owner must leave first, or the new one would run into a conflict.
+    const auto others = forward ? namesakes(record, true) : std::vector<const DnsRecord*>();
+    return newest_in(others, DnsState::Removing);
+}
+
+bool WorkingSet::is_superseded(const DnsRecord& record) const {
+    return std::ranges::any_of(namesakes(record, true), [&](const DnsRecord* other) {
+        return is_published(other->forward) && is_newer(*other, record) && competes(record, *other);
+    });
+}
+
+const DnsRecord* WorkingSet::other_family_of(const DnsRecord& record) const {
+    for (const DnsRecord* other : namesakes(record, /*same_family=*/false)) {
+        const bool same_host = !record.hwaddr.empty() && other->hwaddr == record.hwaddr;
+        if (same_host && has_or_gets_name(other) && other->dhcid != record.dhcid) return other;
+    }
+    return nullptr;
+}
+
+void WorkingSet::supersede_others(const DnsRecord& record) {
+    for (const DnsRecord* other : namesakes(record, /*same_family=*/true)) {
+        // A DNS server that has taken this address has dropped all others.
+        const bool displaced = record.forward == DnsState::Present || competes(record, *other);
+        if (is_published(other->forward) && displaced) edit(*other).forward = DnsState::Superseded;
+    }
+}
+
+void WorkingSet::wake_superseded(const DnsRecord& record) {
+    const auto others = namesakes(record, /*same_family=*/true);
+    for (const DnsRecord* waiting : others) {
+        if (waiting->forward != DnsState::Superseded) continue;
+        const auto beats_it = [&](const DnsRecord* other) {
+            return has_or_gets_name(other) && competes(*waiting, *other);
+        };
+        if (std::ranges::none_of(others, beats_it)) edit(*waiting).forward = DnsState::Adding;
+    }
+}
+
+void WorkingSet::pass_name_on(const DnsRecord& record, bool confirmed) {
+    const auto others = namesakes(record, /*same_family=*/true);
+    const auto wake = [&](const DnsRecord* next) {
+        if (next != nullptr) edit(*next).forward = DnsState::Adding;
+    };
+    if (!confirmed) wake(newest_in(others, DnsState::Sent));
+    wake_superseded(record);
+    if (std::ranges::any_of(others, has_or_gets_name)) return;
+    wake(newest_in(others, DnsState::Conflict));
+    // The other family has a keeper of its own, perhaps on another frontend.
+    const auto foreign = namesakes(record, /*same_family=*/false);
+    if (std::ranges::any_of(foreign, [](auto* other) { return is_published(other->forward); })) {
+        return;
+    }
+    for (const DnsState state : {DnsState::Conflict, DnsState::Adding}) {
+        if (const DnsRecord* next = newest_in(foreign, state)) requested_.insert(next->id.address);
+    }
+}
+
+}  // namespace leasehold

@@ -1,0 +1,54 @@
+#pragma once
+// The records that one turn of the publisher deals with, together with the others of their names
+// and addresses. It has the rules for records that compete, and collects the changes for one
+// commit.
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "store/dns_store.h"
+
+namespace leasehold {
+
+class WorkingSet {
+  public:
+    /// Reads the rows that have the address or the name of any of these records.
+    static Result<WorkingSet> read(DnsStore& store, const std::vector<const DnsRecord*>& records);
+
+    /// nullptr: the row has been deleted.
+    const DnsRecord* find(const DnsRecordId& id) const;
+    /// The record must be in the set. It becomes part of changes().
+    DnsRecord& edit(const DnsRecord& record);
+    DnsChanges changes() const;
+
+    /// The pending records of the same family that share the record's name or address.
+    std::vector<const DnsRecord*> pending_near(const DnsRecord& record) const;
+    /// A removal that must come before this record is added, because it could undo that; or
+    /// nullptr.
+    const DnsRecord* removal_before(const DnsRecord& record, bool forward) const;
+    /// True if a newer lease that competes with this one has the name in DNS.
+    bool is_superseded(const DnsRecord& record) const;
+    /// The record of the same host in the other family, if its DHCID differs; or nullptr.
+    const DnsRecord* other_family_of(const DnsRecord& record) const;
+
+    /// The record's address replaces those of its competitors in DNS, or is about to.
+    void supersede_others(const DnsRecord& record);
+    /// Gives the name back to a superseded lease if no competitor has it any more.
+    void wake_superseded(const DnsRecord& record);
+    /// The record no longer has its name, so the next lease in line gets a turn. `confirmed` is
+    /// false if kea-dhcp-ddns does the updates, so that it is unknown which lease has the name.
+    void pass_name_on(const DnsRecord& record, bool confirmed);
+
+  private:
+    /// The other records of the name, the newest first.
+    std::vector<const DnsRecord*> namesakes(const DnsRecord& record, bool same_family) const;
+
+    std::map<DnsRecordId, DnsRecord> records_;
+    std::multimap<std::string, DnsRecordId> by_name_;
+    std::set<DnsRecordId> edited_;
+    std::set<Ip> requested_;
+};
+
+}  // namespace leasehold
