@@ -275,6 +275,11 @@ TEST_P(Registry, ThousandsOfPoolsFit) {
     for (std::uint32_t id = 1; id <= 1201; ++id) many.push_back(pool(id));
     ASSERT_TRUE(registry_->configure(frontend("a", 1), many));
     EXPECT_EQ(bed_.pools(), many);
+    // SQLite replaces them in parts. Subnets vanish before, between and after those.
+    Pools others;
+    for (std::uint32_t id = 2; id <= 1200; id += 2) others.push_back(pool(id, 7));
+    ASSERT_TRUE(registry_->configure(frontend("a", 1), others));
+    EXPECT_EQ(bed_.pools(), others);
 }
 
 TEST_P(Registry, PoolsAreRefusedWithoutARowOfThisInstance) {

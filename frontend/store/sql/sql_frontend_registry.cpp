@@ -18,6 +18,7 @@ constexpr unsigned kBeatTriesMax = 3;
 /// A cluster has fewer frontends; more rows are those of a day's restarts under ever new names.
 constexpr std::int64_t kRowsMax = 4096;
 constexpr std::size_t kPoolsAtOnce = 500;
+constexpr std::int64_t kSubnetIdMax = 0xffffffff;
 constexpr Duration kPoolsOrphaned = seconds(3600);
 
 Error error_of(const SessionError& error) {
@@ -153,12 +154,31 @@ Result<void> SqlFrontendRegistry::leave(const FrontendRow& own) {
 Result<void> SqlFrontendRegistry::configure(const FrontendRow& own,
                                             std::span<const ConfiguredPool> pools) {
     if (auto fits = check_frontend_row(own); !fits) return fits;
-    return call([&] { return in_transaction([&] { return write_pools(own, pools); }); });
+    // While SQLite writes pools it commits no lease, so it gets them in short transactions. Each
+    // has whole subnets, so a report sees either the old or the new pools of a subnet.
+    const std::size_t part_size =
+        session_->dialect() == Dialect::Sqlite ? kPoolsAtOnce : pools.size();
+    std::vector<ConfiguredPool> sorted(pools.begin(), pools.end());
+    std::ranges::stable_sort(sorted, {}, &ConfiguredPool::subnet_id);
+    std::span<const ConfiguredPool> rest = sorted;
+    std::optional<DatabaseTime> configured_at;
+    for (std::int64_t first_id = 0; first_id <= kSubnetIdMax;) {
+        const std::int64_t last_id =
+            rest.size() <= part_size ? kSubnetIdMax : rest[part_size - 1].subnet_id;
+        const auto end = std::ranges::upper_bound(rest, last_id, {}, &ConfiguredPool::subnet_id);
+        const PoolPart part{{rest.begin(), end}, first_id, last_id};
+        auto done = call(
+            [&] { return in_transaction([&] { return write_pools(own, part, configured_at); }); });
+        if (!done) return done;
+        rest = {end, rest.end()};
+        first_id = last_id + 1;
+    }
+    return {};
 }
 
-/// Our row is locked meanwhile, so that nobody forgets it and leaves the pools behind.
-SessionResult<void> SqlFrontendRegistry::write_pools(const FrontendRow& own,
-                                                     std::span<const ConfiguredPool> pools) {
+/// Locks our row, so that no other frontend deletes it meanwhile and leaves the pools behind.
+SessionResult<void> SqlFrontendRegistry::write_pools(const FrontendRow& own, const PoolPart& part,
+                                                     std::optional<DatabaseTime>& configured_at) {
     const std::vector<Argument> name = {Argument::scalar(std::string_view(own.name))};
     const auto locked = session_->run(statements::kFrontendLock, name);
     if (!locked) return tl::unexpected(locked.error());
@@ -166,13 +186,18 @@ SessionResult<void> SqlFrontendRegistry::write_pools(const FrontendRow& own,
     if (!row || row->instance != own.instance) {
         return tl::unexpected(SessionError{Kind::Refused, not_registered(own)});
     }
-    const DatabaseTime now{number_of(locked->rows.front().front())};
-    if (auto done = forget_pools(); !done) return done;
-    if (auto done = session_->run(statements::kPoolsClear, name); !done) {
+    if (part.first_id == 0) {
+        configured_at = DatabaseTime{number_of(locked->rows.front().front())};
+        if (auto done = forget_pools(); !done) return done;
+    }
+    const std::span<const ConfiguredPool> pools = part.pools;
+    const std::vector<Argument> range = {name.front(), Argument::scalar(part.first_id),
+                                         Argument::scalar(part.last_id)};
+    if (auto done = session_->run(statements::kPoolsClear, range); !done) {
         return tl::unexpected(done.error());
     }
     for (std::size_t at = 0; at < pools.size(); at += kPoolsAtOnce) {
-        const PoolArguments some(own, now,
+        const PoolArguments some(own, *configured_at,
                                  pools.subspan(at, std::min(kPoolsAtOnce, pools.size() - at)));
         if (auto done = session_->run(statements::kPoolsWrite, some.arguments); !done) {
             return tl::unexpected(done.error());

@@ -32,7 +32,14 @@ class SqlFrontendRegistry final : public FrontendRegistry {
     SessionResult<Registered> write_and_read(const FrontendRow& own,
                                              std::span<const Argument> arguments);
     SessionResult<Registered> read_rows();
-    SessionResult<void> write_pools(const FrontendRow& own, std::span<const ConfiguredPool> pools);
+    /// The pools of a range of subnets, which one transaction replaces.
+    struct PoolPart {
+        std::span<const ConfiguredPool> pools;
+        std::int64_t first_id, last_id;
+    };
+    /// The first part sets `configured_at` for all.
+    SessionResult<void> write_pools(const FrontendRow& own, const PoolPart& part,
+                                    std::optional<DatabaseTime>& configured_at);
     SessionResult<void> forget_pools();
 
     std::unique_ptr<Session> session_;

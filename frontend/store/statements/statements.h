@@ -190,7 +190,7 @@ extern const Statement kFrontendBeat;
 extern const Statement kFrontendForget;
 /// $1 name, $2 instance.
 extern const Statement kFrontendLeave;
-/// $1 name.
+/// $1 name, $2 and $3 the first and the last subnet id.
 extern const Statement kPoolsClear;
 /// Lists: $1 kind, $2 subnet, $3 prefix, $4 shared network, $5 pool, $6 first, $7 last, $8 prefix
 /// length, $9 addresses; then $10 the frontend's name, $11 configured_at.

@@ -113,10 +113,14 @@ const Statement kFrontendLeave = {
     R"(UPDATE frontend SET state = 3, seen_at = @now WHERE name = $1 AND instance = $2)",
     R"(UPDATE frontend SET state = 3, seen_at = @now WHERE name = $1 AND instance = $2)"};
 
+// Naming the kinds lets the primary key find the range of subnets.
+constexpr std::string_view kClearPools = R"(DELETE FROM configured_pool
+       WHERE frontend = $1 AND kind IN (4, 6, 7) AND subnet_id >= $2 AND subnet_id <= $3)";
+
 const Statement kPoolsClear = {"pools_clear", true,
-                               R"(DELETE FROM configured_pool WHERE frontend = $1::text)",
-                               R"(DELETE FROM configured_pool WHERE frontend = $1)",
-                               R"(DELETE FROM configured_pool WHERE frontend = $1)"};
+                               R"(DELETE FROM configured_pool WHERE frontend = $1::text
+       AND subnet_id >= $2::bigint AND subnet_id <= $3::bigint)",
+                               kClearPools, kClearPools};
 
 // The lists first: what is repeated is repeated for the elements of the first.
 const Statement kPoolsWrite = {
