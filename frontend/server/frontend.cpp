@@ -77,7 +77,6 @@ Result<std::unique_ptr<Frontend>> Frontend::make(FrontendSetup setup, const Conf
     if (auto ready = frontend->services_.switch_to(configs, {}); !ready) {
         return tl::unexpected(ready.error());
     }
-    frontend->announce_identifiers();
     return frontend;
 }
 
@@ -124,19 +123,26 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, StoreMaker maker
     add_services();
 }
 
-/// Services stop in the reverse order: first no more is read, then the workers finish, and then the
-/// frontend leaves the cluster. `families_` is prepared last, because undoing it interrupts
-/// clients, and switched last, so that the other services are ready for the rules that it
-/// publishes.
+/// Services stop in the reverse order: first the reader, then the workers, and then the frontend
+/// leaves the cluster. `families_` comes late, because undoing it interrupts clients, and because
+/// the others must be ready for the rules that it publishes.
 void Frontend::add_services() {
-    services_.add(log_service(log_));
     services_.add(queries_);
     services_.add_running(*control_);
     services_.add(housekeeping_);
     services_.add_running(cluster_);
     services_.add(workers_);
     services_.add(pinger_);
+    services_.add([this](const Configs& wanted, const Configs& in_use) {
+        return Switch{[this, wanted] { announce_identifiers(wanted); },
+                      [this, in_use] { announce_identifiers(in_use); }};
+    });
     services_.add(families_);
+    // Preparing the log creates its files, so it comes after everything else that can fail.
+    services_.add([this](const Configs& wanted, const Configs& in_use) -> Result<Switch> {
+        if (in_use.empty()) return Switch{};  // main() has opened the log
+        return log_.prepare(wanted.process->loggers).map([](auto apply) { return Switch{apply}; });
+    });
     services_.add(std::make_unique<PacketReader>(
         families_.of(Family::V4).sockets, families_.of(Family::V6).sockets, answer_watch_,
         [this](Received received) { receive(std::move(received)); }));
@@ -245,9 +251,10 @@ void Frontend::dispatch(std::vector<Datagram> datagrams) {
     workers_.dispatch(std::move(queued));
 }
 
-void Frontend::announce_identifiers() {
+void Frontend::announce_identifiers(const Configs& configs) {
+    if (configs.empty()) return;  // the start has failed
     ServerIdentifiers identifiers =
-        own_identifiers(families_.configs(), families_.listeners().state()->addresses4);
+        own_identifiers(configs, families_.listeners().state()->addresses4);
     if (identifiers == announced_) return;
     announced_ = identifiers;
     cluster_.serve_by(std::move(identifiers));
@@ -261,7 +268,7 @@ void Frontend::follow_interfaces() {
     // The addresses of a missing interface remain our identifiers. A new address is one at once.
     if (listening_->hearing.deaf.empty() ||
         std::ranges::includes(listening_->addresses4, announced_.ours)) {
-        announce_identifiers();
+        announce_identifiers(families_.configs());
     }
 }
 
@@ -316,7 +323,6 @@ Result<void> Frontend::reconfigure(const std::function<Result<Configs>(const Con
         logged = !wanted;
         return wanted.and_then([&](const Configs& it) { return services_.switch_to(it, in_use); });
     });
-    if (!logged) announce_identifiers();
     if (done) {
         log_started("DHCP4_DYNAMIC_RECONFIGURATION_SUCCESS");
         return done;

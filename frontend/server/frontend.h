@@ -75,7 +75,7 @@ class Frontend {
     bool turn(const Signals& signals, Duration patience);
     void follow_interfaces();
     /// Gives the cluster this frontend's server identifiers, if they have changed.
-    void announce_identifiers();
+    void announce_identifiers(const Configs& configs);
     /// At most once a second. A frontend that is stuck sends no keep-alive, so systemd restarts it.
     void notify_manager();
     Result<void> reload();

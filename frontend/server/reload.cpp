@@ -59,22 +59,7 @@ Result<Configs> fit(const LoadedConfig& loaded, std::vector<std::string> errors,
     return wanted;
 }
 
-class LogService final : public Service {
-  public:
-    explicit LogService(Log& log) : log_(log) {}
-
-    Result<Switch> prepare(const Configs& wanted, const Configs& in_use) override {
-        if (in_use.empty()) return Switch{};  // main() has opened the log
-        return log_.prepare(wanted.process->loggers).map([](auto apply) { return Switch{apply}; });
-    }
-
-  private:
-    Log& log_;
-};
-
 }  // namespace
-
-std::unique_ptr<Service> log_service(Log& log) { return std::make_unique<LogService>(log); }
 
 std::vector<std::string> needs_restart(const Configs& running, const Configs& wanted) {
     std::vector<std::string> keywords;

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "config/document/tree.h"
-#include "server/runtime/service.h"
 #include "server/startup.h"
 
 namespace leasehold {
@@ -30,8 +29,5 @@ Result<std::string> test_sent_tree(ConfigTree tree, const ConfigSource& source,
 
 /// Writes the last line of a failed reload.
 void log_reload_failed(const ConfigSource& source, const Log& log);
-
-/// The service that gives the log the outputs of each new configuration.
-std::unique_ptr<Service> log_service(Log& log);
 
 }  // namespace leasehold

@@ -5,6 +5,7 @@
 #include "codec/packet4.h"
 #include "codec/packet6.h"
 #include "control/controlled_frontend.h"
+#include "server/runtime/within_memory.h"
 
 namespace leasehold {
 
@@ -26,7 +27,7 @@ Result<Switch> ServedFamilies::prepare(const Configs& wanted, const Configs& in_
     const auto undo = [this, in_use] {
         if (!in_use.empty()) (void)listen(in_use);
     };
-    if (const auto opened = listen(wanted); !opened) {
+    if (const auto opened = within_memory([&] { return listen(wanted); }); !opened) {
         undo();
         return tl::unexpected(opened.error());
     }

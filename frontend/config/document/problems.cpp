@@ -51,7 +51,8 @@ void ConfigProblems::note_once(const std::string& topic, Origin origin, const st
 
 std::string ConfigProblems::place(Origin origin) const {
     const ConfigProblem here = problem(origin, "", "");
-    return here.line == 0 ? here.file : here.file + ":" + std::to_string(here.line);
+    return here.line == 0 ? "another place in " + here.file
+                          : here.file + ":" + std::to_string(here.line);
 }
 
 namespace {

@@ -74,7 +74,7 @@ class BulkServer::Loop {
     explicit Loop(QueryContext& context) : context_(context), thread_([this] { io_.run(); }) {}
     ~Loop() { end(); }
 
-    Result<void> listen(const Configs& configs);
+    Result<Switch> prepare(const Configs& configs);
     void terminate(Duration patience);
     void end() {
         io_.stop();
@@ -82,7 +82,15 @@ class BulkServer::Loop {
     }
 
   private:
-    Result<void> open(BulkPlace& place);
+    struct PlaceChange {
+        std::vector<std::shared_ptr<BulkPlace>> wanted;
+        std::vector<std::shared_ptr<BulkPlace>> fresh;      ///< open, but not accepting yet
+        std::vector<std::shared_ptr<BulkPlace>> displaced;  ///< closed to make room for a fresh one
+    };
+
+    Result<void> open(BulkPlace& place, PlaceChange& change);
+    void apply(const PlaceChange& change);
+    void undo(const PlaceChange& change);
     void accept(const std::shared_ptr<BulkPlace>& place);
     void welcome(Family family, tcp::socket socket);
 
@@ -92,42 +100,36 @@ class BulkServer::Loop {
     const asio::steady_timer first_{io_};
     const asio::executor_work_guard<asio::io_context::executor_type> more_to_come_{
         io_.get_executor()};
-    std::vector<std::shared_ptr<BulkPlace>> places_;  ///< as listen() knows them
+    std::vector<std::shared_ptr<BulkPlace>> places_;  ///< main thread only
     /// Of the loop's thread.
     std::list<std::weak_ptr<BulkConnection>> connections_;
     std::thread thread_;
 };
 
-Result<void> BulkServer::Loop::listen(const Configs& configs) {
-    std::vector<std::shared_ptr<BulkPlace>> wanted, fresh;
+Result<Switch> BulkServer::Loop::prepare(const Configs& configs) {
+    const auto change = std::make_shared<PlaceChange>();
     for (const Family family : configs.families()) {
         const LeaseQueryConfig& config = configs.of(family)->lease_query;
         if (!config.bulk) continue;
         const Endpoint endpoint{config.address, config.port};
         const auto known = std::ranges::find(places_, endpoint, &BulkPlace::endpoint);
         if (known != places_.end()) {
-            wanted.push_back(*known);
+            change->wanted.push_back(*known);
             continue;
         }
         auto place = std::make_shared<BulkPlace>(io_, family, endpoint);
-        if (auto opened = open(*place); !opened) return opened;
-        wanted.push_back(place);
-        fresh.push_back(std::move(place));
+        if (const auto opened = open(*place, *change); !opened) {
+            undo(*change);
+            return tl::unexpected(opened.error());
+        }
+        change->wanted.push_back(place);
+        change->fresh.push_back(std::move(place));
     }
-    for (const auto& place : fresh) {
-        context_.listens(place->endpoint.text());
-        asio::post(io_, [this, place] { accept(place); });
-    }
-    for (const auto& place : std::exchange(places_, wanted)) {
-        if (std::ranges::find(wanted, place) != wanted.end()) continue;
-        asio::post(io_, [place] { place->close(); });
-    }
-    return {};
+    return Switch{[this, change] { apply(*change); }, [this, change] { undo(*change); }};
 }
 
-/// One address and all of the host are not listened to at a time: the old place closes before the
-/// new one opens, and comes back if that fails.
-Result<void> BulkServer::Loop::open(BulkPlace& place) {
+/// One address and the wildcard address cannot share a port, so the old socket has to close first.
+Result<void> BulkServer::Loop::open(BulkPlace& place, PlaceChange& change) {
     Result<void> opened = place.open();
     for (const auto& old : places_) {
         const bool same_port =
@@ -139,10 +141,29 @@ Result<void> BulkServer::Loop::open(BulkPlace& place) {
             closed.set_value();
         });
         closed.get_future().wait();
+        change.displaced.push_back(old);
         opened = place.open();
-        if (!opened && old->open()) asio::post(io_, [this, old] { accept(old); });
     }
     return opened;
+}
+
+void BulkServer::Loop::apply(const PlaceChange& change) {
+    for (const auto& place : change.fresh) {
+        context_.listens(place->endpoint.text());
+        asio::post(io_, [this, place] { accept(place); });
+    }
+    for (const auto& place : std::exchange(places_, change.wanted)) {
+        if (std::ranges::find(places_, place) != places_.end()) continue;
+        asio::post(io_, [place] { place->close(); });
+    }
+}
+
+void BulkServer::Loop::undo(const PlaceChange& change) {
+    // The loop's thread has not seen the fresh sockets yet.
+    for (const auto& place : change.fresh) place->close();
+    for (const auto& old : change.displaced) {
+        if (old->open()) asio::post(io_, [this, old] { accept(old); });
+    }
 }
 
 void BulkServer::Loop::terminate(Duration patience) {
@@ -196,19 +217,19 @@ void BulkServer::Loop::welcome(Family family, tcp::socket socket) {
 BulkServer::BulkServer(QueryContext& context) : context_(context) {}
 BulkServer::~BulkServer() = default;
 
-Result<void> BulkServer::listen(const Configs& configs) {
+Result<Switch> BulkServer::prepare(const Configs& configs) {
     if (loop_ == nullptr) {
         const auto is_asked = [](const auto& config) {
             return config != nullptr && config->lease_query.bulk;
         };
-        if (!is_asked(configs.v4) && !is_asked(configs.v6)) return {};
+        if (!is_asked(configs.v4) && !is_asked(configs.v6)) return Switch{};
         try {
             loop_ = std::make_unique<Loop>(context_);
         } catch (const std::runtime_error& problem) {
             return fail(std::string("cannot take lease queries in bulk: ") + problem.what());
         }
     }
-    return loop_->listen(configs);
+    return loop_->prepare(configs);
 }
 
 void BulkServer::terminate(Duration patience) {

@@ -6,6 +6,7 @@
 
 #include "domain/configs.h"
 #include "server/queries/query_context.h"
+#include "server/runtime/service.h"
 
 namespace leasehold {
 
@@ -14,9 +15,8 @@ class BulkServer {
     explicit BulkServer(QueryContext& context);
     ~BulkServer();
 
-    /// Listens where these configurations say, and nowhere else. Error: the first place that cannot
-    /// be had; nothing has changed.
-    Result<void> listen(const Configs& configs);
+    /// Opens the sockets that are new in these configurations. An error changes nothing.
+    Result<Switch> prepare(const Configs& configs);
     /// Stops listening, and terminates all connections. Waits for requesters to take the last
     /// message for `patience` at most.
     void terminate(Duration patience);

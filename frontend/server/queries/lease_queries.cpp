@@ -35,19 +35,15 @@ LeaseQueries::~LeaseQueries() {
     desk_.reset();
 }
 
-Result<Switch> LeaseQueries::prepare(const Configs& wanted, const Configs& in_use) {
-    return serve(wanted).map(
-        [&] { return Switch{.undo = [this, in_use] { (void)serve(in_use); }}; });
-}
-
-Result<void> LeaseQueries::serve(const Configs& configs) {
+Result<Switch> LeaseQueries::prepare(const Configs& configs, const Configs&) {
     if (!bulk_) {
-        if (!may_anybody_ask(configs.v4.get()) && !may_anybody_ask(configs.v6.get())) return {};
+        if (!may_anybody_ask(configs.v4.get()) && !may_anybody_ask(configs.v6.get()))
+            return Switch{};
         desk_.emplace(open_, "lease queries", log_);
         context_.emplace(v4_, v6_, *desk_, counters_, log_);
         bulk_.emplace(*context_);
     }
-    return bulk_->listen(configs);
+    return bulk_->prepare(configs);
 }
 
 bool LeaseQueries::takes(const Datagram& datagram) {

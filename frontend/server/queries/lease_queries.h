@@ -21,11 +21,9 @@ class LeaseQueries final : public Service {
                  const Log& log);
     ~LeaseQueries() override;
 
-    Result<Switch> prepare(const Configs& wanted, const Configs& in_use) override;
+    /// Starts no thread until some configuration has requesters.
+    Result<Switch> prepare(const Configs& configs, const Configs& in_use) override;
     bool stop(Duration patience) override;
-    /// Opens and closes the sockets for bulk queries. An error changes nothing. No thread is
-    /// started until some configuration has requesters.
-    Result<void> serve(const Configs& configs);
     /// Takes a lease query (is_lease_query). False: no requesters are configured. Thread-safe.
     bool takes(const Datagram& datagram);
 

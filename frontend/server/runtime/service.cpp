@@ -6,6 +6,22 @@
 #include "server/runtime/within_memory.h"
 
 namespace leasehold {
+namespace {
+
+class PrepareOnly final : public Service {
+  public:
+    using Prepare = std::function<Result<Switch>(const Configs&, const Configs&)>;
+
+    explicit PrepareOnly(Prepare prepare) : prepare_(std::move(prepare)) {}
+    Result<Switch> prepare(const Configs& wanted, const Configs& in_use) override {
+        return prepare_(wanted, in_use);
+    }
+
+  private:
+    Prepare prepare_;
+};
+
+}  // namespace
 
 Services::~Services() {
     while (!entries_.empty()) entries_.pop_back();
@@ -13,6 +29,10 @@ Services::~Services() {
 
 void Services::add(std::unique_ptr<Service> service) {
     entries_.push_back({service.get(), /*was_running=*/false, std::move(service)});
+}
+
+void Services::add(PrepareOnly::Prepare prepare) {
+    add(std::make_unique<PrepareOnly>(std::move(prepare)));
 }
 
 Result<void> Services::switch_to(const Configs& wanted, const Configs& in_use) {

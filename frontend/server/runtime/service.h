@@ -50,6 +50,8 @@ class Services {
     ~Services();
 
     void add(std::unique_ptr<Service> service);
+    /// For a service that consists of nothing but its prepare().
+    void add(std::function<Result<Switch>(const Configs& wanted, const Configs& in_use)> prepare);
     /// The service must outlive this list.
     void add(Service& service) { entries_.push_back({&service}); }
     /// The same for a service that is already running with the first configuration.

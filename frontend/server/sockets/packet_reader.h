@@ -1,6 +1,6 @@
 #pragma once
-// The thread that reads the DHCP sockets and hands their datagrams to the workers. It does nothing
-// else, so that neither a reload nor a command delays a packet.
+// The thread that reads the DHCP sockets and passes their datagrams on. Reloads and commands run on
+// other threads, so they delay no packet.
 
 #include <functional>
 #include <thread>

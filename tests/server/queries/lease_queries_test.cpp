@@ -9,6 +9,12 @@
 namespace leasehold {
 namespace {
 
+Result<void> switch_to(LeaseQueries& queries, const Configs& configs) {
+    return queries.prepare(configs, {}).map([](const Switch& change) {
+        if (change.apply) change.apply();
+    });
+}
+
 /// Has more leases than anybody can read.
 class EndlessStore : public DirectedStore {
   public:
@@ -83,7 +89,7 @@ struct QueryDesk {
                               1000};
         const auto shared = std::make_shared<const Config>(std::move(config));
         lab.config.publish(shared);
-        const auto served = queries.serve({shared, nullptr});
+        const auto served = switch_to(queries, {shared, nullptr});
         return served ? "" : served.error().message;
     }
     bool hears_answer(MessageType4 type) {
@@ -107,7 +113,7 @@ TEST(LeaseQueries, AnswersBesideTheWorkers) {
 TEST(LeaseQueries, LeavesThemToOthersWhereNobodyMayAsk) {
     QueryDesk desk;
     desk.lab.config.publish(std::make_shared<const Config>(small_config()));
-    ASSERT_TRUE(desk.queries.serve({desk.lab.config.current(), nullptr}));
+    ASSERT_TRUE(switch_to(desk.queries, {desk.lab.config.current(), nullptr}));
     EXPECT_FALSE(desk.queries.takes(datagram(query_for(MessageType4::LeaseQuery))));
 }
 
@@ -192,21 +198,33 @@ TEST(LeaseQueries, ReadsNoFurtherThanTheRequesterDoes) {
     EXPECT_LT(desk.pages, 100U);
 }
 
+TEST(LeaseQueries, KeepsListeningWhenAReloadIsUndone) {
+    QueryDesk desk;
+    ASSERT_EQ(desk.serve("127.0.0.1/32"), "");
+    Config without = *desk.lab.config.current(), wider = without;
+    without.lease_query.bulk = false;
+    wider.lease_query.address = ip("0.0.0.0");
+    for (const Config& refused : {without, wider}) {
+        desk.queries.prepare({std::make_shared<const Config>(refused), nullptr}, {}).value().undo();
+        EXPECT_TRUE(ControlCaller(desk.port).connected());
+    }
+}
+
 TEST(LeaseQueries, ListensWhereAReloadSays) {
     QueryDesk desk;
     ASSERT_EQ(desk.serve("127.0.0.1/32"), "");
     Config config = small_config();
     config.lease_query.requesters = {{ip("127.0.0.1"), 32}};
-    ASSERT_TRUE(desk.queries.serve({std::make_shared<const Config>(config), nullptr}));
+    ASSERT_TRUE(switch_to(desk.queries, {std::make_shared<const Config>(config), nullptr}));
     EXPECT_TRUE(comes_true([&] { return !ControlCaller(desk.port).connected(); }));
     QueryDesk other;
     ASSERT_EQ(other.serve("127.0.0.1/32"), "");
     config.lease_query = other.lab.config.current()->lease_query;
-    const auto taken = desk.queries.serve({std::make_shared<const Config>(config), nullptr});
+    const auto taken = switch_to(desk.queries, {std::make_shared<const Config>(config), nullptr});
     EXPECT_EQ(taken.error().message.find("cannot take lease queries in bulk at 127.0.0.1:"), 0U);
     // From one address to all of the host.
     config.lease_query.address = ip("0.0.0.0");
-    const auto wider = other.queries.serve({std::make_shared<const Config>(config), nullptr});
+    const auto wider = switch_to(other.queries, {std::make_shared<const Config>(config), nullptr});
     ASSERT_TRUE(wider) << wider.error().message;
     EXPECT_TRUE(comes_true([&] { return ControlCaller(other.port).connected(); }));
 }
