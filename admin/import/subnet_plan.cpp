@@ -15,7 +15,7 @@ namespace leasehold {
 
 namespace {
 
-/// What a subnet inherits from its shared network, and that from the whole.
+/// The settings that a subnet inherits from its shared network and the global level.
 struct Inherited {
     /// valid-lifetime and its limits, each of which is inherited by itself.
     std::optional<std::uint32_t> lifetime, lifetime_min, lifetime_max;
@@ -85,7 +85,7 @@ class PlanReader {
     const std::vector<Prefix>& reserved() const { return reserved_; }
 
   private:
-    /// Skips what it cannot read: tools only name these.
+    /// Collects reserved addresses and prefixes. Tools only report them, so it skips invalid ones.
     void read_reserved(const ConfigNode& node) {
         const auto add_address = [&](const std::string& text) {
             const auto ip = Ip::from_text(text);
@@ -100,7 +100,7 @@ class PlanReader {
         }
     }
 
-    /// Frontends know the clients of a shared network by its lowest id.
+    /// Gives the subnets of a shared network its lowest id, under which frontends key its clients.
     static void join(std::span<PlannedSubnet> network) {
         if (network.empty()) return;
         const std::uint32_t lowest = std::ranges::min_element(network, {}, &PlannedSubnet::id)->id;
@@ -186,7 +186,8 @@ SubnetPlan::SubnetPlan(std::vector<PlannedSubnet> subnets, std::vector<Prefix> r
 }
 
 void SubnetPlan::nest(Networks& networks) {
-    // Of a prefix that stands there twice the first counts, which is to be found first: it is last.
+    // If a prefix occurs twice, the first subnet wins. It sorts last, because narrowest() searches
+    // backwards.
     std::ranges::sort(networks, [](const Network& one, const Network& other) {
         return std::tuple(one.prefix.address, one.prefix.length, other.subnet) <
                std::tuple(other.prefix.address, other.prefix.length, one.subnet);

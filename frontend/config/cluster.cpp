@@ -1,4 +1,4 @@
-// How frontends find and hear each other: `cluster`.
+// Reads the `cluster` section, which configures how frontends find and reach each other.
 #include <charconv>
 
 #include "base/bytes.h"
@@ -15,7 +15,7 @@ Bytes key_of(const std::string& text) {
     return octets && octets->size() >= kKeyMin ? *octets : to_bytes(as_bytes(text));
 }
 
-/// Empty: there is none, or it is too short, which is told.
+/// Returns an empty key if none is given, or after reporting that it is too short.
 Bytes read_key(const Section& section, std::string_view keyword) {
     const std::string text = section.text(keyword).value_or("");
     if (text.empty()) return {};

@@ -1,4 +1,4 @@
-// Where commands are taken, and from whom: control-sockets, control-socket, Control-agent.
+// Reads the control sockets and their users: control-sockets, control-socket and Control-agent.
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -15,8 +15,8 @@ namespace {
 
 using Type = ControlSocketConfig::Type;
 
-/// A secret or a name out of a file of `directory`: its first line. nullopt: there is none, which
-/// is said.
+/// Reads a password or user name from the first line of a file in `directory`. Reports an error and
+/// returns nullopt if there is none.
 std::optional<std::string> from_file(const Section& client, std::string_view key,
                                      const std::string& directory, const ReadFile& read_file) {
     const auto refuse = [&](const std::string& why) {
@@ -39,25 +39,25 @@ std::optional<std::string> from_file(const Section& client, std::string_view key
     return std::string(text);
 }
 
-/// Does it begin as hashes do that htpasswd and crypt write?
+/// Whether the password begins like a hash from htpasswd or crypt.
 bool is_hash(std::string_view password) {
     constexpr std::string_view kBegin[] = {"$apr1$", "$1$", "$2a$", "$2b$",  "$2y$",
                                            "$5$",    "$6$", "$y$",  "{SHA}", "{SSHA}"};
     return std::ranges::any_of(kBegin, [&](auto begin) { return password.starts_with(begin); });
 }
 
-/// "${PASSWORD}" or "{{ password }}", which some program should have filled in.
+/// Recognizes an unexpanded template variable, such as "${PASSWORD}" or "{{ password }}".
 bool is_placeholder(std::string_view password) {
     return (password.starts_with("${") && password.ends_with('}')) ||
            (password.starts_with("$(") && password.ends_with(')')) ||
            (password.starts_with("{{") && password.ends_with("}}"));
 }
 
-/// Does another password count than was meant, or none? `key` gives it, if anything does. Inline
-/// they are no errors: such configurations served before, and have to go on.
+/// Reports a password that is empty or probably not the intended one. `key` is its keyword. An
+/// inline password only gets a note, because configurations that worked before must still load.
 void check_password(const Section& client, std::string_view key, const ControlClient& read) {
     const std::string_view password = read.password;
-    if (client.has(key) && !client.text(key)) return;  // no text, which was said
+    if (client.has(key) && !client.text(key)) return;  // a type error, already reported
     if (password.empty() && key.ends_with("file")) {
         client.error(key, "is empty, which would let in whoever knows the user's name: set one");
     } else if (password.empty()) {
@@ -76,13 +76,13 @@ void check_password(const Section& client, std::string_view key, const ControlCl
     }
 }
 
-/// How the keywords of a client are called.
+/// The keywords for a client's user and password.
 struct ClientKeys {
     std::string_view user = "user", user_file = "user-file";
     std::string_view password = "password", password_file = "password-file";
 };
 
-/// What is not said is `otherwise`.
+/// Returns `otherwise` if the section names no known role.
 Role read_role(const Section& section, Role otherwise) {
     const std::string name = section.text("role").value_or("");
     const auto found = std::ranges::find_if(
@@ -91,7 +91,7 @@ Role read_role(const Section& section, Role otherwise) {
     return static_cast<Role>(found - std::begin(kRoleNames));
 }
 
-/// One of Kea's clients. A password-file without a user holds "user:password".
+/// Reads an entry of Kea's `clients`. A password-file without a user holds "user:password".
 ControlClient read_client(const Section& section, const std::string& directory,
                           const ReadFile& read_file, const ClientKeys& keys = {}) {
     ControlClient client{section.text(keys.user).value_or(""),
@@ -118,7 +118,7 @@ ControlClient read_client(const Section& section, const std::string& directory,
             return client;
         }
     }
-    // RFC 7617 §2: what stands before the first colon is the user.
+    // RFC 7617 §2: the user name ends at the first colon.
     if (client.user.empty() || client.user.find(':') != std::string::npos) {
         section.error(section.has(keys.user) ? keys.user : "",
                       "expected a user's name, which is not empty and has no ':'");
@@ -129,7 +129,7 @@ ControlClient read_client(const Section& section, const std::string& directory,
     return client;
 }
 
-/// RFC 9110 §5.5: in a header's value any octet may stand, except for control characters.
+/// RFC 9110 §5.5: a header's value may contain any octet except control characters.
 bool fits_header(std::string_view value) {
     return std::ranges::none_of(value, [](char c) { return (c >= 0 && c < ' ') || c == 0x7f; });
 }
@@ -153,7 +153,7 @@ void read_authentication(const Section& socket, const ReadFile& read_file,
         }
         config.clients.back().role = std::min(own, config.role);
     }
-    // Kea lets everybody in then, which nobody means who writes "authentication".
+    // Kea would admit everybody, which the author of an "authentication" section cannot intend.
     if (config.clients.empty()) {
         section->error("clients",
                        "names nobody, which would let everybody in: name a client, or remove "
@@ -191,7 +191,7 @@ void read_tls(const Section& socket, ControlSocketConfig& config) {
     if (config.type == Type::Https && !all) {
         socket.error("", "https needs 'trust-anchor', 'cert-file' and 'key-file'");
     } else if (config.type == Type::Http && any) {
-        // Kea serves TLS then, whatever the type says; in clear it must never be.
+        // Kea then uses TLS regardless of the type, so never fall back to plain text.
         if (!all) {
             socket.error("", "TLS needs 'trust-anchor', 'cert-file' and 'key-file', all of them");
         }
@@ -293,7 +293,7 @@ void add(const Section& section, ControlSocketConfig socket,
     sockets.push_back(std::move(socket));
 }
 
-/// Where partners of Kea's, and scripts, send a server its ha- commands: its own url.
+/// Builds the socket at this server's own url, where Kea partners and scripts send ha- commands.
 ControlSocketConfig read_peer_socket(const Section& relationship, const Section& entry,
                                      const HaPeer& peer, const ReadFile& read_file) {
     ControlSocketConfig socket;
@@ -333,8 +333,8 @@ ControlSocketConfig read_peer_socket(const Section& relationship, const Section&
     return socket;
 }
 
-/// A control socket at this server's own url takes every command, by its own rules, as Kea's
-/// control agent did. They must not be weaker than the peer's without anybody knowing.
+/// Reports a control socket at this server's own url whose security is weaker than the peer
+/// entry's. That socket takes every command under its own rules, as Kea's control agent did.
 void compare_guards(const Section& entry, const ControlSocketConfig& peer,
                     const ControlSocketConfig& other) {
     const std::string socket =

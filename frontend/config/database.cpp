@@ -15,7 +15,7 @@ bool is_of_hosts(const Section& section) {
 
 std::string read_password(const Section& section, const ReadFile& read_file,
                           const Environment& environment) {
-    // The environment's is for leases. A hosts database of the same server may do without its own.
+    // The environment's password is for the lease database, and for a hosts database that has none.
     const bool own = section.has("password") || section.has("password-file");
     const auto outer = [&](const char* name) {
         return own && is_of_hosts(section) ? std::nullopt : environment(name);
@@ -28,7 +28,7 @@ std::string read_password(const Section& section, const ReadFile& read_file,
             section.error(key, who + ": " + secret.error().message);
             return "";
         }
-        // The database knows whether it is the right one.
+        // Only a note, because the database decides whether the password is right.
         if (!secret->doubt.empty()) section.note(key, secret->doubt);
         return secret->text;
     };
@@ -44,7 +44,7 @@ std::string read_password(const Section& section, const ReadFile& read_file,
     return section.text("password").value_or("");
 }
 
-/// What only a server has; a remark about it where there is none.
+/// Notes the keywords that need a database server, and so have no effect on an embedded database.
 void note_what_needs_a_server(const Section& section) {
     constexpr std::string_view kOfServers[] = {
         "host",         "port",        "user",     "password",      "password-file",
@@ -73,11 +73,11 @@ void read_embedded(const Section& section, bool memfile, const Environment& envi
     }
 }
 
-/// A keyword in the wrong kind of database would be a setting that its author believes in.
+/// Rejects keywords of another database type, because their author would assume that they work.
 void refuse_what_belongs_elsewhere(const Section& section, std::string_view kind) {
     struct Misplaced {
         std::string_view key;
-        std::string_view kind;  ///< that knows it
+        std::string_view kind;  ///< the type that has this keyword
         std::string_view advice;
     };
     constexpr Misplaced kRows[] = {
@@ -162,7 +162,7 @@ void read_retries(const Section& section, DatabaseConfig& database) {
     database.on_fail = on_fail(section);
 }
 
-/// What both kinds of databases have in common; nothing if there is no server.
+/// Reads the settings of PostgreSQL or MySQL. Returns false for any other type.
 bool read_any_server(const Section& section, const std::string& type, const ReadFile& read_file,
                      const Environment& environment, DatabaseConfig& database) {
     if (equal_ignoring_case(type, "postgresql")) {
@@ -236,7 +236,7 @@ std::vector<DatabaseConfig> read_hosts_databases(const Section& dhcp, const Read
         if (dhcp.has("hosts-databases")) {
             dhcp.error("hosts-database", "is the older name of hosts-databases: keep one");
         }
-        // Kea wrote an empty map for none.
+        // Kea wrote an empty map when there was no hosts database.
         if (one->node().empty()) return databases;
         dhcp.note("hosts-database", "is deprecated: write hosts-databases, a list");
         databases.push_back(read_hosts_database(*one, read_file, environment, host));

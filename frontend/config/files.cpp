@@ -1,6 +1,6 @@
-// Where the files are that a configuration names without a folder: each kind has a standard folder,
-// as in Kea since 2.7.9. The first release used the folder that it was started from. A log or
-// socket stays there if it is in use there, or if this user cannot write to the standard folder.
+// Resolves file names that have no folder. Each kind of file has a standard folder, as in Kea since
+// 2.7.9. The first release used the folder that it was started from. A log or socket stays there if
+// it is in use there, or if this user cannot write to the standard folder.
 
 #include "config/readers.h"
 #include "domain/settings/control_settings.h"
@@ -10,7 +10,7 @@ namespace leasehold {
 namespace {
 
 struct Folder {
-    const char* variable;  ///< Kea's: it moves the folder
+    const char* variable;  ///< Kea's environment variable that overrides the folder
     const char* standard;
 };
 
@@ -39,7 +39,7 @@ class TwoPlaces {
         if (is_too_long(older_)) older_ = "./" + relative;
         at_standard_ = host.output_place(standard_);
         if (is_too_long(standard_)) at_standard_.writable = false;
-        // A folder that the operator chose is not given up: its error is the better help.
+        // If the operator chose the folder, an error about it helps more than a fallback.
         folder_is_chosen_ = !environment(variable()).value_or("").empty();
         if (older_ == standard_ || !host.allows_in_start_folder(older_)) return;
         at_older_ = host.output_place(older_);
@@ -49,11 +49,11 @@ class TwoPlaces {
     bool is_in_standard_folder() const { return at_standard_.writable && is_ours(at_standard_); }
     bool is_in_start_folder() const { return is_ours(at_older_); }
 
-    /// Only the first release would have put it there.
+    /// Whether the file is in the start folder needlessly, as only the first release did it.
     bool is_from_first_release() const { return is_in_start_folder() && at_standard_.writable; }
     bool folder_is_chosen() const { return folder_is_chosen_; }
 
-    /// `was_older`: the last run had the file in the start folder.
+    /// Returns the path to use. `was_older`: the last run had the file in the start folder.
     std::string choose(bool was_older, const Section& dhcp, std::string_view key) const {
         const bool older_is_free = at_older_.kind == Kind::Missing || is_ours(at_older_);
         if (is_in_standard_folder() || !at_older_.writable || !older_is_free) return standard_;

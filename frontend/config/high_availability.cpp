@@ -1,5 +1,5 @@
-// `high-availability`, a parameter of libdhcp_ha.so: which servers share which clients, and what
-// gossip takes from that.
+// Reads `high-availability`, a parameter of libdhcp_ha.so, which defines which servers share which
+// clients. Also derives the settings of gossip from it.
 
 #include <algorithm>
 #include <map>
@@ -11,17 +11,18 @@
 namespace leasehold {
 namespace {
 
-/// Kea has none, and then connects to port 0. Its control sockets listen here unless told.
+/// The default port of Kea's control sockets. For a url without a port, Kea itself connects to 0.
 constexpr std::uint16_t kStandardPort = 8000;
-/// Clients tell how long they wait in whole seconds.
+/// Clients report their waiting time in whole seconds.
 constexpr std::uint32_t kGossipAckDelayMin = 1000;
 
-/// A frontend can tell the others of so many (cluster/member.h).
+/// The most relationships that a frontend can announce by gossip (cluster/member.h).
 constexpr std::size_t kRelationshipsMax = 8;
 
 constexpr std::string_view kPauses[] = {"never", "once", "always"};
 
-/// The value that has this name; nothing: none is given, or a wrong one, which is told already.
+/// Returns the value with this name, or nullopt if the name is absent or invalid. An invalid name
+/// has already been reported.
 template <class Value>
 std::optional<Value> value_of(const std::optional<std::string>& name, Value first, Value last) {
     if (!name) return std::nullopt;
@@ -32,8 +33,8 @@ std::optional<Value> value_of(const std::optional<std::string>& name, Value firs
     return std::nullopt;
 }
 
-/// RFC 1123 §2.1, and the underscores of container names. A last label of digits alone belongs to
-/// a mistyped address.
+/// Checks a host name by RFC 1123 §2.1, but allows the underscores of container names. An all-digit
+/// last label is rejected as a mistyped address.
 bool is_dns_name(std::string_view name) {
     constexpr std::size_t kNameMax = 253;
     constexpr std::string_view kAllowed = "abcdefghijklmnopqrstuvwxyz0123456789-_.";
@@ -50,7 +51,7 @@ bool parse_url(std::string_view url, HaPeer& peer) {
     if (!peer.https && !url.starts_with("http://")) return false;
     url.remove_prefix(peer.https ? 8 : 7);
     url = url.substr(0, url.find('/'));
-    // Without brackets the end of an IPv6 address may be a port.
+    // Without brackets, the last group of an IPv6 address could be mistaken for a port.
     if (!url.starts_with('[') && url.find(':') != url.rfind(':')) return false;
     const std::string name = lower_case(url.substr(0, url.find(':')));
     const bool named = is_dns_name(name);
@@ -90,7 +91,7 @@ bool has_role(HaMode mode, HaRole role) {
     return true;
 }
 
-/// Nothing: its role is not known.
+/// Returns nullopt if the role is missing or invalid.
 std::optional<HaRole> read_role(const Section& entry, std::optional<HaMode> mode) {
     if (!entry.has("role")) {
         entry.error("", "a peer needs a 'role'");
@@ -132,7 +133,7 @@ std::map<HaState, HaPause> read_pauses(const Section& relationship) {
     return pauses;
 }
 
-/// Who this server is: the name it is started with, this-server-name, or the host's.
+/// Chooses this server's name: the one it was started with, this-server-name, or the host name.
 class OwnName {
   public:
     OwnName(const std::vector<Section>& relationships, const Environment& environment)
@@ -143,7 +144,8 @@ class OwnName {
         });
     }
 
-    /// A hub has another name in each relationship: who starts it by one of them means them all.
+    /// Returns the name in this relationship. A hub has a different name in each, and starting it
+    /// with any one of them selects them all.
     std::string in(const Section& section, const HaRelationship& relationship) const {
         const std::string written = section.text("this-server-name").value_or("");
         if (written.empty()) return last_;
@@ -188,7 +190,7 @@ class RelationshipReader {
     }
 
   private:
-    /// Of `cluster` where it stands there alone.
+    /// Reads a timing from the relationship or from `cluster`. Setting it in both is an error.
     std::uint32_t timing(const Section& section, std::string_view key, std::uint32_t standard) {
         const bool clusters = cluster_ && cluster_->has(key);
         if (clusters && section.has(key)) {
@@ -231,9 +233,9 @@ class RelationshipReader {
         std::ranges::stable_sort(made.peers, {}, &HaPeer::role);
     }
 
-    /// `entries`: of its peers, in the same order. Kea wants every name once; but one process is
-    /// one server here, so that a hub may be called the same everywhere. Not where it is the
-    /// primary: by this name servers tell which relationship they speak of.
+    /// Checks that peer names are unique. `entries` parallels `made.peers`. Unlike in Kea, a hub
+    /// may use one name in several relationships, because one process is one server here. It may be
+    /// the primary of only one of them, because the primary's name identifies a relationship.
     void check_names(const std::vector<Section>& entries, const std::string& written,
                      const HaRelationship& made) {
         std::map<std::string, Seen> here;
@@ -274,7 +276,7 @@ class RelationshipReader {
         std::string place;
         bool own, primary;
 
-        /// One server in two relationships?
+        /// Whether both entries can be this server, in two relationships.
         bool may_be(const Seen& other) const {
             return own && other.own && !(primary && other.primary);
         }

@@ -1,4 +1,4 @@
-// Where the server listens and where it logs.
+// Reads the settings of interfaces and loggers.
 #include <algorithm>
 
 #include "base/text.h"
@@ -50,7 +50,7 @@ LogSeverity severity_of(std::string_view word) {
     return LogSeverity::Info;
 }
 
-/// "Stdout" means no file of that name, nor does a blank at the end belong to one.
+/// Trims the output's name and normalizes streams, so that "Stdout" is not taken for a file.
 std::string output_of(const Section& section) {
     const std::string output(trimmed(section.text("output").value_or("")));
     for (const std::string_view stream : {"stdout", "stderr", "syslog"}) {

@@ -1,5 +1,5 @@
-// Which SQLite file holds the leases (or the reservations), and who may use it: not Kea's own file,
-// and not one file for each of several hosts.
+// Chooses the SQLite file for leases or reservations. Rejects Kea's own lease file, and setups in
+// which several hosts would each have a separate file.
 
 #include <algorithm>
 #include <array>
@@ -12,9 +12,9 @@ namespace {
 
 constexpr auto kStandardName = "leases.sqlite";
 constexpr auto kStandardFolder = "/var/lib/leasehold/";
-/// Where a Kea has its leases unless told.
+/// Kea's default folder for lease files.
 constexpr auto kKeaFolder = "/var/lib/kea/";
-/// What Kea's cleanup leaves beside its file.
+/// The suffixes of Kea's lease file and of the files that its cleanup leaves.
 constexpr std::array kKeaEndings = {"", ".completed", ".2", ".1"};
 
 bool is_kea_file(const std::string& file, const HostFacts& host) {
@@ -23,7 +23,7 @@ bool is_kea_file(const std::string& file, const HostFacts& host) {
     });
 }
 
-/// The commands that bring Kea's leases into a file of ours, which they make if it is not there.
+/// Returns the shell commands that import Kea's leases into `into`, creating it if it is missing.
 std::string import_commands(const Section& section, const std::string& from,
                             const std::string& into, FileKind kind = FileKind::Missing) {
     const std::string admin = "leasehold-admin ", file = " sqlite -n " + into;
@@ -31,8 +31,8 @@ std::string import_commands(const Section& section, const std::string& from,
            "import kea-csv" + file + " -i " + from + " --config " + section.problems().file();
 }
 
-/// An earlier release had the file in another place. It holds leases that clients use: it stays in
-/// use until somebody moves it.
+/// Returns `older` if only that file exists, and otherwise `file`. An earlier release made `older`,
+/// and it holds live leases, so it stays in use until the operator moves it.
 std::string with_older_place(const Section& section, const std::string& older,
                              const std::string& file, const HostFacts& host) {
     if (host.kind_of_file(older) != FileKind::Sqlite || host.is_same_file(older, file)) return file;
@@ -48,7 +48,7 @@ std::string with_older_place(const Section& section, const std::string& older,
     return file;
 }
 
-/// A name without a folder once meant the folder that the program was started from.
+/// Resolves a relative name, which earlier releases resolved against the start folder.
 std::string file_of(const Section& section, const std::string& name, const Environment& environment,
                     const HostFacts& host) {
     const std::string file = full_name(name, FileUse::Data, environment);
@@ -56,7 +56,8 @@ std::string file_of(const Section& section, const std::string& name, const Envir
     return with_older_place(section, environment("PWD").value_or(".") + "/" + name, file, host);
 }
 
-/// Kea's memfile is a file of lines; ours is SQLite, and must not be mistaken for it.
+/// Checks that `file` is not Kea's CSV memfile or another foreign file, and notes Kea leases that
+/// have not been imported yet.
 void check_kea_file(const Section& section, const std::string& given, const std::string& file,
                     const HostFacts& host) {
     const FileKind kind = host.kind_of_file(file);
@@ -75,18 +76,18 @@ void check_kea_file(const Section& section, const std::string& given, const std:
     std::string keas = given.empty() ? numbered("kea-leases", section.family()) + ".csv" : given;
     if (!keas.starts_with('/')) keas = kKeaFolder + keas;
     if (!is_kea_file(keas, host)) return;
-    // A frontend that serves nobody yet has made one without leases.
+    // The file may exist but be empty, if a frontend has started without serving any client.
     if (kind == FileKind::Sqlite && host.has_leases(file)) return;
     section.note("name", "Kea's leases are in " + keas + ", and there are none in " + file +
                              ": before clients are served, bring them over: " +
                              import_commands(section, keas, file, kind));
 }
 
-/// Somebody else who answers clients.
+/// Another server that may answer clients.
 struct Other {
     std::string name;
     Ip address;
-    bool answers = true;    ///< by itself: no backup, which waits for an order
+    bool answers = true;    ///< false for a backup, which answers only on command
     std::string host = {};  ///< the DNS name that its url has instead of an address
 };
 
@@ -107,8 +108,8 @@ std::vector<Other> others_elsewhere(const Config& config, const HostFacts& host)
     return others;
 }
 
-/// Kea's word for a server's own file. Nobody writes `sqlite` who does not know that file is
-/// shared: by containers of one host, say.
+/// Whether the lease file is Kea's per-server memfile. An operator who writes `sqlite` instead is
+/// assumed to share the file deliberately, for example between containers of one host.
 bool is_taken_over(const Section& dhcp) {
     const auto section = dhcp.map("lease-database");
     return !section || equal_ignoring_case(section->text("type").value_or(""), "memfile");
