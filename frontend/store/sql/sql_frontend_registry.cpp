@@ -15,7 +15,7 @@ namespace {
 using Kind = SessionError::Kind;
 
 constexpr unsigned kBeatTriesMax = 3;
-/// A cluster has fewer frontends; more rows are those of a day's restarts under ever new names.
+/// More rows than any cluster has frontends. Only a day of restarts under new names can exceed it.
 constexpr std::int64_t kRowsMax = 4096;
 constexpr std::size_t kPoolsAtOnce = 500;
 constexpr std::int64_t kSubnetIdMax = 0xffffffff;
@@ -33,7 +33,7 @@ Error error_of(const SessionError& error) {
 SqlFrontendRegistry::SqlFrontendRegistry(std::unique_ptr<Session> session, Duration deadline)
     : session_(std::move(session)), deadline_(deadline) {}
 
-/// Everything here may run twice.
+/// Runs `one_try` within the deadline, with reconnects and retries. It must be idempotent.
 template <class Call>
 auto SqlFrontendRegistry::call(Call one_try) -> Result<typename decltype(one_try())::value_type> {
     const auto deadline = Session::Deadline::clock::now() + std::chrono::microseconds(deadline_.us);
@@ -92,7 +92,7 @@ SessionResult<Registered> SqlFrontendRegistry::write_and_read(const FrontendRow&
     if (!wanted) return tl::unexpected(wanted.error());
     Registered registered;
     registered.schema_wanted = static_cast<int>(number_of(wanted->rows.at(0).at(0)));
-    // What such a schema means by these tables this release does not know.
+    // This release does not know what these tables mean in a newer schema.
     if (registered.schema_wanted > kSchemaVersion) return registered;
     auto before = session_->run(statements::kFrontendLock, arguments.first(1));
     if (before && before->rows.empty()) {
@@ -176,7 +176,8 @@ Result<void> SqlFrontendRegistry::configure(const FrontendRow& own,
     return {};
 }
 
-/// Locks our row, so that no other frontend deletes it meanwhile and leaves the pools behind.
+/// Replaces one part of the pools. It locks this frontend's row, so that no other frontend deletes
+/// the row meanwhile and orphans the pools.
 SessionResult<void> SqlFrontendRegistry::write_pools(const FrontendRow& own, const PoolPart& part,
                                                      std::optional<DatabaseTime>& configured_at) {
     const std::vector<Argument> name = {Argument::scalar(std::string_view(own.name))};
@@ -206,8 +207,8 @@ SessionResult<void> SqlFrontendRegistry::write_pools(const FrontendRow& own, con
     return {};
 }
 
-/// Those whose frontend has no row. Not the newest, though: MySQL reads `frontend` as it was when
-/// the statement began, and one that came meanwhile has pools and, so seen, no row.
+/// Deletes pools whose frontend has no row, except recent ones. MySQL reads `frontend` as of the
+/// statement's start, so a frontend that registered meanwhile would seem to have pools but no row.
 SessionResult<void> SqlFrontendRegistry::forget_pools() {
     const std::vector<Argument> age = {Argument::scalar(kPoolsOrphaned.us)};
     const auto done = session_->run(statements::kPoolsForget, age);

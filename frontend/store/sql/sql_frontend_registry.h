@@ -1,6 +1,6 @@
 #pragma once
-// The registry over any SQL database. A call ends within its deadline; whatever it fails by, the
-// next one connects anew if it must.
+// The registry over any SQL database. Each call ends within its deadline, which applies to each
+// part of configure() on SQLite. After an error, the next call reconnects if necessary.
 
 #include <memory>
 #include <span>
@@ -24,7 +24,7 @@ class SqlFrontendRegistry final : public FrontendRegistry {
   private:
     template <class Call>
     auto call(Call one_try) -> Result<typename decltype(one_try())::value_type>;
-    /// The first column of a few rows. Error: also if there are none, as `lacks` says it.
+    /// Returns the first column of each row. Fails with the message `lacks` if there are no rows.
     Result<std::vector<Bytes>> read_some(const Statement& statement, const char* lacks);
     /// Runs `work` in a transaction.
     template <class Work>
@@ -44,9 +44,9 @@ class SqlFrontendRegistry final : public FrontendRegistry {
 
     std::unique_ptr<Session> session_;
     Duration deadline_;
-    /// Seen by a beat whose commit is in doubt: its repeat finds our own row there.
+    /// Kept across retries, because a repeated in-doubt heartbeat finds this instance's own row.
     std::optional<FrontendRow> replaced_;
-    /// False once the server has refused: it would log an error for every beat.
+    /// False once the server has refused the query, which would log an error at every heartbeat.
     bool may_read_standbys_ = true;
 };
 
