@@ -1,6 +1,6 @@
 #pragma once
-// The database's clock as this host reckons it between two answers of the database: a monotonic
-// clock and an offset. Stamps of gossip are read off it; leases never are (promise P5). A value.
+// Estimates the database's clock between two queries, as the monotonic clock plus an offset. Gossip
+// takes its timestamps from it; leases never do (promise P5). A value type.
 
 #include <algorithm>
 
@@ -10,9 +10,8 @@ namespace leasehold {
 
 class ClusterClock {
   public:
-    /// The database said `said` in an answer to a question asked and answered then. The answer was
-    /// made between the two, so that the offset lies within bounds: one that does stays as it is,
-    /// one that does not moves to the nearest bound.
+    /// Updates the offset from `said`, the database's time in a query that ran from `asked` to
+    /// `answered`. Those two bound the true offset, so the estimate is clamped to that range.
     void learn(DatabaseTime said, MonotonicTime asked, MonotonicTime answered) {
         const ClockOffset low = ClockOffset::between(said, answered);
         const ClockOffset high = ClockOffset::between(said, asked);
@@ -24,8 +23,8 @@ class ClusterClock {
     bool known() const { return known_; }
     /// The database's time at this point of the monotonic clock; only if known().
     DatabaseTime at(MonotonicTime monotonic) const { return offset_.at(monotonic); }
-    /// How far the host's wall clock is ahead of the database's, if it says `wall` at `monotonic`:
-    /// for people who compare them.
+    /// How far the host's wall clock, which read `wall` at `monotonic`, is ahead of the database's.
+    /// Used only for diagnostics.
     Duration wall_ahead(WallTime wall, MonotonicTime monotonic) const {
         return {wall.us - at(monotonic).us};
     }

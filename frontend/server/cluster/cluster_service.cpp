@@ -79,7 +79,7 @@ Result<std::unique_ptr<ClusterService>> ClusterService::make(ClusterSetup setup,
     return made;
 }
 
-/// With a database in memory, the DUID lasts as long as the leases do.
+/// Creates the DUID for a database in memory. It lasts as long as the leases do.
 Result<void> ClusterService::make_duid() {
     const auto registry = make_registry(setup_.database);
     if (!registry) return tl::unexpected(registry.error());
@@ -126,7 +126,7 @@ FrontendRow ClusterService::own_row() {
     return row;
 }
 
-/// A row with our name may be left over from a crash. It blocks us only if its frontend answers.
+/// Fails if a running frontend has this one's name. A row alone may be left over from a crash.
 Result<void> ClusterService::ask_for_name() {
     const auto holder = registration_->holder_of_name();
     if (!holder) return tl::unexpected(holder.error());
@@ -152,7 +152,7 @@ Result<void> ClusterService::introduce() {
     if (auto free = ask_for_name(); !free) return free;
     auto news = registration_->beat();
     if (!news) return tl::unexpected(news.error());
-    // Two that start together both found the name free: the second to write sees the first.
+    // If two start together, both find the name free, but the second sees the first's row.
     if (news->replaced && news->replaced->instance != asked_instance_) {
         if (auto free = ask_holder(*news->replaced); !free) return free;
     }
@@ -161,7 +161,7 @@ Result<void> ClusterService::introduce() {
         return fail(news->keys_error);
     }
     introduced_ = std::move(*news);
-    // Before the first message is answered.
+    // Publish the DUIDs before the first message is answered.
     duids_ = introduced_->identifiers.duids;
     publish_alone(setup_.identifiers);
     return {};
@@ -313,7 +313,7 @@ void ClusterService::say_leaving() {
 bool ClusterService::leave_heard() const { return !gossip_ || gossip_->leave_heard(); }
 
 bool ClusterService::stop(Duration patience) {
-    serve_while({});  // the workers that it asks have stopped
+    serve_while({});  // the callback uses the workers, which have stopped
     return !thread_ || thread_->stop(patience);
 }
 

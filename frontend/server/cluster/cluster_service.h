@@ -47,7 +47,7 @@ class ClusterService final : public Service {
     /// Binds the gossip socket. An error names the address, the cause and the keyword.
     static Result<std::unique_ptr<ClusterService>> make(ClusterSetup setup, Counters& counters,
                                                         const Log& log);
-    /// Ends both threads, after a heartbeat that is being written.
+    /// Ends both threads, after any heartbeat in progress has been written.
     ~ClusterService() override;
 
     /// Registers this frontend in the database, and may block as long as the database does. Call it
@@ -89,7 +89,7 @@ class ClusterService final : public Service {
     /// Registration::outdated().
     bool outdated() const { return registration_ && registration_->outdated(); }
 
-    /// Announces that this frontend is leaving. The others take its clients as soon as they hear.
+    /// Announces that this frontend is leaving, so that the others take over its clients at once.
     void say_leaving();
     bool leave_heard() const;
     /// Marks this frontend's row as Left, and ends the registration.

@@ -41,7 +41,7 @@ void ClusterViews::look(std::span<const Member> members, const UnansweredCounts&
 std::vector<HaNews> ClusterViews::take_news() {
     std::vector<HaNews> all;
     for (Part& part : parts_) {
-        // What holds of both families is said once.
+        // Report news that applies to both families only once.
         std::vector<HaNews> more = part.relationships.take_news();
         std::erase_if(more,
                       [&](const HaNews& one) { return std::ranges::find(all, one) != all.end(); });

@@ -1,7 +1,7 @@
 #pragma once
-// What the members of the cluster mean to this frontend, for each family that it serves: its
-// relationships, and the ClusterView that its packets are answered by. Belongs to the thread that
-// gossips; who answers reads the views.
+// Derives from the cluster's members, for each served family, the relationships and the ClusterView
+// that decides which packets this frontend answers. Only the gossip thread uses it; other threads
+// read the published views.
 
 #include <list>
 #include <map>
@@ -16,21 +16,21 @@
 
 namespace leasehold {
 
-/// relationships_of() each family that is served; one at least.
+/// The result of relationships_of() for each served family. Never empty.
 using FamilyRelationships = std::map<Family, std::vector<HaRelationship>>;
 
-/// Those of the `frontend` table and this frontend's own, each once. A DUID of the configuration
-/// stands first: clients are told that one.
+/// Merges the identifiers from the `frontend` table with this frontend's own, without duplicates. A
+/// configured DUID comes first, because the first one is sent to clients.
 ServerIdentifiers merge_identifiers(const ServerIdentifiers& table, const ServerIdentifiers& own);
 
 class ClusterViews {
   public:
     ClusterViews(const FamilyRelationships& configs, const std::string& self, MonotonicTime now,
                  ClusterHolders& holders);
-    /// A new configuration of the same families.
+    /// Applies a new configuration, which has the same families.
     void replace(const FamilyRelationships& configs, MonotonicTime now);
 
-    // As of Relationships and ViewWatch, for all families.
+    // These call the functions of Relationships and ViewWatch for every family.
     void look(std::span<const Member> members, const UnansweredCounts& unanswered, bool settled,
               MonotonicTime now);
     std::vector<HaNews> take_news();
@@ -39,10 +39,10 @@ class ClusterViews {
     bool is_due(std::span<const Member> members);
     void publish(const ServerIdentifiers& identifiers, std::span<const Member> members);
 
-    /// The relays and subnets of the other members, for the next views.
+    /// Records the relays and subnets of the other members, for the next views.
     void cover(const std::shared_ptr<const RelaysByMember>& relays, const SubnetLists& subnets);
 
-    /// Those that commands speak of: of DHCPv4, if that is served.
+    /// The relationships that commands act on: those of DHCPv4, if it is served.
     Relationships& main() { return parts_.front().relationships; }
     const Relationships& main() const { return parts_.front().relationships; }
 

@@ -9,7 +9,7 @@ namespace leasehold {
 
 namespace {
 
-/// Reported, never more: lifetimes come from the database's clock.
+/// A larger clock skew is only logged, because lifetimes come from the database's clock.
 constexpr std::int32_t kSkewMaxMs = 30'000;
 
 }  // namespace

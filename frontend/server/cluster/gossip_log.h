@@ -1,6 +1,6 @@
 #pragma once
-// What gossip brings that somebody should read: members that come and go, configurations that
-// differ, clocks that are off. One thread.
+// Logs gossip events for the operator: members that join or leave, configurations that differ, and
+// clocks that are off. Not thread-safe.
 
 #include <cstdint>
 #include <map>
@@ -18,14 +18,14 @@ class GossipLog {
     explicit GossipLog(const Log& log) : log_(log) {}
 
     void tell(const MemberEvent& event, const Member& self);
-    /// Warns of another configuration, once for each, and of a wrong clock.
+    /// Warns once about each differing configuration, and about a skewed clock.
     void compare(const Member& member, bool configured_differently);
-    /// Says once for each member that its configuration cannot be compared with ours.
+    /// Logs once for each member that its configuration cannot be compared with this frontend's.
     void tell_not_compared(const Member& member);
 
   private:
     const Log& log_;
-    std::map<std::string, std::uint64_t> told_;  ///< configurations that were said to differ
+    std::map<std::string, std::uint64_t> told_;  ///< the differing hash last logged, by member
     std::set<std::string> not_compared_;
     RareLine skews_;
 };

@@ -31,16 +31,16 @@ namespace {
 namespace asio = boost::asio;
 using Udp = asio::ip::udp;
 
-/// Looks so often whether this frontend serves; and never spins.
+/// The loop checks this often whether the frontend serves, and rests so that it never spins.
 constexpr Duration kStateLook = milliseconds(250), kRest = milliseconds(1);
-/// A frontend that knows of others waits so long for their word before it takes their clients.
+/// How long a starting frontend waits for known members before it takes over their clients.
 constexpr Duration kWaitForOthers = milliseconds(500);
-/// How long somebody who asks waits for the loop.
+/// How long a calling thread waits for the loop.
 constexpr Duration kAnswerMax = seconds(1);
-/// Who has our name already is asked so often, and each time so long.
+/// The number of probes for a frontend that has this one's name, and the timeout of each.
 constexpr unsigned kNameProbes = 4;
 constexpr Duration kNameProbeWait = milliseconds(250);
-/// What the kernel keeps for us: some thousand datagrams.
+/// Room for a few thousand datagrams in the kernel.
 constexpr int kReceiveBuffer = 1 << 20;
 
 asio::ip::address address_of(const Ip& ip) {
@@ -123,7 +123,7 @@ class GossipLoop::Loop {
         return status;
     }
     Relationships& relationships() { return views_->main(); }
-    /// Runs it on the loop's thread.
+    /// Runs `question` on the loop's thread, and waits up to kAnswerMax for its result.
     template <class Answer>
     Result<Answer> ask(std::function<Result<Answer>()> question) {
         const auto promise = std::make_shared<std::promise<Result<Answer>>>();
@@ -160,12 +160,12 @@ class GossipLoop::Loop {
     void open(ByteView datagram, const Endpoint& from);
     void refuse(GossipRefusal refusal, const Endpoint& from);
     void send(const std::vector<GossipOutgoing>& all);
-    /// What follows from whatever was done: what is due, log lines, the view, the timer.
+    /// Runs after every event: sends due messages, logs, publishes the view and resets the timer.
     void after_work();
-    /// What this frontend says of itself now.
+    /// Builds this frontend's current report for the other members.
     MemberReport report(MonotonicTime now);
     void look(MonotonicTime now);
-    /// Finds out which relays the others hear, and which subnets they have.
+    /// Learns which relays reach the other members, and which subnets they have.
     void compare_notes(MonotonicTime now);
     void publish();
     bool alone() const;
@@ -179,7 +179,7 @@ class GossipLoop::Loop {
     std::thread thread_;
     std::atomic<bool> started_ = false;
 
-    // The loop's thread, after start().
+    // After start(), only the loop's thread uses these.
     std::optional<Membership> membership_;
     std::optional<GossipSeal> seal_;
     ClusterClock clock_;
@@ -188,7 +188,7 @@ class GossipLoop::Loop {
     GossipConfig config_;
     std::optional<ClusterViews> views_;
     UnansweredClients unanswered_;
-    MonotonicTime settled_at_;  ///< by then others have been heard, or waited for
+    MonotonicTime settled_at_;  ///< when the wait for other members ends
     RelayWatch relays_;
     SubnetLists subnets_;
     OwnReport own_report_;
@@ -218,13 +218,13 @@ Result<void> GossipLoop::Loop::bind(const Endpoint& listen, bool everywhere) {
                     "; another frontend of this host does: give one of them its own "
                     "address or port");
     }
-    // As much as it may be: a burst that does not fit costs probes, nothing else.
+    // Best effort: a burst that overflows the buffer only loses probes.
     socket_.set_option(Udp::socket::receive_buffer_size(kReceiveBuffer), error);
     endpoint_ = {listen.address, endpoint_of(socket_.local_endpoint(error)).port};
     return {};
 }
 
-/// Another sender's name: nobody listens to who speaks under its own.
+/// Probes under a dummy name, because a frontend ignores messages that carry its own.
 bool GossipLoop::Loop::answers(const std::string& name, const Endpoint& there,
                                const std::vector<Bytes>& keys, DatabaseTime database_time) {
     GossipSeal seal(keys);
@@ -285,7 +285,7 @@ void GossipLoop::Loop::listen() {
     });
 }
 
-/// Bounded: a flood must not keep the timer waiting.
+/// Reads a limited number of datagrams, so that a flood cannot delay the timer.
 void GossipLoop::Loop::read() {
     for (std::size_t i = 0; i < kGossipReadMax; ++i) {
         boost::system::error_code error;
@@ -345,7 +345,7 @@ void GossipLoop::Loop::send(const std::vector<GossipOutgoing>& all) {
 
 void GossipLoop::Loop::after_work() {
     const MonotonicTime now = monotonic_now();
-    // Here, not only when the timer fires: datagrams that keep coming set it anew each time.
+    // Do not rely on the timer alone, because a steady stream of datagrams keeps resetting it.
     if (membership_->next_due() <= now) send(membership_->tick(now));
     look(now);
     compare_notes(now);
@@ -367,7 +367,7 @@ void GossipLoop::Loop::after_work() {
     const Duration wait = std::clamp(due - now, kRest, kStateLook);
     timer_.expires_after(to_chrono(wait));
     timer_.async_wait([this](const boost::system::error_code& error) {
-        if (!error) after_work();  // an error: it was set anew
+        if (!error) after_work();  // an error means that the timer was reset
     });
 }
 
@@ -387,7 +387,7 @@ void GossipLoop::Loop::look(MonotonicTime now) {
     const std::uint64_t incarnation = membership_->self().incarnation;
     send(membership_->announce(neighbours_.serving(), report(now), now));
     if (membership_->self().incarnation == incarnation) return;
-    // We are one of those that we looked at: whoever begins to serve is counted on at once.
+    // This frontend's own state has changed. Evaluate again, so that it counts as serving at once.
     views_->note_change();
     views_->look(membership_->members(), unanswered_.counts(), settled, now);
 }

@@ -1,8 +1,7 @@
 #pragma once
-// The gossip of a real frontend: a UDP socket, the Membership behind it, and the election that
-// follows from what it believes, on a thread of their own. Everything enters by posting and leaves
-// as a ClusterView. Sending never blocks, and whatever comes in is only counted or believed: no
-// trouble here stops serving (promise P6).
+// Runs gossip on a thread of its own: the UDP socket, the Membership and the election. Other
+// threads post work to it, and read the resulting ClusterView. Sending never blocks, and incoming
+// messages only update counters and the view, so no failure here stops DHCP (promise P6).
 
 #include <condition_variable>
 #include <functional>
@@ -21,19 +20,19 @@
 
 namespace leasehold {
 
-/// Datagrams read in one go; then timers have their turn.
+/// The most datagrams that are read before timers get a turn.
 inline constexpr std::size_t kGossipReadMax = 64;
 
-/// What a configuration says of the cluster, as far as it may change while it runs.
+/// The cluster settings that a reload may change.
 struct GossipConfig {
     MembershipOptions timing;
     FamilyRelationships relationships = {{Family::V4, relationships_of({}, {})}};
     std::uint16_t weight = 100;
-    std::uint64_t hash = 0;  ///< of the whole configuration: others compare it
+    std::uint64_t hash = 0;  ///< of the whole configuration, for comparing with other members
     std::vector<SubnetKey> subnets;
 };
 
-/// What the loop needs to begin. `self.endpoint` is replaced by the one it listens on.
+/// The loop's initial state. `self.endpoint` is replaced by the endpoint that it listens on.
 struct GossipStart {
     Member self;
     std::string version;
@@ -45,7 +44,7 @@ struct GossipStart {
     Random random{0};
 };
 
-/// What the loop asks and tells; called from its thread.
+/// The objects and callbacks that the loop uses, from its own thread.
 struct GossipNeighbours {
     ClusterHolders& views;
     Counters& counters;
@@ -53,46 +52,48 @@ struct GossipNeighbours {
     ClientTraces& traces;
     std::function<bool()> serving = [] { return true; };
     std::function<bool()> has_database = [] { return true; };
-    std::function<void()> joined = [] {};  ///< a member that was not there before
+    std::function<void()> joined = [] {};  ///< called when a new member joins
 };
 
 class GossipLoop {
   public:
-    /// Binds the socket; port 0: one that the system chooses. `everywhere`: to every address of the
-    /// host, and others are told this one. Error: says where and what to change.
+    /// Binds the socket; port 0 lets the system choose. With `everywhere` it binds to all
+    /// addresses, but still advertises `listen`. An error names the address and the remedy.
     static Result<std::unique_ptr<GossipLoop>> open(const Endpoint& listen,
                                                     GossipNeighbours neighbours,
                                                     bool everywhere = false);
-    /// Leaves no thread behind.
+    /// Stops and joins the thread.
     ~GossipLoop();
 
     Endpoint endpoint() const;
-    /// Before start(): does a frontend of this name answer a probe there? Takes a second at most.
+    /// Probes whether a frontend named `name` runs at `there`, for a second at most. Call it only
+    /// before start().
     bool answers(const std::string& name, const Endpoint& there, const std::vector<Bytes>& keys,
                  DatabaseTime database_time);
-    /// Begins: once.
+    /// Starts the thread. Call it once.
     void start(GossipStart start);
 
-    // Thread-safe; they return at once. Nothing happens before start().
+    // These are thread-safe and return at once. They take no effect before start().
     void meet(std::vector<Endpoint> seeds);
     void replace_keys(std::vector<Bytes> keys);
     void set_clock(ClusterClock clock);
-    /// Of the table; and those that this frontend serves by, which may not be in it yet.
+    /// Set the identifiers from the `frontend` table, and this frontend's own, which the table may
+    /// not have yet.
     void set_identifiers(ServerIdentifiers identifiers);
     void set_own_identifiers(ServerIdentifiers own);
     void reconfigure(GossipConfig config);
-    /// A client of a partner that does not answer.
+    /// Records a client whose own frontend does not answer it.
     void note(const Unanswered& client);
     /// RelayWatch::note().
     void note(const RelayedMessage& relayed, MonotonicTime arrived);
-    /// Says that this frontend leaves; the view stays as it is from then on.
+    /// Announces that this frontend is leaving, and freezes the view.
     void leave();
 
-    /// What this frontend believes of its cluster. Error: the loop has not begun, or does not
-    /// answer within a second.
+    /// The cluster as this frontend sees it. Fails if the loop has not started, or does not answer
+    /// within a second.
     Result<ClusterStatus> status();
-    /// Carries an order out (Kea's ha- commands); `server_name` says to which relationship, "" to
-    /// the only one. Error: as status(), or there is no such relationship.
+    /// Runs one of Kea's ha- commands on the relationship that `server_name` selects ("" for the
+    /// only one). Fails like status(), or if there is no such relationship.
     Result<HaAnswer> order(const std::string& server_name,
                            std::function<HaAnswer(Relationship&, MonotonicTime)> what);
 
@@ -100,9 +101,9 @@ class GossipLoop {
     /// second.
     void wait_for_news();
 
-    /// True once another member was heard (with nobody to hear, never) within `patience`.
+    /// Waits up to `patience` for contact with another member. Without other members it times out.
     bool wait_joined(Duration patience);
-    /// True once somebody knows that this frontend leaves, or nobody is there to tell.
+    /// True once another member knows that this frontend is leaving, or if it is alone.
     bool leave_heard() const;
 
   private:

@@ -8,7 +8,7 @@ namespace leasehold {
 
 namespace {
 
-/// The time over which answers are counted, and how far the clocks must move to be reported again.
+/// The interval for measuring the load, and the change of clock offset that is reported again.
 constexpr Duration kLoadTime = seconds(10), kOffsetStep = seconds(1);
 
 }  // namespace

@@ -1,6 +1,6 @@
 #pragma once
-// The measured parts of what a frontend tells the others about itself: its load and its clock. Both
-// are rounded, so that they are seldom news. Belongs to the thread that gossips.
+// Measures the load and clock offset that a frontend reports to the others. Both are rounded, so
+// that the report seldom changes. Only the gossip thread uses it.
 
 #include <cstdint>
 
@@ -18,7 +18,7 @@ class OwnReport {
 
   private:
     MonotonicTime load_since_;
-    std::uint64_t load_from_ = 0;  ///< `sent` at that time
+    std::uint64_t load_from_ = 0;  ///< `sent` at load_since_
 };
 
 }  // namespace leasehold

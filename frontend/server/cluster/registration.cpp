@@ -9,11 +9,11 @@ namespace leasehold {
 
 namespace {
 
-/// So often the keys are read again: a new one is in use everywhere after that.
+/// The interval for rereading the keys. After that long, every frontend has a new key.
 constexpr Duration kKeysRead = seconds(30);
-/// A frontend that has not beaten for so long is not worth a Join.
+/// A frontend whose last heartbeat is older than this is not sent a Join.
 constexpr Duration kPeerSeen = seconds(60);
-/// Without an answer for so long the database counts as gone.
+/// The database counts as unavailable after this long without an answer.
 constexpr Duration kAnswerWait = seconds(7);
 
 std::string place_of(const FrontendRow& row) {
@@ -72,7 +72,7 @@ Result<ClusterNews> Registration::beat() {
         }
     }
     news.identifiers = remember(*table);
-    // Our row was made anew, and another's pools or none stand beside it.
+    // The row was recreated, so the stored pools are missing or belong to another instance.
     if (beaten_ && news.started_at != started_at_) pools_due_ = !pools_.empty();
     started_at_ = news.started_at;
     if (table->replaced && beaten_) tell_conflict(*table->replaced);
@@ -87,8 +87,8 @@ Result<ClusterNews> Registration::beat() {
     return news;
 }
 
-/// Without a key the row is written all the same: leases do not need one, nor does a gossip that
-/// has one.
+/// Reads the gossip keys. A failure does not fail the heartbeat, because leases need no key, and
+/// running gossip keeps the one it has.
 void Registration::read_keys(ClusterNews& news) {
     auto keys = registry_->gossip_keys();
     if (keys) {
@@ -99,7 +99,7 @@ void Registration::read_keys(ClusterNews& news) {
     keys_due_ = now_() + kKeysRead;
 }
 
-/// What DHCPv4 does without; what is known stays.
+/// Reads the server DUIDs, and keeps the old ones on an error. DHCPv4 does not need them.
 void Registration::read_duids() {
     auto duids = registry_->server_duids();
     if (duids) duids_ = std::move(*duids);
@@ -109,8 +109,8 @@ void Registration::read_duids() {
               error + "; DHCPv6 goes on with those that were read before");
 }
 
-/// The rows of this program that are gone keep their identifiers for as long as rows are kept: one
-/// that starts again elsewhere overwrites its own.
+/// Returns all server identifiers seen within kFrontendRowKept. They are cached, because a frontend
+/// that restarts at another address overwrites its row.
 ServerIdentifiers Registration::remember(const Registered& table) {
     for (const FrontendRow& row : table.rows) {
         for (const Ip& identifier : row.server_identifiers) {
@@ -129,7 +129,7 @@ ServerIdentifiers Registration::remember(const Registered& table) {
 
 std::optional<ClusterNews> Registration::tick(bool serving) {
     const FrontendState state = serving ? FrontendState::Serving : FrontendState::NotServing;
-    // A dead database is not asked more often because nothing is served from it.
+    // While the database is failing, a change of state does not cause an early retry.
     const bool hurried = hurried_.exchange(false) || (state != own_.state && last_error_.empty());
     const bool called = slot_.take_call();
     if (!hurried && !called && now_() < beat_due_) return std::nullopt;
@@ -189,7 +189,8 @@ void Registration::tell_conflict(const FrontendRow& other) {
                    ": give each its own by --name or LEASEHOLD_NAME");
 }
 
-/// Promise P2 rests on them, and they may be changed while the server runs.
+/// Logs changes of the database's durability settings. Promise P2 depends on them, and they can
+/// change while the server runs.
 void Registration::tell_settings(const std::string& lose_commits) {
     if (std::exchange(settings_, lose_commits) == lose_commits) return;
     if (lose_commits.empty()) {
@@ -203,7 +204,7 @@ void Registration::tell_settings(const std::string& lose_commits) {
                   "given to others; leasehold-admin check says what to set");
 }
 
-/// Promise P3 needs a synchronous standby, and standbys come and go.
+/// Logs changes of the standbys, which come and go. Promise P3 needs a synchronous one.
 void Registration::tell_standbys(const Standbys& standbys) {
     const std::string& why = standbys.why_asynchronous;
     if (std::exchange(asynchronous_, why) == why || standbys.count == 0) return;

@@ -1,7 +1,7 @@
 #pragma once
-// This frontend's row in the `frontend` table, and what it learns from the rows of the others:
-// where they gossip, by which addresses clients name them, the keys, the database's clock.
-// Everything stays as it was while the database is away (promise P6).
+// Maintains this frontend's row in the `frontend` table, and reads the others' gossip endpoints and
+// server identifiers, the gossip keys and the database's clock. While the database is unavailable,
+// the last known values stay in use (promise P6).
 
 #include <atomic>
 #include <functional>
@@ -24,21 +24,21 @@ inline constexpr Duration kBeat = seconds(3);
 /// How soon a change of serving() is written.
 inline constexpr Duration kServingLook = milliseconds(500);
 
-/// What the table said, as the gossip needs it.
+/// The results of a heartbeat that gossip needs.
 struct ClusterNews {
     ClusterClock clock;
-    /// Where others gossip that were seen lately.
+    /// The gossip endpoints of other frontends that were seen recently.
     std::vector<Endpoint> peers;
-    /// Every server identifier of the table, our own, and those seen in it within a day; and the
+    /// This frontend's server identifiers, all that were in the table within the last day, and the
     /// database's DUIDs.
     ServerIdentifiers identifiers;
-    /// The newest first; none: not read this time, or the table has none that can be read.
+    /// Newest first. Empty if the keys were not read this time, or reading them failed.
     std::vector<Bytes> keys;
-    std::string keys_error;  ///< why there are none; "" if they were not asked for
-    /// Since when this instance is registered.
+    std::string keys_error;  ///< why reading the keys failed; otherwise empty
+    /// When this instance first registered.
     DatabaseTime started_at;
-    /// The first time only: whose row of our name this was until now, if somebody wrote it lately
-    /// who gossips elsewhere.
+    /// Only after the first heartbeat: the row that it overwrote, if a frontend with the same name
+    /// and another endpoint had written that row recently.
     std::optional<FrontendRow> replaced;
 };
 
@@ -47,41 +47,40 @@ class Registration {
     Registration(std::unique_ptr<FrontendRegistry> registry, FrontendRow own, ReconnectPlan plan,
                  std::function<MonotonicTime()> now, const Log& log, ReconnectSlot slot = {});
 
-    /// Another frontend that wrote the row of our name lately, and has not left; perhaps it lives.
+    /// Returns the row of another frontend with this name that may still be running (is_held()).
     Result<std::optional<FrontendRow>> holder_of_name();
-    /// With which keys it gossips, and what time it has.
+    /// The gossip keys and the database's clock, which are needed to probe that frontend.
     Result<std::vector<Bytes>> keys() { return registry_->gossip_keys(); }
     const ClusterClock& clock() const { return clock_; }
 
-    /// Writes the row, reads the others. Nothing is logged; the caller tries again.
+    /// Writes this frontend's row and reads the others. The caller logs an error and retries.
     Result<ClusterNews> beat();
-    /// Beats if that is due, the state has changed, or another session found the database; logs an
-    /// error once until it changes.
-    /// Returns what was learnt, if anything.
+    /// Calls beat() if it is due, the state has changed, or another session has reconnected. Logs a
+    /// repeated error only once. Returns nullopt unless a heartbeat succeeded.
     std::optional<ClusterNews> tick(bool serving);
-    /// The next tick beats: somebody has joined. Thread-safe.
+    /// Makes the next tick write a heartbeat, for example after a member has joined. Thread-safe.
     void hurry() { hurried_ = true; }
     /// How long to wait for the next tick.
     Duration wait() const;
-    /// The next beat reads the keys, however long ago it was.
+    /// Makes the next heartbeat read the keys, even if that is not due.
     void read_keys_again() { keys_due_ = {}; }
-    /// A new configuration: the next tick writes these, and reads the keys again.
+    /// Makes the next tick write these identifiers, and read the keys again.
     void replace_identifiers(std::vector<Ip> identifiers);
-    /// A new configuration, or the first: the next tick beats and writes these, for reports. Until
-    /// that succeeds, every beat tries again.
+    /// Makes the next tick write these pools, which reports use. Every heartbeat retries until that
+    /// succeeds.
     void replace_pools(std::vector<ConfiguredPool> pools);
-    /// Marks the row Left. An error only means that others find out by themselves.
+    /// Marks the row as Left. If that fails, the others still notice the departure.
     void leave();
 
-    /// The database's schema is one that this release cannot work with any more: time to end, as at
-    /// start. Thread-safe.
+    /// True if the schema has become too new for this release, so the frontend must exit.
+    /// Thread-safe.
     bool outdated() const { return outdated_; }
-    /// False while the database has not answered for two beats or more, or failed the last one: the
-    /// sessions of idle workers are then no proof of a database. Thread-safe.
+    /// False if the last heartbeat failed, or none has succeeded for two intervals. The open
+    /// sessions of idle workers do not prove that the database is up. Thread-safe.
     bool answered_lately() const;
 
   private:
-    /// Did another frontend write this row of our name, lately, and not leave since?
+    /// Whether a frontend at another endpoint wrote this row recently, and has not left since.
     bool is_held(const FrontendRow& row, DatabaseTime database_time) const;
     void failed(const Error& error);
     Error tell_outdated(int schema_wanted);
@@ -103,21 +102,21 @@ class Registration {
     ClusterClock clock_;
     std::map<Ip, DatabaseTime> identifiers_;  ///< when each was last in the table
     std::vector<Bytes> duids_;
-    std::string duids_error_;  ///< empty: they were read the last time
+    std::string duids_error_;  ///< empty if the last read succeeded
     MonotonicTime beat_due_, keys_due_;
     std::vector<ConfiguredPool> pools_;
     bool pools_due_ = false;
-    std::string pools_error_;   ///< empty: they were written the last time
-    DatabaseTime started_at_;   ///< as the table has it
-    bool beaten_ = false;       ///< this instance has its row
-    std::string settings_;      ///< that lose commits, as last told
+    std::string pools_error_;   ///< empty if the last write succeeded
+    DatabaseTime started_at_;   ///< from this frontend's row
+    bool beaten_ = false;       ///< this instance has written its row
+    std::string settings_;      ///< the settings that lose commits, as last logged
     std::string asynchronous_;  ///< why no standby is synchronous, as last logged
-    std::string last_error_;    ///< empty: the last beat went well
+    std::string last_error_;    ///< empty if the last heartbeat succeeded
     Duration retry_wait_;
     RareLine conflicts_;
     std::atomic<bool> hurried_ = false;
     std::atomic<bool> outdated_ = false;
-    std::atomic<std::int64_t> answered_at_us_ = 0;  ///< 0: not, or failed since
+    std::atomic<std::int64_t> answered_at_us_ = 0;  ///< 0 if never, or after a failure
 };
 
 }  // namespace leasehold

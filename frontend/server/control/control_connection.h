@@ -36,8 +36,8 @@ inline constexpr Duration kIdleMax = seconds(75);
 inline constexpr Duration kStoreMax = seconds(60);
 /// The same for the command thread, where loading a large configuration is slow.
 inline constexpr Duration kCommandMax = seconds(600);
-/// A caller that was refused may still be sending. That is read and dropped for so long, because
-/// closing a socket with unread data can destroy the answer.
+/// How long input from a refused caller is read and discarded. Closing a socket with unread data
+/// can destroy the answer.
 inline constexpr Duration kLingerMax = seconds(5);
 /// The limit for all sockets together. A further connection replaces an older one.
 inline constexpr std::size_t kConnectionsMax = 64;
@@ -96,7 +96,7 @@ class ControlConnection : public std::enable_shared_from_this<ControlConnection>
     /// Runs the handler on the command thread, and on the store thread if it needs that, and then
     /// sends its answer. The handler does not run if the connection closes before its turn.
     void answer(RequestHandler handler, ControlRequest request);
-    /// Sends it.
+    /// Sends the answer, or its first piece.
     virtual void send_answer(HttpAnswer answer) = 0;
     /// Whether more pieces follow the one that send_answer() received.
     bool has_rest() const { return rest_ != nullptr; }

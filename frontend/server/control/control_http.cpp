@@ -83,8 +83,8 @@ class HttpConnection : public ControlConnection {
         socket().close(ignored);
     }
 
-    /// Logs a TLS error. A peer that only probed the port causes another kind of error, and no
-    /// line.
+    /// Logs a TLS error and ends the connection. A port probe causes a different error, and is not
+    /// logged.
     void fail_handshake(const error_code& error) {
         if (error.category() != asio::error::get_ssl_category()) return close();
         context_->refused.could_not_use_tls(address(), context_->socket, error.message());
@@ -93,7 +93,7 @@ class HttpConnection : public ControlConnection {
         linger();
     }
 
-    /// Appends what arrives next to buffer_, and goes on with `then`.
+    /// Reads more data into buffer_, and then calls `then`.
     void read_more(void (HttpConnection::*then)()) {
         stream_.async_read_some(
             buffer_.prepare(kReadSize),
@@ -104,8 +104,8 @@ class HttpConnection : public ControlConnection {
             });
     }
 
-    /// Each try parses all that has come with a new parser. A parser that is continued waits for
-    /// the empty line before it looks at anything, and so misses malformed lines.
+    /// Parses the buffered header from the start, with a new parser each time. A resumed parser
+    /// waits for the empty line before it checks anything, and so misses malformed lines.
     void read_header() {
         if (buffer_.size() == 0) return read_more(&HttpConnection::read_header);
         parser_.emplace();
@@ -123,7 +123,7 @@ class HttpConnection : public ControlConnection {
         check_header();
     }
 
-    /// Decides before the body is read, because a stranger may be sending a large one.
+    /// Admits or refuses the request before reading its body, which a stranger may have made large.
     void check_header() {
         const auto& header = parser_->get();
         const RequestHead head{method(),
@@ -149,7 +149,7 @@ class HttpConnection : public ControlConnection {
         body_left_ = request_size_max(caller("", user_.role));
         if (size > body_left_) return refuse(413, kRequestTooLarge);
         parser_->body_limit(body_left_);
-        // The parser allocates all that is announced at once.
+        // The parser allocates the whole Content-Length at once.
         if (!share_.hold(size)) return refuse(503, kNoRoom);
         body_begun_ = monotonic_now();
         close_after(time_for(size));
@@ -241,12 +241,12 @@ class HttpConnection : public ControlConnection {
         send({std::move(header), std::move(answer.body), ""});
     }
 
-    /// Under HTTP/1.0, the end of the connection ends a long answer instead (RFC 9112 §6.3).
+    /// False for HTTP/1.0, where closing the connection ends a long answer instead (RFC 9112 §6.3).
     bool reads_chunks() const { return parser_->get().version() != 10; }
 
     void send_more(std::string piece) override { send_piece("", std::move(piece)); }
 
-    /// RFC 9112 §7.1. An empty piece is the last chunk.
+    /// Sends a piece, as a chunk if possible (RFC 9112 §7.1). An empty piece is the last chunk.
     void send_piece(std::string before, std::string piece) {
         if (reads_chunks()) {
             std::array<char, 16> digits{};
@@ -308,7 +308,7 @@ class HttpConnection : public ControlConnection {
         read_header();
     }
 
-    /// RFC 9110 §5.6.4.
+    /// Escapes the text for a quoted-string (RFC 9110 §5.6.4).
     static std::string quoted(const std::string& text) {
         std::string escaped;
         for (const char c : text) {

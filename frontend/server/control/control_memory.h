@@ -10,8 +10,8 @@ namespace leasehold {
 inline constexpr std::size_t kControlMemory = 32U << 20U;
 /// Requests and answers up to this size do not count against the budget.
 inline constexpr std::size_t kSmallCommand = 64U << 10U;
-/// Held by an answer that is sent in pieces, after the first. A piece has 1 MiB, and the rest of
-/// the page of items that filled it.
+/// The memory that an answer in pieces reserves after the first. A piece has 1 MiB, plus the rest
+/// of the page of items that filled it.
 inline constexpr std::size_t kPieceRoom = 2U << 20U;
 /// The refusal when the budget is used up.
 inline constexpr char kNoRoom[] =

@@ -14,7 +14,7 @@ namespace {
 
 constexpr Duration kResolveAgain = seconds(10);
 
-/// Does a socket that is given by its address listen there already? It keeps its own rules.
+/// Whether a socket that is configured by address already uses this endpoint. It takes precedence.
 bool is_taken(const Ip& address, std::uint16_t port,
               const std::vector<ControlSocketConfig>& sockets) {
     return std::ranges::any_of(sockets, [&](const ControlSocketConfig& other) {

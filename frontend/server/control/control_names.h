@@ -1,7 +1,7 @@
 #pragma once
-// Resolves the DNS name in this server's own `url` of high availability. A resolver may take
-// minutes, so it runs on a thread that nobody waits for, and the socket is opened once the address
-// is known. Belongs to one thread.
+// Resolves the DNS name in this server's own high-availability `url`. A resolver may take minutes,
+// so it runs on a detached thread, and the socket is opened once the address is known. Not
+// thread-safe.
 
 #include <future>
 #include <map>
@@ -25,9 +25,9 @@ class ControlNames {
     /// The sockets that can be opened now: names are replaced by their addresses, or left out.
     std::vector<ControlSocketConfig> resolved(
         const std::vector<ControlSocketConfig>& sockets) const;
-    /// Starts and collects look-ups for the sockets in use. True: resolved() has more now.
+    /// Starts and collects DNS lookups for these sockets. Returns true if a new name was resolved.
     bool tick(const std::vector<ControlSocketConfig>& sockets, MonotonicTime now);
-    /// The socket at this name cannot be opened: logs that, and resolves it again later.
+    /// Logs that the socket at this name cannot be opened, and schedules another lookup.
     void give_up(const std::string& name, const std::string& why, MonotonicTime now);
 
   private:

@@ -120,8 +120,8 @@ class ControlServer::Loop {
     std::size_t memory_used_ = 0;   ///< before io_, whose handlers may keep connections alive
     RefusedCallers refused_{log_};  ///< likewise
     mutable asio::io_context io_{1};
-    /// Asio opens its own descriptors for its first I/O object. This one makes that happen in the
-    /// constructor, where a failure is handled.
+    /// Asio opens internal descriptors for its first I/O object. This timer makes that happen in
+    /// the constructor, where a failure is handled.
     asio::steady_timer first_{io_};
     std::vector<std::shared_ptr<ListeningSocket>>
         listeners_;  ///< only open() and use() touch the list
@@ -153,7 +153,7 @@ ControlServer::Loop::~Loop() {
 void ControlServer::Loop::run() {
     {
         const auto more_to_come = asio::make_work_guard(io_);
-        // A connection whose handler ran out of memory ends when its time is up.
+        // If a handler runs out of memory, keep running. Its connection ends at its timeout.
         while (!has_memory_for([this] { io_.run(); })) continue;
     }
     // Finish sending the pending answers.

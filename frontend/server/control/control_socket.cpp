@@ -17,7 +17,7 @@ namespace {
 using Type = ControlSocketConfig::Type;
 
 constexpr int kBacklog = 128;
-/// Whoever is in the group of the file may send commands; nobody else.
+/// Only the owner and the group of the socket file may send commands.
 constexpr mode_t kFileMode = 0660;
 
 sockaddr_un unix_address(const std::string& path) {
@@ -54,7 +54,7 @@ Descriptor new_socket(int family) {
     return Descriptor(::socket(family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
 }
 
-/// What a program that ended without removing it left behind goes; what somebody needs stays.
+/// Removes a stale socket file. Fails if the path is another kind of file, or a socket in use.
 Result<void> clear_path(const std::string& path) {
     struct stat found{};
     if (lstat(path.c_str(), &found) != 0) return {};
@@ -65,7 +65,7 @@ Result<void> clear_path(const std::string& path) {
     }
     const Descriptor probe = new_socket(AF_UNIX);
     const sockaddr_un address = unix_address(path);
-    // EAGAIN: it listens, and has much to do.
+    // EAGAIN means that a program listens, but its backlog is full.
     if (connect(probe.number(), reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 ||
         errno != ECONNREFUSED) {
         return fail("cannot take commands at " + path +
@@ -118,7 +118,7 @@ Result<std::unique_ptr<ControlSocket>> ControlSocket::open(const ControlSocketCo
     if (socket.number() < 0) return system_error(what);
     int bound = -1;
     if (unix_socket) {
-        // On Linux the file gets the socket's own mode, less the umask: never more than this.
+        // On Linux the file gets the socket's mode minus the umask, so it is never more permissive.
         fchmod(socket.number(), kFileMode);
         const sockaddr_un address = unix_address(config.path);
         bound = bind(socket.number(), reinterpret_cast<const sockaddr*>(&address), sizeof address);
@@ -126,7 +126,7 @@ Result<std::unique_ptr<ControlSocket>> ControlSocket::open(const ControlSocketCo
         const InternetAddress address = internet_address(config.address, config.port);
         set_option(socket, SOL_SOCKET, SO_REUSEADDR, 1);
         if (!config.address.is_v4()) set_option(socket, IPPROTO_IPV6, IPV6_V6ONLY, 1);
-        // Both must agree for as long as it takes.
+        // Both sockets need SO_REUSEPORT until the new one listens.
         if (beside != nullptr) {
             set_option(beside->descriptor_, SOL_SOCKET, SO_REUSEPORT, 1);
             set_option(socket, SOL_SOCKET, SO_REUSEPORT, 1);
@@ -139,7 +139,7 @@ Result<std::unique_ptr<ControlSocket>> ControlSocket::open(const ControlSocketCo
                     " is in use by another program; end it, or choose another socket-port");
     }
     if (bound != 0 || ::listen(socket.number(), kBacklog) != 0) return system_error(what);
-    // Only now: this may wait for the disk, and scripts connect as soon as they see the file.
+    // Do this after listen(): it may wait for the disk, and scripts connect once the file exists.
     if (unix_socket) chmod(config.path.c_str(), kFileMode);
     if (beside != nullptr) {
         set_option(socket, SOL_SOCKET, SO_REUSEPORT, 0);

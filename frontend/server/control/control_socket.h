@@ -1,5 +1,5 @@
 #pragma once
-// Opens the sockets that commands come in by. Every error says where, why, and what to change.
+// Opens the listening control sockets. Every error names the address, the cause and the remedy.
 
 #include <sys/types.h>
 
@@ -17,11 +17,11 @@ std::string text_of(const ControlSocketConfig& socket);
 /// Do both stand for the same path, or the same address and port?
 bool same_place(const ControlSocketConfig& left, const ControlSocketConfig& right);
 
-/// A socket that listens, and does not block. A unix socket's file goes with it.
+/// A non-blocking listening socket. The destructor removes a unix socket's file.
 class ControlSocket {
   public:
-    /// `beside`: one of ours that is closed when this one is open, and may overlap with it
-    /// (127.0.0.1 with 0.0.0.0 at one port); nullptr: none.
+    /// `beside` is an old socket that this one replaces, or nullptr. The two may overlap, as
+    /// 127.0.0.1 and 0.0.0.0 do on one port.
     static Result<std::unique_ptr<ControlSocket>> open(const ControlSocketConfig& config,
                                                        const ControlSocket* beside = nullptr);
     ~ControlSocket();
@@ -33,7 +33,7 @@ class ControlSocket {
 
     Descriptor descriptor_;
     std::string path_;  ///< of a unix socket
-    ino_t file_ = 0;    ///< so that another's is not removed
+    ino_t file_ = 0;    ///< the inode, so that a replaced file is not removed
 };
 
 }  // namespace leasehold

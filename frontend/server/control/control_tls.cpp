@@ -19,12 +19,13 @@ void ask_for_no_passphrase(context& tls) {
     SSL_CTX_set_default_passwd_cb(tls.native_handle(), [](char*, int, int, void*) { return -1; });
 }
 
-/// OpenSSL compares a key only with a certificate of the same algorithm, unless it is asked to.
+/// Checks that the key matches the certificate. By default, OpenSSL compares them only if they use
+/// the same algorithm.
 Result<void> check_key(const ControlSocketConfig& socket) {
     context tls(context::tls_server);
     ask_for_no_passphrase(tls);
     boost::system::error_code unreadable;
-    // In this order a certificate that does not match is taken, and the key is dropped.
+    // Load the key first. OpenSSL then accepts a mismatched certificate, and drops the key.
     tls.use_private_key_file(socket.key_file, context::pem, unreadable);
     if (!unreadable) tls.use_certificate_chain_file(socket.cert_file, unreadable);
     const bool matches = unreadable || SSL_CTX_check_private_key(tls.native_handle()) == 1;
@@ -70,8 +71,8 @@ Result<std::shared_ptr<context>> control_tls(const ControlSocketConfig& socket) 
                               : asio::ssl::verify_none,
                           error);
     if (error) return wrong("trust-anchor", anchor);
-    // Without a name for them OpenSSL refuses sessions that are resumed where clients show
-    // certificates. They end with this context: a reload makes another one, with its own keys.
+    // With client certificates, OpenSSL resumes sessions only if they have an id context. Sessions
+    // do not survive a reload, which creates a new TLS context with its own keys.
     constexpr std::string_view kSessions = "leasehold control";
     SSL_CTX_set_session_id_context(made->native_handle(),
                                    reinterpret_cast<const unsigned char*>(kSessions.data()),

@@ -1,5 +1,5 @@
 #pragma once
-// What an https endpoint of the control server shows of itself, and wants to see of its clients.
+// Builds the TLS context of an HTTPS control socket: its certificate, and the checks of clients.
 
 #include <memory>
 #include <utility>
@@ -11,7 +11,7 @@
 
 namespace leasehold {
 
-/// Error: the file that cannot be used, and why.
+/// An error names the file that cannot be used, and the reason.
 Result<std::shared_ptr<boost::asio::ssl::context>> control_tls(const ControlSocketConfig& socket);
 
 }  // namespace leasehold

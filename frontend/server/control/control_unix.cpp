@@ -87,7 +87,7 @@ class UnixConnection : public ControlConnection {
         state_ == JsonScan::State::Complete ? close() : linger();
     }
 
-    /// The request was refused before its end.
+    /// After an early refusal, discards the rest of the request so the client can read the answer.
     void linger() {
         answering_ = false;
         error_code ignored;

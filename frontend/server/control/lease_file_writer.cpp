@@ -19,11 +19,12 @@
 namespace leasehold {
 namespace {
 
-/// The file tells who has which address, so only the owner and the group may read it.
+/// The file reveals which client has which address, so only the owner and the group may read it.
 constexpr mode_t kLeaseFileMode = 0640;
 /// Kea's data folder, unless KEA_DHCP_DATA_DIR names another.
 constexpr auto kKeasDataFolder = "/var/lib/kea";
-/// SQLite's files, and those that make a start take the database's name for Kea's lease file.
+/// The suffixes of SQLite's files, and those that would make the next start mistake the database
+/// for Kea's lease file.
 constexpr const char* kDatabaseEndings[] = {"",   "-journal", "-shm",      "-wal",
                                             ".1", ".2",       ".completed"};
 
@@ -46,7 +47,7 @@ Result<std::filesystem::path> lease_file_path(const std::string& name,
                 own.parent_path().string() + ", which KEA_DHCP_DATA_DIR can change");
 }
 
-/// Also of a name that does not exist yet, and of a link.
+/// Whether the path is reserved for an SQLite database, even if it does not exist yet or is a link.
 bool belongs_to_database(const std::filesystem::path& path, const ProcessSettings& process) {
     std::vector<DatabaseConfig> databases = process.hosts_databases;
     databases.push_back(process.lease_database);
@@ -67,18 +68,18 @@ bool belongs_to_database(const std::filesystem::path& path, const ProcessSetting
     return false;
 }
 
-/// The mode for the new file. Error: the file that is there may not be replaced.
+/// Returns the mode for the new file, or an error if the existing file must not be replaced.
 Result<mode_t> check_old_file(const std::string& path, const LeaseFile& file,
                               const ProcessSettings& process) {
     const std::string remedy = ": choose another 'filename'";
-    // Before it is opened: closing a file of SQLite's would end this process's locks on it.
+    // Check before opening: closing an SQLite file would release this process's locks on it.
     if (belongs_to_database(path, process)) return fail(path + " belongs to a database" + remedy);
     struct stat old{};
     if (lstat(path.c_str(), &old) != 0) {
         if (errno == ENOENT) return kLeaseFileMode;
         return system_error("cannot write " + path);
     }
-    // The first two columns tell the family, and are the same in every version of Kea.
+    // The first two columns identify the family, and are the same in every version of Kea.
     const std::string start = file.header.substr(0, file.header.find(',', sizeof "address") + 1);
     std::string found(start.size(), ' ');
     if (S_ISREG(old.st_mode)) {
@@ -103,7 +104,7 @@ class UnfinishedFile {
         if (exists_) unlink(name_.c_str());
     }
 
-    // After false, errno says why.
+    // When one of these returns false, errno has the reason.
     bool exists() const { return exists_; }
     bool append(std::string_view text) {
         while (!text.empty()) {

@@ -1,6 +1,6 @@
 #pragma once
-// Writes the file of lease4-write and lease6-write. As in Kea 3, it is in the data folder and
-// nowhere else. It replaces only a lease file of the same family. Used by the thread of the store.
+// Writes the file of lease4-write and lease6-write. As in Kea 3, it must be in the data folder. It
+// replaces only a lease file of the same family. Runs on the store thread.
 
 #include <string>
 
@@ -9,8 +9,8 @@
 
 namespace leasehold {
 
-/// Returns the file's full name. A reader finds all of the old file or all of the new one, also
-/// after a power cut. Error: why nothing has changed.
+/// Replaces the file atomically, even across a power cut, and returns its full name. After an error
+/// nothing has changed.
 Result<std::string> replace_lease_file(const LeaseFile& file, const ProcessSettings& process,
                                        const Environment& environment);
 

@@ -21,7 +21,7 @@ bool LoopCalls::call(const std::function<void()>& work) {
     if (ended_) return false;
     waiting_.push_back(&call);
     const std::uint64_t one = 1;
-    // It cannot fail: its counter has room for more calls than there can be threads.
+    // The write cannot fail: the eventfd's counter holds more calls than there can be threads.
     check(write(wakes_.number(), &one, sizeof one) == sizeof one, "the loop can be woken");
     served_.wait(lock, [&] { return call.done || ended_; });
     if (call.out_of_memory) throw std::bad_alloc();

@@ -12,14 +12,13 @@ namespace leasehold {
 
 namespace {
 
-/// How soon an answer of the database is noticed while listening for signals.
+/// How often the wait for signals is interrupted to check for the database's answer.
 constexpr Duration kListen = milliseconds(20);
-/// How long an answer is waited for after a stop was asked for.
+/// How long the database may still take to answer after a request to stop.
 constexpr Duration kStopGrace = milliseconds(500);
 
-/// Asks on a thread of its own: a stuck database may keep it as long as it likes, and a stop is
-/// heard all the same. Nothing is served yet and every step of a migration resumes, so that the
-/// process may end with the thread still waiting.
+/// Runs `look` on a detached thread, so that a stuck database cannot block a request to stop. The
+/// process may exit while that thread waits: it serves nothing yet, and migrations can resume.
 std::variant<DatabaseState, WaitEnd> look_and_listen(const std::function<DatabaseState()>& look,
                                                      const StopAsked& stop_asked, const Log& log) {
     std::packaged_task<DatabaseState()> asking(look);
@@ -31,7 +30,7 @@ std::variant<DatabaseState, WaitEnd> look_and_listen(const std::function<Databas
             return WaitEnd::Stopped;
         }
         log.warn(LogTopic::Server, "DHCP4_SHUTDOWN", "ended while the database did not answer");
-        log.settle();  // nothing is destroyed on the way out
+        log.settle();  // _exit() follows, which runs no destructors
         return WaitEnd::StoppedUnanswered;
     }
     return answer.get();

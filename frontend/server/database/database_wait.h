@@ -1,5 +1,5 @@
 #pragma once
-// Waits at the start for a database that is away, and goes on listening meanwhile.
+// Waits at start-up for an unavailable database, and handles requests to stop meanwhile.
 
 #include <functional>
 #include <string>
@@ -16,7 +16,7 @@ struct DatabaseState {
     enum class Kind {
         Ready,
         Unreachable,  ///< or empty, or too old: worth another try
-        Unfit,        ///< too new, or somebody else's
+        Unfit,        ///< too new, or another program's
     };
     Kind kind = Kind::Ready;
     std::string message;
@@ -25,15 +25,15 @@ struct DatabaseState {
 /// How waiting for the database ended.
 enum class WaitEnd {
     Ready,
-    GivenUp,  ///< the log says why
+    GivenUp,  ///< the reason is logged
     Stopped,
-    /// The same, but a thread still waits for an answer: what `look` uses must stay, and the
-    /// process can only end by _exit().
+    /// Stopped while a thread still waits for the database. The objects that `look` uses must stay
+    /// alive, so the process can only end by _exit().
     StoppedUnanswered,
 };
 
-/// Asks until the database is ready, with growing waits, or once if retry-on-startup
-/// is false.
+/// Calls `look` with growing waits until the database is ready; only once if retry-on-startup is
+/// false.
 WaitEnd wait_for_database(const std::function<DatabaseState()>& look,
                           const DatabaseConfig& database, const StopAsked& stop_asked,
                           const Log& log);

@@ -23,7 +23,7 @@ std::optional<Error> HostWatch::away(MonotonicTime now) {
     const std::lock_guard lock(mutex_);
     if (!why_) return std::nullopt;
     if (now < next_try_) return why_;
-    // This one looks; the others wait for what it finds.
+    // This caller retries. The others keep getting the error until it succeeds.
     next_try_ = now + wait_;
     wait_ = plan_.after(wait_);
     return std::nullopt;

@@ -1,8 +1,7 @@
 #pragma once
-// hosts-databases of a frontend, asked in their order. While one is away, whoever needs it gets an
-// error at once, and one worker at a time looks for it, with growing waits: the others go on
-// serving those who do not need it. HostWatch is shared by all workers; what a worker
-// asks by (HostDatabases) belongs to its thread.
+// Queries the hosts-databases in order. While one is down, lookups fail at once, and one worker at
+// a time retries it with growing waits, so the others keep serving clients that do not need it. All
+// workers share a HostWatch, and each has its own HostDatabases.
 
 #include <functional>
 #include <memory>
@@ -18,17 +17,17 @@
 
 namespace leasehold {
 
-/// One of hosts-databases, as all workers know it. Thread-safe.
+/// Tracks the availability of one hosts database for all workers. Thread-safe.
 class HostWatch {
   public:
     HostWatch(std::string name, ReconnectPlan plan, const Log& log, std::function<void()> gave_up);
 
-    /// Why it is not to be asked now; nothing: ask.
+    /// Returns the last error until a retry is due, or nullopt if the caller may send a query.
     std::optional<Error> away(MonotonicTime now);
     void answered();
-    /// It did not answer. The error with its name.
+    /// Records a failed query. Returns the error, prefixed with the database's name.
     Error failed(const Error& error, MonotonicTime now);
-    /// Of a row there. At most a line a minute.
+    /// Logs a problem with a reservation's row, at most once a minute.
     void tell_row(const std::string& what, MonotonicTime now);
 
   private:
@@ -37,7 +36,7 @@ class HostWatch {
     const Log& log_;
     std::function<void()> gave_up_;
     std::mutex mutex_;
-    std::optional<Error> why_;  ///< it is away
+    std::optional<Error> why_;  ///< set while the database is down
     MonotonicTime next_try_;
     Duration wait_;
     std::uint32_t tries_ = 0;
@@ -62,12 +61,12 @@ class HostDatabases final : public HostStore {
     Clock clock_;
 };
 
-/// Can reservations be read there, with this user's rights? Reads only.
+/// Checks that this user can read reservations from the database. Writes nothing.
 DatabaseState look_at_hosts_database(const DatabaseConfig& database, Family family);
 
-/// Makes what a worker asks by: nullptr if the configuration names no hosts database. What is given
-/// outlives what it makes; `gave_up` is called from any thread when the tries that the
-/// configuration allows are used up.
+/// Creates each worker's HostStore, or nullptr if no hosts database is configured. The arguments
+/// must outlive the stores. `gave_up` is called from any thread when the configured retries are
+/// used up.
 class HostDatabasesMaker {
   public:
     HostDatabasesMaker(std::vector<DatabaseConfig> databases, HostsConfig current, const Log& log,

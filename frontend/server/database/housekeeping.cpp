@@ -13,7 +13,7 @@ namespace leasehold {
 namespace {
 
 constexpr Duration kRefresh = seconds(3);
-/// A clock that jumps to and fro does not make the frontend read the table all the time.
+/// The minimum time between rereads of the table, in case the database's clock keeps jumping.
 constexpr Duration kFillAgain = seconds(30);
 constexpr Duration kReclaim = seconds(10);  // Kea's reclaim-timer-wait-time
 constexpr std::size_t kFillRows = 10'000;
@@ -22,9 +22,10 @@ constexpr std::size_t kReclaimRows = 1000;
 constexpr int kReclaimCalls = 10;
 /// Calls of forget_history() in one tick: frontends write 20,000 leases a second at most.
 constexpr int kForgetCalls = 20;
-/// Calls of count_leases() in one tick, while there is more to count: so DHCP hardly notices.
+/// Calls of count_leases() in one tick: few, so that counting hardly slows DHCP.
 constexpr int kCountCalls = 4;
-/// After so long the others count for the first in the election: its release may not know how.
+/// How long the other frontends leave counting to the first in the election, whose release may not
+/// support it.
 constexpr Duration kCountPatience = seconds(20);
 
 }  // namespace
@@ -41,12 +42,11 @@ Housekeeping::Housekeeping(ReconnectingStore store, std::vector<ServedFamily> se
     }
 }
 
-/// A view of IPv4 knows all rows, whatever pools there are. One of IPv6 is told of those between
-/// the first and the last address of its pools: a million leases of IPv4 may be in the same table,
-/// which the database takes long to pass over.
+/// An IPv4 view needs all rows, whatever the pools. An IPv6 view needs only the range that its
+/// pools span, so that the database need not scan a million IPv4 leases in the same table.
 std::optional<LeaseFilter> Housekeeping::Kept::filter() const {
     if (kind == LeaseKind::V4) return LeaseFilter{kind, {}, {}};
-    // Any lease may have to be told again in an outage.
+    // During an outage, any lease may have to be renewed from the view.
     if (config->current()->renewals_in_outage) return LeaseFilter{kind, {}, {}};
     const auto range =
         view->with([&](const PoolView& known) { return known.range_of_leases(kind); });
@@ -76,7 +76,7 @@ void Housekeeping::look_after(MonotonicTime now) {
     for (LeaseChecker& checker : checkers_) (void)checker.step(store_);
     if (reclaim_due_ <= now) {
         reclaim_due_ = now + kReclaim;
-        // The store has logged an error; if it cost the session, the next tick mends it.
+        // The store logs any error, and the next tick reconnects if the session was lost.
         (void)reclaim();
     }
     if (forget_due_ <= now) {
@@ -97,7 +97,8 @@ bool Housekeeping::was_set_back() const {
     return setbacks != setbacks_;
 }
 
-/// The mark is taken before the rows are read, so that no change falls between.
+/// Reads all leases into the pool views. It notes the database's time first, so that the next
+/// refresh sees changes made meanwhile.
 Result<void> Housekeeping::fill(MonotonicTime now) {
     Question clock;
     clock.client = {ClientId::Kind::HardwareAddress, {0}};
@@ -107,7 +108,7 @@ Result<void> Housekeeping::fill(MonotonicTime now) {
     setbacks_ = 0;
     for (SharedPoolView* each : views_) {
         each->with([&](PoolView& view) {
-            // The other family's may be the only one that has noticed.
+            // Perhaps only the other family's view has noticed that the clock was set back.
             if (start.seen + PoolView::kSetbackMin < view.now()) view.set_back(start.seen);
             setbacks_ += view.setbacks();
             view.observe(start.seen);
@@ -146,8 +147,8 @@ Result<std::size_t> Housekeeping::fill(const Kept& kept) {
     return rows;
 }
 
-/// Most turns read what is new, and a second more for writes that took so long to commit. Every
-/// tenth reads all of the ten again, with the whole overlap.
+/// Reads recent changes, with one second of overlap for slow commits. Every tenth call rereads the
+/// period of all ten, with the full overlap.
 Result<void> Housekeeping::refresh() {
     constexpr Duration kShortOverlap = seconds(1);
     constexpr unsigned kTurns = 10;
@@ -165,8 +166,8 @@ Result<void> Housekeeping::refresh() {
     return {};
 }
 
-/// For what changed_since() misses: a commit that waited long for a standby shows up with the time
-/// of its statement, which the mark has passed by then.
+/// Rereads the next part of the table, to catch rows that changed_since() misses. A commit that
+/// waited long for a standby has its statement's time, which refresh() has already passed.
 Result<void> Housekeeping::rescan() {
     std::size_t left = kRescanRows;
     for (std::size_t kinds = 0; kinds < kept_.size() && left > 0; ++kinds) {
@@ -190,7 +191,7 @@ Result<void> Housekeeping::rescan() {
 }
 
 Result<void> Housekeeping::reclaim() {
-    // The longer one: rows of both families lie in one table.
+    // Use the longer hold time, because both families share one table.
     std::uint32_t hold_seconds = 0;
     for (const ServedFamily& each : served_) {
         hold_seconds = std::max(hold_seconds, each.config.current()->hold_reclaimed_s);

@@ -1,6 +1,6 @@
 #pragma once
-// What is done beside answering: the PoolViews are filled at start and kept fresh, expired rows are
-// reclaimed. A session of its own; nothing that it does is needed for correctness.
+// Background work on the lease table: fills and refreshes the PoolViews, and reclaims expired rows.
+// It has its own database session. Correctness does not depend on it.
 
 #include <atomic>
 #include <optional>
@@ -20,20 +20,20 @@ inline constexpr std::size_t kRescanRows = 5000;
 /// How often tick() is called.
 inline constexpr Duration kHousekeepingTick = milliseconds(500);
 
-/// On the caller's thread and clock.
+/// Runs on the caller's thread, and takes the time from the caller.
 class Housekeeping {
   public:
-    /// `served`: one family at least. `counts`, which outlives this, gets what the database counts.
+    /// `served` is not empty. `counts` receives the lease counts, and must outlive this object.
     Housekeeping(ReconnectingStore store, std::vector<ServedFamily> served,
                  SharedValue<LeaseCounts>& counts, const Log& log);
 
-    /// Does what is due at `now` (monotonic): reads the lease table once, then, every few seconds,
-    /// what changed since and a part of the table again, whatever pools are configured; and
-    /// reclaims, counts, and forgets the history of long ago. An error of the store waits for its
-    /// next try.
+    /// Does the work that is due at `now`. It reads the whole lease table once. Then, every few
+    /// seconds, it reads the changes and rescans a part of the table, whatever pools are
+    /// configured. It also reclaims and counts leases, and deletes old history. A step that fails
+    /// is retried when it is next due.
     void tick(MonotonicTime now);
 
-    /// A view has forgotten what it knew (PoolView::serve): the table is read again. Thread-safe.
+    /// Schedules a reread of the table, after PoolView::serve() has cleared a view. Thread-safe.
     void fill_again() { fill_wanted_ = true; }
     /// Sets how long the lease history is kept. Until then none is deleted. Thread-safe.
     void keep_history(const HistoryConfig& history) {
@@ -41,17 +41,17 @@ class Housekeeping {
     }
     /// Thread-safe.
     bool connected() const { return connected_; }
-    /// Its store gave up (ReconnectingStore). Thread-safe.
+    /// ReconnectingStore::gave_up() as of the last tick. Thread-safe.
     bool gave_up() const { return gave_up_; }
 
   private:
-    /// Rows of one kind, and the view that is told of them.
+    /// A kind of lease, and the view that tracks it.
     struct Kept {
         LeaseKind kind;
         const ConfigHolder* config;
         SharedPoolView* view;
 
-        /// Which rows the view wants to know; nothing: none.
+        /// Selects the rows that the view needs; nullopt if it needs none.
         std::optional<LeaseFilter> filter() const;
     };
 
@@ -60,7 +60,7 @@ class Housekeeping {
     /// Returns how many rows there are.
     Result<std::size_t> fill(const Kept& kept);
     Result<void> refresh();
-    /// Was the database's clock set back since the table was read? Then it is read again.
+    /// Whether the database's clock was set back since fill(), which must then run again.
     bool was_set_back() const;
     Result<void> rescan();
     Result<void> reclaim();
@@ -74,7 +74,7 @@ class Housekeeping {
     std::vector<LeaseChecker> checkers_;
     SharedValue<LeaseCounts>& told_counts_;
     LeaseCounts counts_;
-    bool told_trouble_ = false;  ///< the last that the log says of counts_
+    bool told_trouble_ = false;  ///< the last log line about counts_ was a warning
     const Log& log_;
     std::atomic<bool> connected_ = true, gave_up_ = false, fill_wanted_ = false;
     std::atomic<std::uint32_t> retention_s_ = 0;  ///< 0: delete no history
@@ -83,7 +83,7 @@ class Housekeeping {
     Mark mark_, settled_;
     unsigned turn_ = 0;
     std::size_t rescanned_ = 0;          ///< an index of kept_
-    std::optional<Ip> rescanned_up_to_;  ///< nothing: the rescan of that kind starts anew
+    std::optional<Ip> rescanned_up_to_;  ///< nullopt at the start of each kind
     MonotonicTime refresh_due_, reclaim_due_, forget_due_, count_due_, fill_again_due_;
 };
 

@@ -11,13 +11,13 @@
 namespace leasehold {
 namespace {
 
-/// Also the most that one statement moves.
+/// The page size, which is also the most leases that one statement moves.
 constexpr std::size_t kCheckedRows = 1000;
 /// Pages in one step. Clients wait for a fix, but nobody waits for a warning.
 constexpr int kPagesToWarn = 4, kPagesToFix = 50;
 
-/// Where the leases of a family are looked for. For IPv6 these are the global and the local unicast
-/// addresses, so that the database need not pass over millions of leases of IPv4 in the same table.
+/// The ranges to search for a family's leases. IPv6 uses the global and local unicast ranges, so
+/// that the database need not scan millions of IPv4 leases in the same table.
 std::vector<LeaseFilter> places_of_leases(Family family) {
     if (family == Family::V4) return {LeaseFilter{LeaseKind::V4, {}, {}}};
     std::vector<LeaseFilter> filters;
@@ -50,7 +50,7 @@ bool check_alike(const Config& one, const Config& other) {
            std::ranges::equal(one.subnets, other.subnets, same);
 }
 
-/// The move that lets the row's client find it in this subnet; nothing: it does already.
+/// Returns the move that lets the client find its lease in this subnet, if one is needed.
 std::optional<LeaseMove> move_into(const Subnet& subnet, const Lease& row, const Config& config) {
     LeaseMove move{row.address, row.write_id, subnet.id, row.owner};
     if (row.owner.size() >= kOwnerKeyHeader) {

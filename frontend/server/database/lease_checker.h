@@ -1,7 +1,7 @@
 #pragma once
-// sanity-checks.lease-checks: after a start, and after a reload that changes the subnets, reads the
-// leases of one family and looks for those whose subnet id does not fit their address. It warns of
-// them, moves them or deletes them. Belongs to the thread of Housekeeping.
+// Implements sanity-checks.lease-checks for one family. After a start, or a reload that changes the
+// subnets, it finds leases whose subnet id does not fit their address, and logs, moves or deletes
+// them. Runs on the housekeeping thread.
 
 #include <memory>
 #include <optional>
@@ -16,7 +16,7 @@ namespace leasehold {
 
 class LeaseChecker {
   public:
-    /// Both outlive this.
+    /// Both arguments must outlive this object.
     LeaseChecker(const ConfigHolder& config, const Log& log) : configs_(config), log_(log) {}
 
     /// Checks a bounded number of leases, if any are left. After an error of the store the next
@@ -44,7 +44,7 @@ class LeaseChecker {
     const ConfigHolder& configs_;
     const Log& log_;
     std::shared_ptr<const Config> config_;  ///< of the last step
-    std::optional<Pass> pass_;              ///< nothing: every lease has been checked
+    std::optional<Pass> pass_;              ///< nullopt once every lease has been checked
 };
 
 }  // namespace leasehold

@@ -11,7 +11,7 @@ namespace leasehold {
 
 namespace {
 
-/// The row as the store has left it (the database's clock has moved on a little: only a hint).
+/// Predicts the row after the change. Its times are approximate, because `now` is slightly old.
 Lease after(Lease row, const Change& change, DatabaseTime now) {
     row.state = change.state;
     row.changed_at = now;
@@ -30,7 +30,7 @@ Question question_about(std::vector<Ip> addresses) {
     return question;
 }
 
-/// In IPv6, addresses and prefixes take room from each other.
+/// Selects all rows in the range. In IPv6 that includes prefixes, which compete with addresses.
 LeaseFilter rows_in(const IpRange& range) {
     if (range.first.is_v4()) return {LeaseKind::V4, std::nullopt, range};
     return {LeaseKind::Na, std::nullopt, range, std::nullopt, std::nullopt, /*with_prefixes=*/true};
@@ -65,7 +65,7 @@ void learn(PoolView& view, std::span<const Grant> grants, const Writes& writes,
 
 namespace {
 
-/// One search, as far as it has come.
+/// The progress of one search for free addresses.
 struct Search {
     std::span<const ExcludedLink> links;
     std::size_t free = 0, rows = 0;
@@ -74,8 +74,8 @@ struct Search {
     bool over() const { return free >= kRefreshFreeEnough || rows >= kRefreshRowsMax; }
 };
 
-/// Tells the view of `rows`, which are all that the store has in `range`, and of the pool's units
-/// there that have no row.
+/// Updates the view with `rows`, which are all the stored rows in `range`, and marks the pool's
+/// units without a row as free.
 void learn_page(PoolView& view, std::span<const Lease> rows, const IpRange& range, const Pool& pool,
                 Search& search) {
     const auto row_at = [&](const Ip& address) -> const Lease* {
@@ -122,8 +122,8 @@ Result<void> search_pool(LeaseStore& store, const Pool& pool, const IpRange& ran
     return {};
 }
 
-/// Reads again the misfits that reading the counted units of `range` would not show: those that
-/// begin before it, and in a sparse pool those inside it.
+/// Rereads the misfits that a scan of the counted units of `range` would miss: those that begin
+/// before the range, and in a sparse pool those inside it.
 Result<void> recheck_misfits(LeaseStore& store, const IpRange& range, bool sparse,
                              SharedPoolView& view) {
     std::vector<Ip> known = view.with(
@@ -209,14 +209,14 @@ Result<void> refresh_pools(LeaseStore& store, const Subnet& subnet, SharedPoolVi
     const Ip start =
         view.with([&](PoolView& v) { return v.search_times().refresh_start(subnet.id, kind); });
     Search search{subnet.excluded_links};
-    // From where the last search ended, then around; the pool that holds `start` is whole again.
+    // Resume where the last search ended, then wrap around and reread all of that pool.
     for (const bool around : {false, true}) {
         for (const Pool& pool : subnet.pools_of(kind)) {
             if (search.over() || (around ? start <= pool.range.first : pool.range.last < start)) {
                 continue;
             }
             IpRange range = pool.range;
-            // The last search may have been one of a pool with another delegated-len.
+            // The last search may have ended in a pool with a different delegated-len.
             if (!around && range.first < start) {
                 range.first = start.is_v4() ? start : network_around(start, pool.length()).address;
             }

@@ -1,7 +1,7 @@
 #pragma once
-// The sessions of one frontend that wait for its database: they take turns at looking for it, so
-// that somebody looks soon although each waits long, and who finds it calls the others.
-// Thread-safe; a ReconnectSlot belongs to one thread. ReconnectSchedule outlives them.
+// Staggers the reconnect attempts of a frontend's database sessions, so that one tries soon
+// although each waits long. The session that succeeds wakes the others. The schedule is
+// thread-safe, and must outlive its slots. Each ReconnectSlot belongs to one thread.
 
 #include <atomic>
 #include <functional>
@@ -14,8 +14,8 @@
 
 namespace leasehold {
 
-/// What a session knows, or needs to know, of the database: that it answers, or that it takes
-/// writes as well (a full disk only answers).
+/// What a session has verified, or needs: that the database answers, or that it also accepts
+/// writes. With a full disk it only answers.
 enum class Proof : std::uint8_t { Answers, Writes };
 
 class ReconnectSchedule {
@@ -23,9 +23,10 @@ class ReconnectSchedule {
     friend class ReconnectSlot;
     struct Post {
         std::function<void()> wake;
-        std::optional<MonotonicTime> turn;  ///< nothing: it has a session
+        std::optional<MonotonicTime> turn;  ///< the next attempt; nullopt while connected
         Proof wanted = Proof::Answers;
-        /// Once between two turns: a database that lets everybody in and then fails makes no storm.
+        /// Allows one wake-up between two turns, so that a database that accepts connections and
+        /// then fails causes no reconnect storm.
         bool may_be_called = false;
         std::atomic<bool> called = false;
     };
@@ -36,27 +37,28 @@ class ReconnectSchedule {
     std::vector<Post*> posts_;
 };
 
-/// The place of one session among them.
+/// One session's entry in a ReconnectSchedule.
 class ReconnectSlot {
   public:
-    /// Alone: nobody to take turns with.
+    /// A slot without a schedule, for a session that retries on its own.
     ReconnectSlot() = default;
-    /// `wake` runs when it is called, on the thread of who found the database.
+    /// When another session reconnects, `wake` runs on that session's thread.
     ReconnectSlot(ReconnectSchedule& all, std::function<void()> wake);
     ReconnectSlot(ReconnectSlot&&) noexcept = default;
     ReconnectSlot& operator=(ReconnectSlot&&) = delete;
     ~ReconnectSlot();
 
-    /// It looks now; when to look again if that is in vain: `wait` later at most. The turns of
-    /// those who wait lie apart evenly.
+    /// Call this for each attempt. Returns when to retry if it fails, at most `wait` later. The
+    /// turns of the waiting sessions are spread evenly.
     MonotonicTime next_turn(MonotonicTime now, Duration wait);
-    /// It has no session, and looks then; what is less than `wanted` does not help it.
+    /// Records that the session is down until it retries at `turn`. A proof weaker than `wanted`
+    /// does not wake it.
     void wait(MonotonicTime turn, Proof wanted);
-    /// It has found the database: calls those whom that helps.
+    /// Records that the session has reconnected, and wakes the sessions that `proof` satisfies.
     void found(Proof proof);
-    /// Somebody found the database: look at once. No lock is taken.
+    /// True if another session has reconnected, so this one should retry at once. Takes no lock.
     bool called() const;
-    /// The same, and it has been heard.
+    /// Like called(), but clears the flag.
     bool take_call();
 
   private:

@@ -1,14 +1,14 @@
 #pragma once
-// One family of DHCP, as everybody knows it who answers its clients or looks after its leases.
+// The shared state of one DHCP family, for the threads that answer clients or maintain leases.
 
 #include "server/database/shared_pool_view.h"
 #include "server/runtime/shared_value.h"
 
 namespace leasehold {
 
-/// What it refers to outlives it.
+/// The referenced objects must outlive this struct.
 struct ServedFamily {
-    const ConfigHolder& config;  ///< nullptr inside: the family is not served, and never will be
+    const ConfigHolder& config;  ///< holds nullptr if the family is never served
     SharedPoolView& view;
     const ClusterHolder& cluster;
 };

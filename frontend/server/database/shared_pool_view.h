@@ -1,5 +1,5 @@
 #pragma once
-// What a frontend knows of its pools, for all of its threads.
+// Shares the frontend's knowledge of its pools between threads.
 
 #include <mutex>
 
@@ -8,13 +8,12 @@
 
 namespace leasehold {
 
-/// The frontend's one PoolView of a family, shared by its workers. Never held across a call to the
-/// store.
+/// A family's PoolView behind a mutex. Never hold the lock across a call to the store.
 class SharedPoolView {
   public:
     explicit SharedPoolView(Family family = Family::V4) : family_(family) {}
 
-    /// Whose addresses it is told of: each family counts its own.
+    /// The family whose addresses this view tracks.
     Family family() const { return family_; }
     template <class Use>
     auto with(Use use) {

@@ -16,7 +16,7 @@ using boost::system::error_code;
 
 /// A query names an identifier or two.
 constexpr std::size_t kQuerySizeMax = 4096;
-/// The desk has too much to do: it is asked again after this.
+/// The delay before a retry when the store thread's queue is full.
 constexpr Duration kPause = milliseconds(100);
 
 }  // namespace
@@ -41,12 +41,12 @@ void BulkConnection::terminate(std::shared_ptr<void> until_closed) {
     write({&*termination_, 1}, Next::Close);
 }
 
-/// Closes unless it is called again in time.
+/// Restarts the idle timeout, after which the connection closes.
 void BulkConnection::expect_progress() {
     const auto config = context_.config(family_);
     patience_.expires_after(to_chrono(seconds(config->lease_query.idle_max_s)));
     patience_.async_wait([self = shared_from_this()](const error_code& error) {
-        // A new time cancels this one, which may have been on its way already.
+        // A replaced timeout may already have been queued, so check the current one.
         const bool is_over = self->patience_.expiry() <= std::chrono::steady_clock::now();
         if (!error && is_over) self->close();
     });
@@ -91,7 +91,7 @@ void BulkConnection::ask(bool again) {
         context_.post([self = shared_from_this(), limit](LeaseStore& store) mutable {
             auto answers = self->run_->next(store, limit);
             asio::io_context& io = self->io_;
-            // The connection ends on its own thread.
+            // Move `self`, so that the connection is destroyed on its own thread.
             asio::post(io, [self = std::move(self), answers = std::move(answers)] {
                 self->send(answers, self->run_->over());
             });
@@ -103,7 +103,7 @@ void BulkConnection::ask(bool again) {
     });
 }
 
-/// RFC 6926 §8.5: a server that breaks off a query says so, and closes the connection.
+/// Sends a page. After a database error it sends a status and closes instead (RFC 6926 §8.5).
 void BulkConnection::send(const Result<std::vector<QueryAnswer>>& answers, bool over) {
     if (terminating_) return;  // the query has been ended already
     termination_.reset();

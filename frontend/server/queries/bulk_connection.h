@@ -1,7 +1,7 @@
 #pragma once
-// A requester's connection. It answers one query after the other, and asks the database for the
-// next page once the last one is sent. Lives on the server's thread for as long as something is
-// awaited on it.
+// A bulk lease query connection. It answers one query at a time, and reads the next page from the
+// database once the last one is sent. It lives on the server's thread while an operation is
+// pending.
 
 #include <array>
 #include <memory>
@@ -20,7 +20,7 @@ namespace leasehold {
 
 class BulkConnection : public std::enable_shared_from_this<BulkConnection> {
   public:
-    /// `arrival`: the requester's address, and the one that it has called.
+    /// `arrival` has the requester's address, and the local address that it connected to.
     BulkConnection(boost::asio::io_context& io, boost::asio::ip::tcp::socket socket, Family family,
                    Arrival arrival, QueryContext& context)
         : io_(io),
@@ -34,8 +34,8 @@ class BulkConnection : public std::enable_shared_from_this<BulkConnection> {
     /// Waits for a query.
     void read();
     void close();
-    /// The frontend stops: a query that is under way ends with QueryTerminated, and the connection
-    /// is closed. `until_closed` is kept for so long.
+    /// Closes the connection when the frontend stops. A running query ends with QueryTerminated.
+    /// Holds `until_closed` until the socket is closed.
     void terminate(std::shared_ptr<void> until_closed);
 
   private:
@@ -57,9 +57,10 @@ class BulkConnection : public std::enable_shared_from_this<BulkConnection> {
     QueryContext& context_;
     std::array<std::uint8_t, 2> size_{};
     Bytes message_, out_;
-    /// The desk's, while it has it.
+    /// Only the store thread may use this while it reads a page.
     std::optional<QueryRun> run_;
-    /// While a page is awaited: how the query ends at a stop. Made before the desk has `run_`.
+    /// The message that ends the query if the frontend stops while a page is being read. It is
+    /// built before the store thread gets `run_`.
     std::optional<QueryAnswer> termination_;
     bool writing_ = false, terminating_ = false;
     std::shared_ptr<void> until_closed_;

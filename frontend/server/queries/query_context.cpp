@@ -56,7 +56,7 @@ void QueryContext::listens(const std::string& where) {
               "answers lease queries in bulk at " + where);
 }
 
-/// Strangers may ask a thousand times a second.
+/// Logs with a rate limit, because strangers may send a thousand queries a second.
 void QueryContext::tell(RareLine& line, std::string_view id, const std::string& text) {
     const std::lock_guard lock(mutex_);
     const auto count = line.happened(monotonic_now());

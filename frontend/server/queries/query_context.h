@@ -1,6 +1,6 @@
 #pragma once
-// What those who answer lease queries share: whom they ask, and whom they tell of what happens.
-// Thread-safe; everything that it refers to outlives it.
+// Shared by all handlers of lease queries: the configuration, the store thread, the counters and
+// the log. Thread-safe. The referenced objects must outlive it.
 
 #include <array>
 #include <mutex>
@@ -21,18 +21,18 @@ class QueryContext {
                  const Log& log)
         : v4_(v4), v6_(v6), desk_(desk), counters_(counters), log_(log) {}
 
-    /// As read_lease_query(), by the configuration of now; tells of what is discarded.
+    /// Calls read_lease_query() with the current configuration. Counts and logs a discarded query.
     std::optional<LeaseQuery> read(Family family, ByteView wire, const Arrival& arrival, bool bulk);
     std::shared_ptr<const Config> config(Family family) const {
         return of(family).config.current();
     }
     /// StoreThread::post().
     bool post(StoreThread::Job job) { return desk_.post(std::move(job)); }
-    /// An answer leaves.
+    /// Counts and logs an answer.
     void sent(Family family, const QueryAnswer& answer, const Ip& to);
-    /// No answer: the desk has too much to do, or the database has failed.
+    /// Counts and logs a query that was invalid, met a full queue, or failed in the database.
     void not_answered(Family family, Counter counter, const std::string& why);
-    /// One that cannot be served.
+    /// Logs a rejected connection.
     void rejected(const Ip& from, const std::string& why);
     void listens(const std::string& where);
 
@@ -45,7 +45,7 @@ class QueryContext {
     Counters& counters_;
     const Log& log_;
     std::mutex mutex_;
-    std::array<RareLine, kCounters> not_answered_;  ///< by what is counted
+    std::array<RareLine, kCounters> not_answered_;  ///< indexed by Counter
     RareLine rejected_;
 };
 

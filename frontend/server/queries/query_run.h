@@ -1,6 +1,6 @@
 #pragma once
-// A lease query on its way through the database, a page of leases at a time. It remembers where it
-// is, and belongs to one thread at a time.
+// Runs a lease query against the database, a page of leases at a time. Only one thread at a time
+// may use it.
 
 #include "domain/queries/lease_query.h"
 #include "store/lease_store.h"
@@ -9,15 +9,15 @@ namespace leasehold {
 
 class QueryRun {
   public:
-    /// A query that is to be searched for.
+    /// `query.search` must be set.
     explicit QueryRun(LeaseQuery query);
 
     const LeaseQuery& query() const { return query_; }
     /// The answers to the next `limit` leases at most. Error: the database has failed.
     Result<std::vector<QueryAnswer>> next(LeaseStore& store, std::size_t limit);
-    /// All has been answered.
+    /// True once the last page has been returned.
     bool over() const { return over_; }
-    /// The last message of a query in bulk that cannot go on.
+    /// Builds the final message of a bulk query that cannot continue.
     QueryAnswer broken_off(std::string_view why) const {
         return leasehold::broken_off(query_, first_, why);
     }
@@ -29,7 +29,7 @@ class QueryRun {
     LeaseQuery query_;
     std::vector<LeaseFilter> steps_;  ///< the first one is under way
     std::optional<Ip> after_;         ///< where its next page begins
-    /// Only the first page of a search has the leases at its addresses.
+    /// Set once the search's explicit addresses have been returned, which only its first page does.
     bool addresses_found_ = false;
     bool first_ = true, over_ = false;
 };
