@@ -39,9 +39,9 @@ struct Arguments {
     std::string config_file, check_file, test_file, name;
     bool debug = false, version = false, version_long = false, build_report = false;
     bool health = false, unrestricted = false;
-    std::optional<Family> as_kea;  ///< called by the name of Kea's server for this family
+    std::optional<Family> as_kea;  ///< set if run as kea-dhcp4 or kea-dhcp6
     std::optional<std::uint16_t> server_port, client_port;
-    char** all = nullptr;  ///< main's own
+    char** all = nullptr;  ///< argv
 
     ConfigSource source(const std::string& file) const {
         const OtherSections others = !as_kea                ? OtherSections::Check
@@ -60,9 +60,9 @@ Random system_random() {
     return Random((std::uint64_t{dice()} << 32) | dice());
 }
 
-/// The embedded default needs no set-up: ensure_schema makes a file's schema. A schema of a
-/// later release and somebody else's tables are final; anything else may pass. Ready is a database
-/// that knows this frontend.
+/// Checks the lease database, and registers this frontend in it. ensure_schema() initializes an
+/// SQLite file, so the default needs no set-up. A newer schema or foreign tables are fatal, and an
+/// unreachable database is retried.
 DatabaseState look_at(const DatabaseConfig& database, const std::string& config_file,
                       ClusterService& cluster, const Log& log) {
     const auto ready = ensure_schema(database, [&](const std::string& line) {
@@ -104,8 +104,8 @@ WaitEnd wait_for_databases(const Configs& configs, const std::string& file, Clus
     return waited;
 }
 
-/// Tools that start kea-dhcp4, or ask it, read the Kea version whose interface is spoken, and go by
-/// it: Stork looks for a control agent below 3.0.
+/// Reports the Kea version that Leasehold is compatible with, because tools depend on it: below
+/// 3.0, Stork looks for a control agent.
 ProgramVersion program_version() {
     return {kKeaVersion,
             std::string("Leasehold ") + kVersion + ", schema " + std::to_string(kSchemaVersion) +
@@ -178,7 +178,7 @@ ExitCode serve(const Arguments& arguments) {
     };
     const WaitEnd waited = wait_for_databases(configs, source.file, **cluster, stop_asked, *log);
     if (waited != WaitEnd::Ready) return code_of(waited);
-    // Before the sockets are opened: a newcomer must not answer everybody.
+    // Join before opening the sockets, or a new frontend would answer every client.
     (*cluster)->join();
     const auto frontend =
         Frontend::make({source, arguments.server_port, arguments.client_port, name, kVersion,
@@ -228,7 +228,7 @@ int run(int argc, char** argv) {
     const std::string program = called.substr(called.rfind('/') + 1);
     if (program == "kea-dhcp4") arguments.as_kea = Family::V4;
     if (program == "kea-dhcp6") arguments.as_kea = Family::V6;
-    // Started anew by start_afresh(), it would be called "exe" in lists of processes.
+    // After start_afresh(), process lists would otherwise show the name "exe".
     prctl(PR_SET_NAME, program.c_str());
     CLI::App app("A DHCP frontend over one SQL database.",
                  arguments.as_kea ? program : "leasehold");

@@ -26,8 +26,8 @@ constexpr mode_t kFolderMode = 0750;
 constexpr auto kLeases = "lease-database";
 
 struct Need {
-    std::string file;     ///< whose folder it is
-    std::string keyword;  ///< that names the file
+    std::string file;     ///< the file that needs the folder
+    std::string keyword;  ///< the keyword that names the file
     fs::path folder() const { return fs::path(file).parent_path(); }
 };
 
@@ -54,7 +54,7 @@ std::vector<Need> all_needs(const ProcessSettings& process) {
     return needs;
 }
 
-/// `doing`: "made".
+/// Builds the error for a folder that cannot be "made" or "written" (`doing`), with a remedy.
 std::string refusal(const Need& need, std::string_view doing, int error) {
     const std::string remedy =
         error == EROFS
@@ -69,7 +69,7 @@ std::string refusal(const Need& need, std::string_view doing, int error) {
            "): " + remedy;
 }
 
-/// The outermost first.
+/// Creates the folder and any missing parents.
 Result<void> make(const Need& need) {
     fs::path made;
     for (const fs::path& part : need.folder()) {
@@ -89,7 +89,7 @@ Result<void> make_all(const std::vector<Need>& needs) {
     return {};
 }
 
-/// The kernel's own file systems take no folders.
+/// Whether the folder is on procfs or sysfs, where no folder can be created.
 bool takes_no_folder(const fs::path& folder) {
     struct statfs found{};
     if (statfs(folder.c_str(), &found) != 0) return false;
@@ -120,7 +120,7 @@ Result<void> make_folders(const ProcessSettings& process) {
     if (auto done = make_all(needs); !done) return done;
     for (const Need& need : needs) {
         std::error_code ignored;
-        // SQLite makes files beside its own, whether that is there or not.
+        // SQLite creates further files in the folder, even if the database exists.
         if (need.keyword != kLeases && fs::exists(need.file, ignored)) continue;
         const fs::path folder = need.folder();
         if (is_permitted(folder, W_OK | X_OK)) continue;

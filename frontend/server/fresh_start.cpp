@@ -18,7 +18,7 @@ void start_afresh(char** arguments, const ConfigSource& source, const Log& log) 
     }
     const Configs configs = loaded.configs;
     if (configs.empty()) return log_reload_failed(source, log);
-    // What the start would fail of, and end the process.
+    // Check now for errors that would make the restarted process exit.
     const auto fits = gossip_interfaces_of(configs).and_then(
         [&](const auto&) { return make_folders(*configs.process); });
     if (!fits) {
@@ -26,7 +26,7 @@ void start_afresh(char** arguments, const ConfigSource& source, const Log& log) 
         return log_reload_failed(source, log);
     }
     log.settle();
-    // Of the sockets that libraries open, not all close by themselves.
+    // Some libraries open their sockets without close-on-exec.
     close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_CLOEXEC);
     execv("/proc/self/exe", arguments);
     log.error(LogTopic::Server, "DHCP4_CONFIG_LOAD_FAIL",

@@ -1,14 +1,14 @@
 #pragma once
-// SIGHUP while a frontend still waits for an address or its database. It serves nobody yet, so that
-// it can take every change of its file: this process begins again, under the same number.
+// Handles SIGHUP while a frontend still waits for an address or its database. It serves no client
+// yet, so it can apply any change of its file by re-executing itself under the same process id.
 
 #include "server/observer/observer_log.h"
 #include "server/startup.h"
 
 namespace leasehold {
 
-/// Runs this program again with `arguments` (main's own) if the configuration is right now. Returns
-/// if it is not, or if the program cannot be run; the log says why.
+/// Re-executes this program with `arguments` (argv) if the configuration is valid. Otherwise, or if
+/// exec fails, it logs the reason and returns.
 void start_afresh(char** arguments, const ConfigSource& source, const Log& log);
 
 }  // namespace leasehold

@@ -15,7 +15,7 @@ namespace leasehold {
 
 namespace {
 
-/// Connecting gets a part of the patience.
+/// The connect timeout, which is a part of kHealthPatience.
 constexpr std::uint32_t kConnectSeconds = 2;
 
 Result<Registered> ask(DatabaseConfig database) {
@@ -60,7 +60,7 @@ ExitCode check_health(const ConfigSource& source, const std::string& given_name)
     if (database.type == DatabaseType::Memory) {
         return ill("lease-database is in the memory of the frontend: nobody else can ask it");
     }
-    // On a thread of its own: a stuck database keeps it as long as it likes.
+    // Query on a detached thread, because a stuck database may block it forever.
     std::packaged_task<Result<Registered>()> asking([database] { return ask(database); });
     std::future<Result<Registered>> answer = asking.get_future();
     std::thread(std::move(asking)).detach();

@@ -1,6 +1,7 @@
 #pragma once
-// leasehold --health: does the frontend of this configuration serve? It asks the database, as other
-// frontends do, so that it says no when the answer is no use to a client. Changes nothing.
+// leasehold --health: checks whether the configured frontend serves. It reads the frontend's row
+// from the database, as other frontends do, so a frontend that is of no use to clients fails the
+// check. Changes nothing.
 
 #include <string>
 
@@ -9,15 +10,15 @@
 
 namespace leasehold {
 
-/// A frontend beats every 3 s: after so long without one it is stuck, or gone.
+/// A frontend writes a heartbeat every 3 s. After this long without one, it is stuck or gone.
 inline constexpr Duration kHealthSeen = seconds(15);
-/// The whole question may take so long.
+/// The timeout for the whole check.
 inline constexpr Duration kHealthPatience = seconds(4);
 
 /// Error: why the frontend of this name cannot be called healthy.
 Result<void> judge_health(const Registered& table, const std::string& name);
 
-/// Says "NAME serves" on stdout, or on stderr why not.
+/// Prints "NAME serves" on stdout, or on stderr why it does not.
 ExitCode check_health(const ConfigSource& source, const std::string& given_name);
 
 }  // namespace leasehold

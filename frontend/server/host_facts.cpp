@@ -25,7 +25,7 @@ bool is_same_file(const std::string& one, const std::string& other) {
     return std::filesystem::equivalent(one, other, missing);
 }
 
-/// Rows stay for a day after the frontend was last seen.
+/// Whether a frontend with this name or address has registered in the SQLite file within a day.
 bool is_in_file(const std::string& file, const std::string& name, const Ip& address) {
     if (kind_of_file(file) != FileKind::Sqlite) return false;
     DatabaseConfig database;
@@ -40,7 +40,7 @@ bool is_in_file(const std::string& file, const std::string& name, const Ip& addr
            });
 }
 
-/// What cannot be read is taken for one that has some: it is no new file.
+/// An unreadable database is assumed to have leases, because it is not a new file.
 bool has_leases(const std::string& file) {
     if (read_file_start(file, 1).value_or("").empty()) return false;
     DatabaseConfig database;
@@ -65,7 +65,7 @@ FileKind kind_of_file(const std::string& path) {
 
 namespace {
 
-/// Nothing: the kernel has no memory.
+/// Lists the host's addresses except loopback. Returns nullopt if the kernel is out of memory.
 std::optional<std::vector<Ip>> read_own_addresses() {
     ifaddrs* first = nullptr;
     if (getifaddrs(&first) != 0) return std::nullopt;

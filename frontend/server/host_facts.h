@@ -1,14 +1,14 @@
 #pragma once
-// This host, as a configuration has to know it: its addresses, and what kind of files it has.
+// Gives the configuration loader facts about this host: its addresses, and the types of its files.
 
 #include "config/load.h"
 
 namespace leasehold {
 
-/// Looks at the host whenever it is asked; changes nothing.
+/// The returned functions query the host on every call, and change nothing.
 HostFacts host_facts();
 
-/// What the file begins with says what it is. One that cannot be read may be SQLite's.
+/// Classifies a file by its first bytes. An empty or unreadable one counts as SQLite.
 FileKind kind_of_file(const std::string& path);
 
 /// Is it an address of an interface here, IPv4 or IPv6?

@@ -11,7 +11,7 @@ namespace leasehold {
 namespace {
 
 constexpr std::uint16_t kEthernet = 1;
-/// ISC's, which Kea takes where none is said.
+/// ISC's enterprise number, which is Kea's default.
 constexpr std::uint32_t kKeasEnterprise = 2495;
 
 }  // namespace

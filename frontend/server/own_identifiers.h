@@ -1,5 +1,5 @@
 #pragma once
-// By what clients name this frontend, beside what the database knows of the cluster.
+// The server identifiers of this frontend itself, as opposed to those from the database.
 
 #include <optional>
 
@@ -8,11 +8,11 @@
 
 namespace leasehold {
 
-/// The DUID that `server-id` says. Nothing: it leaves a part to be made up, and then the cluster's
-/// own counts, which all of its frontends have.
+/// Builds the DUID that `server-id` configures. Returns nullopt if a part would have to be
+/// generated; the cluster's shared DUID is used then.
 std::optional<Bytes> duid_of(const ServerIdConfig& config);
 
-/// `addresses`: those that it serves by, of DHCPv4.
+/// `addresses` are the addresses on which it serves DHCPv4.
 ServerIdentifiers own_identifiers(const Configs& configs, std::vector<Ip> addresses);
 
 }  // namespace leasehold

@@ -33,7 +33,7 @@ namespace leasehold {
 
 namespace {
 
-/// How soon an address that is being checked is looked at again: that takes a second or two.
+/// How often a tentative address is polled. Duplicate address detection takes a second or two.
 constexpr Duration kSettleLook = milliseconds(100);
 constexpr unsigned kSettleLooksMax = 100;
 
@@ -48,7 +48,7 @@ std::string current_folder() {
     return std::filesystem::current_path(gone).string();
 }
 
-/// With the name that the command line gives.
+/// The loader's environment, with the real PWD and HOSTNAME, and with --name as LEASEHOLD_NAME.
 Environment environment_of(const ConfigSource& source) {
     return [given = source.name](const std::string& name) -> std::optional<std::string> {
         if (name == "LEASEHOLD_NAME" && !given.empty()) return given;
@@ -106,8 +106,9 @@ Result<std::vector<Interface>> interfaces_of(const Config& config) {
 
 namespace {
 
-/// Of these interfaces of DHCPv6. A link-local address is no use to others, nor loopback's, which
-/// is the last resort.
+/// Chooses gossip addresses for DHCPv6 alone. It prefers the served interfaces' IPv4 addresses,
+/// then their global IPv6 ones, then gossip_interfaces(). Other frontends cannot use a link-local
+/// address.
 Result<std::vector<Interface>> gossip_interfaces6(std::vector<Interface> served) {
     std::vector<InterfaceChoice> names;
     for (Interface& one : served) {
@@ -162,7 +163,7 @@ ExitCode check_configuration(const ConfigSource& source, bool on_this_host) {
 }
 
 std::string name_of_node(const std::string& given, const ProcessSettings& process) {
-    // The loader has settled LEASEHOLD_NAME against this-server-name.
+    // The loader has already chosen between LEASEHOLD_NAME and this-server-name.
     if (!given.empty()) return given;
     return process.server_name.empty() ? host_name() : process.server_name;
 }
@@ -187,13 +188,13 @@ std::optional<std::string> lease_file_problem(const DatabaseConfig& database) {
     std::error_code ignored;
     int cause = 0;
     if (std::filesystem::is_regular_file(path, ignored)) {
-        // Not opened: closing it would release the locks of this process's sessions.
+        // Do not open the file: closing it would release the locks of this process's sessions.
         if (faccessat(AT_FDCWD, path, R_OK | W_OK, AT_EACCESS) != 0) cause = errno;
     } else {
         const Descriptor file(open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NONBLOCK, 0640));
         if (file.number() < 0) cause = errno;
     }
-    // A full disk, a lock or a lack of descriptors may pass.
+    // A full disk, a lock or a lack of descriptors may be temporary.
     constexpr std::array kLasting{EACCES, EPERM, EROFS,        ENOENT, ENOTDIR,
                                   EISDIR, ELOOP, ENAMETOOLONG, EINVAL, ENXIO};
     if (std::ranges::count(kLasting, cause) == 0) return std::nullopt;
@@ -204,7 +205,7 @@ std::optional<std::string> lease_file_problem(const DatabaseConfig& database) {
 
 namespace {
 
-/// False: it was asked to stop.
+/// Sleeps for `pause`. Returns false if a request to stop came meanwhile.
 bool pause_for(Duration pause, const StopAsked& stop_asked) {
     const MonotonicTime end = monotonic_now() + pause;
     for (Duration rest = pause; rest > Duration{}; rest = end - monotonic_now()) {

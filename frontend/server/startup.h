@@ -1,6 +1,6 @@
 #pragma once
-// What a frontend does before it serves: reads its configuration and says what is wrong with it,
-// and waits for its addresses and its database.
+// The steps before a frontend serves: loading and checking its configuration, and waiting for its
+// addresses and its database.
 
 #include <functional>
 #include <memory>
@@ -17,7 +17,7 @@
 
 namespace leasehold {
 
-/// How the program ends; --help says the same.
+/// The exit codes, which --help also lists.
 enum class ExitCode : int { Done = 0, Failed = 1 };
 
 /// Where the configuration is, and how the program was called to read it.
@@ -25,8 +25,8 @@ struct ConfigSource {
     std::string file;
     OtherSections others = OtherSections::Check;
     std::string name = {};  ///< --name; empty: not given
-    /// As kea-dhcp6, which has the name and the ports of its host's kea-dhcp4 in Kea's files: it
-    /// gossips one port higher, and its name ends in "-v6".
+    /// Set when run as kea-dhcp6, whose Kea configuration has the same name and ports as the host's
+    /// kea-dhcp4. The frontend then gossips one port higher, and appends "-v6" to its name.
     bool beside_dhcp4 = false;
 };
 
@@ -41,19 +41,18 @@ std::optional<std::string> environment(const std::string& name);
 
 /// The interfaces of this host that the configuration chooses, for its family.
 Result<std::vector<Interface>> interfaces_of(const Config& config);
-/// Those that gossip goes by, with the addresses that it may have: the same, or others if none is
-/// chosen. Where DHCPv6 is served alone an IPv4 address comes first, since all frontends of a
-/// cluster must hear each other.
+/// The interfaces and addresses that gossip may use: the served ones, or others if none is chosen.
+/// IPv4 is preferred even if only DHCPv6 is served, because all frontends must reach each other.
 Result<std::vector<Interface>> gossip_interfaces_of(const Configs& configs);
 
-/// -t and -T: loads the file, tells what is wrong, and with `on_this_host` whether its interfaces
-/// are here.
+/// Implements -t and -T: loads the file and prints its problems. With `on_this_host` it also checks
+/// that the interfaces exist.
 ExitCode check_configuration(const ConfigSource& source, bool on_this_host);
 
-/// `given` (--name) over LEASEHOLD_NAME over this-server-name over the host's name.
+/// The first that is set: `given` (--name), LEASEHOLD_NAME, this-server-name, the host name.
 std::string name_of_node(const std::string& given, const ProcessSettings& process);
 
-/// One line for everything in the configuration that is taken otherwise than its author may think.
+/// Logs the loader's notes about settings that may not act as their author expects.
 void tell_notes(const LoadedConfig& loaded, const Log& log);
 
 /// Raises the soft limit of open files to the hard one: each interface takes two sockets or more.
@@ -62,17 +61,17 @@ void allow_many_descriptors();
 /// After SQLite has failed to open the lease file: the reason, if waiting will not help.
 std::optional<std::string> lease_file_problem(const DatabaseConfig& database);
 
-/// Waits for what the configuration names and this host does not have yet. An interface or address
-/// to serve that is missing gets service-sockets-max-retries. A tentative IPv6 address for gossip,
-/// commands or lease queries gets ten seconds. If that is not enough, opening the socket reports
-/// it. False: it was asked to stop.
+/// Waits for configured interfaces and addresses that this host does not have yet. One to serve is
+/// retried service-sockets-max-retries times. A tentative IPv6 address for gossip, commands or
+/// lease queries gets ten seconds. After that, opening the socket reports the error. Returns false
+/// after a request to stop.
 bool wait_for_named_addresses(const Configs& configs,
                               const std::function<Result<std::vector<Interface>>(Family)>& read,
                               const StopAsked& stop_asked, const Log& log);
 
-/// The addresses of the interfaces to serve. While there is none to gossip by, it looks again, as
-/// often as service-sockets-max-retries says, and for as long as one is being checked. Error:
-/// `look`'s own. Nothing: it was asked to stop.
+/// Returns the addresses of the interfaces from `look`, or its error. While there is none for
+/// gossip, it retries service-sockets-max-retries times, and as long as one is tentative. Returns
+/// nullopt after a request to stop.
 Result<std::optional<std::vector<Ip>>> wait_for_addresses(
     const std::function<Result<std::vector<Interface>>()>& look, const Configs& configs,
     const StopAsked& stop_asked, const Log& log);

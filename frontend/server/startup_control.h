@@ -1,6 +1,7 @@
 #pragma once
 // The control sockets, which open before the database has answered and stay open from then on.
-// Until a frontend takes over, a command hears what is missing, and may stop the program.
+// Until a frontend takes over, answers report that the database is missing, and a command can stop
+// the program.
 
 #include <functional>
 #include <memory>
@@ -20,17 +21,17 @@ class StartupControl {
         OpenStore open_store;
     };
 
-    /// `name`: of this node. The references outlive it.
+    /// `name` is this frontend's. The referenced objects must outlive this one.
     StartupControl(ProgramVersion version, ConfigSource source, Configs configs, std::string name,
                    ClusterService& cluster, const Counters& counters, const Log& log);
 
-    /// Opens the control sockets of the configuration. Error: says which could not be had.
+    /// Opens the configured control sockets. An error names the socket that failed.
     Result<void> open();
-    /// Answers commands and hears signals for so long; true: one of them asks to stop. SIGHUP calls
-    /// `hung_up`.
+    /// Handles commands and signals for up to `patience`. Returns true if one asks to stop. SIGHUP
+    /// calls `hung_up`.
     bool stop_asked(const Signals& signals, Duration patience,
                     const std::function<void()>& hung_up);
-    /// What the command to stop said; 0 after a signal.
+    /// The exit value that the shutdown command gave; 0 after a signal.
     int exit_value() const { return control_.stop_asked().value_or(0); }
     /// From now on commands go to `target`, which outlives this object. The caller's loop serves
     /// the result; commands that need a loop wait until it runs.

@@ -1,6 +1,6 @@
 #pragma once
-// The only clock of the frontend: monotonic, for timers and waits. It goes on while the host is
-// suspended, as leases do. Leases never see it; their time is the database's (promise P5).
+// The frontend's monotonic clock, for timers and waits. It keeps running while the host is
+// suspended, as leases do. Leases never use it; their time is the database's (promise P5).
 
 #include <algorithm>
 #include <chrono>
@@ -18,18 +18,17 @@ inline MonotonicTime read_clock(clockid_t clock) {
 
 inline MonotonicTime monotonic_now() { return read_clock(CLOCK_BOOTTIME); }
 
-/// Stands still while the host is suspended: for how long a thread of ours takes.
+/// Pauses while the host is suspended, so it suits measuring a thread's progress.
 inline MonotonicTime awake_now() { return read_clock(CLOCK_MONOTONIC); }
 
-/// The kernel stamps what it receives by the wall clock, which nothing else here reads.
+/// The host's wall clock, by which the kernel stamps received packets. Leases never use it.
 inline WallTime wall_now() {
     const auto since = std::chrono::system_clock::now().time_since_epoch();
     return {std::chrono::duration_cast<std::chrono::microseconds>(since).count()};
 }
 
-/// When something came, by the monotonic clock, that the kernel stamped so: what waits in a socket
-/// while this process stands still has waited. If somebody sets the wall clock meanwhile it came
-/// just now, or at most an hour ago.
+/// Converts a kernel timestamp to monotonic time, so that time spent in a socket's queue counts as
+/// waiting. The age is clamped between zero and an hour, in case the wall clock was set meanwhile.
 inline MonotonicTime arrived_at(WallTime stamp, WallTime wall, MonotonicTime monotonic) {
     return monotonic - std::clamp(wall - stamp, Duration{}, seconds(3600));
 }

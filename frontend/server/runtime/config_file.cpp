@@ -31,7 +31,8 @@ bool write_all(int file, std::string_view text) {
     return fsync(file) == 0;
 }
 
-/// Otherwise the file was edited by hand, and may have comments that its author wants back.
+/// Whether the file is formatted as a command writes it. If not, it was edited by hand, and may
+/// have comments that its author wants back.
 bool is_written_by_command(const std::string& path) {
     const auto text = read_file(path);
     if (!text) return false;
@@ -45,8 +46,8 @@ void sync_folder(const std::filesystem::path& folder) {
     if (opened.number() >= 0) (void)fsync(opened.number());
 }
 
-/// The package's service and the containers of docker-compose.yml may read their configuration, and
-/// not write it.
+/// Returns advice for a write error. The packaged service and the containers of docker-compose.yml
+/// have read-only access to their configuration.
 std::string remedy(int error, const std::string& folder) {
     const std::string user = "writable for the user " + std::to_string(geteuid());
     if (error == EROFS) {
@@ -63,7 +64,7 @@ std::string remedy(int error, const std::string& folder) {
 
 Result<std::string> read_file(const std::string& path) {
     constexpr std::size_t kPart = 1U << 20U;
-    // Of a pipe nobody knows it.
+    // The size of a pipe is unknown.
     std::error_code unknown;
     const auto whole = std::filesystem::file_size(path, unknown);
     if (!unknown && whole > kSourceSizeMax) return fail(path + " " + std::string(kSourceTooLarge));
@@ -72,7 +73,7 @@ Result<std::string> read_file(const std::string& path) {
     std::string text;
     while (file) {
         const std::size_t size = text.size();
-        // What is too large is refused before it is in memory.
+        // Refuse an oversized file before all of it is in memory.
         if (size > kSourceSizeMax) return fail(path + " " + std::string(kSourceTooLarge));
         text.resize(size + kPart);
         file.read(text.data() + size, kPart);
@@ -86,7 +87,7 @@ Result<std::string> read_file(const std::string& path) {
 
 Result<void> replace_file(const std::string& path, std::string_view text) {
     std::error_code missing;
-    // What a link points to is replaced, and not the link.
+    // Replace the target of a symbolic link, and not the link.
     const std::filesystem::path found = std::filesystem::canonical(path, missing);
     const std::string name = missing ? path : found.string();
     const std::string what = "cannot write " + name;

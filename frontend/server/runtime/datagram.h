@@ -1,5 +1,5 @@
 #pragma once
-// What sockets and workers hand each other: a message that came, and one that is to be sent.
+// The incoming and outgoing messages that sockets and workers exchange.
 
 #include <optional>
 #include <string>

@@ -1,5 +1,5 @@
 #pragma once
-// A file descriptor with one owner, and what every socket of ours needs.
+// An owned file descriptor, and helpers for sockets.
 
 #include <string>
 #include <utility>
@@ -28,8 +28,8 @@ tl::unexpected<Error> system_error(const std::string& what);
 
 bool set_option(const Descriptor& socket, int level, int option, int value);
 
-/// Room for some ten thousand datagrams, which wait while all lanes are busy; as much as the system
-/// allows if that is less.
+/// Makes room for about ten thousand datagrams, which queue while all workers are busy, or for as
+/// many as the system allows.
 void enlarge_receive_buffer(const Descriptor& socket);
 
 }  // namespace leasehold

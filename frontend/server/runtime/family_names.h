@@ -1,5 +1,5 @@
 #pragma once
-// How people call the families.
+// Helpers to identify and name the address families.
 
 #include <string_view>
 

@@ -1,6 +1,6 @@
 #pragma once
-// A log line for what may happen a thousand times a second: at once when it happens first, then at
-// most once a minute, with how often it did. A value; the caller has the clock.
+// Rate-limits a log line: the first event is logged at once, and later ones at most once a minute,
+// with their count. A value type; the caller supplies the time.
 
 #include <cstdint>
 #include <optional>
@@ -14,7 +14,7 @@ inline constexpr Duration kRareLine = seconds(60);
 
 class RareLine {
   public:
-    /// It happened. How often since the last line, if one is due now.
+    /// Counts an event. If a line is due, returns the number of events since the last line.
     std::optional<std::uint64_t> happened(MonotonicTime now) {
         ++count_;
         if (said_ && now - *said_ < kRareLine) return std::nullopt;

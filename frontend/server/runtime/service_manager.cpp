@@ -13,9 +13,9 @@ namespace leasehold {
 
 namespace {
 
-/// A manager that does not read must not keep the frontend from serving.
+/// The send timeout, so that a stuck service manager cannot block the frontend.
 constexpr timeval kSendMax{0, 200'000};
-/// Two of three messages may be lost or late.
+/// Watchdog messages for each timeout, so that two of three may be lost or late.
 constexpr std::int64_t kWorksPerPatience = 3;
 
 std::optional<std::int64_t> number_in(const std::optional<std::string>& text) {
@@ -31,7 +31,7 @@ std::optional<std::int64_t> number_in(const std::optional<std::string>& text) {
 
 ServiceManager::ServiceManager(const Environment& environment) : socket_(-1) {
     std::string address = environment("NOTIFY_SOCKET").value_or("");
-    // Others (vsock:) are for managers outside of a virtual machine.
+    // Other addresses (vsock:) are for managers outside a virtual machine.
     if (address.empty() || (address[0] != '/' && address[0] != '@')) return;
     if (address.size() >= sizeof(sockaddr_un::sun_path)) return;
     if (address[0] == '@') address[0] = '\0';

@@ -1,6 +1,6 @@
 #pragma once
-// What systemd hears of this frontend (Type=notify, WatchdogSec): that its start is over, a line
-// for `systemctl status`, and that it still works. Does nothing where no service manager listens.
+// Sends notifications to systemd (Type=notify, WatchdogSec): readiness, a line for `systemctl
+// status`, and watchdog pings. Does nothing without a service manager.
 
 #include <functional>
 #include <optional>
@@ -18,31 +18,30 @@ class ServiceManager {
 
     using Environment = std::function<std::optional<std::string>(const std::string& name)>;
 
-    /// NOTIFY_SOCKET names the manager's socket, WATCHDOG_USEC its patience, and WATCHDOG_PID the
-    /// process that these are meant for.
+    /// NOTIFY_SOCKET names the manager's socket, WATCHDOG_USEC its timeout, and WATCHDOG_PID the
+    /// process that it watches.
     explicit ServiceManager(const Environment& environment);
 
-    /// What the start waits for. One that takes longer than kStartMax counts as over, so that
-    /// nobody who starts the service has to wait for a database that is away.
+    /// Call this repeatedly while start-up waits. After kStartMax it reports readiness with
+    /// `status`, so that starting the service does not block on an unavailable database.
     void starts(const std::string& status, MonotonicTime now);
-    /// This process has started, and does what `status` says. A message may be lost, so that
-    /// works() repeats it.
+    /// Reports readiness and `status`. works() repeats the message, in case it is lost.
     void tell(const std::string& status, MonotonicTime now);
-    /// The calling thread, and what it watches, still work. Once this stops, systemd kills the
-    /// process and starts it again. Before tell() it says nothing.
+    /// Pings the watchdog. If the pings stop, systemd kills and restarts the process. Sends nothing
+    /// before tell().
     void works(MonotonicTime now);
     void tell_stopping();
-    /// Has it heard that the start is over?
+    /// Whether readiness has been reported.
     bool told() const { return !status_.empty(); }
 
-    /// How often works() has to be called at least; nothing: nobody waits for it.
+    /// The longest allowed interval between calls of works(); nullopt without a watchdog.
     std::optional<Duration> period() const { return period_; }
 
   private:
     void send(const std::string& message) const;
 
     Descriptor socket_;
-    std::string address_;  ///< as the kernel takes it: an abstract name begins with an octet 0
+    std::string address_;  ///< for sun_path: an abstract name begins with NUL
     std::optional<Duration> period_;
     std::optional<MonotonicTime> began_;
     std::string status_;

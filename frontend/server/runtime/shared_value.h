@@ -1,6 +1,5 @@
 #pragma once
-// A value that one thread publishes and others read: a snapshot stays as it is for as long as
-// somebody holds it. Thread-safe.
+// A value that one thread publishes and others read as immutable snapshots. Thread-safe.
 
 #include <memory>
 #include <mutex>
@@ -25,7 +24,7 @@ class SharedValue {
     }
     void publish(std::shared_ptr<const T> value) {
         const std::lock_guard lock(mutex_);
-        // The old value dies with the argument, after the lock, if nobody else holds it.
+        // Swap, so that the old value is released after the lock.
         value_.swap(value);
     }
 
@@ -37,7 +36,7 @@ class SharedValue {
 using ConfigHolder = SharedValue<Config>;
 using ClusterHolder = SharedValue<ClusterView>;
 
-/// One for each family: others may answer its clients.
+/// A view for each family, because different frontends may answer its clients.
 struct ClusterHolders {
     ClusterHolder v4, v6;
 

@@ -14,10 +14,10 @@ namespace leasehold {
 
 namespace {
 
-/// So long the log's threads have for what was said before a crash.
+/// How long the log's threads get to write pending lines after a crash.
 constexpr int kLastLinesMs = 100;
 
-/// The others go on while this thread waits; then the process ends as it would have.
+/// Pauses the crashing thread while the others run, and then raises the signal again.
 void crash(int signal) {
     poll(nullptr, 0, kLastLinesMs);
     raise(signal);
@@ -29,7 +29,7 @@ Result<Signals> Signals::open() {
     sigset_t ours;
     sigemptyset(&ours);
     for (const int signal : {SIGTERM, SIGINT, SIGHUP}) sigaddset(&ours, signal);
-    // Whoever reads our output, or asks us something, may go: write() says so.
+    // If the reader of a log or socket goes away, let write() fail instead of ending the process.
     signal(SIGPIPE, SIG_IGN);
     struct sigaction last_lines{};
     last_lines.sa_handler = crash;

@@ -1,6 +1,6 @@
 #pragma once
-// SIGTERM, SIGINT and SIGHUP as something to wait for, beside sockets. Make it before any thread,
-// so that all of them leave these signals alone.
+// Delivers SIGTERM, SIGINT and SIGHUP through a descriptor that can be polled. Create it before any
+// thread, so that all threads inherit the blocked signals.
 
 #include <functional>
 #include <optional>
@@ -25,10 +25,10 @@ class Signals {
     Descriptor descriptor_;
 };
 
-/// Listens for up to so long; true: this process is to stop.
+/// Waits up to `patience` for a request to stop. Returns true if one came.
 using StopAsked = std::function<bool(Duration patience)>;
 
-/// SIGTERM or SIGINT: leave.
+/// True for SIGTERM and SIGINT.
 bool asks_to_stop(int signal);
 
 }  // namespace leasehold

@@ -1,5 +1,5 @@
 #pragma once
-// A thread that does a piece of work again and again until it is told to end: housekeeping, the
+// A thread that calls a function repeatedly until it is stopped, as for housekeeping and the
 // registration.
 
 #include <condition_variable>
@@ -13,14 +13,14 @@ namespace leasehold {
 
 class TickThread {
   public:
-    /// `tick` says how long to wait for the next one; `at_end` runs last, after the last tick.
+    /// `tick` returns the wait until its next call. `at_end` runs after the last tick.
     explicit TickThread(std::function<Duration()> tick, std::function<void()> at_end = {});
     /// Ticks at once, or as soon as the tick that runs is over. Thread-safe.
     void wake();
-    /// Ends after the tick that runs; destruction waits for it, stop() only so long. False: it
-    /// still runs.
+    /// Asks the thread to end after the current tick. Returns false if it still runs after
+    /// `patience`.
     bool stop(Duration patience);
-    /// stop() without impatience: the thread is gone.
+    /// Like stop(), but waits until the thread has ended.
     void join();
     ~TickThread() { join(); }
 

@@ -1,6 +1,7 @@
 #pragma once
-// Does this frontend answer what it hears? A frontend that lives and is mute is worse than a dead
-// one: nobody takes its clients. Health, gossip and the election ask here. Thread-safe.
+// Detects whether this frontend still answers its clients. A frontend that lives and is mute is
+// worse than a dead one: nobody takes its clients. Health, gossip and the election use it.
+// Thread-safe.
 
 #include <mutex>
 #include <optional>
@@ -25,14 +26,14 @@ class AnswerWatch {
     /// longer than the deadline of a database call.
     static constexpr Duration kPatience = seconds(6);
 
-    /// Has something waited since then, for too long?
+    /// Whether `since` is set, and more than kPatience ago.
     static bool stands_still(const std::optional<MonotonicTime>& since, MonotonicTime now) {
         return since && now - *since > kPatience;
     }
 
     explicit AnswerWatch(const Log& log) : log_(log) {}
 
-    /// The thread that reads the sockets is still looping. All times are awake_now().
+    /// Records that the reader thread is still looping. All times are awake_now().
     void turned(MonotonicTime now);
     void set_hearing(Hearing hearing);
     bool reader_stands_still(MonotonicTime now) const;

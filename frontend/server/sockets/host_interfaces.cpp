@@ -40,7 +40,7 @@ Result<std::vector<HostInterface>> host_interfaces() {
     std::vector<HostInterface> all;
     std::map<std::string, std::size_t> places;
     for (const ifaddrs* entry = first; entry != nullptr; entry = entry->ifa_next) {
-        // An address with a label ("eth0:1") stands under its label; it is the interface's.
+        // getifaddrs() lists a labelled address under its label ("eth0:1"), so strip the suffix.
         const std::string label = entry->ifa_name, name = label.substr(0, label.find(':'));
         const auto [place, is_new] = places.try_emplace(name, all.size());
         if (is_new) all.push_back({name, if_nametoindex(name.c_str())});

@@ -1,6 +1,6 @@
 #pragma once
-// The network interfaces of this host as people ask for them (interface-list). What is served by
-// them is read elsewhere (interfaces.h).
+// Lists this host's network interfaces for the command interface-list. The interfaces to serve are
+// read by interfaces.h.
 
 #include <vector>
 
@@ -9,7 +9,7 @@
 
 namespace leasehold {
 
-/// In the system's order. `in_use` is left to those who know.
+/// In the system's order. The caller fills in `in_use`.
 Result<std::vector<HostInterface>> host_interfaces();
 
 }  // namespace leasehold

@@ -1,6 +1,6 @@
 #include "server/sockets/interface_watch.h"
 
-// First: Linux's own headers then leave out what this one has defined.
+// Include this first, so that Linux's own headers skip the definitions that it has.
 #include <net/if.h>
 
 #include <linux/netlink.h>
@@ -28,7 +28,7 @@ Result<InterfaceWatch> InterfaceWatch::open() {
 }
 
 InterfaceEvents InterfaceWatch::take() {
-    // The rest wakes the next poll.
+    // Any remaining events wake the next poll.
     constexpr int kReadsMax = 20'000;
     Bytes buffer(kNetlinkDatagramMax);
     InterfaceEvents events;

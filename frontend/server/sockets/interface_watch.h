@@ -1,5 +1,5 @@
 #pragma once
-// Tells when something about this host's interfaces or their addresses changes (rtnetlink(7)).
+// Reports changes of this host's interfaces and their addresses (rtnetlink(7)).
 
 #include <set>
 

@@ -1,6 +1,5 @@
 #pragma once
-// Which interfaces are served, by which of their addresses (interfaces-config.interfaces), out of
-// what the system has.
+// Chooses the interfaces and addresses to serve (interfaces-config.interfaces) from the host's.
 
 #include <functional>
 #include <map>
@@ -17,7 +16,7 @@
 
 namespace leasehold {
 
-/// An interface, and those of its addresses that matter, all of one family, in the system's order.
+/// An interface with its usable or chosen addresses of one family, in the system's order.
 struct Interface {
     std::string name;
     unsigned index = 0;
@@ -26,7 +25,7 @@ struct Interface {
     bool ethernet = false;  ///< a raw socket can address its frames
     std::vector<Ip> addresses;
     std::vector<Ip> broadcasts;  ///< directed broadcasts, 192.0.2.255
-    bool carrier = false;        ///< somebody is at the other end of its cable
+    bool carrier = false;        ///< the link is connected (IFF_RUNNING)
     /// An IPv6 address is still being checked for duplicates (RFC 4862 §5.4): it will be there in a
     /// moment.
     bool settles = false;
@@ -35,29 +34,28 @@ struct Interface {
     bool operator==(const Interface&) const = default;
 };
 
-/// Where a frontend hears clients.
+/// Whether the served interfaces can receive from clients.
 struct Hearing {
-    std::string deaf = {};  ///< where it does not: "eth0 (removed), eth1 (down)"; empty: nowhere
-    bool anywhere = true;   ///< an interface that is served is up
+    std::string deaf = {};  ///< those that cannot: "eth0 (removed), eth1 (down)"
+    bool anywhere = true;   ///< at least one served interface is up
 };
 
-/// Every interface of this host, ascending by index, with or without addresses of this family.
-/// Those that the host cannot use (yet), or gives up by itself (RFC 8981), do not count.
+/// Lists every interface of this host by ascending index, even one without addresses of this
+/// family. Omits addresses that the host cannot use (yet), and temporary ones (RFC 8981).
 Result<std::vector<Interface>> read_interfaces(Family family = Family::V4);
 using ReadInterfaces = std::function<Result<std::vector<Interface>>()>;
-/// The same for one interface, in a time that does not grow with their number. Nothing: it is gone.
+/// Reads one interface, in constant time. Returns nullopt if it no longer exists.
 Result<std::optional<Interface>> read_interface(Family family, unsigned index);
 
 /// Points into the interfaces that it was made from.
 using InterfacesByName = std::map<std::string_view, const Interface*>;
 InterfacesByName by_name(std::span<const Interface> interfaces);
 
-/// Those that the configuration chooses: "*" is every interface that is up and has an address, or
-/// will have one, except loopback, which must be named; "eth0" all its addresses; "eth0/192.0.2.1"
-/// that one, and "eth0/2001:db8::1" that one beside the link-local ones, by which DHCPv6 hears its
-/// link. An interface that is named may be down or without address, and an address that is named
-/// may be tentative: they cannot be opened yet. Error: an interface or address that is not there
-/// (says what there is).
+/// Applies the configuration's choices. "*" is every interface that is up and has or will have an
+/// address, except loopback. "eth0" is all its addresses, and "eth0/192.0.2.1" only that one.
+/// "eth0/2001:db8::1" also keeps the link-local addresses, on which DHCPv6 receives from the link.
+/// A named interface may be down or have no address, and a named address may be tentative; these
+/// cannot be opened yet. Fails for an unknown interface or address, and lists the existing ones.
 Result<std::vector<Interface>> choose_interfaces(std::span<const Interface> all,
                                                  std::span<const InterfaceChoice> choices);
 /// The same for a caller that chooses many times; `named` is by_name(all).
@@ -65,7 +63,7 @@ Result<std::vector<Interface>> choose_interfaces(std::span<const Interface> all,
                                                  const InterfacesByName& named,
                                                  std::span<const InterfaceChoice> choices);
 
-/// By which a frontend that serves none gossips: all that "*" chooses, or else loopback.
+/// The interfaces for gossip if none is served: all that "*" chooses, or else loopback.
 std::vector<Interface> gossip_interfaces(std::span<const Interface> all);
 
 /// All their addresses, in this order.

@@ -53,7 +53,7 @@ Result<void> Listener::listen(const InterfacesConfig& config, MonotonicTime now)
 Result<void> Listener::tick(MonotonicTime now) {
     if (!due_ || now < *due_) return {};
     --retries_left_;
-    // An interface that was down or had no address may be fit by now; what is open stays open.
+    // An interface that was down or had no address may be usable by now. Open sockets stay open.
     const auto wanted = read_interfaces_().and_then([&](std::vector<Interface> all) {
         interfaces_ = std::move(all);
         return choose_interfaces(interfaces_, config_.choices);
@@ -101,7 +101,7 @@ bool Listener::star_covers(const std::string& interface) const {
     return loopback == interfaces_.end() || loopback->name != interface;
 }
 
-/// Unless it is not wanted, or is served already.
+/// Adds the interface to followed_ if it is chosen and not yet served.
 void Listener::follow(const std::string& name, bool had_clients) {
     if (!sockets_.serves(name) && is_chosen(name)) followed_.try_emplace(name, had_clients);
 }
@@ -124,8 +124,8 @@ void Listener::keep_open(const std::string& name, std::span<const Interface> all
     errors_.insert(errors_.end(), report.failed.begin(), report.failed.end());
 }
 
-/// An interface that "*" chose, and where nobody was ever heard, is missed by nobody: a bridge of
-/// containers that are gone, say.
+/// Updates hearing_ with the interfaces that cannot receive. It ignores one that only "*" chose and
+/// that never had a client, such as the bridge of removed containers.
 void Listener::find_deaf(const InterfacesByName& all) {
     Hearing hearing{"", false};
     ShortList deaf;

@@ -1,8 +1,8 @@
 #pragma once
-// Keeps the frontend's sockets open as interfaces-config says: warns of an interface that cannot be
-// opened and serves the others, tries again without ever waiting, and says when to give up. An
-// interface that was removed, or was not fit to be opened, is served as soon as it can be.
-// One thread at a time uses it (listener_thread.h).
+// Keeps the frontend's sockets open according to interfaces-config. It warns about an interface
+// that cannot be opened, serves the others, retries without blocking, and reports when to give up.
+// An interface that was removed or unusable is served as soon as possible. One thread at a time
+// uses it (listener_thread.h).
 
 #include <map>
 #include <optional>
@@ -18,27 +18,27 @@ class Listener {
     Listener(Sockets& sockets, ReadInterfaces read_interfaces, const Log& log)
         : sockets_(sockets), read_interfaces_(std::move(read_interfaces)), log_(log) {}
 
-    /// Opens what can be opened, at the start and at each reload (with `re-detect` the interfaces
-    /// are read again), and closes what is not to be served any more. Error: an interface or
-    /// address that is not there, and nothing has changed; or no interface is open, or not all of
-    /// them and service-sockets-require-all is set, and no retry is left; unless an address of them
-    /// is still being checked (Interface::settles).
+    /// Opens the chosen interfaces and closes the others, at the start and at each reload. With
+    /// `re-detect` it reads the interfaces again. Fails without any change if a named interface or
+    /// address does not exist. With no retry left, it also fails if no interface is open, or if
+    /// service-sockets-require-all is set and one is not open; but a tentative address
+    /// (Interface::settles) is waited for.
     Result<void> listen(const InterfacesConfig& config, MonotonicTime now);
 
     /// When the next try is due, if one is.
     std::optional<MonotonicTime> due() const { return due_; }
-    /// Is something tried again?
+    /// Whether any socket is still being retried.
     bool retries() const { return due_ || !errors_.empty(); }
-    /// What could not be opened, as of the last try.
+    /// The errors of the last attempt to open sockets.
     const std::vector<std::string>& errors() const { return errors_; }
-    /// Tries again if it is time. Error: as of listen(), after the last try.
+    /// Retries if that is due. After the last retry it fails like listen().
     Result<void> tick(MonotonicTime now);
-    /// These are the interfaces of this host now: drops the sockets of those that are gone, opens
-    /// those that are fit, and touches no other socket. Never a reason to end.
+    /// Takes the host's current interfaces. Closes the sockets of removed ones, and opens those
+    /// that have become usable or changed their addresses. Never fails.
     void look(const std::vector<Interface>& all);
     const Hearing& hearing() const { return hearing_; }
     const Sockets& sockets() const { return sockets_; }
-    /// Those of this host, as they were read last.
+    /// The host's interfaces, as last read.
     const std::vector<Interface>& interfaces() const { return interfaces_; }
 
   private:
@@ -52,7 +52,7 @@ class Listener {
     bool is_named(const std::string& interface) const { return choices_.contains(interface); }
     void find_deaf(const InterfacesByName& all);
     Result<void> open(std::span<const Interface> wanted, MonotonicTime now);
-    /// After a try that met this problem (empty: none): the next one, or the end.
+    /// Schedules a retry if there is a `problem`. With no retry left, decides whether to fail.
     Result<void> settle(const std::string& problem, std::span<const Interface> wanted,
                         MonotonicTime now);
     std::string no_address() const;
@@ -66,8 +66,8 @@ class Listener {
     std::uint32_t retries_left_ = 0;
     std::optional<MonotonicTime> due_;
     std::vector<std::string> errors_;
-    /// Interfaces that are opened as soon as they can be, and again when their addresses change,
-    /// which come one by one. True: clients were heard there.
+    /// Interfaces that are opened as soon as possible, and again when their addresses change, since
+    /// those appear one by one. The value is true if the interface has had clients.
     std::map<std::string, bool> followed_;
     Hearing hearing_;
 };

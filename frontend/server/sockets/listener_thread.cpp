@@ -20,7 +20,7 @@ constexpr Duration kReadAgain = seconds(1);
 /// If more interfaces have changed, one dump of all is cheaper than a request for each.
 constexpr std::size_t kSingleReadsMax = 256;
 
-/// Brings `all`, which ascends by index, up to date. True: it has changed.
+/// Updates `all`, which is sorted by index. Returns true if it may have changed.
 Result<bool> refresh(std::vector<Interface>& all, Family family, const InterfaceEvents& events) {
     if (events.lost || events.indexes.size() > kSingleReadsMax) {
         return read_interfaces(family).map([&](std::vector<Interface> read) {
@@ -55,7 +55,7 @@ ListenerThread::ListenerThread(std::vector<Listener*> listeners, const Log& log)
       news_(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)) {
     check(waker_.number() >= 0 && news_.number() >= 0, "an event descriptor can be had");
     for (Listener* listener : listeners) families_.push_back({listener});
-    // Some sandboxes do not allow it.
+    // Some sandboxes forbid netlink sockets.
     auto watch = InterfaceWatch::open();
     if (watch) {
         watch_.emplace(std::move(*watch));
@@ -167,7 +167,7 @@ void ListenerThread::publish() {
         state->errors.insert(state->errors.end(), listener.errors().begin(),
                              listener.errors().end());
         state->retries = state->retries || listener.retries();
-        // Where one family is not heard, others answer the clients of both: it is the same cable.
+        // If one family cannot receive, other frontends answer both, because they share the link.
         const Hearing& one = listener.hearing();
         Hearing& all = state->hearing;
         all.anywhere = all.anywhere || one.anywhere;

@@ -24,18 +24,19 @@ struct Listening {
     std::vector<Ip> addresses4;       ///< those of DHCPv4 that are served, ascending
     std::vector<std::string> errors;  ///< Listener::errors()
     bool retries = false;
-    bool gave_up = false;  ///< the last retry has failed, and the log says why
+    bool gave_up = false;  ///< the last retry has failed, and was logged
 };
 
 class ListenerThread {
   public:
-    /// Collects events from now on. The listeners outlive it, and are used only through it.
+    /// Subscribes to interface changes at once. The listeners must outlive this object, and only it
+    /// may call them.
     ListenerThread(std::vector<Listener*> listeners, const Log& log);
     ~ListenerThread();
 
     /// Listener::listen() for each family. The first call that succeeds starts the thread.
     Result<void> listen(const std::function<const InterfacesConfig&(Family)>& config_of);
-    /// Reads all interfaces again, and returns when the sockets follow them.
+    /// Reads all interfaces again, and updates the sockets before it returns.
     void look_again();
 
     /// Readable when there is a new state; clear() resets that.
@@ -65,7 +66,7 @@ class ListenerThread {
 
     std::mutex mutex_;
     std::vector<Followed> families_;
-    /// Set while Followed::all may be out of date: when all interfaces are to be read.
+    /// When to read all interfaces again. Set while Followed::all may be out of date.
     std::optional<MonotonicTime> read_all_at_;
     bool gave_up_ = false;
     std::thread thread_;

@@ -30,7 +30,7 @@ std::vector<NetlinkMessage> netlink_messages(ByteView datagram);
 /// The value of the first attribute of this type; empty if there is none.
 ByteView netlink_attribute(ByteView attributes, std::uint16_t type);
 
-/// The struct that `bytes` begins with; nothing if they are too few.
+/// Copies the struct at the start of `bytes`. Returns nullopt if `bytes` is too short.
 template <class Header>
 std::optional<Header> netlink_header(ByteView bytes) {
     if (bytes.size() < sizeof(Header)) return std::nullopt;

@@ -45,7 +45,7 @@ void PingTable::unreachable(const Ip& address) { finish(address, /*in_use=*/fals
 
 void PingTable::finish(const Ip& address, bool in_use) {
     const auto found = waiting_.find(address);
-    // An echo that nobody waits for any more.
+    // Ignore a late reply to an earlier ping.
     if (found == waiting_.end() || found->second.sent == 0) return;
     Datagram discover = std::move(found->second.discover);
     waiting_.erase(found);

@@ -1,6 +1,6 @@
 #pragma once
-// DISCOVERs that wait to be told whether anybody uses their address (ping_check.h). Bounded,
-// told of time and of replies, sends nothing itself. Not thread-safe.
+// Holds DISCOVERs while their addresses are pinged (ping_check.h). Its size is bounded. The caller
+// supplies the time and the replies, and sends the pings. Not thread-safe.
 
 #include <cstdint>
 #include <map>
@@ -14,25 +14,25 @@ class PingTable {
   public:
     explicit PingTable(std::size_t size_max) : size_max_(size_max) {}
 
-    /// False: there is no room. An address is pinged once at a time: of two DISCOVERs for it the
-    /// later one goes on, since a client that asks again listens for its last message.
+    /// Returns false if the table is full. A second DISCOVER for the same address replaces the
+    /// first, because a client that retransmits expects an answer to its last message.
     bool add(Datagram discover, const Ip& address, const PingCheck& check, MonotonicTime now);
 
     struct Echo {
         Ip address;
         std::uint16_t sequence = 0;
     };
-    /// The echo requests to send now. Whom nobody answered often enough is done with.
+    /// Returns the echo requests to send now. An address whose requests have all timed out is free.
     std::vector<Echo> due(MonotonicTime now);
-    /// When due() has something to do; never: nothing waits.
+    /// When due() next has work; never() if the table is empty.
     MonotonicTime next_due() const;
 
-    /// Somebody replied to one of its requests.
+    /// Records an echo reply, which means that the address is in use.
     void replied(const Ip& address);
-    /// The address cannot be reached, or not be asked: it counts as free, as in Kea.
+    /// Records that the address is unreachable or cannot be pinged. It counts as free, as in Kea.
     void unreachable(const Ip& address);
 
-    /// What need not wait any more, each with what was found.
+    /// Removes and returns the DISCOVERs whose pings have ended, each with its result.
     std::vector<Datagram> take_done();
 
   private:

@@ -1,6 +1,6 @@
 #include "server/sockets/pinger.h"
 
-// First: Linux's own headers then leave out what these have defined.
+// Include these first, so that Linux's own headers skip the definitions that they have.
 #include <net/if.h>
 #include <netinet/in.h>
 
@@ -28,7 +28,7 @@ Result<Descriptor> open_socket() {
             "cannot ping addresses (libdhcp_ping_check): run as root, or give the program "
             "CAP_NET_RAW");
     }
-    // All but replies and what could not be delivered.
+    // Block all ICMP types except echo reply and destination unreachable.
     const icmp_filter filter{~(1U << ICMP_ECHOREPLY | 1U << ICMP_DEST_UNREACH)};
     if (socket.number() < 0 || !set_option(socket, IPPROTO_IP, IP_HDRINCL, 1) ||
         setsockopt(socket.number(), SOL_RAW, ICMP_FILTER, &filter, sizeof filter) != 0) {
@@ -82,7 +82,7 @@ bool Pinger::stop(Duration) {
 
 void Pinger::wake() const {
     const std::uint64_t one = 1;
-    // Full means that it is awake already.
+    // If the eventfd is full, the thread is already being woken.
     (void)!write(waker_->number(), &one, sizeof one);
 }
 
@@ -130,8 +130,8 @@ void Pinger::send_due() {
                           reinterpret_cast<const sockaddr*>(&to), sizeof to) >= 0;
         };
         if (send_by(*socket_)) continue;
-        // Pings to free addresses fill the send buffer while ARP looks for them. The reply to a
-        // ping from another socket reaches ours, too.
+        // Pings to free addresses fill the send buffer while ARP tries to resolve them, so retry on
+        // a temporary socket. The reply still reaches socket_.
         const bool is_full = errno == EAGAIN || errno == ENOBUFS;
         if (!is_full || !open_socket().map(send_by).value_or(false)) {
             table_.unreachable(echo.address);
@@ -139,7 +139,7 @@ void Pinger::send_due() {
     }
 }
 
-/// What is no answer to one of ours is somebody else's: every raw socket hears them all.
+/// A raw socket receives all ICMP packets of the host, so ignore those without our identifier.
 void Pinger::receive() {
     static constexpr unsigned kAtOnce = 256;
     std::array<std::uint8_t, 576> buffer{};

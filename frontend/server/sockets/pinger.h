@@ -30,10 +30,10 @@ class Pinger final : public Service {
     Result<void> open();
     /// Drops the DISCOVERs that still wait. Their clients retry, and another frontend answers.
     bool stop(Duration patience) override;
-    /// As WaitForPing.
+    /// Queues a DISCOVER until its address has been pinged. Implements WaitForPing.
     bool wait(const Datagram& discover, const Ip& address, const PingCheck& check);
 
-    /// DISCOVERs that wait at a time.
+    /// The most DISCOVERs that may wait at a time.
     static constexpr std::size_t kWaitingMax = 1024;
 
   private:
@@ -45,7 +45,7 @@ class Pinger final : public Service {
     std::function<void(std::vector<Datagram>)> go_on_;
     Counters& counters_;
     std::optional<Descriptor> socket_, waker_;
-    std::uint16_t identifier_ = 0;  ///< tells our requests from those of others on this host
+    std::uint16_t identifier_ = 0;  ///< distinguishes this process's pings from others on the host
     std::mutex mutex_;
     PingTable table_{kWaitingMax};
     bool running_ = false, stopping_ = false;

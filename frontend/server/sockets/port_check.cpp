@@ -36,8 +36,8 @@ std::set<Ip> bound_addresses(Family family, std::uint16_t port) {
     return bound;
 }
 
-/// Does another server have an address of this interface, and none of those that we want? Then the
-/// socket in our way is the one by which that server hears the link, and both can have one.
+/// Whether another server is bound to an address of this interface, but to none that this frontend
+/// wants. Then the conflict is only with that server's link socket, and both may have one.
 bool serves_another_address(const Interface& interface, std::uint16_t port,
                             const std::function<bool(const Ip&)>& is_ours) {
     if (std::ranges::all_of(interface.addresses, is_link_local)) return false;

@@ -1,7 +1,6 @@
 #pragma once
-// Finds out whether another server listens where the sockets of an interface would. Our sockets
-// share their port with each other (SO_REUSEADDR), so bind() alone would let a second server in
-// without a word.
+// Detects another server on the port of an interface. The frontend's sockets share their port
+// (SO_REUSEADDR), so bind() alone would silently admit a second server.
 
 #include <cstdint>
 #include <functional>
@@ -10,9 +9,9 @@
 
 namespace leasehold {
 
-/// Error: another server listens at one of the interface's addresses, or at all addresses of this
-/// host. A server of another address of the same interface is no obstacle. `is_ours` tells the
-/// addresses that this frontend serves already, on another interface.
+/// Fails if another server listens at one of the interface's chosen addresses, or at the wildcard
+/// address. A server on another address of the interface is allowed. `is_ours` is true for
+/// addresses that this frontend already serves on another interface.
 Result<void> check_port_is_free(const Interface& interface, std::uint16_t port,
                                 const std::function<bool(const Ip&)>& is_ours);
 

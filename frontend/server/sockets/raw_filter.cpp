@@ -51,7 +51,7 @@ std::vector<sock_filter> raw_filter(std::span<const Ip> broadcasts, std::uint16_
         destinations.push_back(one.number());
     }
     for (std::size_t left = destinations.size(); left > 0; --left) {
-        // To behind the refusal that follows the last of them.
+        // On a match, jump past the kRefuse that follows the last comparison.
         add({jump(BPF_JMP | BPF_JEQ | BPF_K, destinations[left - 1], 0, 1),
              statement(BPF_JMP | BPF_JA, static_cast<std::uint32_t>(2 * (left - 1) + 1))});
     }

@@ -1,7 +1,6 @@
 #pragma once
-// The kernel's filter in front of a raw socket: a classic BPF program over an IPv4 packet without
-// its Ethernet header. What it lets through is for the DHCP server; whether it is well-formed is
-// not the filter's business.
+// Builds the kernel's filter for a raw socket: a classic BPF program over an IPv4 packet without
+// its Ethernet header. It selects packets for the DHCP server, but does not validate them.
 
 #include <linux/filter.h>
 
@@ -13,9 +12,9 @@
 
 namespace leasehold {
 
-/// Takes UDP to the port that was broadcast: to 255.255.255.255 or one of `broadcasts` (at most
-/// 1000 of them), in a frame for this host or for all. Later fragments, which have no ports, and
-/// what this host sends are left out.
+/// Accepts UDP packets for `port` that are sent to 255.255.255.255 or one of the first 1000
+/// `broadcasts`, in a frame for this host or for all. Rejects outgoing packets, and later
+/// fragments, which have no ports.
 std::vector<sock_filter> raw_filter(std::span<const Ip> broadcasts, std::uint16_t port);
 
 }  // namespace leasehold

@@ -51,7 +51,7 @@ RawSocket4::RawSocket4(RawSocket4&& other) noexcept
 
 Result<RawSocket4> RawSocket4::open(const Interface& interface, std::uint16_t port) {
     const std::string what = "cannot open a raw socket on " + interface.name;
-    // Protocol 0 hears nothing: what comes before the filter stands would pass unfiltered.
+    // Protocol 0 receives nothing until bind(), so no packet arrives before the filter is attached.
     Descriptor socket(::socket(AF_PACKET, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
     if (socket.number() < 0 && (errno == EPERM || errno == EACCES)) {
         return fail(what +
@@ -78,7 +78,7 @@ Received RawSocket4::receive() {
     const std::size_t count = batch_.receive(descriptor());
     Received received;
     for (std::size_t i = 0; i < count; ++i) {
-        // Frames of VLANs and of bridges above this interface pass it, too.
+        // The socket also gets frames of VLANs and bridges on top of this interface, so skip those.
         const auto from = batch_.source<sockaddr_ll>(i);
         if (static_cast<unsigned>(from.sll_ifindex) != interface_.index) continue;
         const auto about = batch_.control<tpacket_auxdata>(i, SOL_PACKET, PACKET_AUXDATA);

@@ -1,7 +1,7 @@
 #pragma once
-// A packet socket for DHCPv4 on one Ethernet interface. It hears what is broadcast there, and
-// reaches clients that have no address yet by their hardware addresses (RFC 2131 §4.1). The IP and
-// UDP headers are ours, the Ethernet header the kernel's. Sending is thread-safe.
+// A packet socket for DHCPv4 on one Ethernet interface. It receives broadcasts, and reaches clients
+// that have no address yet by their hardware addresses (RFC 2131 §4.1). This class builds the IP
+// and UDP headers, and the kernel the Ethernet header. Sending is thread-safe.
 
 #include <atomic>
 #include <cstdint>
@@ -19,10 +19,10 @@ class RawSocket4 {
     static Result<RawSocket4> open(const Interface& interface, std::uint16_t port);
 
     int descriptor() const { return descriptor_.number(); }
-    /// What has come, at most kBatchMax (never blocks). Arrivals are taken as heard by the
-    /// interface's first address served; in a frame to this host alone, as sent to that address.
+    /// Reads up to kBatchMax packets without blocking. Their local address is the interface's first
+    /// served one. A frame addressed to this host alone counts as a unicast to that address.
     Received receive();
-    /// To outgoing.link_destination, or to everybody on the link.
+    /// Sends to outgoing.link_destination, or as an Ethernet broadcast if that is not set.
     Result<void> send(const Outgoing& outgoing) const;
 
     RawSocket4(RawSocket4&& other) noexcept;

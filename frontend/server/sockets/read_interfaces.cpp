@@ -1,7 +1,7 @@
 // Reads interfaces and addresses from the kernel by rtnetlink(7). getifaddrs() cannot read a single
 // interface, omits the flags of IPv6 addresses, and takes quadratic time.
 
-// First: Linux's own headers then leave out what these have defined.
+// Include these first, so that Linux's own headers skip the definitions that they have.
 #include <net/if.h>
 #include <net/if_arp.h>
 
@@ -109,7 +109,7 @@ struct LinkRequest {
     std::uint32_t mask = RTEXT_FILTER_SKIP_STATS;
 };
 
-/// `index` 0: all of them.
+/// Reads one interface, or all if `index` is 0.
 Result<std::vector<Interface>> read_from_kernel(Family family, unsigned index) {
     const Descriptor socket(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE));
     if (socket.number() < 0) return system_error(kCannotList);

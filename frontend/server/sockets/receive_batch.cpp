@@ -9,7 +9,7 @@ namespace leasehold {
 
 namespace {
 
-/// Room for the control messages that a socket of ours asks for, aligned as the kernel wants it.
+/// Room for the control messages that the DHCP sockets request, aligned as the kernel needs.
 union ControlSpace {
     cmsghdr align;
     std::array<char, 128> bytes;
@@ -23,14 +23,14 @@ struct ReceiveBatch::Buffers {
     std::array<sockaddr_storage, kBatchMax> sources{};
     std::array<ControlSpace, kBatchMax> controls{};
     std::size_t size_max;
-    /// Not set to zero: the system gives pages that are written to, and no others.
+    /// Left uninitialized, so that the system allocates only the pages that are written to.
     std::unique_ptr<std::uint8_t[]> data =
         std::make_unique_for_overwrite<std::uint8_t[]>(kBatchMax * size_max);
 
     explicit Buffers(std::size_t max) : size_max(max) {}
     std::uint8_t* at(std::size_t i) const { return data.get() + i * size_max; }
 
-    /// The kernel has overwritten the lengths of the last call.
+    /// Resets the headers, whose lengths the kernel overwrote in the last call.
     void prepare() {
         for (std::size_t i = 0; i < kBatchMax; ++i) {
             vectors[i] = {at(i), size_max};

@@ -1,6 +1,6 @@
 #pragma once
-// What recvmmsg fills: as many datagrams as a batch holds, each with where it came from and what
-// the kernel says about it. Belongs to one socket, and is used by one thread.
+// The buffers for recvmmsg(): a batch of datagrams, each with its source and control messages.
+// Belongs to one socket, and is used by one thread.
 
 #include <sys/socket.h>
 
@@ -20,13 +20,14 @@ inline constexpr std::size_t kDatagramMax = 4096;
 
 class ReceiveBatch {
   public:
-    /// Datagrams are cut at `size_max` bytes. Where none is longer than a page, the room for longer
-    /// ones costs no memory.
+    /// Truncates datagrams at `size_max` bytes. Room beyond one page costs no memory until it is
+    /// used.
     explicit ReceiveBatch(std::size_t size_max = kDatagramMax);
     ReceiveBatch(ReceiveBatch&&) noexcept;
     ~ReceiveBatch();
 
-    /// Takes what waits on a socket that does not block; how many. They stay until the next call.
+    /// Reads from a non-blocking socket, and returns the number of datagrams. They stay valid until
+    /// the next call.
     std::size_t receive(int socket);
     ByteView data(std::size_t at) const;
     template <class Address>
@@ -61,8 +62,8 @@ class ReceiveBatch {
     WallTime taken_by_wall_;
 };
 
-/// What a socket heard: datagrams that may be DHCP, and how many were none for a reason that is
-/// worth counting; `why` is the last of these.
+/// The result of reading a socket: datagrams that may be DHCP, the number of malformed packets, and
+/// in `why` the error of the last malformed one.
 struct Received {
     std::vector<Datagram> datagrams;
     std::size_t malformed = 0;

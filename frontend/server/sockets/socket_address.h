@@ -1,5 +1,5 @@
 #pragma once
-// Addresses of both families as the kernel takes and gives them.
+// Converts addresses of both families to and from the kernel's structs.
 
 #include <netinet/in.h>
 #include <sys/socket.h>
@@ -12,11 +12,11 @@
 
 namespace leasehold {
 
-/// Zero bytes: of no family.
+/// A sockaddr_in or sockaddr_in6. The default value has size 0 and no family.
 class SocketAddress {
   public:
     SocketAddress() = default;
-    /// `interface_index`: of the link that a link-local address is on; others do without.
+    /// `interface_index` is the scope of a link-local address, and is ignored for others.
     SocketAddress(const Ip& ip, std::uint16_t port, unsigned interface_index = 0);
 
     const sockaddr* get() const { return &bytes_.any; }
@@ -34,12 +34,12 @@ class SocketAddress {
 
 /// AF_INET or AF_INET6.
 int domain_of(Family family);
-/// Nothing: it is no address, or none of IP.
+/// Returns nullopt for a null pointer, or a family other than IPv4 and IPv6.
 std::optional<Ip> ip_of(const sockaddr* address);
 Ip ip_of(const in_addr& address);
 Ip ip_of(const in6_addr& address);
 
-/// RFC 4291 §2.5.6: it means something on one link alone, and many links have the same.
+/// RFC 4291 §2.5.6. Such an address is unique only on its own link.
 bool is_link_local(const Ip& address);
 /// RFC 1122 §3.2.1.3, RFC 4291 §2.5.3.
 bool is_loopback(const Ip& address);

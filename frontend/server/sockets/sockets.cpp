@@ -38,7 +38,7 @@ Received Sockets::Served::receive(int descriptor) {
     return std::ranges::find(unicasts, descriptor, &UdpSocket::descriptor)->receive();
 }
 
-/// Clients of DHCPv6 have a link-local address before they ask, and need no frames made by hand.
+/// Only DHCPv4 needs raw sockets, because DHCPv6 clients already have a link-local address.
 bool Sockets::is_raw(const Interface& interface, const InterfacesConfig& config) const {
     return family_ == Family::V4 && config.raw_sockets && interface.ethernet;
 }
@@ -56,9 +56,9 @@ Result<std::unique_ptr<Sockets::Served>> Sockets::open_one(const Interface& inte
     }
     auto served = std::make_unique<Served>();
     served->interface = interface;
-    // With a raw socket, too: they hear unicasts, and keep the kernel from answering these with
-    // ICMP "port unreachable". They come first, because they tell a second frontend on this
-    // interface whose socket hears the link (port_check.h).
+    // Open UDP sockets even beside a raw one. They receive unicasts, which the kernel would
+    // otherwise answer with ICMP "port unreachable". Open them first, because they let a second
+    // frontend on this interface identify the owner of the link socket (port_check.h).
     for (const Ip& address : interface.addresses) {
         if (is_link_local(address)) continue;
         auto socket = UdpSocket::for_address(interface, address, port_);
@@ -77,7 +77,7 @@ Result<std::unique_ptr<Sockets::Served>> Sockets::open_one(const Interface& inte
     return served;
 }
 
-/// A socket leaves the poller by itself when it is closed.
+/// Registers the sockets with epoll, which drops them by itself when they are closed.
 Result<void> Sockets::add(std::unique_ptr<Served> served) {
     const std::vector<int> descriptors = served->descriptors();
     for (const int descriptor : descriptors) {
@@ -238,7 +238,7 @@ Received Sockets::receive() {
 
 namespace {
 
-/// An interface without a global address answers from the link, too, wherever that goes.
+/// Whether the packet needs the link's socket. On an interface without a global address all do.
 bool leaves_on_link(const Outgoing& outgoing) {
     return outgoing.link_destination || outgoing.destination.is_broadcast() ||
            is_link_local(outgoing.destination) || is_link_local(outgoing.source);
@@ -250,7 +250,7 @@ std::vector<Error> Sockets::send(std::span<const Outgoing> all) const {
     const std::shared_lock lock(mutex_);
     std::vector<Error> failed;
     while (!all.empty()) {
-        // As many as leave by one socket, since they come one after the other.
+        // Batch consecutive packets that leave by the same socket.
         std::size_t count = 1;
         if (!leaves_on_link(all.front())) {
             while (count < std::min(all.size(), kBatchMax) && !leaves_on_link(all[count]) &&
@@ -267,7 +267,7 @@ std::vector<Error> Sockets::send(std::span<const Outgoing> all) const {
     return failed;
 }
 
-/// These have one source and one interface.
+/// Sends packets that all have the same source and interface.
 std::vector<Error> Sockets::send_from(std::span<const Outgoing> all) const {
     const Outgoing& first = all.front();
     const auto socket = by_address_.find(first.source);
@@ -292,7 +292,7 @@ std::vector<Error> Sockets::send_on_link(const Outgoing& outgoing) const {
         const auto sent = served->raw->send(outgoing);
         return sent ? std::vector<Error>{} : std::vector<Error>{sent.error()};
     }
-    // No frame can be addressed here: RFC 2131 §4.1 allows a broadcast instead.
+    // A UDP socket cannot send to a hardware address, so broadcast instead (RFC 2131 §4.1).
     Outgoing answer = outgoing;
     if (family_ == Family::V4) answer.destination = Ip::v4(0xffffffff);
     return served->link->send({&answer, 1}, served->interface.index);

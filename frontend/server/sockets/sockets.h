@@ -19,14 +19,14 @@
 
 namespace leasehold {
 
-/// What opening sockets came to, in words.
+/// The outcome of opening sockets, as texts for the log.
 struct OpenReport {
     std::vector<std::string> opened;  ///< "192.0.2.1:67 on eth0 (raw)", per interface
     std::vector<std::string> notes;
     std::vector<std::string> failed;  ///< why, per interface
 };
 
-/// An interface as it was opened, and whether anything was ever heard there.
+/// An interface as it was opened, and whether it has ever received a datagram.
 struct ServedInterface {
     Interface interface;
     bool heard = false;
@@ -38,17 +38,17 @@ class Sockets {
 
     Family family() const { return family_; }
 
-    /// Opens the interfaces that are wanted and not open. What fails is left out.
+    /// Opens the wanted interfaces that are not open yet. Skips and reports those that fail.
     OpenReport open(std::span<const Interface> wanted, const InterfacesConfig& config);
-    /// Closes what is open and not wanted, or not so: other addresses, another kind of sockets.
-    /// Returns the names of the interfaces.
+    /// Closes the interfaces that are no longer wanted, or whose addresses or socket type have
+    /// changed. Returns their names.
     std::vector<std::string> close_others(std::span<const Interface> wanted,
                                           const InterfacesConfig& config);
-    /// Closes this one interface if it is open otherwise than it is wanted.
+    /// Closes this interface if its open sockets no longer match `wanted`.
     void close_if_changed(const Interface& wanted, const InterfacesConfig& config);
 
-    /// Closes the sockets of interfaces that are not among these any more, or were made anew under
-    /// their old names: such sockets never hear anything again. Returns the interfaces.
+    /// Closes and returns the interfaces that are missing from `all`, or were recreated under the
+    /// same name. Their sockets would never receive again.
     std::vector<ServedInterface> close_lost(const InterfacesByName& all);
     /// In the order in which they were opened.
     std::vector<ServedInterface> served() const;
@@ -60,20 +60,20 @@ class Sockets {
     std::string text() const;
     /// Readable when one of the sockets is.
     int descriptor() const { return poller_.number(); }
-    /// One batch from each of some sockets that have heard something. Never blocks.
+    /// Reads one batch from each of up to 16 readable sockets. Never blocks.
     Received receive();
-    /// What is broadcast, or addressed to a client's hardware, leaves by the raw socket of its
-    /// interface, or is broadcast by UDP if there is none. Of DHCPv6, what goes to a link-local
-    /// address leaves on the link of its interface. The rest leaves by the UDP socket of its
-    /// source. Tells of each that could not be sent.
+    /// Broadcasts and packets for a hardware address leave by the interface's raw socket, or as UDP
+    /// broadcasts if there is none. DHCPv6 packets for a link-local address leave by the
+    /// interface's link socket. All others leave by the UDP socket of their source. Returns an
+    /// error for each packet that could not be sent.
     std::vector<Error> send(std::span<const Outgoing> all) const;
 
   private:
     struct Served {
         Interface interface;
         std::optional<RawSocket4> raw;
-        std::optional<UdpSocket> link;    ///< in the place of a raw one
-        std::vector<UdpSocket> unicasts;  ///< one for each address, but for link-local ones
+        std::optional<UdpSocket> link;    ///< used if there is no raw socket
+        std::vector<UdpSocket> unicasts;  ///< one for each address that is not link-local
         std::atomic<bool> heard = false;
         std::uint64_t number = 0;  ///< grows with each interface that is opened
 

@@ -21,8 +21,8 @@ namespace {
 
 struct Binding {
     Ip address;                     ///< 0.0.0.0 or ::: any
-    const Interface* on = nullptr;  ///< any
-    bool shared = true;             ///< beside our own other sockets on the port
+    const Interface* on = nullptr;  ///< nullptr: any interface
+    bool shared = true;             ///< sets SO_REUSEADDR
 };
 
 bool set_up(const Descriptor& socket, Family family) {
@@ -34,8 +34,8 @@ bool set_up(const Descriptor& socket, Family family) {
     return done && set_option(socket, SOL_SOCKET, SO_TIMESTAMPNS, 1);
 }
 
-/// One socket and one reader for an address: SO_REUSEPORT would not spread a relay's messages over
-/// several, since all have one source.
+/// Opens a bound UDP socket. An address gets only one: SO_REUSEPORT would not spread a relay's
+/// messages over several, because they all have one source.
 Result<Descriptor> bind_udp(const Binding& binding, std::uint16_t port) {
     const Family family = family_of(binding.address);
     Descriptor socket(::socket(domain_of(family), SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
@@ -65,7 +65,7 @@ Result<Descriptor> bind_udp(const Binding& binding, std::uint16_t port) {
     return system_error("cannot listen on " + where);
 }
 
-/// RFC 9915 §7.1: relay agents may send to all servers of a site.
+/// Joins the DHCPv6 multicast groups. Relays may send to all servers of a site (RFC 9915 §7.1).
 Result<void> join_groups(const Descriptor& socket, const Interface& interface) {
     for (const Ip& group : {kAllRelaysAndServers6, kAllServers6}) {
         ipv6_mreq wanted{};
@@ -96,7 +96,7 @@ void put_control(msghdr& header, PacketInfoSpace& space, int level, int type, co
     std::memcpy(CMSG_DATA(control), &info, sizeof info);
 }
 
-/// Says by which interface (0: any) and from which address (::: the kernel's choice) it goes.
+/// Sets the outgoing interface and the source address. With 0 or ::, the kernel chooses.
 void put_packet_info(msghdr& header, PacketInfoSpace& space, unsigned interface_index,
                      const Ip& source) {
     if (source.is_v4()) {
@@ -111,7 +111,7 @@ void put_packet_info(msghdr& header, PacketInfoSpace& space, unsigned interface_
     put_control(header, space, IPPROTO_IPV6, IPV6_PKTINFO, info);
 }
 
-/// In whose name an interface hears its link: its subnet is that of the clients there.
+/// The local address for packets from the link, which selects the subnet of the clients there.
 Ip address_on_link(const Interface& interface) {
     const auto global = std::ranges::find_if_not(interface.addresses, is_link_local);
     return global == interface.addresses.end() ? interface.addresses.front() : *global;
@@ -172,8 +172,7 @@ std::optional<UdpSocket::Place> UdpSocket::place_of(std::size_t at) const {
 
 std::optional<Ip> UdpSocket::destination_of(const Place& place) const {
     if (!on_link_) return place.destination;
-    // Those addresses of this interface that are served have sockets of their own, which the kernel
-    // prefers.
+    // Served addresses have their own sockets, which the kernel prefers, so this one is not served.
     if (place.unicast && !is_link_local(place.destination)) return std::nullopt;
     return place.destination.is_v4() ? Ip::v4(0xffffffff) : place.destination;
 }
@@ -185,7 +184,7 @@ Received UdpSocket::receive() {
         const auto place = place_of(i);
         const auto destination = place ? destination_of(*place) : std::nullopt;
         if (!destination) continue;
-        // It has room for either.
+        // A sockaddr_in6 also holds a sockaddr_in, and has its port at the same offset.
         const auto source = batch_.source<sockaddr_in6>(i);
         const auto from = ip_of(reinterpret_cast<const sockaddr*>(&source));
         if (!from) continue;
@@ -201,11 +200,11 @@ Received UdpSocket::receive() {
     return received;
 }
 
-/// It is bound to a multicast group that is reserved for documentation (RFC 6676), which nobody
-/// joins. So it takes no datagram from our other sockets, and IP_PKTINFO chooses its source.
+/// Binds the spare to a multicast group that is reserved for documentation (RFC 6676), which nobody
+/// joins. So it takes no datagram from the other sockets, and IP_PKTINFO chooses its source.
 Result<Descriptor> UdpSocket::open_spare() const {
     const Ip group = Ip::from_text(address_.is_v4() ? "233.252.0.67" : "ff05::db8:0:547").value();
-    // Binding to the interface avoids a server that has all addresses of another one.
+    // Binding to the interface avoids a conflict with a wildcard socket on another interface.
     Interface own;
     own.name = interface_;
     own.index = interface_index_;
@@ -253,7 +252,7 @@ std::vector<Error> UdpSocket::send(std::span<const Outgoing> all, unsigned inter
             }
             errno = EAGAIN;
         }
-        // The first of the rest is what failed.
+        // The first unsent datagram is the one that failed.
         const Outgoing& one = all[done++];
         failed.push_back(system_error("cannot send to " +
                                       Endpoint{one.destination, one.destination_port}.text() +

@@ -1,7 +1,7 @@
 #pragma once
-// A UDP socket for DHCP: one hears an interface's link, that is what is sent to everybody there,
-// another what is sent to an address, by whatever interface it comes. Both families have both; the
-// family is that of the addresses. Sending is thread-safe.
+// A UDP socket for DHCP, of either family. A link socket receives the broadcasts or multicasts on
+// one interface. An address socket receives unicasts to one address, from any interface. Sending is
+// thread-safe.
 
 #include <cstdint>
 #include <span>
@@ -16,24 +16,26 @@ namespace leasehold {
 
 class UdpSocket {
   public:
-    /// Hears broadcasts on the interface, which are taken as sent to its first address. Of IPv6:
-    /// multicasts to servers (RFC 9915 §7.1), and what is sent to its link-local addresses; they
-    /// are taken as heard by its first global address, if it has one. `interface` has an address.
+    /// Opens a link socket. In IPv4 it receives broadcasts, and attributes them to the interface's
+    /// first address. In IPv6 it receives multicasts to servers (RFC 9915 §7.1) and link-local
+    /// unicasts, and attributes them to the first global address, if any. `interface` must have an
+    /// address.
     static Result<UdpSocket> for_link(const Interface& interface, std::uint16_t port);
-    /// Hears what is sent to the address, which is one of the interface's.
+    /// Opens a socket for unicasts to `address`, which belongs to the interface.
     static Result<UdpSocket> for_address(const Interface& interface, const Ip& address,
                                          std::uint16_t port);
-    /// Error: any socket, ours too, would hear one of the interface's addresses (port_check.h).
+    /// Fails if any socket, even this process's, covers one of the interface's addresses
+    /// (port_check.h).
     static Result<void> check_alone(const Interface& interface, std::uint16_t port);
 
     int descriptor() const { return descriptor_.number(); }
     const Ip& address() const { return address_; }
-    /// What has come, at most kBatchMax (never blocks).
+    /// Reads up to kBatchMax datagrams without blocking.
     Received receive();
-    /// By the interface with this index; 0: by the one that the kernel's routes choose. At most
-    /// kBatchMax; tells of each that could not be sent. The source is address(); of IPv6 on the
-    /// link the kernel chooses one that is valid where the datagram goes (RFC 6724).
-    /// Datagrams that wait for a neighbour which does not answer never hold up others.
+    /// Sends up to kBatchMax datagrams by this interface, or by the kernel's routes if the index is
+    /// 0. Returns an error for each one that fails. The source is address(), except on an IPv6 link
+    /// socket, where the kernel chooses it (RFC 6724). Datagrams that wait for an unresponsive
+    /// neighbour never delay others.
     std::vector<Error> send(std::span<const Outgoing> all, unsigned interface_index) const;
 
   private:
@@ -43,14 +45,14 @@ class UdpSocket {
     /// A socket with this one's port and an empty send buffer, which receives nothing.
     Result<Descriptor> open_spare() const;
 
-    /// What the kernel says of where a datagram arrived.
+    /// The destination and interface of a received datagram, as the kernel reports them.
     struct Place {
         Ip destination;
         unsigned interface_index = 0;
         bool unicast = false;
     };
     std::optional<Place> place_of(std::size_t at) const;
-    /// Nothing: it was sent to an address that is not served.
+    /// Returns nullopt if the datagram was sent to an address that is not served.
     std::optional<Ip> destination_of(const Place& place) const;
 
     Descriptor descriptor_;
