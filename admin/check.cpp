@@ -28,6 +28,8 @@ constexpr std::int64_t kConnectionsFree = 20;
 /// Tables that frontends only read.
 constexpr std::string_view kReadOnly[] = {"schema_version", "schema_statement", "gossip_key",
                                           "server_duid"};
+/// Tables that frontends use only if they update DNS.
+constexpr std::string_view kForDns[] = {"duty", "dns_record", "dns_request"};
 
 std::string text_or_number_in(const Cell& cell) {
     if (const auto* text = std::get_if<std::string>(&cell)) return *text;
@@ -193,6 +195,7 @@ bool DatabaseCheck::is_denied() {
 
 void DatabaseCheck::check_rights(const SchemaShape& expected) {
     std::string missing;
+    bool only_for_dns = true;
     for (const auto& [table, column] : expected.tables) {
         for (const RightProbe& probe : right_probes()) {
             if (!probe.always && std::ranges::find(kReadOnly, table) != std::end(kReadOnly))
@@ -205,13 +208,15 @@ void DatabaseCheck::check_rights(const SchemaShape& expected) {
                 return;
             }
             missing += (missing.empty() ? "" : ", ") + std::string(probe.right) + " on " + table;
+            only_for_dns = only_for_dns && std::ranges::count(kForDns, table) > 0;
         }
     }
     if (missing.empty()) {
         lines_.push_back({"rights", true, "all that a frontend needs", ""});
         return;
     }
-    CheckLine line{"rights", false, "lacks " + missing, ""};
+    CheckLine line{"rights", only_for_dns, "lacks " + missing, "", only_for_dns};
+    if (only_for_dns) line.found += ", which only DNS updates need";
     line.remedy =
         statements_.grant.empty()
             ? "this user must be able to write to the file and its folder"

@@ -9,7 +9,7 @@
 #include <ostream>
 #include <string>
 
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 #include "store/session.h"
 #include "tests/support/scratch_folder.h"
 

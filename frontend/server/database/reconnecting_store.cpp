@@ -170,4 +170,75 @@ Result<bool> ReconnectingStore::count_leases(LeaseCounts& counts, const Configs&
     return checked(more ? Call::Read : Call::Write, std::move(more));
 }
 
+DnsStore* ReconnectingStore::dns() {
+    dns_.owner = this;  // not in the constructor, because the store may have been moved since
+    return &dns_;
+}
+
+Result<DnsStore*> ReconnectingStore::Dns::current() const {
+    if (!owner->session_) return fail(owner->why_none_);
+    DnsStore* store = owner->session_->dns();
+    if (store == nullptr) return fail("this lease database has no tables for DNS updates");
+    return store;
+}
+
+template <class Work>
+auto ReconnectingStore::Dns::forward(Call call, Work work) {
+    return current().and_then([&](DnsStore* store) { return owner->checked(call, work(*store)); });
+}
+
+Result<DutyState> ReconnectingStore::Dns::take_duty(const DutyClaim& claim, Duration length) {
+    return current().and_then([&](DnsStore* store) {
+        const Result<DutyState> state = store->take_duty(claim, length);
+        // Only the holder writes. The others could never prove that writing works again.
+        return owner->checked(state && state->held ? Call::Write : Call::Read, state);
+    });
+}
+
+/// Counts as a read, because it writes nothing unless the claimant holds the duty.
+Result<void> ReconnectingStore::Dns::release_duty(const DutyClaim& claim) {
+    return forward(Call::Read, [&](DnsStore& store) { return store.release_duty(claim); });
+}
+
+Result<std::vector<Lease>> ReconnectingStore::Dns::leases_at(std::span<const Ip> addresses) {
+    return forward(Call::Read, [&](DnsStore& store) { return store.leases_at(addresses); });
+}
+
+Result<std::vector<DnsRecord>> ReconnectingStore::Dns::records_at(std::span<const Ip> addresses) {
+    return forward(Call::Read, [&](DnsStore& store) { return store.records_at(addresses); });
+}
+
+Result<std::vector<DnsRecord>> ReconnectingStore::Dns::records_named(
+    std::span<const std::string> names) {
+    return forward(Call::Read, [&](DnsStore& store) { return store.records_named(names); });
+}
+
+Result<std::vector<DnsRecord>> ReconnectingStore::Dns::list(Family family, DnsRows which,
+                                                            const std::optional<DnsRecordId>& after,
+                                                            std::size_t limit) {
+    return forward(Call::Read,
+                   [&](DnsStore& store) { return store.list(family, which, after, limit); });
+}
+
+Result<DnsBacklog> ReconnectingStore::Dns::backlog(Family family, const std::string& duty) {
+    return forward(Call::Read, [&](DnsStore& store) { return store.backlog(family, duty); });
+}
+
+Result<bool> ReconnectingStore::Dns::write(const DutyClaim& claim, const DnsChanges& changes) {
+    return current().and_then([&](DnsStore* store) {
+        const Result<bool> written = store->write(claim, changes);
+        const bool only_read = changes.empty() || (written && !*written);
+        return owner->checked(only_read ? Call::Read : Call::Write, written);
+    });
+}
+
+Result<void> ReconnectingStore::Dns::request(std::span<const DnsRecord> records) {
+    return forward(records.empty() ? Call::Read : Call::Write,
+                   [&](DnsStore& store) { return store.request(records); });
+}
+
+Result<std::vector<DnsRequest>> ReconnectingStore::Dns::requests(Family family, std::size_t limit) {
+    return forward(Call::Read, [&](DnsStore& store) { return store.requests(family, limit); });
+}
+
 }  // namespace leasehold

@@ -15,6 +15,7 @@
 #include "domain/settings/database_settings.h"
 #include "server/database/reconnect_schedule.h"
 #include "server/observer/observer_log.h"
+#include "store/dns_store.h"
 #include "store/lease_store.h"
 
 namespace leasehold {
@@ -68,9 +69,36 @@ class ReconnectingStore : public LeaseStore {
     Result<std::size_t> forget_history(std::uint32_t retention_seconds) override;
     Result<bool> count_leases(LeaseCounts& counts, const Configs& configs,
                               Duration patience) override;
+    /// Never nullptr. It stays valid across sessions, until this store is moved or destroyed.
+    DnsStore* dns() override;
 
   private:
     enum class Call : std::uint8_t { Read, Write };
+
+    /// Forwards each call to the DnsStore of the current session.
+    class Dns final : public DnsStore {
+      public:
+        ReconnectingStore* owner = nullptr;
+
+        Result<DutyState> take_duty(const DutyClaim& claim, Duration length) override;
+        Result<void> release_duty(const DutyClaim& claim) override;
+        Result<std::vector<Lease>> leases_at(std::span<const Ip> addresses) override;
+        Result<std::vector<DnsRecord>> records_at(std::span<const Ip> addresses) override;
+        Result<std::vector<DnsRecord>> records_named(std::span<const std::string> names) override;
+        Result<std::vector<DnsRecord>> list(Family family, DnsRows which,
+                                            const std::optional<DnsRecordId>& after,
+                                            std::size_t limit) override;
+        Result<DnsBacklog> backlog(Family family, const std::string& duty) override;
+        Result<bool> write(const DutyClaim& claim, const DnsChanges& changes) override;
+        Result<void> request(std::span<const DnsRecord> records) override;
+        Result<std::vector<DnsRequest>> requests(Family family, std::size_t limit) override;
+
+      private:
+        Result<DnsStore*> current() const;
+        template <class Work>
+        auto forward(Call call, Work work);
+    };
+
     template <class Answer>
     Result<Answer> checked(Call call, Result<Answer> answer);
     bool used_up() const {
@@ -87,6 +115,7 @@ class ReconnectingStore : public LeaseStore {
     const Log& log_;
     ReconnectSlot slot_;
     std::unique_ptr<LeaseStore> session_;
+    Dns dns_;
     std::string why_none_ = "no session with the database yet";
     MonotonicTime next_try_;
     Duration wait_;

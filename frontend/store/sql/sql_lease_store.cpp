@@ -19,8 +19,6 @@
 namespace leasehold {
 namespace {
 
-/// Attempts at a read or at housekeeping, if connections are lost or other writers collide.
-constexpr unsigned kTriesMax = 3;
 /// Questions per statement. With a few subnets and candidates each, the statement stays far below
 /// every database's limit on parameters.
 constexpr std::size_t kQuestionsAtOnce = 256;
@@ -101,50 +99,11 @@ Result<std::vector<Facts>> facts_per_question(std::span<const Question> question
 SqlLeaseStore::SqlLeaseStore(std::unique_ptr<Session> session, Random random, StoreOptions options)
     : session_(std::move(session)), random_(random), options_(std::move(options)) {}
 
-Session::Deadline SqlLeaseStore::start_call() {
-    busy_ = false;
-    const auto deadline =
-        Session::Deadline::clock::now() + std::chrono::microseconds(options_.deadline.us);
-    session_->set_deadline(deadline);
-    return deadline;
-}
-
-Result<void> SqlLeaseStore::connect() {
-    if (session_->connected()) return {};
-    const auto connected = session_->connect();
-    if (!connected) return fail(connected.error().message);
-    return {};
-}
-
-/// Runs `work` again after a lost connection or a collision. It must be a read, or a write that is
-/// safe to repeat.
-template <class Work>
-auto SqlLeaseStore::with_retries(Work work) -> Result<typename decltype(work())::value_type> {
-    const Session::Deadline deadline = start_call();
-    for (unsigned tries = 1;; ++tries) {
-        if (auto connected = connect(); !connected) return tl::unexpected(connected.error());
-        auto answer = work();
-        if (answer) return std::move(*answer);
-        const SessionError::Kind kind = answer.error().kind;
-        const bool retryable = kind == SessionError::Kind::Lost ||
-                               kind == SessionError::Kind::InDoubt ||
-                               kind == SessionError::Kind::Retry;
-        // A retry after the deadline would fail too, and hide the original error.
-        if (retryable && tries < kTriesMax && Session::Deadline::clock::now() < deadline) continue;
-        busy_ = kind == SessionError::Kind::Retry;
-        return fail(answer.error().message);
-    }
-}
-
-Result<Answer> SqlLeaseStore::run(const Statement& statement, std::span<const Argument> arguments) {
-    return with_retries([&] { return session_->run(statement, arguments); });
-}
-
 Result<std::vector<Facts>> SqlLeaseStore::look_up(std::span<const Question> questions) {
     check(questions.size() <= kQuestionsMax, "more questions than kQuestionsMax");
     std::vector<std::vector<Bytes>> owners;
     for (const Question& question : questions) owners.push_back(question.owners());
-    return with_retries([&] { return run_look_up(questions, owners); })
+    return calls_.with_retries([&] { return run_look_up(questions, owners); })
         .and_then(read_rows)
         .and_then([&](const LeasesRead& read) {
             renewable_.clear();
@@ -189,7 +148,7 @@ Result<std::vector<Outcome>> SqlLeaseStore::commit(std::span<const Writes> batch
         if (outcomes[i].kind != Outcome::Kind::Applied || batch[i].empty()) continue;
         pending.push_back({&batch[i], write_ids[i], &outcomes[i], only_renews(batch[i])});
     }
-    SqlCommit sql_commit(*session_, options_, start_call());
+    SqlCommit sql_commit(*session_, options_, calls_.start());
     if (auto done = sql_commit.commit(pending); !done) return tl::unexpected(done.error());
     return outcomes;
 }
@@ -223,7 +182,8 @@ Result<Page<Lease>> SqlLeaseStore::list(const LeaseFilter& filter, const Cursor&
         arguments.push_back(Argument::scalar(value));
         arguments.push_back(Argument::scalar(std::string_view(name)));
     }
-    return (searches ? search(filter, std::move(arguments)) : run(statements::kList, arguments))
+    return (searches ? search(filter, std::move(arguments))
+                     : calls_.run(statements::kList, arguments))
         .and_then(read_rows)
         .map([&](LeasesRead read) {
             Page<Lease> page{std::move(read.rows), true};
@@ -241,16 +201,17 @@ Result<Answer> SqlLeaseStore::search(const LeaseFilter& filter, std::vector<Argu
                             filter.key->by != LeaseKey::By::RelayId &&
                             filter.key->by != LeaseKey::By::RemoteId;
     if (is_indexed) {
-        const auto until = with_retries([&] { return SqlLeaseIndex(*session_).complete_until(); });
+        const auto until =
+            calls_.with_retries([&] { return SqlLeaseIndex(*session_).complete_until(); });
         if (until.value_or(std::nullopt)) {
             arguments.push_back(Argument::scalar(std::int64_t{search_hash(filter.key->value)}));
             arguments.push_back(Argument::scalar((*until)->us));
-            auto found = run(statements::kFind, arguments);
-            if (found || !busy_) return found;
+            auto found = calls_.run(statements::kFind, arguments);
+            if (found || !busy()) return found;
             arguments.resize(arguments.size() - 2);  // the index may be locked
         }
     }
-    return run(statements::kSearch, arguments);
+    return calls_.run(statements::kSearch, arguments);
 }
 
 Result<Changes> SqlLeaseStore::changed_since(const Mark& mark) {
@@ -259,7 +220,7 @@ Result<Changes> SqlLeaseStore::changed_since(const Mark& mark) {
         Argument::scalar((mark.place ? mark.place->changed_at : mark.seen - mark.overlap).us),
         Argument::scalar(mark.place ? mark.place->address.bytes() : ByteView(highest)),
         Argument::scalar(static_cast<std::int64_t>(kChangesPage))};
-    return run(statements::kChangedSince, arguments)
+    return calls_.run(statements::kChangedSince, arguments)
         .and_then([&](Answer answer) -> Result<Changes> {
             Changes changes;
             const DatabaseTime now{number_of(answer.rows.at(0).at(0))};
@@ -303,7 +264,7 @@ Result<std::size_t> SqlLeaseStore::reclaim_pages(Share share, std::size_t max,
             Argument::scalar(ByteView(reclaim_cursor_)), Argument::scalar(kReclaimPage),
             Argument::scalar(options_.skew_margin.us), Argument::scalar(seconds(hold_seconds).us),
             Argument::scalar(kMarkKept.us)};
-        const auto page = run(statements::kReclaimPage, arguments);
+        const auto page = calls_.run(statements::kReclaimPage, arguments);
         if (!page) return tl::unexpected(page.error());
 
         const Bytes last = bytes_of(page->rows.at(0).at(0));
@@ -337,11 +298,10 @@ Result<std::size_t> SqlLeaseStore::reclaim_rows(const std::vector<Ip>& addresses
     if (addresses.empty()) return 0;
     SqlReclaim reclaim(*session_, options_, addresses);
     const std::uint64_t id = new_write_id(random_);
-    return with_retries([&] { return reclaim.remove(hold_seconds, id); })
+    return calls_.with_retries([&] { return reclaim.remove(hold_seconds, id); })
         .and_then([&](std::size_t removed) {
-            return with_retries([&] { return reclaim.mark(id); }).map([&](std::size_t marked) {
-                return removed + marked;
-            });
+            return calls_.with_retries([&] { return reclaim.mark(id); })
+                .map([&](std::size_t marked) { return removed + marked; });
         });
 }
 
@@ -354,33 +314,35 @@ Result<std::size_t> SqlLeaseStore::move_leases(std::span<const LeaseMove> moves)
         arguments[3].values.emplace_back();
         if (!move.owner.empty()) arguments[3].values.back() = ByteView(move.owner);
     }
-    return run(statements::kMove, arguments).map([](const Answer& done) { return done.affected; });
+    return calls_.run(statements::kMove, arguments).map([](const Answer& done) {
+        return done.affected;
+    });
 }
 
 Result<std::size_t> SqlLeaseStore::forget_history(std::uint32_t retention_seconds) {
     if (!options_.recorded_as) return 0;
     const std::vector<Argument> arguments = {Argument::scalar(std::int64_t{retention_seconds})};
-    return run(statements::kForgetChanges, arguments).map([](const Answer& gone) {
+    return calls_.run(statements::kForgetChanges, arguments).map([](const Answer& gone) {
         return gone.affected;
     });
 }
 
 Result<bool> SqlLeaseStore::count_leases(LeaseCounts& counts, const Configs& configs,
                                          Duration patience) {
-    auto more =
-        with_retries([&] { return SqlLeaseIndex(*session_).turn(counts, configs, patience); });
+    auto more = calls_.with_retries(
+        [&] { return SqlLeaseIndex(*session_).turn(counts, configs, patience); });
     // If counting failed on a working connection (a missing privilege, a lock), report that in
     // `counts`. An error would tell the caller that the whole store is unusable.
     const bool only_count_failed = !more && session_->connected();
-    counts.trouble = only_count_failed && !busy_ ? more.error().message : "";
+    counts.trouble = only_count_failed && !busy() ? more.error().message : "";
     // Report a lock only the second time in a row: once, another frontend may have been counting.
-    if (std::exchange(count_was_locked_, only_count_failed && busy_) && count_was_locked_) {
+    if (std::exchange(count_was_locked_, only_count_failed && busy()) && count_was_locked_) {
         counts.trouble =
             "another session holds a lock on lease_index, lease_index_state, lease_count or lease; "
             "leases are counted again when it ends its transaction";
     }
     if (!only_count_failed) return more;
-    busy_ = false;
+    calls_.clear_busy();
     return false;
 }
 

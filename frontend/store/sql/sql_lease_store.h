@@ -9,16 +9,20 @@
 #include "base/random.h"
 #include "store/lease_store.h"
 #include "store/session.h"
+#include "store/sql/sql_calls.h"
+#include "store/sql/sql_dns_store.h"
 #include "store/store_options.h"
 
 namespace leasehold {
 
 class SqlLeaseStore final : public LeaseStore {
   public:
-    /// `random` generates the write_ids.
+    /// `random` generates the write_ids, and the ids of DNS requests.
     SqlLeaseStore(std::unique_ptr<Session> session, Random random, StoreOptions options = {});
+    SqlLeaseStore(const SqlLeaseStore&) = delete;
+    SqlLeaseStore& operator=(const SqlLeaseStore&) = delete;
 
-    bool busy() const override { return busy_; }
+    bool busy() const override { return calls_.busy(); }
     Result<std::vector<Facts>> look_up(std::span<const Question> questions) override;
     Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override;
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override;
@@ -29,16 +33,12 @@ class SqlLeaseStore final : public LeaseStore {
     Result<std::size_t> forget_history(std::uint32_t retention_seconds) override;
     Result<bool> count_leases(LeaseCounts& counts, const Configs& configs,
                               Duration patience) override;
+    DnsStore* dns() override { return &dns_; }
 
   private:
-    Session::Deadline start_call();
-    template <class Work>
-    auto with_retries(Work work) -> Result<typename decltype(work())::value_type>;
-    Result<Answer> run(const Statement& statement, std::span<const Argument> arguments);
     SessionResult<Answer> run_look_up(std::span<const Question> questions,
                                       std::span<const std::vector<Bytes>> owners);
     bool only_renews(const Writes& writes) const;
-    Result<void> connect();
     Result<Answer> search(const LeaseFilter& filter, std::vector<Argument> arguments);
     Result<std::size_t> reclaim_pages(Share share, std::size_t max, std::uint32_t hold_seconds,
                                       unsigned pages_max);
@@ -47,7 +47,8 @@ class SqlLeaseStore final : public LeaseStore {
     std::unique_ptr<Session> session_;
     Random random_;
     StoreOptions options_;
-    bool busy_ = false;
+    SqlCalls calls_{*session_, options_.deadline};
+    SqlDnsStore dns_{calls_, random_};
     bool count_was_locked_ = false;  ///< a lock blocked the last count_leases()
     /// The IPv6 leases that the last look_up() found live and not about to end. The next commit
     /// treats claims of them as probable renewals.

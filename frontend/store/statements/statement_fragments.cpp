@@ -307,6 +307,7 @@ std::string fragment(std::string_view name, Dialect dialect) {
     if (name == "arrays") return arrays();
     if (name == "host") return host_columns(kHostColumns, dialect);
     if (name == "hostsix") return host_columns(kHostColumns6, dialect);
+    if (name.starts_with("dns")) return dns_fragment(name);
     return history_fragment(name, dialect);
 }
 

@@ -1,4 +1,5 @@
 // tidy: table
+#include "store/statements/statements_dns.h"
 #include "store/statements/statements_hosts.h"
 #include "store/statements/statements_index.h"
 
@@ -412,7 +413,10 @@ std::span<const Statement* const> all() {
         &kHostSearch6,   &kHostForget,   &kHostForget6,   &kIndexState,     &kIndexRows,
         &kIndexTurn,     &kIndexWrite,   &kIndexDelete,   &kCountAdd,       &kFind,
         &kIndexBound,    &kHostList,     &kHostList6,     &kHostsOfSubnet,  &kHostsOfSubnet6,
-        &kCountErrors,   &kMove};
+        &kCountErrors,   &kMove,         &kDutyRead,      &kDutyCreate,     &kDutyTake,
+        &kDutyRelease,   &kDutyFence,    &kDnsAt,         &kDnsNamed,       &kDnsNewest,
+        &kDnsList,       &kDnsPending,   &kDnsBacklog,    &kDnsPut,         &kDnsErase,
+        &kDnsRequestAdd, &kDnsRequests,  &kDnsRequestDone};
     return kAll;
 }
 

@@ -65,6 +65,9 @@ std::string fill_fragments(std::string_view text, Dialect dialect);
 /// Those of the statements about `lease_change`.
 std::string history_fragment(std::string_view name, Dialect dialect);
 
+/// The fragments whose names begin with "dns" (statements_dns.cpp).
+std::string dns_fragment(std::string_view name);
+
 /// Records that kForgetChanges deletes at once: written into its text, for the planners to see.
 inline constexpr std::size_t kForgetMax = 1000;
 
