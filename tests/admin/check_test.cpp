@@ -135,6 +135,12 @@ TEST_P(CheckPostgres, TellsTheRightsThatAUserLacks) {
         "REVOKE INSERT, UPDATE, DELETE ON leasehold.schema_version, leasehold.schema_statement, "
         "leasehold.gossip_key, leasehold.server_duid FROM lacking");
     EXPECT_EQ(run("check", lacking).exit_code, 0) << run("check", lacking);
+    change("REVOKE INSERT ON leasehold.duty FROM lacking");
+    const ProgramResult without_dns = run("check", lacking);
+    EXPECT_EQ(without_dns.exit_code, 0) << without_dns;
+    expect_says(without_dns.output,
+                {"warning rights", "INSERT on duty, which only DNS updates need"});
+    change("GRANT INSERT ON leasehold.duty TO lacking");
     change("REVOKE INSERT ON leasehold.lease FROM lacking");
     change("REVOKE DELETE ON leasehold.frontend FROM lacking");
     const ProgramResult result = run("check", lacking);

@@ -10,6 +10,7 @@
 #include <sstream>
 
 #include "admin/migrate/migrator.h"
+#include "store/dns_store.h"
 #include "store/frontend_registry.h"
 #include "store/sql/session_factory.h"
 #include "store/sql/sql_host_store.h"
@@ -129,12 +130,25 @@ class Recipes : public testing::Test {
 };
 
 constexpr const char* kViews[] = {
-    "lease4",        "lease6",          "leases_expiring", "subnet_utilisation", "pool_utilisation",
-    "frontend_pool", "frontend_status", "lease_history",   "reservation4",       "reservation6"};
-constexpr const char* kTables[] = {
-    "lease",       "frontend",         "configured_pool",  "lease_change",     "gossip_key",
-    "reservation", "reservation_ipv6", "schema_version",   "schema_statement", "server_duid",
-    "lease_index", "lease_count",      "lease_index_state"};
+    "lease4",           "lease6",        "leases_expiring", "subnet_utilisation",
+    "pool_utilisation", "frontend_pool", "frontend_status", "lease_history",
+    "reservation4",     "reservation6",  "dns_status"};
+constexpr const char* kTables[] = {"lease",
+                                   "frontend",
+                                   "configured_pool",
+                                   "lease_change",
+                                   "gossip_key",
+                                   "reservation",
+                                   "reservation_ipv6",
+                                   "schema_version",
+                                   "schema_statement",
+                                   "server_duid",
+                                   "lease_index",
+                                   "lease_count",
+                                   "lease_index_state",
+                                   "duty",
+                                   "dns_record",
+                                   "dns_request"};
 constexpr char kDelete[] = "DELETE FROM leasehold.lease";
 constexpr char kRead[] = "SELECT * FROM leasehold.lease4";
 constexpr char kReadFrontends[] = "SELECT * FROM leasehold.frontend_status";
@@ -173,6 +187,12 @@ void expect_serves(const DatabaseConfig& database) {
     EXPECT_TRUE(store->look_up(std::vector<Question>(1)));
     EXPECT_TRUE(store->changed_since({}));
     EXPECT_TRUE(store->reclaim({}, 100, 0));
+    const DutyClaim claim{"dns4", "a", 1};
+    const DnsRecord record{.id = {lease.address, 1}, .name = "a"};
+    EXPECT_TRUE(store->dns()->take_duty(claim, seconds(1)));
+    EXPECT_TRUE(store->dns()
+                    ->write(claim, {{record}, {{lease.address, 2}}, {1}, {record}})
+                    .value_or(false));
 }
 
 TEST_F(Recipes, MakeAFileForSqlite) {
@@ -321,6 +341,15 @@ TEST_F(Recipes, GrantWhatTheFourthSchemaAdds) {
     follow("postgres-grants-4", kUpgrading);
     EXPECT_TRUE(report_reads("lease_history"));
     EXPECT_FALSE(report_reads("lease_change"));
+}
+
+TEST_F(Recipes, GrantTheViewOfDnsUpdates) {
+    follow("postgres-three-roles");
+    ASSERT_TRUE(may("leasehold_owner", "owner-secret",
+                    "REVOKE ALL ON leasehold.dns_status FROM leasehold_report"));
+    follow("postgres-grants-12", kUpgrading);
+    EXPECT_TRUE(report_reads("dns_status"));
+    EXPECT_FALSE(report_reads("dns_record"));
 }
 
 TEST_F(Recipes, GrantWhatTheFifthSchemaAdds) {

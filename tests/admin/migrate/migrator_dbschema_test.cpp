@@ -149,7 +149,7 @@ TEST(Dialects, AreTwinsInEveryTable) {
     for (const char* table :
          {"lease", "frontend", "gossip_key", "server_duid", "configured_pool", "lease_change",
           "reservation", "reservation_ipv6", "schema_version", "schema_statement", "lease_index",
-          "lease_count", "lease_index_state"}) {
+          "lease_count", "lease_index_state", "duty", "dns_record", "dns_request"}) {
         const auto columns = columns_of(postgres.database, table);
         EXPECT_FALSE(columns.empty());
         EXPECT_EQ(columns, columns_of(sqlite.database, table));
@@ -197,7 +197,11 @@ TEST(DbschemaReadme, ExplainsEveryColumn) {
                               "reservation6",
                               "lease_index",
                               "lease_count",
-                              "lease_index_state"}) {
+                              "lease_index_state",
+                              "duty",
+                              "dns_record",
+                              "dns_request",
+                              "dns_status"}) {
         EXPECT_NE(page.find("`" + std::string(table) + "`"), std::string::npos) << table;
         for (const std::string& column : names(columns_of(sqlite.database, table)))
             EXPECT_NE(page.find("`" + column + "`"), std::string::npos) << table << "." << column;

@@ -2,8 +2,11 @@
 
 #include <gtest/gtest.h>
 
+#include "store/sql/session_factory.h"
+#include "store/sql/sql_lease_store.h"
 #include "tests/server/lab.h"
 #include "tests/server/log_file.h"
+#include "tests/support/scratch_folder.h"
 
 namespace leasehold {
 namespace {
@@ -102,6 +105,32 @@ TEST(ReconnectingStore, LosesAFailedSessionAndOpensAnotherAtOnce) {
     store.mend({});
     EXPECT_TRUE(sessions.asks(store));
     EXPECT_EQ(sessions.opened, 2U);
+}
+
+TEST(ReconnectingStore, KeepsOneDnsStoreAcrossSessions) {
+    const Log log = silent_log();
+    const test::ScratchFolder folder;
+    DatabaseConfig file;
+    file.type = DatabaseType::Sqlite;
+    file.name = folder.path() + "/missing.db";
+    Lab lab;
+    struct WithDns : DirectedStore {
+        explicit WithDns(LeaseStore& store) : DirectedStore(store), tables(store.dns()) {}
+        DnsStore* dns() override { return tables; }
+        DnsStore* tables;
+    };
+    SqlLeaseStore broken(*make_session(file), Random(1));
+    LeaseStore* next = &broken;
+    ReconnectingStore store([&] { return std::make_unique<WithDns>(*next); }, {}, "keeper", log);
+    DnsStore& dns = *store.dns();
+    EXPECT_EQ(dns.requests(Family::V4, 1).error().message, "no session with the database yet");
+    store.mend({});
+    const std::string why = dns.take_duty({"dns4", "east", 1}, seconds(9)).error().message;
+    EXPECT_FALSE(store.connected());
+    EXPECT_EQ(dns.requests(Family::V4, 1).error().message, why);
+    next = &lab.memory;
+    store.mend(store.next_try());
+    EXPECT_TRUE(dns.take_duty({"dns4", "east", 1}, seconds(9)).value().held);
 }
 
 // An ALTER TABLE of half a minute: every call meets its lock, and no session is to blame.
