@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "domain/config.h"
+#include "domain/settings/database_settings.h"
 
 namespace leasehold {
 
