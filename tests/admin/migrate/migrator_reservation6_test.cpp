@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "admin/migrate/migrator.h"
+#include "base/ip.h"
 #include "tests/admin/scratch_database.h"
 
 namespace leasehold {
