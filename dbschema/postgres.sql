@@ -17,6 +17,56 @@ CREATE TABLE configured_pool (
     CONSTRAINT configured_pool_pkey PRIMARY KEY (frontend, kind, subnet_id, first_address)
 );
 
+CREATE TABLE dns_record (
+    family smallint NOT NULL,
+    address bytea NOT NULL,
+    record_key bigint NOT NULL,
+    name bytea NOT NULL,
+    dhcid bytea NOT NULL,
+    conflict_mode smallint NOT NULL,
+    forward_state smallint NOT NULL,
+    reverse_state smallint NOT NULL,
+    hwaddr bytea NOT NULL,
+    ttl bigint NOT NULL,
+    since bigint NOT NULL,
+    planned_at bigint NOT NULL,
+    attempted_at bigint NOT NULL,
+    error character varying(500) NOT NULL,
+    pending_family smallint NOT NULL,
+    CONSTRAINT dns_record_row_check CHECK (((((family = 4) AND (length(address) = 4)) OR ((family = 6) AND (length(address) = 16))) AND (record_key >= 0) AND ((conflict_mode >= 0) AND (conflict_mode <= 3)) AND ((forward_state >= 0) AND (forward_state <= 11)) AND ((reverse_state >= 0) AND (reverse_state <= 11)) AND ((length(name) >= 1) AND (length(name) <= 1020)) AND ((ttl >= 0) AND (ttl <= '4294967295'::bigint)) AND (pending_family =
+CASE
+    WHEN ((forward_state = ANY (ARRAY[1, 3])) OR (reverse_state = ANY (ARRAY[1, 3]))) THEN (family)::integer
+    ELSE 0
+END))),
+    CONSTRAINT dns_record_pkey PRIMARY KEY (family, address, record_key)
+);
+
+CREATE TABLE dns_request (
+    family smallint NOT NULL,
+    address bytea NOT NULL,
+    record_key bigint NOT NULL,
+    name bytea NOT NULL,
+    dhcid bytea NOT NULL,
+    conflict_mode smallint NOT NULL,
+    forward_state smallint NOT NULL,
+    reverse_state smallint NOT NULL,
+    request_id bigint NOT NULL,
+    requested_at bigint NOT NULL,
+    CONSTRAINT dns_request_row_check CHECK (((((family = 4) AND (length(address) = 4)) OR ((family = 6) AND (length(address) = 16))) AND (record_key >= 0) AND ((conflict_mode >= 0) AND (conflict_mode <= 3)) AND ((forward_state >= 0) AND (forward_state <= 11)) AND ((reverse_state >= 0) AND (reverse_state <= 11)) AND (length(name) <= 1020) AND (request_id >= 0))),
+    CONSTRAINT dns_request_pkey PRIMARY KEY (request_id)
+);
+
+CREATE TABLE duty (
+    name character varying(255) NOT NULL,
+    frontend character varying(255) NOT NULL,
+    instance bigint NOT NULL,
+    term bigint NOT NULL,
+    ends_at bigint NOT NULL,
+    writes bigint NOT NULL,
+    CONSTRAINT duty_row_check CHECK ((((length((name)::text) >= 1) AND (length((name)::text) <= 255)) AND (instance >= 0) AND (term >= 1))),
+    CONSTRAINT duty_pkey PRIMARY KEY (name)
+);
+
 CREATE TABLE frontend (
     name character varying(255) NOT NULL,
     instance bigint NOT NULL,
@@ -199,6 +249,12 @@ CREATE TABLE server_duid (
     CONSTRAINT server_duid_key UNIQUE (duid)
 );
 
+CREATE INDEX dns_record_by_name ON leasehold.dns_record USING btree (name, family, forward_state, since) WHERE (name <> '\x'::bytea);
+
+CREATE INDEX dns_record_pending ON leasehold.dns_record USING btree (pending_family, address, record_key) WHERE (pending_family <> 0);
+
+CREATE INDEX dns_request_by_age ON leasehold.dns_request USING btree (family, requested_at, request_id);
+
 CREATE INDEX lease_change_changed_at ON leasehold.lease_change USING btree (changed_at);
 
 CREATE INDEX lease_change_client_id ON leasehold.lease_change USING btree (client_id, changed_at);
@@ -218,6 +274,95 @@ CREATE INDEX lease_long_prefixes ON leasehold.lease USING btree (address) WHERE 
 CREATE INDEX reservation6_by_subnet ON leasehold.reservation_ipv6 USING btree (subnet_id, identifier, identifier_type) WHERE ((identifier_type)::text <> ''::text);
 
 CREATE INDEX reservation_by_subnet ON leasehold.reservation USING btree (subnet_id, identifier, identifier_type) WHERE ((identifier_type)::text <> ''::text);
+
+CREATE VIEW dns_status AS
+ SELECT named.family::integer AS family,
+        CASE named.family
+            WHEN 4 THEN concat_ws('.'::text, get_byte(named.bytes, 0), get_byte(named.bytes, 1), get_byte(named.bytes, 2), get_byte(named.bytes, 3))
+            ELSE rtrim(regexp_replace(encode(named.bytes, 'hex'::text), '....'::text, '\&:'::text, 'g'::text), ':'::text)
+        END::inet AS address,
+    named.hostname,
+    named.subnet_id,
+        CASE
+            WHEN named.forward_state = ANY (ARRAY[2, 4]) THEN 'yes'::text
+            ELSE 'no'::text
+        END AS in_dns,
+        CASE named.forward_state
+            WHEN 0 THEN
+            CASE
+                WHEN named.fqdn_forward <> 0 THEN 'waiting'::text
+                ELSE 'not requested'::text
+            END
+            WHEN 1 THEN 'adding'::text
+            WHEN 2 THEN 'present'::text
+            WHEN 3 THEN 'removing'::text
+            WHEN 4 THEN 'sent'::text
+            WHEN 5 THEN 'superseded'::text
+            WHEN 6 THEN 'conflict'::text
+            WHEN 7 THEN 'withheld'::text
+            WHEN 8 THEN 'no zone'::text
+            WHEN 9 THEN 'invalid'::text
+            WHEN 10 THEN 'refused'::text
+            WHEN 11 THEN 'stuck'::text
+            ELSE 'unknown'::text
+        END AS forward_status,
+        CASE named.reverse_state
+            WHEN 0 THEN
+            CASE
+                WHEN named.fqdn_reverse <> 0 THEN 'waiting'::text
+                ELSE 'not requested'::text
+            END
+            WHEN 1 THEN 'adding'::text
+            WHEN 2 THEN 'present'::text
+            WHEN 3 THEN 'removing'::text
+            WHEN 4 THEN 'sent'::text
+            WHEN 5 THEN 'superseded'::text
+            WHEN 6 THEN 'conflict'::text
+            WHEN 7 THEN 'withheld'::text
+            WHEN 8 THEN 'no zone'::text
+            WHEN 9 THEN 'invalid'::text
+            WHEN 10 THEN 'refused'::text
+            WHEN 11 THEN 'stuck'::text
+            ELSE 'unknown'::text
+        END AS reverse_status,
+    named.ttl,
+    '1970-01-01 00:00:00+00'::timestamp with time zone + (NULLIF(named.attempted_at, 0) / 1000000)::double precision * '00:00:01'::interval AS last_attempt,
+        CASE
+            WHEN named.error::text <> ''::text THEN named.error
+            WHEN named.forward_state = 5 THEN 'a newer lease has this name'::character varying
+            WHEN named.forward_state = 0 AND named.fqdn_forward <> 0 OR named.reverse_state = 0 AND named.fqdn_reverse <> 0 THEN 'no frontend has planned the update yet: if this lasts, check that DNS updates are enabled'::character varying
+            WHEN named.forward_state = 0 AND named.fqdn_forward = 0 THEN 'DNS updates are off for this lease, or the client asked the server not to add its name'::character varying
+            ELSE NULL::character varying
+        END AS reason
+   FROM ( SELECT r.family,
+            r.address AS bytes,
+            COALESCE(l.hostname, encode(r.name, 'escape'::text)::character varying) AS hostname,
+            l.subnet_id,
+            l.fqdn_forward,
+            l.fqdn_reverse,
+            r.forward_state,
+            r.reverse_state,
+            r.ttl,
+            r.attempted_at,
+            r.error
+           FROM dns_record r
+             LEFT JOIN lease l ON l.address = r.address AND l.kind = r.family AND (l.state = ANY (ARRAY[0, 4])) AND convert_to(l.hostname::text, 'UTF8'::name) = r.name
+        UNION ALL
+         SELECT l.kind,
+            l.address,
+            l.hostname,
+            l.subnet_id,
+            l.fqdn_forward,
+            l.fqdn_reverse,
+            0,
+            0,
+            NULL::bigint,
+            NULL::bigint,
+            NULL::character varying
+           FROM lease l
+          WHERE (l.kind = ANY (ARRAY[4, 6])) AND (l.state = ANY (ARRAY[0, 4])) AND l.hostname::text <> ''::text AND NOT (EXISTS ( SELECT 1
+                   FROM dns_record r
+                  WHERE r.family = l.kind AND r.address = l.address AND r.name = convert_to(l.hostname::text, 'UTF8'::name)))) named;
 
 CREATE VIEW frontend_pool AS
  SELECT p.frontend,
