@@ -75,7 +75,8 @@ constexpr CheckStatements kPostgresChecks = {
           JOIN pg_class t ON t.oid = i.indrelid
           CROSS JOIN LATERAL unnest(i.indkey::smallint[]) WITH ORDINALITY k(attnum, place)
           JOIN pg_attribute a ON a.attrelid = t.oid AND a.attnum = k.attnum
-         WHERE (i.indpred IS NULL OR x.relname IN ('reservation_by_subnet', 'reservation6_by_subnet'))
+         WHERE (i.indpred IS NULL OR x.relname IN ('reservation_by_subnet', 'reservation6_by_subnet',
+                                                   'dns_record_by_name', 'dns_record_pending'))
            AND t.relnamespace = 'leasehold'::regnamespace AND i.indisvalid
          ORDER BY t.relname, x.relname, k.place)sql",
     .user = "SELECT quote_ident(current_user)",
