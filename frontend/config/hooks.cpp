@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "config/check.h"
+#include "config/ddns.h"
 #include "config/readers.h"
 
 namespace leasehold {
@@ -52,6 +53,7 @@ std::optional<Expression> read_expression(const Section& section, std::string_vi
 
 void read_hooks(const Section& dhcp, bool json, const OptionSchema& schema,
                 const Environment& environment, Config& config) {
+    config.dhcp_ddns = read_dhcp_ddns(dhcp);
     for (const Section& hook : dhcp.list("hooks-libraries")) {
         const auto file = hook.text("library");
         if (!file) {
@@ -73,6 +75,7 @@ void read_hooks(const Section& dhcp, bool json, const OptionSchema& schema,
         }
         if (library->name == "bootp") config.bootp = config.family == Family::V4;
         if (library->name == "lease_query") read_lease_query_hook(hook, config);
+        if (library->name == "ddns_tuning") read_ddns_tuning(hook, schema, config);
         const auto parameters = hook.map("parameters");
         if (!parameters) continue;
         const bool ha = library->name == "ha";
@@ -85,6 +88,7 @@ void read_hooks(const Section& dhcp, bool json, const OptionSchema& schema,
 }
 
 void finish_hooks(const Section& dhcp, bool json, const OptionSchema& schema, Config& config) {
+    finish_ddns_tuning(dhcp, config);
     for (const Section& hook : dhcp.list("hooks-libraries")) {
         const HookLibrary* library =
             find_hook_library(hook.text("library").value_or(""), dhcp.family());

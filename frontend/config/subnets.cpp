@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "codec/option_value.h"
+#include "config/ddns.h"
 #include "config/document/value.h"
 #include "config/readers.h"
 #include "domain/subnet_ids.h"
@@ -74,6 +75,7 @@ Subnet read_settings(const Chain& chain) {
     read_boot_fields(chain, subnet);
     read_switches(chain, subnet);
     subnet.hostnames = read_hostname_rules(chain);
+    subnet.ddns = read_ddns_rules(chain);
     return subnet;
 }
 
@@ -153,6 +155,7 @@ class SubnetReader {
         }
         const bool known = text && fits;
         pools_.read(section, known, subnet);
+        read_pool_names(chain, subnet);
         if (!known) return std::nullopt;
         return subnet;
     }
@@ -298,7 +301,7 @@ void leave_out_ends(Subnet& subnet) {
 
 void read_subnets(const Section& dhcp, const OptionSchema& schema, ReservationReader& reservations,
                   Config& config) {
-    read_settings(Chain({&dhcp}));
+    config.ddns = read_settings(Chain({&dhcp})).ddns;
     SubnetReader reader(dhcp, schema, config, reservations);
     config.shared_networks = read_networks(dhcp, schema, reader);
     for (const Section& section : dhcp.list(numbered("subnet", dhcp.family()))) {
@@ -309,6 +312,7 @@ void read_subnets(const Section& dhcp, const OptionSchema& schema, ReservationRe
     check_prefixes(subnets);
     for (Placed& placed : subnets) {
         if (config.compatibility.exclude_first_last_24) leave_out_ends(placed.subnet);
+        read_subnet_tuning(placed.section, placed.subnet.id, schema, config);
         config.subnets.push_back(std::move(placed.subnet));
     }
     std::ranges::stable_sort(config.subnets, {}, &Subnet::id);

@@ -165,6 +165,21 @@ bool uses_key(const ConfigNode& node, std::string_view key) {
            });
 }
 
+/// Copies the values of the older keywords for DNS updates to the current ones, whose defaults
+/// would override them.
+void translate_old_ddns_keywords(Json& dhcp) {
+    const Json old = dhcp["dhcp-ddns"];
+    for (const std::string name : {"override-no-update", "override-client-update",
+                                   "replace-client-name", "generated-prefix"}) {
+        for (const std::string& key : {"ddns-" + name, name}) {
+            if (old.contains(key)) dhcp.emplace("ddns-" + name, old[key]);
+        }
+    }
+    if (dhcp.value("ddns-use-conflict-resolution", Json()) == Json(false)) {
+        dhcp.emplace("ddns-conflict-resolution-mode", "no-check-with-dhcid");
+    }
+}
+
 /// Adds the defaults to the parts of one section.
 class Completion {
   public:
@@ -173,6 +188,7 @@ class Completion {
     /// `has_old_mode`: some level of the section uses Kea 1's reservation-mode.
     void run(Json& dhcp, const ProcessSettings& process, bool has_old_mode) {
         move_comments(dhcp);
+        if (config_.dhcp_ddns.enable_updates) translate_old_ddns_keywords(dhcp);
         Defaults(config_.family, kServer, kServer4, kServer6)(dhcp);
         add_libraries(dhcp["hooks-libraries"]);
         // The defaults of newer keywords would override the older keywords that they replace.

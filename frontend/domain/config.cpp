@@ -21,6 +21,11 @@ const Pool* Subnet::pool_of(const Ip& address, LeaseKind kind) const {
     return found == all.end() ? nullptr : &*found;
 }
 
+const HostnameRules& Subnet::hostnames_of(const Lease& lease) const {
+    const Pool* pool = names_by_pool ? pool_of(lease.address, lease.kind) : nullptr;
+    return pool != nullptr && pool->hostnames ? *pool->hostnames : hostnames;
+}
+
 bool Subnet::gives(const Ip& address) const {
     return prefix.contains(address) && (pool_of(address) != nullptr || reserved.contains(address));
 }
@@ -28,6 +33,12 @@ bool Subnet::gives(const Ip& address) const {
 std::uint32_t SharedNetwork::owner_subnet_id() const {
     check(!subnet_ids.empty(), "a network without subnets has no clients");
     return *std::ranges::min_element(subnet_ids);
+}
+
+const Expression* DdnsTuning::expression_of(std::uint32_t subnet_id) const {
+    const auto own = by_subnet.find(subnet_id);
+    const std::optional<Expression>& expression = own == by_subnet.end() ? hostname : own->second;
+    return expression ? &*expression : nullptr;
 }
 
 const Subnet* Config::subnet(std::uint32_t id) const {
@@ -49,7 +60,7 @@ const Subnet* Config::subnet_of(const Ip& address) const {
 const DdnsRules& Config::ddns_of(const Lease& lease) const {
     const Subnet* own = subnet(lease.subnet_id);
     if (own == nullptr) return ddns;
-    const Pool* pool = own->pool_of(lease.address);
+    const Pool* pool = own->pool_of(lease.address, lease.kind);
     return pool != nullptr && pool->ddns ? *pool->ddns : own->ddns;
 }
 

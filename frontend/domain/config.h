@@ -4,6 +4,7 @@
 // The settings of the whole process are in domain/settings/process_settings.h.
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -107,6 +108,7 @@ struct Subnet {
     std::string server_hostname;
     std::string boot_file_name;
     HostnameRules hostnames;
+    bool names_by_pool = false;  ///< at least one pool has Pool::hostnames
     DdnsRules ddns = {};
     /// relay-sends-to: relays send each message to every frontend, not just to one.
     bool relay_sends_to_all = true;
@@ -144,6 +146,8 @@ struct Subnet {
     }
     /// The pool that gives this address or prefix, or nullptr.
     const Pool* pool_of(const Ip& address, LeaseKind kind = LeaseKind::V4) const;
+    /// The rules for a lease's name: those of its pool if that has any, else the subnet's.
+    const HostnameRules& hostnames_of(const Lease& lease) const;
     /// True if the address is in one of the subnet's pools, or reserved for it in the file.
     bool gives(const Ip& address) const;
     bool operator==(const Subnet&) const = default;
@@ -263,6 +267,18 @@ struct FlexibleOption {
     bool operator==(const FlexibleOption&) const = default;
 };
 
+/// The library ddns_tuning. It takes effect only with dhcp-ddns/enable-updates.
+struct DdnsTuning {
+    bool loaded = false;                 ///< clients in the class SKIP_DDNS then get no records
+    std::optional<Expression> hostname;  ///< hostname-expr, which computes a client's name
+    /// The subnets that have a hostname-expr of their own, by id; nullopt: it is empty.
+    std::map<std::uint32_t, std::optional<Expression>> by_subnet;
+
+    /// nullptr: no expression applies in this subnet.
+    const Expression* expression_of(std::uint32_t subnet_id) const;
+    bool operator==(const DdnsTuning&) const = default;
+};
+
 /// mac-sources: the places where the server looks for a DHCPv6 client's hardware address.
 enum class MacSource : std::uint8_t {
     Relay,  ///< the relay's client link-layer address option (RFC 6939)
@@ -328,6 +344,7 @@ struct Config {
     LeaseQueryConfig lease_query;
     DhcpDdnsClient dhcp_ddns;
     DdnsRules ddns;  ///< the global ones, for leases whose subnet is not configured
+    DdnsTuning ddns_tuning;
 
     /// True if any client could have a reservation.
     bool reserves() const { return asks_hosts_databases || !reservations.empty(); }

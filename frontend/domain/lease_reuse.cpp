@@ -10,8 +10,9 @@ namespace {
 bool says_the_same(const Lease& row, const Lease& next) {
     const auto told = [](const Lease& lease) {
         return std::tie(lease.address, lease.owner, lease.pool_id, lease.hwaddr, lease.client_id,
-                        lease.hostname, lease.relay_id, lease.remote_id, lease.user_context,
-                        lease.valid_lifetime, lease.preferred_lifetime);
+                        lease.hostname, lease.fqdn_forward, lease.fqdn_reverse, lease.relay_id,
+                        lease.remote_id, lease.user_context, lease.valid_lifetime,
+                        lease.preferred_lifetime);
     };
     return told(row) == told(next);
 }

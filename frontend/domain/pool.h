@@ -6,6 +6,7 @@
 
 #include "base/ip.h"
 #include "domain/dns/ddns_rules.h"
+#include "domain/hostname.h"
 #include "domain/option_set.h"
 
 namespace leasehold {
@@ -22,6 +23,8 @@ struct Pool {
     std::optional<Prefix> excluded = std::nullopt;  ///< as it lies in the first prefix
     /// Set if the pool has ddns-* settings of its own; it then has the inherited ones too.
     std::optional<DdnsRules> ddns = std::nullopt;
+    /// The same for ddns-qualifying-suffix, hostname-char-set and hostname-char-replacement.
+    std::optional<HostnameRules> hostnames = std::nullopt;
 
     /// The prefix length of its addresses or prefixes.
     std::uint8_t length() const;

@@ -170,10 +170,10 @@ TEST(ConfigKeywords, TellsTheNearestKeyword) {
 }
 
 TEST(ConfigKeywords, RefusesWhatIsNotBuiltYet) {
-    EXPECT_EQ(problems_of(Scope::DdnsClient, "enable-updates", "true"),
-              "t:2: here/enable-updates: is not built yet (it comes with dynamic DNS): remove it, "
-              "or set it to false\n");
-    EXPECT_EQ(problems_of(Scope::DdnsClient, "enable-updates", "false"), "");
+    const std::string refusal = problems_of(Scope::Dhcp4, "dhcp4o6-port", "786");
+    EXPECT_TRUE(refusal.starts_with("t:2: here/dhcp4o6-port: is not built yet (")) << refusal;
+    EXPECT_TRUE(refusal.ends_with("): remove it, or set it to 0\n")) << refusal;
+    EXPECT_EQ(problems_of(Scope::Dhcp4, "dhcp4o6-port", "0"), "");
     EXPECT_EQ(problems_of(Scope::Dhcp4, "reservations", "[]"), "");
     EXPECT_EQ(problems_of(Scope::Subnet4, "4o6-interface", "\"\""), "");
 }

@@ -168,9 +168,9 @@ TEST(ConfigDhcp6, RefusesKeywordsOfDhcp4) {
 }
 
 TEST(ConfigDhcp6, RefusesWhatIsNotBuiltYet) {
-    for (const std::string keyword : {"dhcp-ddns: {enable-updates: true}", "dhcp4o6-port: 786",
-                                      "config-control: {config-databases: [{type: mysql}]}",
-                                      "hooks-libraries: [{library: libdhcp_limits.so}]"}) {
+    for (const std::string keyword :
+         {"dhcp4o6-port: 786", "config-control: {config-databases: [{type: mysql}]}",
+          "hooks-libraries: [{library: libdhcp_limits.so}]"}) {
         EXPECT_NE(errors("Dhcp6: {" + keyword + "}\n").find(" not built yet"), std::string::npos)
             << keyword;
     }

@@ -63,6 +63,10 @@ std::string row_field(const Lease& row, const std::string& key) {
     if (key == "duid") return to_hex(row.client_id, ':');
     if (key == "iaid") return std::to_string(row.iaid);
     if (key == "hostname") return row.hostname;
+    if (key == "dns") {
+        if (row.fqdn_forward) return row.fqdn_reverse ? "both" : "forward";
+        return row.fqdn_reverse ? "reverse" : "none";
+    }
     if (key == "subnet") return std::to_string(row.subnet_id);
     if (key == "pool-id") return std::to_string(row.pool_id);
     if (key == "relay-id") return to_hex(row.relay_id);

@@ -19,13 +19,13 @@ constexpr Scopes kClass = Scope::ClientClass4 | Scope::ClientClass6;
 constexpr Scopes kHost = Scope::Reservation4 | Scope::Reservation6;
 constexpr Scopes kTimes = kInherited | kClass;
 constexpr Scopes kInterfaces = Scope::Interfaces4 | Scope::Interfaces6;
-constexpr Scopes kDdnsScopes = kInherited | kPools;
+constexpr Scopes kDdnsScopes = kInherited | Scope::Pool4 | Scope::Pool6;
 
 // of DHCPv4 alone
 constexpr Scopes kInherited4 = Scope::Dhcp4 | Scope::SharedNetwork4 | Scope::Subnet4;
 constexpr Scopes kBoot4 = kInherited4 | Scope::ClientClass4 | Scope::Reservation4;
 
-constexpr auto kNoDdns = "no effect while dhcp-ddns/enable-updates is false";
+constexpr auto kNoRecords = "delegated prefixes get no DNS records";
 constexpr auto kOneSample =
     "20 samples are kept until statistic-sample-count-set-all says otherwise";
 constexpr auto kByItself = "a frontend sizes and paces this by itself";
@@ -177,38 +177,50 @@ constexpr Keyword kKeywords4[] = {
     {Scope::SanityChecks, "extended-info-checks", Word, NoEffect, "the database keeps leases sane by its keys", "fix", Scope::Free, 0, 0, "none|fix|strict|pedantic"},
 
     // dynamic DNS
-    {kServer, "dhcp-ddns", Map, Built, "ConfigKeywords.RefusesWhatIsNotBuiltYet", "", Scope::DdnsClient},
-    {Scope::DdnsClient, "enable-updates", Boolean, NotYet, "dynamic DNS", "false"},
-    {Scope::DdnsClient, "server-ip", Text, NoEffect, kNoDdns, "127.0.0.1|::1"},
-    {Scope::DdnsClient, "server-port", Integer, NoEffect, kNoDdns, "53001", Scope::Free, 0, 65535},
-    {Scope::DdnsClient, "sender-ip", Text, NoEffect, kNoDdns, "0.0.0.0|::"},
-    {Scope::DdnsClient, "sender-port", Integer, NoEffect, kNoDdns, "0", Scope::Free, 0, 65535},
-    {Scope::DdnsClient, "max-queue-size", Integer, NoEffect, kNoDdns, "1024"},
-    {Scope::DdnsClient, "ncr-protocol", Word, NoEffect, kNoDdns, "UDP", Scope::Free, 0, 0, "UDP|TCP"},
-    {Scope::DdnsClient, "ncr-format", Word, NoEffect, kNoDdns, "JSON", Scope::Free, 0, 0, "JSON"},
-    {kDdnsScopes, "ddns-send-updates", Boolean, NoEffect, kNoDdns, "true|false"},
-    {kDdnsScopes | Scope::DdnsClient, "ddns-override-no-update", Boolean, NoEffect, kNoDdns, "false"},
-    {kDdnsScopes | Scope::DdnsClient, "ddns-override-client-update", Boolean, NoEffect, kNoDdns, "false"},
-    {kDdnsScopes, "ddns-replace-client-name", Word, NoEffect, kNoDdns, "never", Scope::Free, 0, 0, "never|always|when-present|when-not-present"},
-    {kDdnsScopes, "ddns-generated-prefix", Text, NoEffect, kNoDdns, "myhost"},
-    {kInherited, "ddns-qualifying-suffix", Text, Built, "hostname_qualified.talk"},
-    {kPools, "ddns-qualifying-suffix", Text, NotYet, "a domain for the names of one pool"},
-    {kDdnsScopes, "ddns-update-on-renew", Boolean, NoEffect, kNoDdns, "false"},
-    {kDdnsScopes, "ddns-use-conflict-resolution", Boolean, NoEffect, kNoDdns, "true"},
-    {kDdnsScopes, "ddns-conflict-resolution-mode", Word, NoEffect, kNoDdns, "check-with-dhcid", Scope::Free, 0, 0, "check-with-dhcid|no-check-with-dhcid|check-exists-with-dhcid|no-check-without-dhcid"},
-    {kDdnsScopes, "ddns-ttl", Integer, NoEffect, kNoDdns},
-    {kDdnsScopes, "ddns-ttl-percent", Real, NoEffect, kNoDdns},
-    {kDdnsScopes, "ddns-ttl-min", Integer, NoEffect, kNoDdns},
-    {kDdnsScopes, "ddns-ttl-max", Integer, NoEffect, kNoDdns},
-    {kInherited, "hostname-char-set", Text, Built, "hostname_cleaned.talk"},
-    {kPools, "hostname-char-set", Text, NotYet, "the letters of names in one pool", "[^A-Za-z0-9.-]"},
-    {kInherited, "hostname-char-replacement", Text, Built, "hostname_cleaned.talk"},
-    {kPools, "hostname-char-replacement", Text, NotYet, "the letters of names in one pool"},
+    {kServer, "dhcp-ddns", Map, Built, "ConfigDdns.ReadsDhcpDdns", "", Scope::DdnsClient},
+    {Scope::DdnsClient, "enable-updates", Boolean, Built, "ConfigDdns.ReadsDhcpDdns", "false"},
+    {Scope::DdnsClient, "server-ip", Text, Built, "ConfigDdns.ReadsDhcpDdns", "127.0.0.1|::1"},
+    {Scope::DdnsClient, "server-port", Integer, Built, "ConfigDdns.ReadsDhcpDdns", "53001", Scope::Free, 0, 65535},
+    {Scope::DdnsClient, "sender-ip", Text, Built, "ConfigDdns.ReadsDhcpDdns", "0.0.0.0|::"},
+    {Scope::DdnsClient, "sender-port", Integer, Built, "ConfigDdns.ReadsDhcpDdns", "0", Scope::Free, 0, 65535},
+    {Scope::DdnsClient, "max-queue-size", Integer, NoEffect, "DNS updates wait in the database, where none is dropped", "1024"},
+    {Scope::DdnsClient, "ncr-protocol", Word, Built, "ConfigDdns.ReadsDhcpDdns", "UDP", Scope::Free, 0, 0, "UDP|TCP"},
+    {Scope::DdnsClient, "ncr-format", Word, Built, "ConfigDdns.ReadsDhcpDdns", "JSON", Scope::Free, 0, 0, "JSON"},
+    {kDdnsScopes, "ddns-send-updates", Boolean, Built, "ConfigDdns.InheritsEverySetting", "true|false"},
+    {kDdnsScopes | Scope::DdnsClient, "ddns-override-no-update", Boolean, Built, "ConfigDdns.InheritsEverySetting", "false"},
+    {kDdnsScopes | Scope::DdnsClient, "ddns-override-client-update", Boolean, Built, "ConfigDdns.InheritsEverySetting", "false"},
+    {kDdnsScopes, "ddns-replace-client-name", Word, Built, "ConfigDdns.InheritsEverySetting", "never", Scope::Free, 0, 0, "never|always|when-present|when-not-present"},
+    {kDdnsScopes, "ddns-generated-prefix", Text, Built, "ConfigDdns.InheritsEverySetting", "myhost"},
+    {kDdnsScopes, "ddns-qualifying-suffix", Text, Built, "hostname_qualified.talk"},
+    {kDdnsScopes, "ddns-update-on-renew", Boolean, Built, "ConfigDdns.InheritsEverySetting", "false"},
+    {kDdnsScopes, "ddns-use-conflict-resolution", Boolean, Built, "ConfigDdns.InheritsEverySetting", "true"},
+    {kDdnsScopes, "ddns-conflict-resolution-mode", Word, Built, "ConfigDdns.InheritsEverySetting", "check-with-dhcid", Scope::Free, 0, 0, "check-with-dhcid|no-check-with-dhcid|check-exists-with-dhcid|no-check-without-dhcid"},
+    {kDdnsScopes, "ddns-ttl", Integer, Built, "ConfigDdns.InheritsEverySetting"},
+    {kDdnsScopes, "ddns-ttl-percent", Real, Built, "ConfigDdns.InheritsEverySetting"},
+    {kDdnsScopes, "ddns-ttl-min", Integer, Built, "ConfigDdns.InheritsEverySetting"},
+    {kDdnsScopes, "ddns-ttl-max", Integer, Built, "ConfigDdns.InheritsEverySetting"},
+    {kDdnsScopes, "hostname-char-set", Text, Built, "hostname_cleaned.talk", "[^A-Za-z0-9.-]"},
+    {kDdnsScopes, "hostname-char-replacement", Text, Built, "hostname_cleaned.talk"},
+    {Scope::PdPool, "ddns-send-updates", Boolean, NoEffect, kNoRecords, "true|false"},
+    {Scope::PdPool, "ddns-override-no-update", Boolean, NoEffect, kNoRecords, "false"},
+    {Scope::PdPool, "ddns-override-client-update", Boolean, NoEffect, kNoRecords, "false"},
+    {Scope::PdPool, "ddns-replace-client-name", Word, NoEffect, kNoRecords, "never", Scope::Free, 0, 0, "never|always|when-present|when-not-present"},
+    {Scope::PdPool, "ddns-generated-prefix", Text, NoEffect, kNoRecords, "myhost"},
+    {Scope::PdPool, "ddns-qualifying-suffix", Text, NoEffect, kNoRecords},
+    {Scope::PdPool, "ddns-update-on-renew", Boolean, NoEffect, kNoRecords, "false"},
+    {Scope::PdPool, "ddns-use-conflict-resolution", Boolean, NoEffect, kNoRecords, "true"},
+    {Scope::PdPool, "ddns-conflict-resolution-mode", Word, NoEffect, kNoRecords, "check-with-dhcid", Scope::Free, 0, 0, "check-with-dhcid|no-check-with-dhcid|check-exists-with-dhcid|no-check-without-dhcid"},
+    {Scope::PdPool, "ddns-ttl", Integer, NoEffect, kNoRecords},
+    {Scope::PdPool, "ddns-ttl-percent", Real, NoEffect, kNoRecords},
+    {Scope::PdPool, "ddns-ttl-min", Integer, NoEffect, kNoRecords},
+    {Scope::PdPool, "ddns-ttl-max", Integer, NoEffect, kNoRecords},
+    {Scope::PdPool, "hostname-char-set", Text, NoEffect, kNoRecords, "[^A-Za-z0-9.-]"},
+    {Scope::PdPool, "hostname-char-replacement", Text, NoEffect, kNoRecords},
     // before Kea 1.6 these stood in dhcp-ddns
-    {Scope::DdnsClient, "replace-client-name", Word, NoEffect, kNoDdns, "never", Scope::Free, 0, 0, "never|always|when-present|when-not-present"},
-    {Scope::DdnsClient, "override-no-update", Boolean, NoEffect, kNoDdns, "false"},
-    {Scope::DdnsClient, "override-client-update", Boolean, NoEffect, kNoDdns, "false"},
-    {Scope::DdnsClient, "generated-prefix", Text, NoEffect, kNoDdns, "myhost"},
+    {Scope::DdnsClient, "replace-client-name", Word, Built, "ConfigDdns.ReadsTheOldSpellings", "never", Scope::Free, 0, 0, "never|always|when-present|when-not-present"},
+    {Scope::DdnsClient, "override-no-update", Boolean, Built, "ConfigDdns.ReadsTheOldSpellings", "false"},
+    {Scope::DdnsClient, "override-client-update", Boolean, Built, "ConfigDdns.ReadsTheOldSpellings", "false"},
+    {Scope::DdnsClient, "generated-prefix", Text, Built, "ConfigDdns.ReadsTheOldSpellings", "myhost"},
     {Scope::DdnsClient, "qualifying-suffix", Text, Built, "ConfigHostnames.OldKeywordsStandInDhcpDdns"},
     {Scope::DdnsClient, "hostname-char-set", Text, Built, "ConfigHostnames.OldKeywordsStandInDhcpDdns"},
     {Scope::DdnsClient, "hostname-char-replacement", Text, Built, "ConfigHostnames.OldKeywordsStandInDhcpDdns"},

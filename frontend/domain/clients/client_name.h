@@ -1,5 +1,6 @@
 #pragma once
-// What a client hears of its name in DNS, in both families (RFC 4702 §4, RFC 4704 §6).
+// The answer to option 81 or 39 while dhcp-ddns/enable-updates is false (RFC 4702 §4, RFC 4704
+// §6). With DNS updates, dns_name.h makes the answer.
 
 #include <string>
 
@@ -7,8 +8,8 @@
 
 namespace leasehold {
 
-/// No server updates DNS yet, so N is set, S is not, and O tells a client that wanted S. `name`:
-/// what its lease has; `by_server`: it is reserved, or qualified here.
+/// Sets N, clears S, and sets O if the client asked for S. `name` is the lease's. `by_server`: the
+/// name is reserved, or the server has qualified it.
 ClientFqdn answer_to(ClientFqdn asked, const std::string& name, bool by_server);
 
 }  // namespace leasehold

@@ -23,6 +23,9 @@ inline constexpr std::string_view kConflictModeNames[] = {
 /// ddns-replace-client-name: when the server generates a name instead of using the client's.
 enum class ReplaceName : std::uint8_t { Never, Always, WhenPresent, WhenNotPresent };
 
+/// The default of ddns-ttl-min, in seconds (RFC 4702 §5).
+inline constexpr std::uint32_t kDdnsTtlMin = 600;
+
 struct DdnsRules {
     /// Both dhcp-ddns/enable-updates and ddns-send-updates are true.
     bool send_updates = false;

@@ -7,6 +7,7 @@
 #include "codec/client_fqdn.h"
 #include "codec/option_value.h"
 #include "domain/clients/classify.h"
+#include "domain/clients/dns_name.h"
 #include "domain/lease_context.h"
 #include "domain/lease_reuse.h"
 #include "domain/v4/engine4_rules.h"
@@ -28,6 +29,16 @@ std::optional<std::string> client_name(const OptionMap& options, const HostnameR
     if (option == nullptr) return std::nullopt;
     const std::string name = to_string(*option);
     return client_hostname(name, name.find('.') == std::string::npos, rules);
+}
+
+/// Without DNS updates, the lease keeps its name unless the message or a reservation has one.
+void name_lease(const Request4& request, const Subnet& subnet, Lease& lease) {
+    if (request.config->dhcp_ddns.enable_updates) return set_dns_name(request, lease);
+    const HostnameRules& rules = subnet.hostnames_of(lease);
+    if (auto name = client_name(request.packet.options, rules)) lease.hostname = std::move(*name);
+    if (has_reserved_name(request)) {
+        lease.hostname = reserved_hostname(request.host->hostname, rules);
+    }
 }
 
 /// RFC 2131 §4.3.1: the time the client asks for, as far as the configuration lets it, else the
@@ -148,12 +159,7 @@ Lease new_lease(const Request4& request, const Ip& address, const Facts& facts) 
         lease.relay_id = own->relay_id;
         lease.remote_id = own->remote_id;
     }
-    if (auto name = client_name(request.packet.options, subnet.hostnames)) {
-        lease.hostname = std::move(*name);
-    }
-    if (has_reserved_name(request)) {
-        lease.hostname = reserved_hostname(request.host->hostname, subnet.hostnames);
-    }
+    name_lease(request, subnet, lease);
     read_relay_information(request.packet, keeps_information, lease);
     keep_user_context(lease, own, facts, keeps_information);
     lease.valid_lifetime = lifetime_of(request.packet, lifetimes_of(request, subnet));

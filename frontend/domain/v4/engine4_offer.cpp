@@ -40,6 +40,8 @@ Writes offer_writes(const Request4& request, const Facts& facts, const Ip& addre
     Writes writes;
     Lease lease = new_lease(request, address, facts);
     lease.valid_lifetime = lifetime.seconds;
+    // The row looks like a lease, but the name must not reach DNS before the client requests it.
+    lease.fqdn_forward = lease.fqdn_reverse = false;
     writes.changes = let_go_of_others(request, lease, facts);
     writes.claims.push_back({std::move(lease), /*offers=*/true, /*open=*/lifetime.automatic});
     return writes;

@@ -6,6 +6,7 @@
 
 #include "codec/option_value.h"
 #include "domain/clients/client_name.h"
+#include "domain/clients/dns_name.h"
 #include "domain/clients/made_by_rules.h"
 #include "domain/v4/owner.h"
 #include "domain/v4/reserved.h"
@@ -37,10 +38,14 @@ class Filler {
         : asked_(request.packet),
           has_reserved_name_(has_reserved_name(request)),
           qualifies_(lease != nullptr &&
-                     !subnet_at(request, lease->address).hostnames.suffix.empty()),
+                     !subnet_at(request, lease->address).hostnames_of(*lease).suffix.empty()),
           layers_(layers),
           lease_(lease),
-          reply_(reply) {}
+          reply_(reply) {
+        if (lease != nullptr && request.config->dhcp_ddns.enable_updates) {
+            dns_name_ = dns_name_of(request, *lease);
+        }
+    }
 
     void add(std::uint16_t code) {
         if (code == option4::kVivso) vivso_wanted_ = true;
@@ -62,6 +67,7 @@ class Filler {
     bool add_name(std::uint16_t code) {
         if (code != option4::kHostName && code != option4::kClientFqdn) return false;
         if (lease_ == nullptr || reply_.options.contains(code)) return false;
+        if (dns_name_) return add_dns_name(code);
         const Bytes* option = asked_.options.find(option4::kClientFqdn);
         const auto fqdn = option == nullptr ? std::nullopt : read_client_fqdn(*option);
         if (code == option4::kClientFqdn && fqdn) {
@@ -109,6 +115,15 @@ class Filler {
     }
 
   private:
+    bool add_dns_name(std::uint16_t code) {
+        if (code == option4::kClientFqdn && dns_name_->fqdn) {
+            reply_.options.set(code, write_client_fqdn(*dns_name_->fqdn));
+        } else if (code == option4::kHostName && dns_name_->in_host_name_option) {
+            reply_.options.set(code, to_bytes(as_bytes(dns_name_->hostname)));
+        }
+        return reply_.options.contains(code);
+    }
+
     /// Option 124: what is configured for each enterprise, the innermost counts.
     void add_vendor_classes() {
         Writer out;
@@ -174,6 +189,7 @@ class Filler {
     const OptionLayers& layers_;
     const Lease* lease_;
     Packet4& reply_;
+    std::optional<DnsName> dns_name_;  ///< set if DNS updates are enabled
     bool vivso_wanted_ = false;
     std::bitset<option4::kEnd> tried_;
 };

@@ -4,6 +4,7 @@
 
 #include "base/check.h"
 #include "domain/clients/classify.h"
+#include "domain/clients/dns_name.h"
 #include "domain/clients/network.h"
 #include "domain/lease_reuse.h"
 #include "domain/v6/candidates6.h"
@@ -98,7 +99,17 @@ class Granting {
         return all;
     }
 
+    /// As in Kea, only the first address of a message goes into DNS. The others share its name,
+    /// unless that is generated.
+    void keep_further_address_out_of_dns(Lease& lease) const {
+        const auto first = std::ranges::find(leases_, LeaseKind::Na, &Lease::kind);
+        if (lease.kind != LeaseKind::Na || first == leases_.end()) return;
+        lease.hostname = dns_name_of(request_, *first).generated ? "" : first->hostname;
+        lease.fqdn_forward = lease.fqdn_reverse = false;
+    }
+
     void give(std::size_t index, Lease lease, Ia& answer) {
+        if (request_.config->dhcp_ddns.enable_updates) keep_further_address_out_of_dns(lease);
         Grant& grant = grants_[index];
         const Lease* own = own_row(request_, index, grant.facts);
         const bool renews = own != nullptr && own->address == lease.address &&

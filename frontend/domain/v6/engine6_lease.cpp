@@ -6,6 +6,7 @@
 #include "codec/lease_query6.h"
 #include "codec/option_defs6.h"
 #include "domain/clients/classify.h"
+#include "domain/clients/dns_name.h"
 #include "domain/clients/hosts.h"
 #include "domain/clients/network.h"
 #include "domain/lease_context.h"
@@ -41,14 +42,16 @@ void read_relay_information(const Packet6& packet, bool whole, Lease& lease) {
 }
 
 void put_hostname(const Request6& request, const Subnet& subnet, Lease& lease) {
+    if (request.config->dhcp_ddns.enable_updates) return set_dns_name(request, lease);
+    const HostnameRules& rules = subnet.hostnames_of(lease);
     if (const Bytes* option = request.packet.options.find(option6::kClientFqdn)) {
         if (const auto fqdn = read_client_fqdn6(*option)) {
-            auto name = client_hostname(fqdn->name, !fqdn->is_full, subnet.hostnames);
+            auto name = client_hostname(fqdn->name, !fqdn->is_full, rules);
             if (name) lease.hostname = std::move(*name);
         }
     }
     if (request.host != nullptr && !request.host->hostname.empty()) {
-        lease.hostname = reserved_hostname(request.host->hostname, subnet.hostnames);
+        lease.hostname = reserved_hostname(request.host->hostname, rules);
     }
 }
 

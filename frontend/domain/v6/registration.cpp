@@ -124,7 +124,8 @@ Decision6 decide_registration(const Request6& request, Grant& grant) {
                        told.address.text() + " is not registered"};
         return {};
     }
-    Decision6 decision{registration_reply(request), {}, {}};
+    Lease lease = lease_of(request, told);
+    Decision6 decision{registration_reply(request, lease), {}, {}};
     grant.event = {EventKind::Registered, told.address, {}, told.valid};
     const bool is_registered = row != nullptr && row->state == LeaseState::Registered;
     if (ends) {
@@ -139,7 +140,7 @@ Decision6 decide_registration(const Request6& request, Grant& grant) {
     if (is_registered && !is_own) {
         grant.event.detail = "it was registered by duid=" + to_hex(row->client_id, ':');
     }
-    decision.writes.claims.push_back({.lease = lease_of(request, told)});
+    decision.writes.claims.push_back({.lease = std::move(lease)});
     keep_user_context(decision.writes.claims.back().lease, is_own ? row : nullptr, grant.facts,
                       request.subnet->stores_relay_data);
     return decision;

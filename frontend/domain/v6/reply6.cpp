@@ -8,6 +8,7 @@
 #include "codec/option_defs.h"
 #include "codec/option_defs6.h"
 #include "domain/clients/client_name.h"
+#include "domain/clients/dns_name.h"
 #include "domain/clients/flexible_options.h"
 #include "domain/clients/made_by_rules.h"
 #include "domain/clients/reply_settings.h"
@@ -218,8 +219,28 @@ void add_supplied_options(const Request6& request, OptionMap& out) {
     }
 }
 
-/// RFC 4704 §6: to who names itself, and asks to hear what became of that.
+/// Option 39 with DNS updates, which describes the first address. As in Kea, the client need not
+/// ask for the option, and gets it without an address too.
+void add_dns_name(const Request6& request, std::span<const Lease> leases, OptionMap& out) {
+    if (request.subnet == nullptr) return;
+    Lease no_address;
+    no_address.kind = LeaseKind::Pd;
+    no_address.subnet_id = leases.empty() ? request.subnet->id : leases.front().subnet_id;
+    const auto first = std::ranges::find(leases, LeaseKind::Na, &Lease::kind);
+    DnsName name = dns_name_of(request, first == leases.end() ? no_address : *first);
+    if (!name.fqdn) return;
+    // The address may still change, so an ADVERTISE has no generated name.
+    const bool advertises = request.packet.type == MessageType6::Solicit && !commits(request);
+    if (name.generated && advertises) name.fqdn = ClientFqdn{name.fqdn->flags, "", false};
+    out.erase(option6::kClientFqdn);
+    out.append(option6::kClientFqdn, write_client_fqdn6(*name.fqdn));
+}
+
+/// RFC 4704 §6: without DNS updates, option 39 goes to a client that sends it and asks for it.
 void add_name(const Request6& request, std::span<const Lease> leases, OptionMap& out) {
+    if (request.config->dhcp_ddns.enable_updates && asks_for_leases(request)) {
+        return add_dns_name(request, leases, out);
+    }
     const Bytes* option = request.packet.options.find(option6::kClientFqdn);
     if (option == nullptr || leases.empty() || !asks_for(request.packet, option6::kClientFqdn)) {
         return;
@@ -227,8 +248,9 @@ void add_name(const Request6& request, std::span<const Lease> leases, OptionMap&
     const auto fqdn = read_client_fqdn6(*option);
     if (!fqdn) return;
     const Lease& lease = leases.front();
-    const bool by_server = (request.host != nullptr && !request.host->hostname.empty()) ||
-                           !request.config->subnet(lease.subnet_id)->hostnames.suffix.empty();
+    const bool by_server =
+        (request.host != nullptr && !request.host->hostname.empty()) ||
+        !request.config->subnet(lease.subnet_id)->hostnames_of(lease).suffix.empty();
     out.append(option6::kClientFqdn,
                write_client_fqdn6(answer_to(*fqdn, lease.hostname, by_server)));
 }
@@ -356,10 +378,13 @@ Reply6 information_reply(const Request6& request) {
     return reply;
 }
 
-Reply6 registration_reply(const Request6& request) {
+Reply6 registration_reply(const Request6& request, const Lease& lease) {
     Reply6 reply = answer(request, MessageType6::AddrRegReply);
     reply.packet.options.append(option6::kIaAddress,
                                 *request.packet.options.find(option6::kIaAddress));
+    if (request.config->dhcp_ddns.enable_updates) {
+        add_dns_name(request, {&lease, 1}, reply.packet.options);
+    }
     add_only_flexible_options(request, reply.packet);
     return reply;
 }

@@ -23,7 +23,7 @@ Reply6 status_reply(const Request6& request, StatusCode6 code, std::string_view 
 Reply6 information_reply(const Request6& request);
 
 /// ADDR-REG-REPLY (RFC 9686 §4.3), with the address as the client sent it.
-Reply6 registration_reply(const Request6& request);
+Reply6 registration_reply(const Request6& request, const Lease& lease);
 /// Why no answer carries what is configured under this code, for people; nothing: it is sent.
 std::optional<std::string_view> why_never_sent6(std::uint16_t code);
 

@@ -172,14 +172,19 @@ bool MemoryDatabase::may_take(const Claim& claim, DatabaseTime now, std::uint64_
     return may_claim(there->second, wanted.owner, now, options_.skew_margin);
 }
 
-/// As statements have it (@alike).
+/// The same condition as the SQL fragment @alike.
 static bool is_alike(const Lease& row, const Lease& wanted) {
     const auto parts = [](const Lease& lease) {
         return std::tie(lease.hwaddr, lease.client_id, lease.hostname, lease.pool_id,
                         lease.valid_lifetime);
     };
-    const bool endless = row.valid_lifetime == kInfiniteLifetime;
-    return parts(row) == parts(wanted) || (endless && wanted.valid_lifetime == kInfiniteLifetime);
+    if (row.fqdn_forward != wanted.fqdn_forward || row.fqdn_reverse != wanted.fqdn_reverse) {
+        return false;
+    }
+    const bool endless =
+        row.valid_lifetime == kInfiniteLifetime && wanted.valid_lifetime == kInfiniteLifetime;
+    const bool in_dns = row.fqdn_forward || row.fqdn_reverse;
+    return parts(row) == parts(wanted) || (endless && (row.hostname == wanted.hostname || !in_dns));
 }
 
 Lease MemoryDatabase::take(const Lease& wanted, DatabaseTime now, std::uint64_t write_id) {

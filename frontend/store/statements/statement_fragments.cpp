@@ -53,20 +53,27 @@ std::string assign(Dialect dialect, const std::string& changed_at) {
            });
 }
 
-/// What a lease is found and counted by, as it was and as a claim brings it. One without end passes
-/// for the same, whatever its client is called now: only by changed_at does the history know
-/// whether it began anew (statements_history.cpp).
+/// True if a claim changes nothing that the lease index or the DNS keeper must notice. A lease
+/// without end counts as unchanged unless its DNS records change, because the history tells its
+/// renewals from assignments only by changed_at (statements_history.cpp).
 std::string alike(const std::string& before, const std::string& after, const std::string& end) {
-    constexpr std::array<std::string_view, 5> kNames = {"hwaddr", "client_id", "hostname",
-                                                        "pool_id", "valid_lifetime"};
     const auto both = [&](std::string_view name, std::string_view relation) {
         std::string text = before;
         return text.append(name).append(relation).append(after).append(name).append(end);
     };
-    std::string text;
-    for (const std::string_view name : kNames) text.append(both(name, " = ")).append(" AND ");
-    const std::string endless = " = " + std::to_string(kInfiniteLifetime);
-    return "(" + text + "TRUE OR " + both("valid_lifetime", endless + " AND ") + endless + ")";
+    const auto same = [&](std::initializer_list<std::string_view> names) {
+        std::string text;
+        for (const std::string_view name : names) {
+            text.append(text.empty() ? "" : " AND ").append(both(name, " = "));
+        }
+        return text;
+    };
+    const std::string infinite = " = " + std::to_string(kInfiniteLifetime);
+    const std::string endless = both("valid_lifetime", infinite + " AND ") + infinite;
+    const std::string not_in_dns = before + "fqdn_forward = 0 AND " + before + "fqdn_reverse = 0";
+    return "(" + same({"fqdn_forward", "fqdn_reverse"}) + " AND (" +
+           same({"hwaddr", "client_id", "hostname", "pool_id", "valid_lifetime"}) + " OR " +
+           endless + " AND (" + same({"hostname"}) + " OR " + not_in_dns + ")))";
 }
 
 std::string alike(Dialect dialect) {

@@ -24,7 +24,7 @@
 //   @inway    is it that, or expired but not reclaimed yet (sql_overlap.h)?
 //   @inwayofclaim  the same, with the margin in $20
 //   @brought  those of a renewal
-//   @alike    is the lease found and counted as before?
+//   @alike    is the lease unchanged for the lease index and for DNS?
 //   @keyed    has it the key that is searched?
 //   @values   those of a claim that takes all of its rows, or none
 //   @arrays   PostgreSQL: the parameters of @names as typed arrays
