@@ -95,9 +95,10 @@ class Checker {
             value.kind == NodeKind::Null ? origin : std::max(value.origin, origin);
         if (!has_type(value, keyword)) {
             // What stands where a secret belongs may be one: it is not repeated.
-            const std::string got = is_secret(keyword) && value.kind == NodeKind::Plain
-                                        ? "something else"
-                                        : describe(value);
+            const bool hides = is_secret(keyword)
+                                   ? value.kind == NodeKind::Plain
+                                   : keyword.name == "tsig-keys" && !value.text.empty();
+            const std::string got = hides ? "something else" : describe(value);
             return problems_.error(value_origin, path,
                                    "expected " + expected(keyword) + ", got " + got);
         }
@@ -157,8 +158,9 @@ class Checker {
 
     void no_effect(const Keyword& keyword, Scope scope, Origin origin, const std::string& path) {
         if (scope == Scope::HookParameters) return;  // said of the library
-        // High availability has dozens of keywords and two reasons.
-        const std::string topic = kHighAvailability.contain(scope) ? "" : std::string(keyword.name);
+        // These scopes have many keywords for each reason, so one note covers them all.
+        const bool by_reason = kHighAvailability.contain(scope) || scope == Scope::Ddns;
+        const std::string topic = by_reason ? "" : std::string(keyword.name);
         problems_.note_once(topic + "|" + std::string(keyword.says), origin, path,
                             "has no effect: " + std::string(keyword.says));
     }

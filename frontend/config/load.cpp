@@ -4,6 +4,7 @@
 
 #include "base/signs.h"
 #include "config/check.h"
+#include "config/dns_section.h"
 #include "config/document/secrets.h"
 #include "config/document/tool_view.h"
 #include "config/keywords/keywords.h"
@@ -16,12 +17,19 @@ namespace {
 /// Removes the sections of Kea's other programs from the tree, unread.
 void skip_other_sections(Family family, ConfigNode& root, ConfigProblems& problems) {
     const std::string ours = numbered("Dhcp", family);
+    const ConfigNode* const dhcp = root.find(ours);
+    const ConfigNode* const client = dhcp == nullptr ? nullptr : dhcp->find("dhcp-ddns");
+    const bool has_ddns_file = client != nullptr && !client->text_at("config-file").empty();
     for (std::size_t i = root.keys.size(); i-- > 0;) {
         const std::string key = root.keys[i];
         const Keyword* keyword = find_keyword(Scope::File, key);
         if (keyword == nullptr || keyword->name == ours) continue;
-        problems.note(root.key_origins[i], key,
-                      "skipped: " + numbered("kea-dhcp", family) + " serves " + ours + " alone");
+        const std::string reason =
+            key == "DhcpDdns" && !has_ddns_file
+                ? "kea-dhcp-ddns reads it, and any DNS updates go to that program. To have this "
+                  "frontend update DNS itself, name this file in dhcp-ddns/config-file"
+                : numbered("kea-dhcp", family) + " serves " + ours + " alone";
+        problems.note(root.key_origins[i], key, "skipped: " + reason);
         root.erase(key);
     }
 }
@@ -58,18 +66,22 @@ bool check_texts(const ConfigNode& node, ConfigProblems& problems) {
                                [&](const auto& child) { return check_texts(child, problems); });
 }
 
-/// `json`: the tree obeys JSON's rules, under which a text must be quoted.
-Configs compile(ConfigNode root, bool json, const LoadContext& context, ConfigProblems& problems) {
+/// `json`: the tree obeys JSON's rules, under which a text must be quoted. `may_read` is
+/// ConfigTree::may_read.
+Configs compile(ConfigNode root, bool json, const LoadContext& context, ConfigProblems& problems,
+                const FileCheck& may_read = {}) {
     const Family wanted =
         context.others == OtherSections::SkipBesideDhcp6 ? Family::V6 : Family::V4;
     if (context.others != OtherSections::Check) skip_other_sections(wanted, root, problems);
     undo_tool_view(root, problems);
     if (!check_tree(root, json, numbered("Dhcp", wanted), problems)) return {};
-    Configs configs = compile_sections(Section(root, "", problems), json, context);
+    const Section file(root, "", problems);
+    DnsSection dns = read_dns_section(file, context.read_file, may_read);
+    Configs configs = compile_sections(file, json, context, std::move(dns.settings));
     if (!problems.ok()) return {};
     complete_sections(root);
-    configs.written =
-        std::make_shared<const WrittenConfig>(ConfigTree{std::move(root), problems.origins()});
+    configs.written = std::make_shared<const WrittenConfig>(
+        ConfigTree{std::move(root), problems.origins(), may_read}, std::move(dns.files));
     return configs;
 }
 
@@ -101,7 +113,8 @@ LoadedConfig compile_config(ConfigTree tree, const LoadContext& context) {
     const std::vector<std::string> secrets = find_secrets_in_tree(tree.root);
     problems.hide({secrets.begin(), secrets.end()});
     if (!check_texts(tree.root, problems)) return with_problems({}, problems);
-    return with_problems(compile(std::move(tree.root), /*json=*/true, context, problems), problems);
+    return with_problems(
+        compile(std::move(tree.root), /*json=*/true, context, problems, tree.may_read), problems);
 }
 
 }  // namespace leasehold

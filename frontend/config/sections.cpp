@@ -86,7 +86,7 @@ class SectionCompiler {
         }
     }
 
-    Configs run() {
+    Configs run(std::optional<DnsSettings> dns) {
         if (parts_.empty()) return {};
         for (Part& part : parts_) read_server(part);
         if (parts_.size() == 2) check_agreement(parts_[0], parts_[1]);
@@ -96,6 +96,7 @@ class SectionCompiler {
         // The environment wins over this-server-name, so that one file can serve every host.
         const std::string name = context_.environment("LEASEHOLD_NAME").value_or("");
         if (!name.empty()) process.server_name = name;
+        process.dns = std::move(dns);
         add_sockets(process.control_sockets);
         place_files(process.control_sockets);
         if (parts_.size() == 2) process.unused_loggers = parts_.back().process.loggers;
@@ -221,8 +222,9 @@ class SectionCompiler {
 
 }  // namespace
 
-Configs compile_sections(const Section& file, bool json, const LoadContext& context) {
-    return SectionCompiler(file, json, context).run();
+Configs compile_sections(const Section& file, bool json, const LoadContext& context,
+                         std::optional<DnsSettings> dns) {
+    return SectionCompiler(file, json, context).run(std::move(dns));
 }
 
 void complete_sections(ConfigNode& root) {

@@ -40,10 +40,12 @@ WrittenSection index_of(const ConfigNode& dhcp, Family family) {
 
 }  // namespace
 
-WrittenConfig::WrittenConfig(ConfigTree tree) : tree_(std::move(tree)) {
+WrittenConfig::WrittenConfig(ConfigTree tree, std::vector<std::string> dns_files)
+    : tree_(std::move(tree)), dns_files_(std::move(dns_files)) {
     ConfigNode& root = tree_.root;
     for (const std::string& key : std::vector(root.keys)) {
-        const bool is_served = key == "Dhcp4" || key == "Dhcp6" || key == "Control-agent";
+        const bool is_served =
+            key == "Dhcp4" || key == "Dhcp6" || key == "DhcpDdns" || key == "Control-agent";
         if (!is_served || root.find(key)->kind != NodeKind::Map) root.erase(key);
     }
     normalise(root);

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <map>
 #include <span>
+#include <string>
 #include <vector>
 
 #include "codec/family.h"
@@ -30,8 +31,8 @@ struct WrittenSection {
 
 class WrittenConfig {
   public:
-    /// Keeps only Dhcp4, Dhcp6 and Control-agent.
-    explicit WrittenConfig(ConfigTree tree);
+    /// Keeps only Dhcp4, Dhcp6, DhcpDdns and Control-agent.
+    explicit WrittenConfig(ConfigTree tree, std::vector<std::string> dns_files = {});
     // The index points into the tree.
     WrittenConfig(const WrittenConfig&) = delete;
     WrittenConfig& operator=(const WrittenConfig&) = delete;
@@ -40,9 +41,13 @@ class WrittenConfig {
     const ConfigNode& root() const { return tree_.root; }
     /// The family must be one that the configuration serves.
     const WrittenSection& section(Family family) const { return sections_.at(family); }
+    /// The file of dhcp-ddns/config-file, and the files that it includes or names. Their content is
+    /// not in the tree.
+    const std::vector<std::string>& dns_files() const { return dns_files_; }
 
   private:
     ConfigTree tree_;
+    std::vector<std::string> dns_files_;
     std::map<Family, WrittenSection> sections_;
 };
 

@@ -26,12 +26,13 @@ enum class Within : std::uint8_t {
     Answer,
     UserContext,    ///< of an answer; URLs elsewhere are for DHCP clients, and no secret
     Log,            ///< the arguments of a command
-    LoggedSection,  ///< Dhcp4, Dhcp6 or Control-agent among them
+    LoggedSection,  ///< Dhcp4, Dhcp6, DhcpDdns or Control-agent among them
 };
 
 Within behind(const std::string& key, Within outer) {
     if (outer == Within::Answer && key == "user-context") return Within::UserContext;
-    const bool is_section = key == "Dhcp4" || key == "Dhcp6" || key == "Control-agent";
+    const bool is_section =
+        key == "Dhcp4" || key == "Dhcp6" || key == "DhcpDdns" || key == "Control-agent";
     return outer == Within::Log && is_section ? Within::LoggedSection : outer;
 }
 

@@ -18,6 +18,7 @@ namespace leasehold {
 struct Asked {
     Configs configs;        ///< of the service that the request names, or all if it names none
     bool is_agent = false;  ///< see Command::is_for_agent
+    bool is_one_service = false;  ///< the request names dhcp4 or dhcp6
 };
 
 /// Everything that a command may use. It holds either the frontend or the store, depending on the

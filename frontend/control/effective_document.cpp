@@ -379,6 +379,15 @@ Json effective_agent(const Configs& configs) {
     return {{"Control-agent", std::move(agent)}};
 }
 
+Json effective_ddns(const Configs& configs) {
+    const ConfigNode* written = configs.written->root().find("DhcpDdns");
+    if (written == nullptr || written->empty()) return Json::object();
+    require_memory(30 * text_size_of(*written));
+    Json ddns = json_of(*written);
+    move_comments(ddns);
+    return {{"DhcpDdns", std::move(ddns)}};
+}
+
 Json effective_subnet(const Subnet& subnet, const Configs& configs, Family family) {
     Json json = json_of(*configs.written->section(family).subnets.at(subnet.id).node);
     json["id"] = subnet.id;

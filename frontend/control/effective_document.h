@@ -16,6 +16,9 @@ namespace leasehold {
 Json effective_document(const Configs& configs);
 /// The same for {"Control-agent": …}; an empty map if there is no such section.
 Json effective_agent(const Configs& configs);
+/// {"DhcpDdns": …} as it was written; an empty map if the section is missing, empty, or in a
+/// config-file.
+Json effective_ddns(const Configs& configs);
 
 // These show one part, and take no time for the rest.
 Json effective_subnet(const Subnet& subnet, const Configs& configs, Family family);

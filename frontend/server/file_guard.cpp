@@ -150,6 +150,9 @@ class UsedFiles {
             if (file.use != NamedFile::Use::Read || file.keyword == "directory") continue;
             add({file.path(), Purpose::Input, "a '" + file.keyword + "' of the configuration"});
         }
+        for (const std::string& path : configs.written->dns_files()) {
+            add({path, Purpose::Input, "the 'config-file' of dhcp-ddns, or a file that it names"});
+        }
         if (const auto path = environment("LEASEHOLD_DB_PASSWORD_FILE")) {
             add({*path, Purpose::Input, "the file of LEASEHOLD_DB_PASSWORD_FILE"});
         }
@@ -310,6 +313,15 @@ Result<void> check_files_to_read(const ConfigNode& root, const Configs& running)
         }
     }
     return {};
+}
+
+ReadFile reader_for_command(const Configs& running) {
+    UsedFiles live;
+    live.add_databases(running);
+    return [live = std::move(live)](const std::string& path) -> Result<std::string> {
+        if (!live.is_of_database(path)) return read_file(path);
+        return fail(path + " belongs to a database of this frontend: name another file");
+    };
 }
 
 Result<void> check_files_to_write(const Configs& wanted, const Configs& running,

@@ -21,6 +21,9 @@ Result<void> check_own_files(const Configs& configs, const std::string& config_f
 /// Comes before a command's configuration is loaded. Error: loading would open a file of a running
 /// database.
 Result<void> check_files_to_read(const ConfigNode& root, const Configs& running);
+/// Reads files while it is loaded, except those of a running database. check_files_to_read() cannot
+/// see the files that a dhcp-ddns/config-file includes or names.
+ReadFile reader_for_command(const Configs& running);
 /// Comes after it is loaded. Error: as check_own_files(), also for the files of `running`; or a new
 /// log would write to, or rotate over, a file that is no log.
 Result<void> check_files_to_write(const Configs& wanted, const Configs& running,

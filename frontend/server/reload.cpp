@@ -32,7 +32,12 @@ std::string needs_start(const std::string& keyword) {
 std::vector<std::string> errors_by_path(const LoadedConfig& loaded) {
     std::vector<std::string> errors;
     for (const ConfigProblem& error : loaded.errors) {
-        errors.push_back(error.path + (error.path.empty() ? "" : ": ") + error.message);
+        // The sender needs the line of an error in dhcp-ddns/config-file, which it did not send.
+        const bool shows_line =
+            error.line > 0 && (error.path.empty() || error.path.starts_with("DhcpDdns"));
+        errors.push_back(shows_line
+                             ? error.text()
+                             : error.path + (error.path.empty() ? "" : ": ") + error.message);
     }
     return errors;
 }

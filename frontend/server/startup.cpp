@@ -87,7 +87,7 @@ LoadedConfig load(const ConfigSource& source) {
 }
 
 LoadedConfig load_tree(ConfigTree tree, const ConfigSource& source, const Configs& running) {
-    const LoadContext context{read_file, environment_of(source), source.others,
+    const LoadContext context{reader_for_command(running), environment_of(source), source.others,
                               facts_for_command(host_facts(), running)};
     return placed(compile_config(std::move(tree), context), source);
 }

@@ -347,11 +347,10 @@ TEST(ConfigLoad, TellsWhatElseMayStandBesideDhcp4) {
     EXPECT_EQ(errors("Dhcp4: {}\nLogging: {}\n"),
               "test.conf:2: Logging: 'Logging' beside Dhcp4 is Kea 1.x: move its 'loggers' into "
               "Dhcp4\n");
-    EXPECT_EQ(errors("Dhcp4: {}\nDhcp6: {valid-lifetime: x}\nDhcpDdns: {port: 53001}\n"),
+    EXPECT_EQ(errors("Dhcp4: {}\nDhcp6: {valid-lifetime: x}\nDhcpDdns: {port: x}\n"),
               "test.conf:2: Dhcp6/valid-lifetime: expected an integer from 0 to 4294967295, got "
               "x\n"
-              "test.conf:3: DhcpDdns: is not built yet (it comes with dynamic DNS): remove it, or "
-              "leave it empty\n");
+              "test.conf:3: DhcpDdns/port: expected an integer from 0 to 65535, got x\n");
 }
 
 // As Kea's programs share one file.

@@ -23,7 +23,7 @@ FLOORS = {
 # Folders of one floor, the lowest first: each may include those before it.
 ROOMS = (
     "domain/dns", "domain", "domain/settings", "domain/expression", "domain/pools", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
-    "config/keywords", "config/document", "config",
+    "config/keywords", "config/document", "config/dns", "config",
     "store", "store/statements", "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/sql",
     "dns", "dns/wire",
     "control", "control/service", "control/configuration", "control/stores", "control/statistics",

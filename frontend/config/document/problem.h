@@ -22,5 +22,7 @@ struct ConfigProblem {
 
 /// How included files and password files are read; the tests have their own.
 using ReadFile = std::function<Result<std::string>(const std::string& path)>;
+/// Decides whether a file may be read. The error says why not.
+using FileCheck = std::function<Result<void>(const std::string& path)>;
 
 }  // namespace leasehold

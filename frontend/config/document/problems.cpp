@@ -1,6 +1,7 @@
 #include "config/document/problems.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "base/text.h"
@@ -47,6 +48,11 @@ void ConfigProblems::warn(Origin origin, const std::string& path, const std::str
 void ConfigProblems::note_once(const std::string& topic, Origin origin, const std::string& path,
                                const std::string& message) {
     if (topics_.insert("topic " + topic).second) note(origin, path, message);
+}
+
+void ConfigProblems::append(ConfigProblems other) {
+    std::ranges::move(other.errors_, std::back_inserter(errors_));
+    std::ranges::move(other.notes_, std::back_inserter(notes_));
 }
 
 std::string ConfigProblems::place(Origin origin) const {

@@ -30,6 +30,8 @@ class ConfigProblems {
     /// Adds only the first note on each topic.
     void note_once(const std::string& topic, Origin origin, const std::string& path,
                    const std::string& message);
+    /// Adds the errors and notes of a file that was read separately.
+    void append(ConfigProblems other);
 
     /// "kea-dhcp4.conf:12", for messages that point at a second place.
     std::string place(Origin origin) const;

@@ -24,6 +24,8 @@ constexpr std::string_view kPropertyWords[] = {"id",    "type",   "cache",
 constexpr std::string_view kSecretParts[] = {"password", "passphrase", "secret"};
 /// A key that ends in one of these never does.
 constexpr std::string_view kPlaceWords[] = {"file", "path", "name"};
+/// The parts of a TSIG key that messages may show.
+constexpr std::string_view kPublicOfKey[] = {"name", "algorithm", "digest-bits", "secret-file"};
 constexpr std::string_view kHidden = "(hidden)";
 /// Shorter ones protect nothing, and would blot out half of every message.
 constexpr std::size_t kSizeMin = 4;
@@ -190,6 +192,7 @@ void add_from_tree(const ConfigNode& node, bool is_secret, std::vector<std::stri
     for (std::size_t i = 0; i < node.children.size(); ++i) {
         const std::string_view key = node.keys.empty() ? std::string_view() : node.keys[i];
         std::ranges::copy(find_secrets(key), std::back_inserter(secrets));
+        if (std::ranges::count(kPublicOfKey, key) > 0 && node.has("algorithm")) continue;
         add_from_tree(node.children[i], is_secret || (!key.empty() && names_secret(key)), secrets);
     }
 }

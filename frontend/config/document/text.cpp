@@ -77,13 +77,6 @@ std::optional<Include> find_include(std::string_view line, bool json) {
     return std::nullopt;
 }
 
-/// A relative name is looked for beside the file that includes it.
-std::string beside(const std::string& file, std::string_view name) {
-    const std::size_t slash = file.rfind('/');
-    if (name.starts_with('/') || slash == std::string::npos) return std::string(name);
-    return file.substr(0, slash + 1) + std::string(name);
-}
-
 /// The start of a document, and what may stand before it: an included file may have them, as other
 /// tools for YAML want, but what includes it has a document of its own.
 bool starts_document(std::string_view line) {
@@ -191,6 +184,12 @@ class Splicer {
 };
 
 }  // namespace
+
+std::string beside(const std::string& file, std::string_view name) {
+    const std::size_t slash = file.rfind('/');
+    if (name.starts_with('/') || slash == std::string::npos) return std::string(name);
+    return file.substr(0, slash + 1) + std::string(name);
+}
 
 std::string_view unreadable(std::string_view content) {
     if (content.starts_with("\xff\xfe") || content.starts_with("\xfe\xff") ||

@@ -24,6 +24,9 @@ struct SourceText {
     bool json = false;
 };
 
+/// The path of a file that `file` names. A relative name is in the folder of `file`.
+std::string beside(const std::string& file, std::string_view name);
+
 /// Why a file's content cannot be read as a text at all, and what to do. "": it can.
 std::string_view unreadable(std::string_view content);
 

@@ -56,6 +56,9 @@ struct ConfigNode {
 struct ConfigTree {
     ConfigNode root;
     Origins origins;
+    /// For a tree from a command: limits the files that its dhcp-ddns/config-file includes or
+    /// names, which only the loader gets to see. Empty: there is no limit.
+    FileCheck may_read = {};
 };
 
 /// nullopt: the text is malformed, and `problems` has the error.

@@ -35,7 +35,7 @@ constexpr Keyword kKeywords4[] = {
     // beside Dhcp4
     {Scope::File, "Dhcp4", Map, Built, "ConfigLoad.LoadsAPlainKeaConfiguration", "", Scope::Dhcp4},
     {Scope::File, "Dhcp6", Map, Built, "ConfigDhcp6.LoadsAPlainKeaConfiguration", "", Scope::Dhcp6},
-    {Scope::File, "DhcpDdns", Map, NotYet, "dynamic DNS", "", Scope::Ddns},
+    {Scope::File, "DhcpDdns", Map, Built, "ConfigDnsZones.ReadsZonesServersAndKeys", "", Scope::Ddns},
     {Scope::File, "Control-agent", Map, Built, "ConfigControl.MapsAControlAgentToControlSockets", "", Scope::ControlAgent},
     {Scope::File, "Netconf", Map, NoEffect, "there is no NETCONF agent", "", Scope::Free},
 
@@ -233,10 +233,10 @@ constexpr Keyword kKeywords4[] = {
     {kServer, "statistic-default-sample-count", Integer, NoEffect, kOneSample, "20"},
     {kServer, "statistic-default-sample-age", Integer, NoEffect, kOneSample, "0"},
     {kServer, "control-sockets", MapList, Built, "ConfigControl.ReadsEveryKindOfSocket", "", Scope::ControlSocket},
-    {kServer | Scope::Ddns, "control-socket", Map, Built, "ConfigControl.TakesTheOldKeyword", "", Scope::ControlSocket},
+    {kServer, "control-socket", Map, Built, "ConfigControl.TakesTheOldKeyword", "", Scope::ControlSocket},
     {kServer, "hooks-libraries", MapList, Built, "ConfigHooks.AcceptsLibrariesThatKeaShips", "", Scope::Hook},
     {Scope::Hook, "library", Text, Built, "ConfigHooks.AcceptsLibrariesThatKeaShips"},
-    {kServer | Scope::Ddns | Scope::ControlAgent, "loggers", MapList, Built, "ConfigLoad.ReadsLoggers", "", Scope::Logger},
+    {kServer | Scope::ControlAgent, "loggers", MapList, Built, "ConfigLoad.ReadsLoggers", "", Scope::Logger},
 };
 // clang-format on
 

@@ -1,5 +1,5 @@
 // tidy: table
-// The keywords that both families share: databases, control sockets, loggers, and D2's own section.
+// The keywords that both families share: databases, control sockets, loggers, and DhcpDdns.
 #include "config/keywords/keyword_rows.h"
 
 namespace leasehold {
@@ -12,7 +12,9 @@ constexpr Scopes kDatabases = Scope::LeaseDatabase | Scope::OtherDatabase;
 constexpr Scopes kSockets = Scope::ControlSocket | Scope::ControlAgent;
 constexpr auto kOwnSocket = "each program takes its own commands";
 constexpr auto kNoFile = "leases live in a database, not in a file of lines";
-constexpr auto kDdns = "dynamic DNS";
+constexpr auto kForD2 =
+    "only kea-dhcp-ddns uses this section's address, port, ncr-*, sockets, loggers and libraries";
+constexpr auto kZonesTest = "ConfigDnsZones.ReadsZonesServersAndKeys";
 
 // clang-format off
 constexpr Keyword kCommonKeywords[] = {
@@ -114,27 +116,31 @@ constexpr Keyword kCommonKeywords[] = {
     {Scope::LogOutput, "maxsize", Integer, Built, "ConfigLoad.ReadsLoggers"},
     {Scope::LogOutput, "maxver", Integer, Built, "ConfigLoad.ReadsLoggers"},
 
-    // D2
-    {Scope::Ddns | Scope::DnsServer, "ip-address", Text, NotYet, kDdns},
-    {Scope::Ddns | Scope::DnsServer, "port", Integer, NotYet, kDdns, "", Scope::Free, 0, 65535},
-    {Scope::Ddns, "dns-server-timeout", Integer, NotYet, kDdns},
-    {Scope::Ddns, "ncr-protocol", Word, NotYet, kDdns, "", Scope::Free, 0, 0, "UDP|TCP"},
-    {Scope::Ddns, "ncr-format", Word, NotYet, kDdns, "", Scope::Free, 0, 0, "JSON"},
-    {Scope::Ddns, "forward-ddns", Map, NotYet, kDdns, "", Scope::DdnsDirection},
-    {Scope::Ddns, "reverse-ddns", Map, NotYet, kDdns, "", Scope::DdnsDirection},
-    {Scope::Ddns, "tsig-keys", MapList, NotYet, kDdns, "", Scope::TsigKey},
-    {Scope::Ddns, "hooks-libraries", MapList, NotYet, kDdns, "", Scope::Hook},
-    {Scope::Ddns, "control-sockets", MapList, NotYet, kDdns, "", Scope::ControlSocket},
-    {Scope::DdnsDirection, "ddns-domains", MapList, NotYet, kDdns, "", Scope::DdnsDomain},
-    {Scope::DdnsDomain, "name", Text, NotYet, kDdns},
-    {Scope::DdnsDomain | Scope::DnsServer, "key-name", Text, NotYet, kDdns},
-    {Scope::DdnsDomain, "dns-servers", MapList, NotYet, kDdns, "", Scope::DnsServer},
-    {Scope::DnsServer, "hostname", Text, NotYet, kDdns},
-    {Scope::TsigKey, "name", Text, NotYet, kDdns},
-    {Scope::TsigKey, "algorithm", Text, NotYet, kDdns},
-    {Scope::TsigKey, "digest-bits", Integer, NotYet, kDdns},
-    {Scope::TsigKey, "secret", Text, NotYet, kDdns},
-    {Scope::TsigKey, "secret-file", Text, NotYet, kDdns},
+    // DhcpDdns
+    {Scope::DdnsClient, "config-file", Text, Built, "ConfigDnsFile.ReadsKeasFileAsItIs"},
+    {Scope::Ddns, "ip-address", Text, NoEffect, kForD2},
+    {Scope::Ddns, "port", Integer, NoEffect, kForD2, "", Scope::Free, 0, 65535},
+    {Scope::Ddns, "ncr-protocol", Word, NoEffect, kForD2, "", Scope::Free, 0, 0, "UDP|TCP"},
+    {Scope::Ddns, "ncr-format", Word, NoEffect, kForD2, "", Scope::Free, 0, 0, "JSON"},
+    {Scope::Ddns, "hooks-libraries", MapList, NoEffect, kForD2, "", Scope::Hook},
+    {Scope::Ddns, "control-socket", Map, NoEffect, kForD2, "", Scope::ControlSocket},
+    {Scope::Ddns, "control-sockets", MapList, NoEffect, kForD2, "", Scope::ControlSocket},
+    {Scope::Ddns, "loggers", MapList, NoEffect, kForD2, "", Scope::Logger},
+    {Scope::Ddns, "dns-server-timeout", Integer, Built, "ConfigDnsZones.BoundsTheTimeout", "", Scope::Free, 1},
+    {Scope::Ddns, "forward-ddns", Map, Built, kZonesTest, "", Scope::DdnsDirection},
+    {Scope::Ddns, "reverse-ddns", Map, Built, kZonesTest, "", Scope::DdnsDirection},
+    {Scope::Ddns, "tsig-keys", MapList, Built, kZonesTest, "", Scope::TsigKey},
+    {Scope::DdnsDirection, "ddns-domains", MapList, Built, kZonesTest, "", Scope::DdnsDomain},
+    {Scope::DdnsDomain | Scope::TsigKey, "name", Text, Built, kZonesTest},
+    {Scope::DdnsDomain | Scope::DnsServer, "key-name", Text, Built, kZonesTest},
+    {Scope::DdnsDomain, "dns-servers", MapList, Built, kZonesTest, "", Scope::DnsServer},
+    {Scope::DnsServer, "ip-address", Text, Built, kZonesTest},
+    {Scope::DnsServer, "port", Integer, Built, kZonesTest, "", Scope::Free, 1, 65535},
+    {Scope::DnsServer, "hostname", Text, Built, "ConfigDnsZones.RefusesBadDomains"},
+    {Scope::TsigKey, "algorithm", Word, Built, "ConfigDnsKeys.ChecksDigestBitsForEachAlgorithm", "", Scope::Free, 0, 0, "HMAC-MD5|HMAC-SHA1|HMAC-SHA224|HMAC-SHA256|HMAC-SHA384|HMAC-SHA512"},
+    {Scope::TsigKey, "digest-bits", Integer, Built, "ConfigDnsKeys.ChecksDigestBitsForEachAlgorithm"},
+    {Scope::TsigKey, "secret", Text, Built, kZonesTest},
+    {Scope::TsigKey, "secret-file", Text, Built, "ConfigDnsFile.ReadsKeasFileAsItIs"},
 };
 // clang-format on
 

@@ -159,7 +159,7 @@ constexpr HookLibrary kLibraries[] = {
     {"ddns_tuning", Built, "talks/dns/tuning_expression.talk"},
     {"flex_id", Built, "reserved_by_flex_id.talk"},
     {"flex_option", Built, "flex_option.talk"},
-    {"gss_tsig", NoEffect, "there are no DNS updates yet"},
+    {"gss_tsig", NoEffect, "GSS-TSIG is not supported, so it must go before DNS updates are enabled"},
     {"ha", Built, "ConfigHighAvailability.ReadsEveryKeyword"},
     {"host_cache", NoEffect, "reservations are asked for a batch at a time, and never out of date"},
     {"host_cmds", Built, "transcripts/reservations.json"},

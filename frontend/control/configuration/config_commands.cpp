@@ -14,7 +14,7 @@ namespace {
 CommandAnswer config_get(const CommandContext& context) {
     const Configs& configs = context.asked.configs;
     Json document = effective_document(configs);
-    const std::string hash = document_hash(document);
+    const std::string hash = document_hash(document, configs);
     const std::string name = context.frontend().status().name;
     const auto cluster = context.frontend().cluster();
     for (const Family family : configs.families()) {
@@ -26,6 +26,8 @@ CommandAnswer config_get(const CommandContext& context) {
     }
     // Tools for Kea's control agent look for the services in this section.
     if (context.asked.is_agent) document.update(effective_agent(configs));
+    // Stork would take a DHCP service that shows this section for kea-dhcp-ddns.
+    if (!context.asked.is_one_service) document.update(effective_ddns(configs));
     document["hash"] = hash;
     return {CommandResult::Done, "", std::move(document)};
 }
@@ -49,6 +51,9 @@ CommandAnswer configured(const CommandContext& context) {
 
 AllowedFiles allowed_files(const CommandContext& context) {
     std::vector<NamedFile> in_use = named_files(context.served.written->root());
+    for (const std::string& path : context.served.written->dns_files()) {
+        in_use.push_back({"config-file", path});
+    }
     // config-get shows logs by their full names, and tools send those back.
     const ProcessSettings& process = *context.served.process;
     for (const auto* loggers : {&process.loggers, &process.unused_loggers}) {
@@ -64,9 +69,10 @@ AllowedFiles allowed_files(const CommandContext& context) {
 CommandAnswer config_set(const CommandContext& context) {
     auto tree = replaced_by(context.arguments, context.served, context.asked.configs);
     if (!tree) return failed(tree.error().message);
-    const auto done = allowed_files(context).check(tree->root).and_then([&] {
-        return context.frontend().use(std::move(*tree));
-    });
+    const AllowedFiles files = allowed_files(context);
+    tree->may_read = files.for_loader();
+    const auto done =
+        files.check(tree->root).and_then([&] { return context.frontend().use(std::move(*tree)); });
     return done ? configured(context) : failed(done.error().message);
 }
 
@@ -75,6 +81,7 @@ CommandAnswer config_test(const CommandContext& context) {
     auto tree = replaced_by(context.arguments, context.served, context.asked.configs);
     if (!tree) return failed(tree.error().message);
     const AllowedFiles files = allowed_files(context);
+    tree->may_read = files.for_loader();
     const auto allowed = files.check(tree->root);
     if (!allowed) files.avoid_refused(tree->root);
     const auto sane = context.frontend().check(std::move(*tree));

@@ -12,7 +12,7 @@ namespace leasehold {
 /// that differ only in names, interfaces, sockets and logs have the same hash. Every role can see
 /// it, so it covers no secret: otherwise it could be used to test guesses.
 std::string config_hash(const Configs& configs);
-/// The same, from effective_document().
-std::string document_hash(Json document);
+/// The same, from effective_document(configs).
+std::string document_hash(Json document, const Configs& configs);
 
 }  // namespace leasehold

@@ -36,6 +36,10 @@ Result<ConfigTree> replaced_by(const Json& arguments, const Configs& served, con
     if (const auto agent = arguments.find("Control-agent"); agent != arguments.end()) {
         root.set(agent.key(), tree_of(*agent, origin));
     }
+    if (const auto ddns = arguments.find("DhcpDdns"); ddns != arguments.end()) {
+        if (!ddns->is_object()) return fail("'DhcpDdns' parameter expected to be a map.");
+        root.set(ddns.key(), tree_of(*ddns, origin));
+    }
     if (root.empty()) {
         return fail("Missing mandatory '" + numbered("Dhcp", asked.main_family()) + "' parameter.");
     }

@@ -1,6 +1,7 @@
 #include "control/configuration/left_out.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 #include <vector>
@@ -78,14 +79,29 @@ bool replaces_agent(const ConfigNode& dhcp, const ConfigNode& agent) {
            (dhcp.has("control-socket") && collides(*dhcp.find("control-socket")));
 }
 
+bool has_ddns_file(const ConfigNode& dhcp) {
+    const ConfigNode* client = dhcp.find("dhcp-ddns");
+    return client != nullptr && !client->text_at("config-file").empty();
+}
+
 }  // namespace
 
 void keep_settings(ConfigNode& sent, const ConfigNode& in_use) {
+    const auto is_sent = [&](const auto& stands_in) {
+        return std::ranges::any_of(
+            std::array{sent.find("Dhcp4"), sent.find("Dhcp6")},
+            [&](const ConfigNode* dhcp) { return dhcp != nullptr && stands_in(*dhcp); });
+    };
     // A shared setting in a section that was sent also replaces the one in the other section.
     std::vector<Kept> replaced;
     for (const Kept& kept : kKept) {
         const auto has_it = [&](const ConfigNode& dhcp) { return kept.stands_in(dhcp); };
-        if (kept.shared && std::ranges::any_of(sent.children, has_it)) replaced.push_back(kept);
+        if (kept.shared && is_sent(has_it)) replaced.push_back(kept);
+    }
+    // A config-file that was sent replaces the zones in use, wherever they come from.
+    const bool sends_ddns_file = is_sent(has_ddns_file);
+    if (!sends_ddns_file && !sent.has("DhcpDdns") && in_use.has("DhcpDdns")) {
+        sent.set("DhcpDdns", *in_use.find("DhcpDdns"));
     }
     const ConfigNode* agent = sent.has("Control-agent") ? nullptr : in_use.find("Control-agent");
     for (const std::string_view name : {"Dhcp4", "Dhcp6"}) {
@@ -97,6 +113,8 @@ void keep_settings(ConfigNode& sent, const ConfigNode& in_use) {
                 copy.erase(kept.key);
                 copy.erase(kept.older);
             }
+            if (sends_ddns_file && has_ddns_file(copy))
+                copy.find("dhcp-ddns")->erase("config-file");
             continue;
         }
         ConfigNode& dhcp = *sent.find(name);

@@ -57,6 +57,8 @@ void visit_files(Node& node, std::string_view parent, const std::string& directo
     for (std::size_t i = 0; i < node.keys.size(); ++i) {
         const std::string& keyword = node.keys[i];
         Node& value = node.children[i];
+        // The logs, sockets and libraries in this section are for kea-dhcp-ddns.
+        if (parent == "DhcpDdns" && keyword != "tsig-keys") continue;
         if (!value.children.empty() && keyword != "user-context") {
             const bool inside = keyword == "clients" && node.has("directory");
             visit_files(value, keyword, inside ? std::string(node.text_at("directory")) : directory,
@@ -75,6 +77,12 @@ std::pair<std::string, bool> path_and_access(const NamedFile& file) {
 void avoid_file(ConfigNode& map, const NamedFile& file) {
     const ConfigNode stand_in{NodeKind::Quoted, map.origin, "not-opened"};
     const std::string& keyword = file.keyword;
+    if (keyword == "config-file") return map.erase(keyword);
+    if (keyword == "secret-file") {
+        map.erase(keyword);
+        map.set("secret", {NodeKind::Quoted, map.origin, "AAAA"});  // any valid base64
+        return;
+    }
     const bool of_password = keyword.ends_with("password-file");
     if (!of_password && !keyword.ends_with("user-file")) {
         map.set(keyword, stand_in);
@@ -85,6 +93,13 @@ void avoid_file(ConfigNode& map, const NamedFile& file) {
     // A password file may name the user too.
     const std::string user = keyword.starts_with("basic-auth-") ? "basic-auth-user" : "user";
     if (of_password && !map.has(user + "-file") && !map.has(user)) map.set(user, stand_in);
+}
+
+std::string refusal_of(const std::string& path) {
+    return "a command may not name the file '" + path +
+           "': " + (path.starts_with('/') ? "move it to" : "give its full path in") +
+           " the folders of Kea or Leasehold, or name it in the configuration's file and "
+           "send config-reload";
 }
 
 }  // namespace
@@ -109,14 +124,16 @@ bool AllowedFiles::allows(const NamedFile& file) const {
 
 Result<void> AllowedFiles::check(const ConfigNode& root) const {
     for (const NamedFile& file : named_files(root)) {
-        if (allows(file)) continue;
-        return fail(
-            "'" + file.keyword + "': a command may not name the file '" + file.path() +
-            "': " + (file.path().starts_with('/') ? "move it to" : "give its full path in") +
-            " the folders of Kea or Leasehold, or name it in the configuration's file and "
-            "send config-reload");
+        if (!allows(file)) return fail("'" + file.keyword + "': " + refusal_of(file.path()));
     }
     return {};
+}
+
+FileCheck AllowedFiles::for_loader() const {
+    return [files = *this](const std::string& path) -> Result<void> {
+        if (files.allows({"config-file", path})) return {};
+        return fail(refusal_of(path));
+    };
 }
 
 void AllowedFiles::avoid_refused(ConfigNode& root) const {

@@ -37,6 +37,8 @@ class AllowedFiles {
 
     /// The error names the first file that is not allowed, and its keyword.
     Result<void> check(const ConfigNode& root) const;
+    /// The same check for ConfigTree::may_read.
+    FileCheck for_loader() const;
     /// Replaces the refused files that loading would open, so that config-test can check the rest
     /// without revealing anything about them.
     void avoid_refused(ConfigNode& root) const;

@@ -13,6 +13,7 @@ constexpr std::string_view kOwnSettings[] = {
     "server-id",
     "data-directory",
     "user-context/comment",
+    "dhcp-ddns/config-file",
     "cluster/address",
     "cluster/weight",
     "cluster/port",

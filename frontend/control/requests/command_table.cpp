@@ -69,8 +69,10 @@ std::string text_for_log(const Json& arguments) {
 Asked asked(const Command& command, const Configs& served) {
     const std::string_view service =
         command.services.size() == 1 ? trimmed(command.services[0]) : "";
-    if (service == "dhcp4" && served.v4 != nullptr) return {served.only(Family::V4)};
-    if (service == "dhcp6" && served.v6 != nullptr) return {served.only(Family::V6)};
+    if (service == "dhcp4" && served.v4 != nullptr)
+        return {.configs = served.only(Family::V4), .is_one_service = true};
+    if (service == "dhcp6" && served.v6 != nullptr)
+        return {.configs = served.only(Family::V6), .is_one_service = true};
     return {served, command.is_for_agent};
 }
 
