@@ -11,6 +11,7 @@
 
 #include "base/text.h"
 #include "domain/settings/process_settings.h"
+#include "server/dns/dns_service.h"
 #include "server/observer/log_ids.h"
 #include "server/own_identifiers.h"
 #include "server/reload.h"
@@ -131,6 +132,8 @@ void Frontend::add_services() {
     services_.add_running(*control_);
     services_.add(housekeeping_);
     services_.add_running(cluster_);
+    services_.add(
+        std::make_unique<DnsService>(KeeperSetup{setup_.name, open_store(), log_, counters_}));
     services_.add(workers_);
     services_.add(pinger_);
     services_.add([this](const Configs& wanted, const Configs& in_use) {

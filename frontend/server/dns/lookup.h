@@ -1,5 +1,5 @@
 #pragma once
-// The DnsLookup that talks to real servers, over TCP. One thread uses it at a time.
+// The DnsLookup that talks to real servers. It has no state, so any thread may use it.
 
 #include <memory>
 

@@ -86,9 +86,15 @@ enum class Counter : std::size_t {
     GossipMalformed,
     GossipWrongKey,
     GossipReplayed,
+    DnsRecordsAdded,
+    DnsRecordsRemoved,
+    DnsConflicts,
+    DnsRefused,
+    DnsNoZone,
+    DnsServerFailures,
 };
 
-inline constexpr std::size_t kCounters = static_cast<std::size_t>(Counter::GossipReplayed) + 1;
+inline constexpr std::size_t kCounters = static_cast<std::size_t>(Counter::DnsServerFailures) + 1;
 
 /// What is counted of a family, as counter_of() gives it; the same for both where they share it.
 Counter counter_of(Family family, Counter counter);
@@ -161,6 +167,8 @@ class Counters {
     std::uint64_t value(Counter counter) const {
         return values_[static_cast<std::size_t>(counter)].load(std::memory_order_relaxed);
     }
+    /// Makes listed() include the counters of DNS updates from now on.
+    void list_dns() { lists_dns_ = true; }
     /// All that can have counted anything, in the order of the enum.
     std::vector<Counter> listed() const;
     /// Each of these as "name=value", then those of subnets, relays and interfaces, separated by
@@ -173,6 +181,7 @@ class Counters {
     }
 
     const std::vector<Family> families_;
+    std::atomic<bool> lists_dns_ = false;
     /// Those of DHCPv6 stand behind those of DHCPv4.
     std::array<std::atomic<std::uint64_t>, 2 * kCounters> values_{};
     std::map<Counter, Histogram> histograms_;  ///< none is added after the start

@@ -22,7 +22,7 @@ namespace leasehold {
 
 namespace {
 
-constexpr std::size_t kTopics = 7;
+constexpr std::size_t kTopics = 8;
 /// The loggers of one of Kea's programs: its own, and one for each topic.
 struct Loggers {
     std::string_view root;
@@ -31,11 +31,11 @@ struct Loggers {
 constexpr Loggers kLoggers4{
     "kea-dhcp4",
     {"kea-dhcp4.dhcp4", "kea-dhcp4.packets", "kea-dhcp4.bad-packets", "kea-dhcp4.leases",
-     "kea-dhcp4.alloc-engine", "kea-dhcp4.database", "kea-dhcp4.ha-hooks"}};
+     "kea-dhcp4.alloc-engine", "kea-dhcp4.database", "kea-dhcp4.ha-hooks", "kea-dhcp4.ddns"}};
 constexpr Loggers kLoggers6{
     "kea-dhcp6",
     {"kea-dhcp6.dhcp6", "kea-dhcp6.packets", "kea-dhcp6.bad-packets", "kea-dhcp6.leases",
-     "kea-dhcp6.alloc-engine", "kea-dhcp6.database", "kea-dhcp6.ha-hooks"}};
+     "kea-dhcp6.alloc-engine", "kea-dhcp6.database", "kea-dhcp6.ha-hooks", "kea-dhcp6.ddns"}};
 
 const Loggers& loggers_of(Family family) { return family == Family::V4 ? kLoggers4 : kLoggers6; }
 

@@ -27,6 +27,7 @@ enum class LogTopic : std::size_t {
     Allocation,
     Database,
     Cluster,
+    Dns,
 };
 
 /// Debug levels as Kea's messages have them.

@@ -1,0 +1,62 @@
+#include "server/dns/dns_service.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "control/controlled_frontend.h"
+#include "domain/settings/process_settings.h"
+#include "server/runtime/clock.h"
+
+namespace leasehold {
+
+Result<Switch> DnsService::prepare(const Configs& wanted, const Configs&) {
+    Keepers keepers;
+    for (const Family family : wanted.families()) {
+        if (!wanted.of(family)->dhcp_ddns.enable_updates) continue;
+        auto keeper =
+            keepers_.contains(family) ? keepers_.at(family) : KeeperThread::make(family, setup_);
+        if (!keeper) return tl::unexpected(keeper.error());
+        keepers.emplace(family, std::move(*keeper));
+    }
+    return Switch{[this, wanted, keepers]() mutable {
+        configs_ = wanted;
+        switch_to(std::move(keepers));
+        if (started_) configure_keepers();
+    }};
+}
+
+void DnsService::switch_to(Keepers keepers) {
+    for (const auto& [family, keeper] : keepers_) {
+        if (!keepers.contains(family)) retired_.push_back(keeper);
+    }
+    std::erase_if(retired_, [](const auto& keeper) { return keeper->stop({}); });
+    keepers_ = std::move(keepers);
+    if (!keepers_.empty()) setup_.counters.list_dns();
+}
+
+void DnsService::configure_keepers() {
+    std::shared_ptr<const DnsSettings> zones;
+    if (configs_.process->dns) zones = {configs_.process, &*configs_.process->dns};
+    for (const auto& [family, keeper] : keepers_) keeper->configure(configs_.of(family), zones);
+}
+
+void DnsService::start() {
+    started_ = true;
+    configure_keepers();
+}
+
+void DnsService::report(FrontendStatus& status) {
+    for (const auto& [family, keeper] : keepers_) {
+        if (auto backlog = keeper->backlog()) status.dns[family] = std::move(*backlog);
+    }
+}
+
+bool DnsService::stop(Duration patience) {
+    const MonotonicTime deadline = monotonic_now() + patience;
+    switch_to({});
+    return std::ranges::all_of(retired_, [&](const auto& keeper) {
+        return keeper->stop(std::max(deadline - monotonic_now(), Duration{}));
+    });
+}
+
+}  // namespace leasehold

@@ -1,0 +1,32 @@
+#pragma once
+// Logs and counts the events of one keeper, and limits floods of lines. One thread uses it.
+
+#include <string>
+
+#include "dns/events.h"
+#include "server/observer/counters.h"
+#include "server/observer/repeated_lines.h"
+#include "server/runtime/rare_line.h"
+
+namespace leasehold {
+
+class DnsEventLog {
+  public:
+    DnsEventLog(Family family, const Log& log, Counters& counters)
+        : family_(family), log_(log), counters_(counters) {}
+
+    void note(DnsEvent event, const std::string& text, MonotonicTime now);
+    /// Logs how many lines were omitted in the seconds that are over.
+    void tick(MonotonicTime now);
+
+  private:
+    void write(const LineKind& kind, const std::string& text) const;
+
+    const Family family_;
+    const Log& log_;
+    Counters& counters_;
+    RepeatedLines repeated_;
+    RareLine no_zone_, database_;
+};
+
+}  // namespace leasehold

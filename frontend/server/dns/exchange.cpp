@@ -1,0 +1,128 @@
+#include "server/dns/exchange.h"
+
+#include <sys/socket.h>
+
+#include <array>
+#include <utility>
+
+#include "server/runtime/clock.h"
+
+namespace leasehold {
+namespace {
+
+/// RFC 1035 §4.2.1.
+constexpr std::size_t kDnsDatagramMax = 512;
+/// The waits last one, two and four times the timeout.
+constexpr unsigned kDnsWaits = 3;
+/// A flood of datagrams must not keep the thread in one call.
+constexpr unsigned kDnsReadsMax = 64;
+
+}  // namespace
+
+DnsExchange::DnsExchange(Result<Bytes> request, DnsServer server, Duration timeout,
+                         MonotonicTime now)
+    : server_(std::move(server)), timeout_(timeout), due_(now + timeout) {
+    auto begun = DnsTransaction::begin(std::move(request), server_.key, wall_now());
+    if (!begun) {
+        outcome_ = Outcome{DnsReply::Kind::BadKey, {}, begun.error().message};
+        return;
+    }
+    transaction_ = std::move(*begun);
+    if (transaction_->request().size() > kDnsDatagramMax) {
+        open_stream();
+    } else if (auto connected = connect_to_dns(server_, SOCK_DGRAM)) {
+        datagrams_ = std::move(*connected);
+        send_datagram();
+    } else {
+        give_up(connected.error().message);
+    }
+}
+
+void DnsExchange::add_awaited(std::vector<pollfd>& descriptors) const {
+    if (datagrams_) descriptors.push_back({datagrams_->number(), POLLIN, 0});
+    if (stream_) descriptors.push_back(stream_->awaited());
+}
+
+const std::optional<DnsExchange::Outcome>& DnsExchange::advance(MonotonicTime now) {
+    read_datagrams();
+    read_stream();
+    if (outcome_ || now < due_) return outcome_;
+    if (waits_ == kDnsWaits) {
+        give_up(
+            !other_fault_.empty()
+                ? other_fault_
+                : std::string("no answer over ") + (stream_ ? "TCP" : "UDP") + " within " +
+                      std::to_string(7 * timeout_.us / 1000) +
+                      " ms: make sure that the server runs, and that no firewall is in the way");
+        return outcome_;
+    }
+    // Counted from now, so that this copy has its time even if the thread was held up.
+    due_ = now + Duration{timeout_.us << waits_++};
+    if (datagrams_) send_datagram();
+    return outcome_;
+}
+
+void DnsExchange::send_datagram() {
+    const ByteView request = transaction_->request();
+    if (send(datagrams_->number(), request.data(), request.size(), 0) < 0 && !must_try_later()) {
+        give_up(dns_socket_error("UDP").value().message);
+    }
+}
+
+void DnsExchange::read_datagrams() {
+    std::array<std::uint8_t, 4096> buffer;  // some servers exceed kDnsDatagramMax
+    for (unsigned i = 0; i < kDnsReadsMax && datagrams_ && !outcome_; ++i) {
+        const ssize_t size = recv(datagrams_->number(), buffer.data(), buffer.size(), 0);
+        if (size < 0 && must_try_later()) return;
+        if (size < 0) return give_up(dns_socket_error("UDP").value().message);
+        // The check works on a copy, because the answer over TCP starts a new chain of signatures.
+        DnsAnswer answer = DnsTransaction(*transaction_)
+                               .check({buffer.data(), static_cast<std::size_t>(size)}, wall_now());
+        if (!answer.message.truncated) {
+            judge(std::move(answer));
+            continue;
+        }
+        // An unverified truncation may be forged, so the real answer can still come over UDP.
+        if (answer.kind == DnsAnswer::Kind::Valid && !tried_stream_) datagrams_.reset();
+        if (!tried_stream_) open_stream();
+    }
+}
+
+void DnsExchange::open_stream() {
+    tried_stream_ = true;
+    auto opened = DnsStream::open(server_, transaction_->request());
+    if (!opened) return stream_failed(opened.error().message);
+    stream_ = std::move(*opened);
+}
+
+void DnsExchange::read_stream() {
+    if (!stream_ || outcome_) return;
+    const auto message = stream_->advance();
+    if (!message) return stream_failed(message.error().message);
+    if (!*message) return;
+    judge(transaction_->check(**message, wall_now()));
+    if (!outcome_) stream_failed(other_fault_);
+}
+
+void DnsExchange::stream_failed(const std::string& error) {
+    stream_.reset();
+    other_fault_ = error;
+    if (!datagrams_) give_up(other_fault_);
+}
+
+void DnsExchange::judge(DnsAnswer answer) {
+    if (answer.kind == DnsAnswer::Kind::Valid) {
+        outcome_ = Outcome{DnsReply::Kind::Answered, std::move(answer.message)};
+    } else if (answer.kind == DnsAnswer::Kind::Rejected) {
+        outcome_ = Outcome{DnsReply::Kind::BadKey, {}, std::move(answer.error)};
+    } else {
+        (answer.kind == DnsAnswer::Kind::Stray ? other_fault_ : signature_fault_) = answer.error;
+    }
+}
+
+void DnsExchange::give_up(const std::string& error) {
+    outcome_ = signature_fault_.empty() ? Outcome{DnsReply::Kind::Unreachable, {}, error}
+                                        : Outcome{DnsReply::Kind::BadKey, {}, signature_fault_};
+}
+
+}  // namespace leasehold

@@ -1,0 +1,118 @@
+#include "server/dns/keeper_thread.h"
+
+#include <sys/eventfd.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "dns/keeper.h"
+#include "server/dns/event_log.h"
+#include "server/dns/socket_sender.h"
+#include "server/runtime/clock.h"
+#include "server/runtime/family_names.h"
+
+namespace leasehold {
+namespace {
+
+constexpr Duration kBacklogPeriod = seconds(5);
+
+/// DHCP works without DNS updates, so the keeper ignores max-reconnect-tries and on-fail.
+ReconnectPlan retry_for_ever() {
+    ReconnectPlan plan;
+    plan.wait_max = seconds(5);
+    plan.may_exit = plan.takes_turns = false;
+    return plan;
+}
+
+}  // namespace
+
+Result<std::shared_ptr<KeeperThread>> KeeperThread::make(Family family, KeeperSetup setup) {
+    Descriptor waker(eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC));
+    if (waker.number() < 0) return system_error("cannot start DNS updates: eventfd");
+    return std::shared_ptr<KeeperThread>(
+        new KeeperThread(family, std::move(setup), std::move(waker)));
+}
+
+KeeperThread::KeeperThread(Family family, KeeperSetup setup, Descriptor waker)
+    : family_(family),
+      setup_(std::move(setup)),
+      waker_(std::move(waker)),
+      thread_([this] { run(); }) {}
+
+KeeperThread::~KeeperThread() {
+    stop({});
+    thread_.join();
+}
+
+void KeeperThread::configure(std::shared_ptr<const Config> config,
+                             std::shared_ptr<const DnsSettings> zones) {
+    const std::lock_guard lock(mutex_);
+    new_settings_ = Settings{std::move(config), std::move(zones)};
+    changed_.notify_all();
+    eventfd_write(waker_.number(), 1);
+}
+
+std::optional<DnsBacklog> KeeperThread::backlog() const {
+    const std::lock_guard lock(mutex_);
+    return backlog_;
+}
+
+bool KeeperThread::stop(Duration patience) {
+    std::unique_lock lock(mutex_);
+    stopping_ = true;
+    changed_.notify_all();
+    eventfd_write(waker_.number(), 1);
+    return changed_.wait_for(lock, to_chrono(patience), [&] { return ended_; });
+}
+
+bool KeeperThread::take_orders(std::optional<Settings>& settings) {
+    const std::lock_guard lock(mutex_);
+    eventfd_t count = 0;
+    if (new_settings_) eventfd_read(waker_.number(), &count);
+    settings = std::exchange(new_settings_, std::nullopt);
+    return !stopping_;
+}
+
+void KeeperThread::run() {
+    std::unique_lock lock(mutex_);
+    changed_.wait(lock, [&] { return stopping_ || new_settings_; });
+    lock.unlock();
+    keep();
+    lock.lock();
+    ended_ = true;
+    changed_.notify_all();
+}
+
+void KeeperThread::keep() {
+    DnsEventLog events(family_, setup_.log, setup_.counters);
+    ReconnectingStore store(setup_.open_store, retry_for_ever(),
+                            "the " + std::string(name_of(family_)) + " DNS keeper", setup_.log);
+    SocketDnsSender sender(monotonic_now);
+    // Each thread is a new instance, so one that ends late cannot release its successor's duty.
+    DnsKeeper keeper({dns_duty(family_), setup_.frontend, unpredictable_number() >> 1U}, sender,
+                     monotonic_now, [&](DnsEvent event, const std::string& text) {
+                         events.note(event, text, monotonic_now());
+                     });
+    MonotonicTime backlog_due;
+    for (std::optional<Settings> settings; take_orders(settings);) {
+        if (settings) keeper.configure(std::move(settings->config), std::move(settings->zones));
+        store.mend(monotonic_now());
+        if (monotonic_now() >= backlog_due) {
+            auto read = store.dns()->backlog(family_, dns_duty(family_));
+            if (!read) events.note(DnsEvent::StoreFailed, read.error().message, monotonic_now());
+            backlog_due = monotonic_now() + kBacklogPeriod;
+            const std::lock_guard lock(mutex_);
+            backlog_ = read ? std::optional(std::move(*read)) : std::nullopt;
+        }
+        keeper.tick(store);
+        events.tick(monotonic_now());
+        sender.wait(waker_.number(), std::min(keeper.due(), backlog_due));
+        // Nothing may be retransmitted after the duty has ended. The next tick cancels the rest.
+        if (!keeper.holds_duty()) continue;
+        for (const DnsReply& reply : sender.collect()) keeper.take(reply);
+    }
+    keeper.resign(store);
+    events.tick(MonotonicTime::never());
+}
+
+}  // namespace leasehold

@@ -1,0 +1,94 @@
+#include "server/dns/lookup.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "dns/wire/transfer.h"
+#include "server/dns/exchange.h"
+#include "server/runtime/clock.h"
+
+namespace leasehold {
+namespace {
+
+/// A query gives up after seven times this.
+constexpr Duration kLookupTimeout = milliseconds(500);
+/// For one message of a transfer, and for all of them.
+constexpr Duration kTransferPauseMax = seconds(10), kTransferMax = seconds(600);
+
+Result<void> transfer_zone(const std::string& zone, const DnsServer& server,
+                           const std::function<bool(DnsRr)>& take) {
+    auto transaction = DnsTransaction::begin(encode_dns_query(zone, kDnsAxfr, new_dns_id()),
+                                             server.key, wall_now());
+    if (!transaction) return tl::unexpected(transaction.error());
+    auto stream = DnsStream::open(server, transaction->request());
+    if (!stream) return tl::unexpected(stream.error());
+    ZoneTransfer transfer(std::move(*transaction), take);
+    const MonotonicTime end = monotonic_now() + kTransferMax;
+    MonotonicTime deadline = monotonic_now() + kTransferPauseMax;
+    while (monotonic_now() < deadline) {
+        pollfd awaited = stream->awaited();
+        poll_until({&awaited, 1}, deadline);
+        const auto message = stream->advance();
+        if (!message) return tl::unexpected(message.error());
+        if (!*message) continue;
+        const auto is_last = transfer.read(**message, wall_now());
+        if (!is_last) return tl::unexpected(is_last.error());
+        if (*is_last) return {};
+        deadline = std::min(end, monotonic_now() + kTransferPauseMax);
+    }
+    return fail(deadline == end ? "the transfer takes more than 10 minutes: check the network"
+                                : "no answer over TCP within 10 s: make sure that the server runs, "
+                                  "and that no firewall is in the way");
+}
+
+Result<std::vector<DnsRr>> query_records(const std::string& name, DnsType type,
+                                         const DnsServer& server) {
+    DnsExchange exchange(encode_dns_query(name, type, new_dns_id()), server, kLookupTimeout,
+                         monotonic_now());
+    std::optional<DnsExchange::Outcome> outcome;
+    while (!outcome) {
+        std::vector<pollfd> awaited;
+        exchange.add_awaited(awaited);
+        poll_until(awaited, exchange.due());
+        outcome = exchange.advance(monotonic_now());
+    }
+    if (outcome->kind != DnsReply::Kind::Answered) return fail(outcome->error);
+    DnsMessage& answer = outcome->answer;
+    if (answer.code != DnsCode::NoError && answer.code != DnsCode::NxDomain) {
+        return fail("the server answers " + dns_code_name(answer.code) +
+                    ": make sure that it has the zone, and allows queries from this frontend");
+    }
+    // A referral or a cached answer does not show which records the zone has.
+    if (!answer.authoritative) {
+        return fail("the server is not authoritative for the name: configure the zone that has it");
+    }
+    const std::string owner = lower_case(name);
+    std::erase_if(answer.answers, [&](const DnsRr& record) {
+        return record.name != owner || (type != DnsType::Any && record.type != type);
+    });
+    return std::move(answer.answers);
+}
+
+class SocketDnsLookup final : public DnsLookup {
+  public:
+    Result<void> transfer(const std::string& zone, const DnsServer& server,
+                          const std::function<bool(DnsRr)>& take) override {
+        return transfer_zone(zone, server, take).map_error([&](const Error& error) {
+            return Error{"cannot transfer " + zone + " from " + server.text() + ": " +
+                         error.message};
+        });
+    }
+
+    Result<std::vector<DnsRr>> query(const std::string& name, DnsType type,
+                                     const DnsServer& server) override {
+        return query_records(name, type, server).map_error([&](const Error& error) {
+            return Error{"cannot look up " + name + " at " + server.text() + ": " + error.message};
+        });
+    }
+};
+
+}  // namespace
+
+std::unique_ptr<DnsLookup> make_dns_lookup() { return std::make_unique<SocketDnsLookup>(); }
+
+}  // namespace leasehold

@@ -1,0 +1,51 @@
+#pragma once
+// The DnsSender with real sockets. Its thread alternates between wait() and collect().
+
+#include <deque>
+#include <functional>
+#include <list>
+#include <vector>
+
+#include "server/dns/exchange.h"
+#include "server/dns/kea_channel.h"
+
+namespace leasehold {
+
+/// Each update has a socket of its own, for an unpredictable port. Beyond this many, updates wait
+/// for their turn, and their timeout starts then.
+inline constexpr std::size_t kDnsExchangesMax = 128;
+
+class SocketDnsSender final : public DnsSender {
+  public:
+    explicit SocketDnsSender(std::function<MonotonicTime()> clock) : clock_(std::move(clock)) {}
+
+    void send(std::uint64_t id, const DnsUpdate& update, const DnsServer& server,
+              Duration timeout) override;
+    void send(std::uint64_t id, const NameChange& change, const DhcpDdnsClient& to) override;
+    void cancel_all() override;
+
+    /// Blocks until collect() has work, `waker` is readable, or `deadline` has come.
+    void wait(int waker, MonotonicTime deadline) const;
+    /// Reads answers and retransmits requests. Returns the replies that are ready.
+    std::vector<DnsReply> collect();
+
+  private:
+    struct Waiting {
+        std::uint64_t id = 0;
+        DnsUpdate update;
+        DnsServer server;
+        Duration timeout;
+    };
+    struct Running {
+        std::uint64_t id = 0;
+        DnsExchange exchange;
+    };
+    void start_waiting();
+
+    const std::function<MonotonicTime()> clock_;
+    std::deque<Waiting> waiting_;
+    std::list<Running> running_;
+    std::list<KeaDdnsChannel> channels_;  ///< more than one only just after a reload
+};
+
+}  // namespace leasehold
