@@ -32,3 +32,8 @@ groups:
         for: 10m
         labels: { severity: page }
         annotations: { summary: "DHCP clients wait {{ $value | humanizeDuration }} for an answer" }
+      - alert: LeaseholdDnsUpdatesDelayed
+        expr: max by (job, family) (leasehold_dns_backlog_age_seconds) > 60
+        for: 5m
+        labels: { severity: page }
+        annotations: { summary: "DNS updates for {{ $labels.family }} leases have waited {{ $value | humanizeDuration }}" }

@@ -76,7 +76,7 @@ struct CommandRow {
     RunsOn thread = RunsOn::CommandThread;
     KnownArguments arguments = {};
     unsigned flags = 0;
-    /// Its group in docs/control-api.md. The table fills it in for each file of commands.
+    /// Its heading in docs/control-api.md. The table fills it in for each file of commands.
     std::string_view topic = {};
 
     bool has(unsigned flag) const { return (flags & flag) != 0; }
@@ -97,5 +97,6 @@ std::span<const CommandRow> subnet_command_rows();
 std::span<const CommandRow> lease_search_rows();
 std::span<const CommandRow> lease_change_rows();
 std::span<const CommandRow> reservation_command_rows();
+std::span<const CommandRow> dns_command_rows();
 
 }  // namespace leasehold

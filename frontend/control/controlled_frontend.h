@@ -28,6 +28,7 @@
 
 namespace leasehold {
 
+class DnsLookup;
 class StatisticHistory;
 
 /// For version-get and build-report.
@@ -159,6 +160,8 @@ class StoreTopic {
     virtual std::vector<HostTable*> host_tables() = 0;
     /// Replaces the file atomically, and returns its full name.
     virtual Result<std::string> write_leases(const LeaseFile& file) = 0;
+    /// Reads from DNS servers. The result lives as long as the store thread.
+    virtual DnsLookup& dns_lookup() = 0;
 };
 
 /// Everything that a job on the store thread may use.

@@ -47,6 +47,8 @@ class LongList {
     virtual ~LongList() = default;
     /// Its key in the answer's arguments.
     virtual std::string_view name() const = 0;
+    /// True if a read takes long and yields little. Other commands then run after every read.
+    virtual bool is_slow() const { return false; }
     /// Hands over some more items. After the last it returns the answer, without the list.
     virtual std::optional<CommandAnswer> read(LeaseStore& leases, const Take& take) = 0;
 };

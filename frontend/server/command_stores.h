@@ -3,10 +3,12 @@
 // post() and stop() are thread-safe.
 
 #include <functional>
+#include <memory>
 #include <vector>
 
 #include "control/controlled_frontend.h"
 #include "server/database/store_thread.h"
+#include "server/dns/lookup.h"
 
 namespace leasehold {
 
@@ -23,10 +25,12 @@ class CommandStores : private StoreTopic {
   private:
     std::vector<HostTable*> host_tables() override;
     Result<std::string> write_leases(const LeaseFile& file) override;
+    DnsLookup& dns_lookup() override { return *dns_lookup_; }
 
     const std::function<Configs()> configs_;
     std::vector<HostTable> host_tables_;  ///< opened by the first command that needs them
-    StoreThread thread_;                  ///< last, so that it ends before the members that it uses
+    const std::unique_ptr<DnsLookup> dns_lookup_ = make_dns_lookup();
+    StoreThread thread_;  ///< last, so that it ends before the members that it uses
 };
 
 }  // namespace leasehold

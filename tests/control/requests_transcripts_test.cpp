@@ -44,6 +44,10 @@ HttpAnswer play(const Json& step, test::SmallFrontend& frontend, std::unique_ptr
         frontend.now = frontend.now + seconds(step["seconds"].get<int>());
     }
     frontend.counted[0].second = step.value("received", frontend.counted[0].second);
+    if (step.contains("dns")) {
+        frontend.enable_dns(step["dns"] == "zones" ? std::optional(test::example_zones())
+                                                   : std::nullopt);
+    }
     if (step.contains("pair")) frontend.join_pair();
     if (step.contains("waiting")) frontend.partner_dies(step["waiting"].get<std::size_t>());
     Caller by{"a test"};
@@ -52,9 +56,12 @@ HttpAnswer play(const Json& step, test::SmallFrontend& frontend, std::unique_ptr
         EXPECT_NE(role, std::end(kRoleNames));
         by.role = static_cast<Role>(role - std::begin(kRoleNames));
     }
-    if (step.contains("unix"))
-        return {200, *answer_unix(sent(step["unix"]), by, frontend, &frontend.access)};
-    return *answer_http(sent(step.at("http")), by, frontend, &frontend.access);
+    HttpAnswer answer =
+        step.contains("unix")
+            ? HttpAnswer{200, *answer_unix(sent(step["unix"]), by, frontend, &frontend.access)}
+            : *answer_http(sent(step.at("http")), by, frontend, &frontend.access);
+    answer.body += frontend.rest_of_answer();
+    return answer;
 }
 
 class Transcript : public testing::TestWithParam<std::filesystem::path> {};
@@ -160,8 +167,7 @@ Shown all_shown() {
 }
 
 // What cannot be shown of a command.
-const Names kRefused = {"config-backend-pull", "lease4-resend-ddns", "lease6-resend-ddns",
-                        "subnet4o6-select-test"};
+const Names kRefused = {"config-backend-pull", "subnet4o6-select-test"};
 const Names kWithoutArguments = {"build-report",
                                  "class-list",
                                  "cluster-status",
@@ -254,13 +260,25 @@ TEST(CommandTable, ListsEveryCommandOnce) {
 
 TEST(CommandTable, IsWhatThePageForOperatorsShows) {
     std::ifstream file("docs/control-api.md");
-    const std::string page(std::istreambuf_iterator<char>(file), {});
-    for (const CommandRow& row : commands()) {
-        const std::string line =
-            "| `" + std::string(row.name) + "` | " + std::string(row.says) + " | " +
-            std::string(kRoleNames[static_cast<std::size_t>(row.role)]) + " |\n";
-        EXPECT_NE(page.find(line), std::string::npos) << line;
+    // Each row of the page's tables of commands, after its heading.
+    std::set<std::string> on_page;
+    std::string heading;
+    for (std::string line; std::getline(file, line);) {
+        if (line.starts_with("#")) heading = line;
+        if (heading.starts_with("### ") && line.starts_with("| `") &&
+            std::ranges::any_of(kRoleNames, [&](std::string_view role) {
+                return line.ends_with("| " + std::string(role) + " |");
+            })) {
+            on_page.insert(heading + " " + line);
+        }
     }
+    for (const CommandRow& row : commands()) {
+        const std::string line = "### " + std::string(row.topic) + " | `" + std::string(row.name) +
+                                 "` | " + std::string(row.says) + " | " +
+                                 std::string(kRoleNames[static_cast<std::size_t>(row.role)]) + " |";
+        EXPECT_EQ(on_page.erase(line), 1U) << line;
+    }
+    EXPECT_EQ(on_page, std::set<std::string>());
 }
 
 /// Each command with each role, over HTTP and over a unix socket.

@@ -13,6 +13,7 @@
 #include "control/statistics/statistic_history.h"
 #include "domain/settings/process_settings.h"
 #include "store/memory/memory_lease_store.h"
+#include "tests/dns/fake_lookup.h"
 
 namespace leasehold::test {
 
@@ -31,6 +32,7 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic {
         status.disabled_by = service.origins(now);
         status.socket_errors = socket_errors;
         status.sockets_retried = sockets_retried;
+        status.dns = dns_backlogs;
         return status;
     }
     Configs configs() const override { return configs_; }
@@ -135,6 +137,20 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic {
     Result<std::string> write_leases(const LeaseFile& wanted) override {
         return wanted.next_lines().map([&](const std::string&) { return "/data/" + wanted.name; });
     }
+    DnsLookup& dns_lookup() override { return dns_servers; }
+    /// Switches DNS updates on until the next reload. Without zones they go to kea-dhcp-ddns.
+    void enable_dns(const std::optional<DnsSettings>& zones) {
+        for (auto* config : {&configs_.v4, &configs_.v6}) {
+            if (*config == nullptr) continue;
+            Config changed = **config;
+            changed.dhcp_ddns.enable_updates = true;
+            for (Subnet& subnet : changed.subnets) subnet.ddns.send_updates = true;
+            *config = std::make_shared<const Config>(std::move(changed));
+        }
+        ProcessSettings process = *configs_.process;
+        process.dns = zones;
+        configs_.process = std::make_shared<const ProcessSettings>(std::move(process));
+    }
     void log_command(const std::string& text) const override { logged.push_back(text); }
     /// A pair of Kea's, of which this frontend is the primary "a".
     void join_pair() {
@@ -168,6 +184,14 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic {
         }
     }
 
+    /// The remaining pieces of the last answer.
+    std::string rest_of_answer() {
+        std::string text;
+        const auto rest = std::exchange(access.rest, nullptr);
+        for (std::string piece; rest && !(piece = rest(leases)).empty();) text += piece;
+        return text;
+    }
+
     std::optional<int> exit_value() const { return exit_value_; }
 
     /// What check() says of a configuration without errors.
@@ -193,6 +217,8 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic {
     MemoryLeaseStore leases{database, Random(1)};
     StoreAccess access{leases, *this};
     std::vector<HostTable> hosts;
+    FakeLookup dns_servers;
+    std::map<Family, DnsBacklog> dns_backlogs;
     /// If set, it receives the jobs for the store, which otherwise run at once.
     std::function<bool(std::function<void(LeaseStore&)>)> store_thread;
     mutable std::vector<std::string> logged;

@@ -120,6 +120,8 @@ tests:
       - {{ series: 'leasehold_pool_size{{job="serves",pool="0"}}', values: 10x100 }}
       - {{ series: 'leasehold_pool_leases{{job="serves",pool="0",state="assigned"}}', values: 5x100 }}
       - {{ series: 'leasehold_pool_leases{{job="serves",pool="",state="assigned"}}', values: 99x100 }}
+      - {{ series: 'leasehold_dns_backlog_age_seconds{{job="serves",family="ipv4"}}', values: 30x100 }}
+      - {{ series: 'leasehold_dns_backlog_age_seconds{{job="lags",family="ipv4"}}', values: 0+60x100 }}
     promql_expr_test:
       - expr: count by (alertname, job) (ALERTS{{alertstate="firing"}})
         eval_time: 5m
@@ -128,6 +130,7 @@ tests:
         exp_samples:
           - {{ labels: '{{alertname="LeaseholdNobodyServes",job="dead"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdNobodyServes",job="down"}}', value: 1 }}
+          - {{ labels: '{{alertname="LeaseholdDnsUpdatesDelayed",job="lags"}}', value: 1 }}
   - promql_expr_test:
       - expr: count by (alertname) (ALERTS{{alertstate="firing"}})
         eval_time: 5m

@@ -108,7 +108,7 @@ constexpr CommandRow kConfigCommands[] = {
      config_hash_get, CommandFamily::ByService},
     {"config-test", "checks a configuration, and does not use it", config_test,
      CommandFamily::ByService, Role::Admin, RunsOn::CommandThread, takes(""), kTakesConfiguration},
-    {"config-set", "serves by a configuration until the file is read again", config_set,
+    {"config-set", "uses a configuration until the next reload", config_set,
      CommandFamily::ByService, Role::Admin, RunsOn::CommandThread, takes(""), kTakesConfiguration},
     {"config-reload", "reads the configuration file again, as SIGHUP does", config_reload,
      CommandFamily::ByService, Role::Admin},

@@ -79,7 +79,7 @@ CommandAnswer backend_pull(const CommandContext&) {
 constexpr CommandRow kConfigWrite[] = {
     {"config-backend-pull", "has no effect: configurations are not kept in the database yet",
      backend_pull},
-    {"config-write", "makes the configuration in use the file, or another `filename` beside it",
+    {"config-write", "saves the configuration in use to its file, or to `filename` beside it",
      config_write, CommandFamily::Any, Role::Admin, RunsOn::CommandThread, takes("filename")},
 };
 

@@ -123,10 +123,10 @@ CommandAnswer select4o6(const CommandContext&) {
 }
 
 constexpr CommandRow kSelectCommands[] = {
-    {"subnet4-select-test", "shows the subnet of a client that is heard as the arguments say",
-     select4, CommandFamily::V4},
-    {"subnet6-select-test", "shows the subnet of a client that is heard as the arguments say",
-     select6, CommandFamily::V6},
+    {"subnet4-select-test", "shows which subnet a client with these properties would get", select4,
+     CommandFamily::V4},
+    {"subnet6-select-test", "shows which subnet a client with these properties would get", select6,
+     CommandFamily::V6},
     {"subnet4o6-select-test", "is refused: there is no DHCPv4 over DHCPv6 yet", select4o6,
      CommandFamily::V4, Role::ReadOnly, RunsOn::CommandThread, takes(""), kPlaceholder},
 };

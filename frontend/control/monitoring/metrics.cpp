@@ -74,6 +74,36 @@ constexpr CountedMetric kCounters[] = {
      false,
      "reason",
      {"gossip-*"}},
+    {"leasehold_dns_records_added_total",
+     "Forward and reverse records that this frontend added to DNS.",
+     false,
+     "",
+     {"dns-records-added"}},
+    {"leasehold_dns_records_removed_total",
+     "Forward and reverse records that this frontend removed from DNS.",
+     false,
+     "",
+     {"dns-records-removed"}},
+    {"leasehold_dns_conflicts_total",
+     "Names that belonged to another client or to a static record.",
+     false,
+     "",
+     {"dns-conflicts"}},
+    {"leasehold_dns_refused_total",
+     "Names whose update a DNS server refused.",
+     false,
+     "",
+     {"dns-refused"}},
+    {"leasehold_dns_no_zone_total",
+     "Records that no configured zone contains.",
+     false,
+     "",
+     {"dns-no-zone"}},
+    {"leasehold_dns_server_failures_total",
+     "Times that a DNS server or a zone stopped taking updates.",
+     false,
+     "",
+     {"dns-server-failures"}},
     {"leasehold_database_errors_total",
      "Calls that the database did not answer.",
      false,
@@ -183,6 +213,24 @@ void add_pools(Exposition& page, const PoolLevels& levels) {
     }
 }
 
+/// A family without DNS updates shows zeros, so that the page always has the same metrics.
+void add_dns(Exposition& page, const FrontendStatus& status, const Configs& configs) {
+    const auto add = [&](std::string_view name, std::string_view help, auto value_of) {
+        page.begin(name, help, MetricType::Gauge);
+        for (const Family family : configs.families()) {
+            const auto found = status.dns.find(family);
+            page.add({{"family", family == Family::V4 ? "ipv4" : "ipv6"}},
+                     found == status.dns.end() ? 0 : static_cast<double>(value_of(found->second)));
+        }
+    };
+    add("leasehold_dns_backlog", "Names that wait for a DNS update, in the whole cluster.",
+        [](const DnsBacklog& backlog) { return backlog.records; });
+    add("leasehold_dns_backlog_age_seconds", "How long the oldest of them has waited.",
+        [](const DnsBacklog& backlog) { return age_of(backlog).us / seconds(1).us; });
+    add("leasehold_dns_keeper", "1 if some frontend sends the DNS updates of the cluster.",
+        [](const DnsBacklog& backlog) { return !backlog.keeper.empty(); });
+}
+
 /// Adds a line for each level, with the value 1 for the current one.
 void add_health(Exposition& page, const Health& health) {
     for (const HealthLevel level :
@@ -230,7 +278,9 @@ std::string metrics_page(ControlledFrontend& frontend) {
     page.add({{"version", frontend.version().own}}, 1);
     add_counters(page, frontend);
     add_pools(page, pool_levels(frontend));
-    const Health health = health_of(frontend.status());
+    const FrontendStatus status = frontend.status();
+    add_dns(page, status, frontend.configs());
+    const Health health = health_of(status);
     page.begin("leasehold_health", "How this frontend does.", MetricType::Gauge);
     add_health(page, health);
     if (const auto cluster = frontend.cluster()) add_cluster(page, *cluster, health);

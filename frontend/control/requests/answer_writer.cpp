@@ -46,16 +46,21 @@ std::string AnswerWriter::next(LeaseStore* leases, std::size_t size) {
 bool AnswerWriter::write_list(LongList& list, LeaseStore& leases, std::size_t size,
                               std::string& out) {
     const std::size_t start = out.size();
-    const bool begins_here = items_ == 0;
+    const bool begins_here = !std::exchange(begun_, true);
     if (begins_here) out += R"({"arguments":{")" + std::string(list.name()) + R"(":[)";
     const auto take = [&](Json item) {
         if (items_++ > 0) out += ',';
         out += to_text(role_ < Role::Admin ? without_secrets(std::move(item)) : std::move(item));
         return out.size() < size;
     };
-    std::optional<CommandAnswer> end;
-    while (!end && (items_ == 0 || out.size() < size)) end = list.read(leases, take);
-    if (!end) return false;
+    std::optional<CommandAnswer> end = list.read(leases, take);
+    while (!end && !list.is_slow() && out.size() < size) end = list.read(leases, take);
+    if (!end) {
+        // An empty piece would end the answer, and JSON allows blanks between the items.
+        if (out.empty()) out = " ";
+        return false;
+    }
+    begun_ = false;
     items_ = 0;
     if (begins_here && end->result == CommandResult::Error) {
         out.resize(start);

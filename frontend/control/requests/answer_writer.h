@@ -19,8 +19,8 @@ class AnswerWriter {
 
     void add_text(std::string text) { parts_.push_back({std::move(text), nullptr}); }
     void add(CommandAnswer answer);
-    /// Returns the whole text, unless lists make it longer than 8 MiB. In that case it returns the
-    /// start, and sets `access->rest` for the remainder. `access` may be nullptr if there is no
+    /// Returns the whole text, unless a list is slow or makes it longer than 8 MiB. It then returns
+    /// the start, and sets `access->rest` for the remainder. `access` may be nullptr if there is no
     /// list.
     std::string finish(StoreAccess* access) &&;
 
@@ -37,7 +37,8 @@ class AnswerWriter {
 
     Role role_;
     std::deque<Part> parts_;
-    std::size_t items_ = 0;  ///< items of the first list that are already written
+    bool begun_ = false;     ///< the first list is open in the text
+    std::size_t items_ = 0;  ///< its items that are already written
 };
 
 }  // namespace leasehold

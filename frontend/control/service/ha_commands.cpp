@@ -1,5 +1,6 @@
 // Kea's ha- commands, and cluster-status. Frontends never copy leases to each other, so there is
 // nothing to synchronise.
+#include "config/document/section.h"
 #include "control/command.h"
 #include "control/service/ha_status.h"
 #include "domain/settings/process_settings.h"
@@ -118,7 +119,11 @@ CommandAnswer be_maintained(const CommandContext& context) {
 CommandAnswer cluster_status(const CommandContext& context) {
     const auto cluster = context.frontend().cluster();
     if (!cluster) return failed(cluster.error().message);
-    Json json = to_json(*cluster, health_of(context.frontend().status()));
+    const FrontendStatus status = context.frontend().status();
+    Json json = to_json(*cluster, health_of(status));
+    for (const auto& [family, backlog] : status.dns) {
+        json["dns"][numbered("dhcp", family)] = to_json(backlog);
+    }
     const Configs configs = context.served;
     for (const ControlSocketConfig& socket : configs.process->control_sockets) {
         if (!socket.lacks_roles) continue;
@@ -133,7 +138,7 @@ CommandAnswer cluster_status(const CommandContext& context) {
 
 constexpr CommandRow kHaCommands[] = {
     {"cluster-status",
-     "shows how each frontend and the cluster do, and why: state, database, clock, load",
+     "shows the cluster's health, and each frontend's state, database, clock and load",
      cluster_status, CommandFamily::Any, Role::ReadOnly, RunsOn::CommandThread, takes(""),
      kForPartners},
     {"ha-heartbeat", "shows this server's state and whose clients it answers", heartbeat,

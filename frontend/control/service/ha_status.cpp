@@ -184,6 +184,14 @@ Json to_json(const ClusterStatus& cluster, const Health& own) {
             {"relationships", relationships}};
 }
 
+Json to_json(const DnsBacklog& backlog) {
+    Json json{{"keeper", backlog.keeper.empty() ? Json() : Json(backlog.keeper)},
+              {"backlog", backlog.records},
+              {"backlog-age", whole_seconds(age_of(backlog))}};
+    if (!backlog.error.empty()) json["error"] = backlog.error;
+    return json;
+}
+
 std::string http_date(WallTime time) { return format_time(time, "%a, %d %b %Y %H:%M:%S GMT"); }
 
 }  // namespace leasehold

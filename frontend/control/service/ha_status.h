@@ -27,6 +27,8 @@ bool awaits_maintenance(const RelationshipStatus& relationship);
 Json high_availability(const ClusterStatus& cluster, WallTime host_time);
 /// For cluster-status. `own` is the health of this frontend.
 Json to_json(const ClusterStatus& cluster, const Health& own);
+/// The keeper and the backlog of one family, for cluster-status and dns-status.
+Json to_json(const DnsBacklog& backlog);
 
 /// "Thu, 07 Nov 2019 08:49:37 GMT" (RFC 9110 §5.6.7).
 std::string http_date(WallTime time);

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/text.h"
+#include "config/document/section.h"
 #include "control/service_switch.h"
 
 namespace leasehold {
@@ -29,6 +31,18 @@ std::string_view why_disabled(std::uint32_t origin) {
     if (origin >= kOriginDatabase) return "it has no session with its database";
     if (origin >= kOriginRemote) return "a partner has disabled DHCP";
     return "DHCP is disabled (dhcp-disable)";
+}
+
+/// Empty unless the backlog needs attention.
+std::string dns_trouble(Family family, const DnsBacklog& backlog) {
+    constexpr Duration kAgeMax = seconds(60);
+    const Duration age = age_of(backlog);
+    if (backlog.records == 0 || (age <= kAgeMax && !backlog.keeper.empty())) return "";
+    return numbered("DHCPv", family) + " has a backlog of " +
+           counted(backlog.records, "DNS update") + ", the oldest from " +
+           std::to_string(age.us / seconds(1).us) + " s ago" +
+           (backlog.keeper.empty() ? ", and no frontend sends them" : "") +
+           (backlog.error.empty() ? "" : ": " + backlog.error);
 }
 
 /// A member that left was stopped on purpose. It counts as missing only if `peers` lists it.
@@ -76,6 +90,10 @@ bool is_cut_off(const ClusterStatus& cluster) {
 
 std::string_view name_of(HealthLevel level) { return kLevels[static_cast<std::size_t>(level)]; }
 
+Duration age_of(const DnsBacklog& backlog) {
+    return std::max(Duration{}, backlog.now - backlog.oldest.value_or(backlog.now));
+}
+
 Health health_of(const FrontendStatus& status) {
     Reasons why;
     for (const std::uint32_t origin : status.disabled_by)
@@ -86,8 +104,14 @@ Health health_of(const FrontendStatus& status) {
                                        ? "it has not all of its database sessions"
                                        : status.trouble};
     }
-    if (!status.trouble.empty()) return {HealthLevel::Impaired, status.trouble};
-    return {};
+    if (!status.trouble.empty()) why.add(status.trouble);
+    for (const auto& [family, backlog] : status.dns) {
+        if (std::string trouble = dns_trouble(family, backlog); !trouble.empty()) {
+            why.add(std::move(trouble));
+        }
+    }
+    const std::string all = why.text();
+    return all.empty() ? Health{} : Health{HealthLevel::Impaired, all};
 }
 
 Health health_of(const Member& member) {

@@ -13,7 +13,7 @@ namespace leasehold {
 
 enum class HealthLevel : std::uint8_t {
     Ok,
-    Impaired,     ///< answers some clients, or might not answer the next
+    Impaired,     ///< answers some clients, or might not answer the next, or DNS lags
     Down,         ///< answers nobody
     Unreachable,  ///< its state is unknown to this frontend
 };
@@ -27,7 +27,10 @@ struct Health {
     bool operator==(const Health&) const = default;
 };
 
-/// The health of this frontend.
+/// How long the oldest pending record has waited. Zero if there is none.
+Duration age_of(const DnsBacklog& backlog);
+
+/// The health of this frontend. DNS can only impair it, because DHCP does not depend on DNS.
 Health health_of(const FrontendStatus& status);
 /// The health of a member, according to gossip.
 Health health_of(const Member& member);

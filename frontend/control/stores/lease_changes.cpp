@@ -375,19 +375,10 @@ CommandAnswer reclaim(const CommandContext& context) {
     return {CommandResult::Done, std::move(text), nullptr};
 }
 
-template <Family family>
-CommandAnswer refuse_dns_update(const CommandContext& context) {
-    Arguments arguments(context.arguments);
-    arguments.address("ip-address", family);
-    if (arguments.wrong()) return *arguments.wrong();
-    return conflict("DDNS updating is not enabled: Leasehold makes no DNS updates yet");
-}
-
 constexpr auto kAdds = "adds a lease";
 constexpr auto kUpdates = "replaces a lease";
-constexpr auto kDeletes = "deletes a lease, which is named as for a get";
+constexpr auto kDeletes = "frees a lease, by `ip-address`, or by `subnet-id` and an identifier";
 constexpr auto kWipes = "deletes the leases of `subnet-id`, or of all subnets";
-constexpr auto kSendsAgain = "is refused: there are no DNS updates yet";
 
 constexpr CommandRow kLeaseChanges[] = {
     // tidy: table
@@ -411,10 +402,6 @@ constexpr CommandRow kLeaseChanges[] = {
      CommandFamily::V6, Role::Operator, RunsOn::StoreThread, takes("deleted-leases leases")},
     {"leases-reclaim", "marks leases that have ended, as frontends do every 10 s", reclaim,
      CommandFamily::ByService, Role::Operator, RunsOn::StoreThread, takes("remove")},
-    {"lease4-resend-ddns", kSendsAgain, refuse_dns_update<Family::V4>, CommandFamily::V4,
-     Role::ReadOnly, RunsOn::CommandThread, takes("ip-address", kLeaseFields.known), kPlaceholder},
-    {"lease6-resend-ddns", kSendsAgain, refuse_dns_update<Family::V6>, CommandFamily::V6,
-     Role::ReadOnly, RunsOn::CommandThread, takes("ip-address", kLeaseFields.known), kPlaceholder},
 };
 
 }  // namespace

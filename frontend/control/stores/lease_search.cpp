@@ -216,8 +216,7 @@ std::pair<bool, DatabaseTime> rank_of(const Lease& lease) {
 
 constexpr auto kGets = "shows a lease, by `ip-address`, or by `subnet-id` and an identifier";
 constexpr auto kGetsAll = "lists all leases, or those of `subnets`";
-constexpr auto kGetsPage =
-    "lists up to `limit` leases behind the address `from`, or from the start";
+constexpr auto kGetsPage = "lists up to `limit` leases after the address `from`, or from the start";
 constexpr auto kGetsByDevice = "lists the leases of a hardware address";
 constexpr auto kGetsByName = "lists the leases with a host name";
 constexpr auto kGetsByState = "lists the leases in a state";
