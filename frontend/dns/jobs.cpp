@@ -41,7 +41,7 @@ bool DnsJobs::has_room(const DnsZone& zone) const {
 }
 
 void DnsJobs::add(DnsJob job) {
-    names_.insert(job.record.name);
+    if (job.forward) names_.insert(job.record.name);
     addresses_.insert(job.record.id.address);
     lane_of(job).waiting.push_back(next_id_);
     const UpdateStep step = first_step(job.forward, job.adds, job.record.mode);
@@ -133,7 +133,7 @@ void DnsJobs::finish(std::uint64_t id, DnsJob::Outcome outcome, std::string erro
 }
 
 void DnsJobs::release(const DnsJob& job) {
-    names_.erase(job.record.name);
+    if (job.forward) names_.erase(job.record.name);
     addresses_.erase(job.record.id.address);
 }
 

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "dns/sender.h"
@@ -35,9 +36,11 @@ class DnsJobs {
     /// The references must outlive this object.
     DnsJobs(DnsSender& sender, TargetHealth& health) : sender_(sender), health_(health) {}
 
-    /// True if a job, running or finished, has the record's name or address.
+    /// True if a job, running or finished, has the record's address, or a name that it needs. Only
+    /// forward updates reserve the name, so the PTRs of clients that share one go in parallel.
     bool is_busy(const DnsRecord& record) const {
-        return names_.contains(record.name) || addresses_.contains(record.id.address);
+        return addresses_.contains(record.id.address) ||
+               (is_pending(record.forward) && names_.contains(record.name));
     }
     /// Each server has its own limit, so that a slow one takes no room from the others.
     bool has_room(const DnsZone& zone) const;

@@ -166,7 +166,7 @@ void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const Keeper
     if (job.outcome == Outcome::Refused) {
         state_of(record, job.forward) = job.adds ? DnsState::Refused : DnsState::Stuck;
         if (job.adds && job.forward) give_up_forward(record, DnsState::Refused);
-        set.wake_superseded(record);
+        if (job.forward) set.wake_superseded(record);
         if (job.record.error != record.error) events_(DnsEvent::Refused, text + ": " + job.error);
         return;
     }
