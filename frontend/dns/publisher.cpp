@@ -104,7 +104,8 @@ Result<void> DnsPublisher::scan(const KeeperContext& context) {
     return {};
 }
 
-std::vector<DnsRecord> DnsPublisher::take_candidates(const KeeperContext& context) {
+std::vector<DnsRecord> DnsPublisher::take_candidates(const KeeperContext& context,
+                                                     std::size_t under_way) {
     // A record waits while a server that it needs is working at its limit.
     const auto must_wait = [&](const DnsRecord& record) {
         if (context.zones == nullptr) return !jobs_.has_room(zone_for(context.config.dhcp_ddns));
@@ -112,7 +113,7 @@ std::vector<DnsRecord> DnsPublisher::take_candidates(const KeeperContext& contex
         return zone != nullptr && !jobs_.has_room(*zone);
     };
     std::vector<DnsRecord> taken;
-    const bool is_full = jobs_.running() + jobs_.finished().size() >= kRunningMax;
+    const bool is_full = under_way >= kRunningMax;
     for (std::deque<DnsRecord>* queue : {&urgent_, &backlog_}) {
         std::erase_if(*queue, [&](const DnsRecord& record) {
             if (is_full || taken.size() == kCandidatesMax || must_wait(record)) return false;
@@ -127,7 +128,8 @@ std::vector<DnsRecord> DnsPublisher::take_candidates(const KeeperContext& contex
 
 Result<void> DnsPublisher::turn(const KeeperContext& context) {
     const std::vector<DnsJob> finished = jobs_.take_finished();
-    const std::vector<DnsRecord> candidates = take_candidates(context);
+    const std::vector<DnsRecord> candidates =
+        take_candidates(context, jobs_.running() + finished.size());
     std::vector<const DnsRecord*> all;
     for (const DnsJob& job : finished) all.push_back(&job.record);
     for (const DnsRecord& record : candidates) all.push_back(&record);

@@ -39,7 +39,7 @@ class DnsPublisher {
     Result<void> scan(const KeeperContext& context);
     Result<void> turn(const KeeperContext& context);
     /// Takes from the queues the records for which a job could start now.
-    std::vector<DnsRecord> take_candidates(const KeeperContext& context);
+    std::vector<DnsRecord> take_candidates(const KeeperContext& context, std::size_t under_way);
     void note_outcome(const DnsJob& job, WorkingSet& set, const KeeperContext& context);
     void note_conflict(DnsRecord& record, WorkingSet& set);
     void start(const DnsRecord& record, WorkingSet& set, const KeeperContext& context);
