@@ -93,6 +93,8 @@ DnsUpdate update_for(UpdateStep step, const DnsRecord& record, const std::string
             break;
         case UpdateStep::RemovePointer:
             update.require(DnsType::Ptr);
+            // A static PTR may point to the same name, but it has no DHCID.
+            if (checks(record.mode)) update.require_any(DnsType::Dhcid);
             update.remove_all(DnsType::Ptr);
             if (with_dhcid) update.remove_all(DnsType::Dhcid);
             break;
