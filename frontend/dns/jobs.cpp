@@ -90,7 +90,7 @@ void DnsJobs::take(const DnsReply& reply, MonotonicTime now) {
     Running& running = found->second;
     if (reply.kind == DnsReply::Kind::Answered) return advance(reply.id, running, reply.code, now);
     if (reply.kind == DnsReply::Kind::Unreachable) {
-        health_.unreachable(running.job.zone, *running.server, reply.error, now);
+        health_.unreachable(*running.server, reply.error, now);
     } else {
         health_.rejected(running.job.zone, *running.server, reply.error, now);
     }

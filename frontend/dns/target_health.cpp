@@ -24,24 +24,31 @@ const TargetHealth::Failure* TargetHealth::failure_of(const DnsZone& zone,
     return found == failures_.end() ? nullptr : &found->second;
 }
 
+bool TargetHealth::is_usable(const DnsZone& zone, const DnsServer& server,
+                             MonotonicTime now) const {
+    const Failure* failure = failure_of(zone, server);
+    if (failure == nullptr || failure->due_at_once) return true;
+    // The pause depends on the zone: a server may be a spare for one, and all that another has.
+    const Duration pause = works(zone) ? kRetryBesideOthers : kRetryAlone;
+    return now >= std::max(failure->failed_at + pause, failure->trial_ends_at);
+}
+
 const DnsServer* TargetHealth::choose(const DnsZone& zone, MonotonicTime now) {
     for (const DnsServer& server : zone.servers) {
-        const Failure* failure = failure_of(zone, server);
-        if (failure == nullptr) return &server;
-        if (now < failure->next_try) continue;
+        if (!is_usable(zone, server, now)) continue;
+        if (failure_of(zone, server) == nullptr) return &server;
         const std::string key = server.text();
-        failures_.at(failures_.contains(key) ? key : key_of(zone, server)).next_try =
-            now + kTrialMax;
+        Failure& failure = failures_.at(failures_.contains(key) ? key : key_of(zone, server));
+        failure.trial_ends_at = now + kTrialMax;
+        failure.due_at_once = false;
         return &server;
     }
     return nullptr;
 }
 
 bool TargetHealth::is_open(const DnsZone& zone, MonotonicTime now) const {
-    return std::ranges::any_of(zone.servers, [&](const DnsServer& server) {
-        const Failure* failure = failure_of(zone, server);
-        return failure == nullptr || now >= failure->next_try;
-    });
+    return std::ranges::any_of(
+        zone.servers, [&](const DnsServer& server) { return is_usable(zone, server, now); });
 }
 
 bool TargetHealth::works(const DnsZone& zone) const {
@@ -56,32 +63,22 @@ std::string TargetHealth::error_of(const DnsZone& zone) const {
     return "";
 }
 
-void TargetHealth::fail(const std::string& key, const DnsZone& zone, const std::string& error,
-                        MonotonicTime now) {
-    const auto [entry, is_new] = failures_.try_emplace(key);
-    entry->second.error = key + ": " + error;
+void TargetHealth::fail(const std::string& key, const std::string& error, MonotonicTime now) {
+    const auto [entry, is_new] =
+        failures_.insert_or_assign(key, Failure{key + ": " + error, now, {}});
     if (is_new) events_(DnsEvent::TargetFailed, entry->second.error);
-    entry->second.next_try = now + kRetryBesideOthers;
     if (!failing_since_) failing_since_ = now;
-    if (works(zone)) return;
-    for (const DnsServer& server : zone.servers) {
-        for (const std::string& each : {server.text(), key_of(zone, server)}) {
-            const auto found = failures_.find(each);
-            if (found == failures_.end()) continue;
-            found->second.next_try = std::min(found->second.next_try, now + kRetryAlone);
-        }
-    }
 }
 
-void TargetHealth::unreachable(const DnsZone& zone, const DnsServer& server,
-                               const std::string& error, MonotonicTime now) {
-    fail(server.text(), zone, error, now);
+void TargetHealth::unreachable(const DnsServer& server, const std::string& error,
+                               MonotonicTime now) {
+    fail(server.text(), error, now);
 }
 
 void TargetHealth::rejected(const DnsZone& zone, const DnsServer& server, const std::string& error,
                             MonotonicTime now) {
     failures_.erase(server.text());
-    fail(key_of(zone, server), zone, error, now);
+    fail(key_of(zone, server), error, now);
 }
 
 bool TargetHealth::succeeded(const DnsZone& zone, const DnsServer& server) {
@@ -97,7 +94,7 @@ bool TargetHealth::succeeded(const DnsZone& zone, const DnsServer& server) {
 }
 
 void TargetHealth::retry_all() {
-    for (auto& [key, failure] : failures_) failure.next_try = {};
+    for (auto& [key, failure] : failures_) failure.due_at_once = true;
     failing_since_.reset();
 }
 

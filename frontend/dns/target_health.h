@@ -27,8 +27,7 @@ class TargetHealth {
     std::string error_of(const DnsZone& zone) const;
 
     /// The server did not answer, so all of its zones fail.
-    void unreachable(const DnsZone& zone, const DnsServer& server, const std::string& error,
-                     MonotonicTime now);
+    void unreachable(const DnsServer& server, const std::string& error, MonotonicTime now);
     /// The server answered, but takes no updates of this zone.
     void rejected(const DnsZone& zone, const DnsServer& server, const std::string& error,
                   MonotonicTime now);
@@ -43,13 +42,15 @@ class TargetHealth {
   private:
     struct Failure {
         std::string error;
-        MonotonicTime next_try;
+        MonotonicTime failed_at;
+        MonotonicTime trial_ends_at;  ///< zero unless a trial is under way
+        bool due_at_once = false;
     };
 
     static std::string key_of(const DnsZone& zone, const DnsServer& server);
     const Failure* failure_of(const DnsZone& zone, const DnsServer& server) const;
-    void fail(const std::string& key, const DnsZone& zone, const std::string& error,
-              MonotonicTime now);
+    bool is_usable(const DnsZone& zone, const DnsServer& server, MonotonicTime now) const;
+    void fail(const std::string& key, const std::string& error, MonotonicTime now);
 
     const DnsEvents& events_;
     /// By DnsServer::text() for an unreachable server, and by key_of() for one zone of a server.
