@@ -31,6 +31,7 @@ void DnsKeeper::configure(std::shared_ptr<const Config> config,
     config_ = std::move(config);
     zones_ = std::move(zones);
     reconfigured_ = true;
+    patience_ = kPatienceMin;
 }
 
 MonotonicTime DnsKeeper::due() const {
@@ -130,6 +131,8 @@ void DnsKeeper::stop_working() {
 }
 
 bool DnsKeeper::should_step_down() {
+    // Successes in other zones do not count, or one dead zone would move the duty twice a minute.
+    if (publisher_.take_recovery()) patience_ = kPatienceMin;
     const auto since = publisher_.failing_since();
     if (!since || clock_() - *since < patience_) return false;
     patience_ = std::min(patience_ + patience_, kPatienceMax);

@@ -69,7 +69,7 @@ MonotonicTime DnsPublisher::due() const {
 }
 
 Result<void> DnsPublisher::tick(const KeeperContext& context) {
-    if (jobs_.take_recovery()) missed_ = true;
+    if (jobs_.take_recovery()) missed_ = recovered_ = true;
     if (context.now >= trials_due_) {
         trials_due_ = context.now + kTrialPeriod;
         for (const auto& [zone, record] : std::exchange(trials_, {})) enqueue(record, true);

@@ -34,6 +34,8 @@ class DnsPublisher {
     /// Forgets all work. Returns the records whose updates may have been sent but are not noted.
     std::vector<DnsRecord> abandon();
     std::optional<MonotonicTime> failing_since() const { return health_.failing_since(); }
+    /// True once after a failing server has taken an update again.
+    bool take_recovery() { return std::exchange(recovered_, false); }
 
   private:
     Result<void> scan(const KeeperContext& context);
@@ -60,6 +62,7 @@ class DnsPublisher {
     std::optional<DnsRecordId> scanned_;  ///< the scan's position; nullopt between scans
     std::size_t scanned_rows_ = 0;
     bool missed_ = false;  ///< the queues may lack a record that could be sent
+    bool recovered_ = false;
     MonotonicTime scan_due_, turn_due_, trials_due_;
 };
 
