@@ -12,6 +12,8 @@ constexpr Duration kRetryConflict = seconds(3600), kRetryRefusal = seconds(300);
 /// A removal that the server keeps refusing is given up after this time.
 constexpr Duration kStuckMax = seconds(7 * 86400);
 
+bool is_leaving(DnsState state) { return state == DnsState::Removing || state == DnsState::Stuck; }
+
 bool is_retry_due(DnsState state, const DnsRecord& record, const PlanContext& context) {
     if (record.attempted_at < context.retry_before) return true;
     const Duration age = context.now - record.attempted_at;
@@ -105,8 +107,7 @@ std::vector<DnsRecord> plan(const Lease* lease, std::vector<DnsRecord> records,
         record.forward = next(record.forward, is_own && lease->fqdn_forward);
         record.reverse = next(record.reverse, is_own && lease->fqdn_reverse);
         // From here on, `since` is the time at which the name ended.
-        if (!is_own && !before.pending() && before.forward != DnsState::Stuck &&
-            before.reverse != DnsState::Stuck) {
+        if (!is_own && !is_leaving(before.forward) && !is_leaving(before.reverse)) {
             record.since = context.now;
         }
         const bool has_work =

@@ -257,11 +257,15 @@ bool DnsPublisher::prepare_update(DnsJob& job, WorkingSet& set, const KeeperCont
     const DnsSettings& zones = *context.zones;
     const bool is_off =
         job.forward ? zones.forward.empty() : zones.reverse.empty() && zones.classless.empty();
-    if (is_off) return false;
+    if (is_off) {
+        if (record.reverse == DnsState::Withheld) record.reverse = DnsState::Adding;
+        return false;
+    }
     if (job.forward) give_up_forward(record, DnsState::NoZone);
     record.error = job.forward ? "no zone in forward-ddns contains the name: add the zone, or set "
                                  "ddns-qualifying-suffix"
                                : "no zone in reverse-ddns contains " + owner + ": add the zone";
+    if (zone != nullptr) record.error = "the name is that of a zone: give the client another name";
     events_(DnsEvent::NoZone, text_of(record, job.forward) + ": " + record.error);
     return false;
 }

@@ -145,7 +145,11 @@ void WorkingSet::wake_superseded(const DnsRecord& record) {
 void WorkingSet::pass_name_on(const DnsRecord& record, bool confirmed) {
     const auto others = namesakes(record, /*same_family=*/true);
     const auto wake = [&](const DnsRecord* next) {
-        if (next != nullptr) edit(*next).forward = DnsState::Adding;
+        if (next == nullptr) return;
+        DnsRecord& woken = edit(*next);
+        woken.forward = DnsState::Adding;
+        // kea-dhcp-ddns has skipped the PTR if the name was taken.
+        if (woken.reverse == DnsState::Sent) woken.reverse = DnsState::Adding;
     };
     if (!confirmed) wake(newest_in(others, DnsState::Sent));
     wake_superseded(record);
