@@ -5,6 +5,7 @@
 
 #include "base/hash.h"
 #include "dns/plan.h"
+#include "dns/working_set.h"
 
 namespace leasehold {
 namespace {
@@ -25,6 +26,37 @@ LeaseKind named_kind(Family family) { return family == Family::V4 ? LeaseKind::V
 std::uint64_t hash_of_write(const Lease& row) {
     return hash64(row.address.bytes(), HashSeed::Known) ^ row.write_id ^
            (static_cast<std::uint64_t>(row.changed_at.us) << 12U);
+}
+
+/// The keepers of the two families do not see each other's work until it is committed, so one lease
+/// of a dual-stack host can lose a conflict just as the other wins the name. Returns a request for
+/// each such loser.
+Result<std::vector<DnsRecord>> dual_stack_requests(DnsStore& store,
+                                                   const std::vector<DnsRecord>& page) {
+    // A loss that was noted this long after the win has another cause.
+    constexpr Duration kRaceMax = seconds(15);
+    std::multimap<std::string, const DnsRecord*> losers;
+    std::vector<std::string> names;
+    for (const DnsRecord& record : page) {
+        if (record.forward != DnsState::Conflict) continue;
+        if (!losers.contains(record.name)) names.push_back(record.name);
+        losers.emplace(record.name, &record);
+    }
+    std::vector<DnsRecord> requests;
+    if (names.empty()) return requests;
+    const auto namesakes = store.records_named(names);
+    if (!namesakes) return tl::unexpected(namesakes.error());
+    for (const DnsRecord& winner : *namesakes) {
+        if (winner.forward != DnsState::Present) continue;
+        for (auto [at, end] = losers.equal_range(winner.name); at != end; ++at) {
+            const DnsRecord& loser = *at->second;
+            if (is_dual_stack(loser, winner) &&
+                loser.attempted_at < winner.attempted_at + kRaceMax) {
+                requests.push_back({{loser.id.address}, ""});
+            }
+        }
+    }
+    return requests;
 }
 
 }  // namespace
@@ -106,12 +138,16 @@ Result<void> LeaseFollower::follow_requests(const KeeperContext& context,
 Result<void> LeaseFollower::walk(const KeeperContext& context, std::vector<DnsRecord>& pending) {
     const Family family = context.config.family;
     std::vector<Ip> addresses;
+    DnsChanges changes;
     Walk next{walk_.in_records};
     if (walk_.in_records) {
         const auto page = context.records.list(family, DnsRows::All, walk_.after, kWalkPage);
         if (!page) return tl::unexpected(page.error());
         for (const DnsRecord& record : *page) addresses.push_back(record.id.address);
         if (page->size() == kWalkPage) next.after = page->back().id;
+        auto requests = dual_stack_requests(context.records, *page);
+        if (!requests) return tl::unexpected(requests.error());
+        changes.new_requests = *std::move(requests);
     } else {
         const auto after = walk_.after ? std::optional(walk_.after->address) : std::nullopt;
         const auto page = context.leases.list({named_kind(family), {}, {}}, {after, kWalkPage});
@@ -121,7 +157,7 @@ Result<void> LeaseFollower::walk(const KeeperContext& context, std::vector<DnsRe
         }
         if (!page->last && !page->rows.empty()) next.after = {page->rows.back().address};
     }
-    if (auto done = reconcile(context, std::move(addresses), false, {}, pending); !done) {
+    if (auto done = reconcile(context, std::move(addresses), false, changes, pending); !done) {
         return done;
     }
     const bool round_is_over = !next.after && walk_.in_records;

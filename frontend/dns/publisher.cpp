@@ -182,13 +182,14 @@ void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const Keeper
     if (!job.adds) return set.pass_name_on(record, /*confirmed=*/!job.through_kea);
     if (record.reverse == DnsState::Withheld) record.reverse = DnsState::Adding;
     set.supersede_others(record);
+    set.wake_other_family(record);
 }
 
 /// RFC 4703 lets a name have only one DHCID, but a dual-stack host usually has two identities. So
 /// its second lease borrows the DHCID of the first.
 void DnsPublisher::note_conflict(DnsRecord& record, WorkingSet& set) {
     const bool has_borrowed = record.id.key != record_key(record.name, record.dhcid);
-    const DnsRecord* partner = set.other_family_of(record);
+    const DnsRecord* partner = set.lender_for(record);
     if (partner != nullptr && (!has_borrowed || is_published(partner->forward))) {
         record.dhcid = partner->dhcid;
         return;

@@ -29,6 +29,13 @@ const DnsRecord* newest_in(const std::vector<const DnsRecord*>& records, DnsStat
 
 }  // namespace
 
+bool is_dual_stack(const DnsRecord& one, const DnsRecord& other) {
+    const bool same_host =
+        one.id.key == other.id.key || (!one.hwaddr.empty() && one.hwaddr == other.hwaddr);
+    return same_host && one.name == other.name &&
+           one.id.address.is_v4() != other.id.address.is_v4();
+}
+
 Result<WorkingSet> WorkingSet::read(DnsStore& store, const std::vector<const DnsRecord*>& records) {
     std::set<Ip> addresses;
     std::set<std::string> names;
@@ -115,9 +122,15 @@ bool WorkingSet::is_superseded(const DnsRecord& record) const {
     });
 }
 
-const DnsRecord* WorkingSet::other_family_of(const DnsRecord& record) const {
+const DnsRecord* WorkingSet::lender_for(const DnsRecord& record) const {
+    // An earlier lease of this client may still have the name with a borrowed DHCID.
+    for (const DnsRecord* other : namesakes(record, /*same_family=*/true)) {
+        const bool same_client = other->id.key == record.id.key;
+        if (same_client && is_published(other->forward) && other->dhcid != record.dhcid)
+            return other;
+    }
     for (const DnsRecord* other : namesakes(record, /*same_family=*/false)) {
-        const bool same_host = !record.hwaddr.empty() && other->hwaddr == record.hwaddr;
+        const bool same_host = is_dual_stack(record, *other);
         if (same_host && has_or_gets_name(other) && other->dhcid != record.dhcid) return other;
     }
     return nullptr;
@@ -128,6 +141,14 @@ void WorkingSet::supersede_others(const DnsRecord& record) {
         // A DNS server that has taken this address has dropped all others.
         const bool displaced = record.forward == DnsState::Present || competes(record, *other);
         if (is_published(other->forward) && displaced) edit(*other).forward = DnsState::Superseded;
+    }
+}
+
+void WorkingSet::wake_other_family(const DnsRecord& record) {
+    for (const DnsRecord* other : namesakes(record, /*same_family=*/false)) {
+        if (other->forward == DnsState::Conflict && is_dual_stack(record, *other)) {
+            requested_.insert(other->id.address);
+        }
     }
 }
 

@@ -12,6 +12,9 @@
 
 namespace leasehold {
 
+/// True if the records are the IPv4 and the IPv6 lease of one host, under one name.
+bool is_dual_stack(const DnsRecord& one, const DnsRecord& other);
+
 class WorkingSet {
   public:
     /// Reads the rows that have the address or the name of any of these records.
@@ -30,11 +33,13 @@ class WorkingSet {
     const DnsRecord* removal_before(const DnsRecord& record, bool forward) const;
     /// True if a newer lease that competes with this one has the name in DNS.
     bool is_superseded(const DnsRecord& record) const;
-    /// The record of the same host in the other family, if its DHCID differs; or nullptr.
-    const DnsRecord* other_family_of(const DnsRecord& record) const;
+    /// Another record of the same host that has or gets the name with another DHCID; or nullptr.
+    const DnsRecord* lender_for(const DnsRecord& record) const;
 
     /// The record's address replaces those of its competitors in DNS, or is about to.
     void supersede_others(const DnsRecord& record);
+    /// The record has won its name, so its host's lease of the other family can have it too.
+    void wake_other_family(const DnsRecord& record);
     /// Gives the name back to a superseded lease if no competitor has it any more.
     void wake_superseded(const DnsRecord& record);
     /// The record no longer has its name, so the next lease in line gets a turn. `confirmed` is
