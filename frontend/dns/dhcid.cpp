@@ -20,25 +20,22 @@ std::uint16_t write_identity(const Lease& lease, Writer& out) {
         out.bytes(lease.client_id);
         return kFromDuid;
     }
-    // RFC 4361 §6.1: the type 255 and an IAID come before a DUID.
-    constexpr std::size_t kBeforeDuid = 5;
-    const ByteView client_id = lease.client_id;
-    if (client_id.size() > kBeforeDuid && client_id.front() == 255) {
-        out.bytes(client_id.subspan(kBeforeDuid));
-        return kFromDuid;
-    }
-    // Only the owner key has the hardware type. With match-client-id off it has no client id.
-    const ByteView owner = lease.owner;
+    // With match-client-id off, Kea's leases have no client id. Ours keep it, but their owner key
+    // is the hardware address. Only that key has the hardware type.
+    const ByteView owner = lease.owner, client_id = lease.client_id;
     const bool by_hardware =
         owner.size() > kOwnerKeyHeader &&
         owner[kOwnerKeyHeader - 1] == static_cast<std::uint8_t>(ClientId::Kind::HardwareAddress);
-    if (!client_id.empty()) {
-        out.bytes(client_id);
-        return kFromClientId;
+    if (by_hardware || client_id.empty()) {
+        out.u8(by_hardware ? owner[kOwnerKeyHeader] : kEthernet);
+        out.bytes(lease.hwaddr);
+        return kFromHardware;
     }
-    out.u8(by_hardware ? owner[kOwnerKeyHeader] : kEthernet);
-    out.bytes(lease.hwaddr);
-    return kFromHardware;
+    // RFC 4361 §6.1: the type 255 and an IAID come before a DUID.
+    constexpr std::size_t kBeforeDuid = 5;
+    const bool has_duid = client_id.size() > kBeforeDuid && client_id.front() == 255;
+    out.bytes(client_id.subspan(has_duid ? kBeforeDuid : 0));
+    return has_duid ? kFromDuid : kFromClientId;
 }
 
 }  // namespace
