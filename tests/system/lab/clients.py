@@ -14,6 +14,7 @@ class Client:
 
     program = None
     device = "eth0"
+    statements = ""  # further lines for the program's configuration file, if it has one
 
     def __init__(self, namespace, hwaddr, flags=()):
         self.namespace, self.name, self.hwaddr, self.flags = namespace, namespace.name, hwaddr, flags
@@ -100,7 +101,7 @@ class Dhclient(Client):
         with open(configuration, "w", encoding="utf-8") as file:
             # Without initial-interval 1 dhclient waits up to 10 s before its second try.
             file.write(f"timeout {PATIENCE};\ninitial-interval 1;\nbackoff-cutoff 2;\nretry 2;\n"
-                       "request subnet-mask, routers, domain-name-servers;\n")
+                       f"request subnet-mask, routers, domain-name-servers;\n{self.statements}")
         return [
             "dhclient", "-4", *flags, "-sf", self.script, "-cf", configuration, "-lf",
             os.path.join(directory, f"{name}.dhclient.leases"), "-pf",
@@ -116,7 +117,8 @@ class Dhclient(Client):
     def release(self):
         """Gives the lease back and ends: a second dhclient reads the first one's leases and ends it."""
         # dhclient runs its script first and writes its leases then.
-        address = self.wait_for("bound")["address"]
+        self.wait_for("bound")
+        address = self.events("bound")[-1]["address"]
         until(lambda: self.remembers(address), PATIENCE, f"{self.name} to remember {address}")
         releasing = self.namespace.start("dhclient-release", self.base_command("-r", "-d"))
         try:

@@ -9,7 +9,7 @@ from lab.capture import Dhcp6Capture
 from lab.clients import Client, Dhcpcd
 from lab.lab import Lab
 from lab.network import Link, Namespace
-from lab.process import PATIENCE, LabError, until
+from lab.process import PATIENCE, LabError, text_of, until
 
 CLIENTS, SERVERS, BETWEEN_RELAYS = "2001:db8:1::", "2001:db8:5::", "2001:db8:2::"
 DNS6 = "2001:db8:5::53"
@@ -77,6 +77,8 @@ class Dhclient6(Client6):
 
     def release(self):
         """As Dhclient.release()."""
+        leases = os.path.join(self.namespace.directory, f"{self.name}.dhclient.leases")
+        until(lambda: "lease6 {" in text_of(leases), PATIENCE, f"{self.name} to write its lease")
         releasing = self.namespace.start("dhclient-release", self.base_command(*self.wanted, "-d", "-r"))
         try:
             releasing.wait()
@@ -87,7 +89,7 @@ class Dhclient6(Client6):
     def base_command(self, *flags):
         path = os.path.join(self.namespace.directory, self.name)
         with open(f"{path}.dhclient.conf", "w", encoding="utf-8") as file:
-            file.write("request dhcp6.name-servers;\n")
+            file.write(f"request dhcp6.name-servers;\n{self.statements}")
         return ["dhclient", "-6", *flags, "-sf", self.script, "-cf", f"{path}.dhclient.conf",
                 "-lf", f"{path}.dhclient.leases", "-pf", f"{path}.dhclient.pid", self.device]
 
@@ -106,7 +108,7 @@ class Dhcpcd6(Client6, Dhcpcd):
         with open(path, "w", encoding="utf-8") as file:
             # Without routers nobody tells it to ask (RFC 4861 §4.2), so that it is told here.
             file.write(f"duid ll\nipv6only\nnoipv6rs\nnodelay\noption domain_name_servers\ninterface {self.device}\n"
-                       f"{self.wanted}")
+                       f"{self.wanted}{self.statements}")
         script = ["set -e"]
         for machines in ("/var/lib/dhcpcd", "/run/dhcpcd"):
             own = path + machines.replace("/", ".")

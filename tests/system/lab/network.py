@@ -2,13 +2,24 @@
 so two runs never meet, nothing stays in /run/netns, and no mount is needed (a chroot cannot make
 one)."""
 import contextlib
+import copy
+import ctypes
 import json
 import os
 import signal
+import socket
 
 from lab.process import Process, run
 
 HOLD = "echo 1 > /proc/sys/net/ipv6/conf/all/disable_ipv6; ip link set lo up && echo ready && exec sleep infinity"
+CLONE_NEWNET = 0x40000000
+LIBC = ctypes.CDLL(None, use_errno=True)
+
+
+def enter(namespace_file: int) -> None:
+    """Moves the calling thread. Python has os.setns only since 3.12."""
+    if LIBC.setns(namespace_file, CLONE_NEWNET) != 0:
+        raise OSError(ctypes.get_errno(), "cannot enter a network namespace")
 
 
 class Namespace:
@@ -27,6 +38,21 @@ class Namespace:
     def start(self, program, argv, **keywords):
         name = f"{self.name}.{program}"
         return Process(name, argv, os.path.join(self.directory, f"{name}.log"), namespace=self, **keywords)
+
+    def open_socket(self, family: int, kind: int) -> socket.socket:
+        """A socket that belongs to this host, for use in the test's own process."""
+        with open("/proc/thread-self/ns/net", "rb") as outside, open(self.path, "rb") as inside:
+            enter(inside.fileno())
+            try:
+                return socket.socket(family, kind)
+            finally:
+                enter(outside.fileno())
+
+    def alias(self, name: str) -> "Namespace":
+        """The same host, for a second program of one kind: the lab names files after the host."""
+        other = copy.copy(self)
+        other.name = name
+        return other
 
     def ip(self, *commands):
         """Runs several commands of `ip` in one process."""
@@ -78,6 +104,11 @@ class Link:
                           f"link set dev {host.name} master bridge up")
         host.ip(f"link set dev {device} up", *([f"address add {address} dev {device}"] if address else []),
                 *(f"route add {to} via {via}" for to, via in routes))
+
+    def move(self, host: Namespace, to: "Link") -> None:
+        """Moves the host's cable to another link."""
+        self.namespace.ip(f"link set dev {host.name} netns {to.namespace.holder.pid}")
+        to.namespace.ip(f"link set dev {host.name} master bridge up")
 
     def clean_up(self):
         self.namespace.clean_up()

@@ -13,7 +13,8 @@ NEEDED = {
     "ip": "iproute2", "nsenter": "util-linux", "setpriv": "util-linux", "unshare": "util-linux",
     "tcpdump": "tcpdump", "dhcrelay": "isc-dhcp-relay", "udhcpc": "udhcpc", "dhclient": "isc-dhcp-client",
     "dhcpcd": "dhcpcd-base", "perfdhcp": "kea-admin", "kea-shell": "kea-ctrl-agent", "pgrep": "procps",
-    "mariadbd": "mariadb-server", "rsync": "rsync", "curl": "curl", "jq": "jq", "socat": "socat", "promtool": "prometheus"
+    "mariadbd": "mariadb-server", "rsync": "rsync", "curl": "curl", "jq": "jq", "socat": "socat", "promtool": "prometheus",
+    "named": "bind9", "dig": "bind9-dnsutils", "knotd": "knot", "kea-dhcp-ddns": "kea-dhcp-ddns-server"
 }
 
 

@@ -1,0 +1,1 @@
+"""Cases about DNS updates. Their servers and clients are in lab/dns."""
