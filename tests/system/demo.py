@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Leasehold at work: three frontends over one database, a relay, three real DHCP clients and a router that asks
-by DHCPv6, on this machine. The frontends find each other; one answers each client; the busiest is killed, and the
-clients go on.
+by DHCPv6, on this machine. The frontends find each other; one answers each client; the clients' names appear in
+BIND; the busiest frontend is killed, and the clients go on.
 
     ./dev demo [--db sqlite|postgres|mariadb]
 
@@ -17,6 +17,8 @@ sys.dont_write_bytecode = True
 
 from lab import DNS, PATIENCE, Lab, LabError, until  # noqa: E402 (the path comes first)
 from lab.claims import acks, exactly_what_was_acked, expect, in_use, row_is_what_was_heard  # noqa: E402
+from lab.clients import Client  # noqa: E402
+from lab.dns.servers import DOMAIN, Bind, all_zones_of  # noqa: E402
 from lab.lab import SERVER_NETWORK  # noqa: E402
 from lab.lab6 import SERVERS as NETWORK6, Lab6, configuration6  # noqa: E402
 from lab.programs import missing  # noqa: E402
@@ -29,7 +31,7 @@ CLIENTS = (("alice", "udhcpc"), ("bob", "dhclient"), ("carol", "dhcpcd"))
 DIRECT = ("carol",)
 # udhcpc renews after half of the lease, whatever T1 is; the others a little around T1. At T2 they ask everybody.
 LIFETIME, T1, T2 = 30, 4, 6
-PROGRAMS = ("ip", "nsenter", "setpriv", "unshare", "tcpdump", "dhcrelay", "udhcpc", "dhclient", "dhcpcd")
+PROGRAMS = ("ip", "nsenter", "setpriv", "unshare", "tcpdump", "dhcrelay", "udhcpc", "dhclient", "dhcpcd", "named", "dig")
 SERVERS = {"postgres": "PostgreSQL", "mariadb": "MariaDB"}
 PICTURE = """
     alice    bob                         frontend1     frontend2     frontend3   carol dave {database}
@@ -69,7 +71,9 @@ def both_families(lab):
     by_ipv6 = configuration6(lab.database, ["eth0"], lab.lifetimes)["Dhcp6"]
     by_ipv6["subnet6"][0].update({"subnet": f"{NETWORK6}/64",
                                   "pools": [{"pool": f"{NETWORK6}1000 - {NETWORK6}1fff"}]})
-    return {"Dhcp4": settings, "Dhcp6": by_ipv6}
+    for section in (settings, by_ipv6):
+        section.update({"dhcp-ddns": {"enable-updates": True}, "ddns-qualifying-suffix": DOMAIN})
+    return {"Dhcp4": settings, "Dhcp6": by_ipv6, "DhcpDdns": all_zones_of(lab.bind)}
 
 
 def start_frontends(lab, story):
@@ -96,6 +100,7 @@ def start_clients(lab, story):
     for name, program in CLIENTS:
         direct = name in DIRECT
         client = lab.client(program, name, link=lab.server_link if direct else None)
+        client.send_name(name)
         if direct:
             story.direct.add(client.hwaddr)
         where = "on the link of the frontends, which answer by raw sockets" if direct else "behind the relay"
@@ -117,14 +122,26 @@ def start_clients(lab, story):
 
 def start_router(lab):
     """A home's router: one message asks for its own address and for a network behind it. Returns it and both."""
-    router = lab.client("dhclient -6", "dave", link=lab.server_link).start()
-    address, prefix = router.got()
+    router = lab.client("dhclient -6", "dave", link=lab.server_link)
+    router.send_name("dave")
+    address, prefix = router.start().got()
     print(f"dave (dhclient -6, {router.hwaddr}), on the link of the frontends, has {address},\n"
           f"and {prefix} for the hosts behind it", flush=True)
     view = lab.database.view.replace("lease4", "lease6")
     rows = [row[0] for row in lab.database.rows(f"SELECT address FROM {view}")]
     expect(sorted(rows) == sorted([address, prefix.split("/")[0]]), f"dave has {address} and {prefix}, the database {rows}")
     return router, (address, prefix)
+
+
+def resolve_names(lab: Lab6, asking: Client, addresses: dict[str, str]) -> None:
+    """A client asks BIND for the address of each name, and for the name of the last address."""
+    print(f"Each client sent its name, and a frontend passed it to BIND on {lab.bind.address}. {asking.name} asks there:\n")
+    questions = [((f"{name}.{DOMAIN}", "AAAA" if ":" in address else "A"), address) for name, address in addresses.items()]
+    last = list(addresses)[-1]
+    for question, wanted in (*questions, (("-x", addresses[last]), f"{last}.{DOMAIN}.")):
+        command = ("dig", "+short", f"@{lab.bind.address}", *question)
+        until(lambda: asking.namespace.run(*command).strip() == wanted, PATIENCE, f"{' '.join(command)} to print {wanted}")
+        print(f"   {' '.join(command):<60} {wanted}", flush=True)
 
 
 def router_goes_on(router, had):
@@ -219,6 +236,7 @@ def demo(database):
         draw(lab)
         lab.client_capture, lab.server_capture = lab.capture(), lab.capture(lab.server_link)
         lab.gossip_capture_ = lab.gossip_capture()
+        lab.bind = lab.own(Bind(lab.host("dns", 53), DNS[0])).start()
         story = Story(lab)
         chapter("Three frontends find each other")
         start_frontends(lab, story)
@@ -227,6 +245,8 @@ def demo(database):
         clients = start_clients(lab, story)
         chapter("A router asks for an address and a network")
         router, had = start_router(lab)
+        chapter("Their names are in DNS")
+        resolve_names(lab, clients[0], {router.name: had[0], **{one.name: one.wait_for("bound")["address"] for one in clients}})
         chapter("A frontend dies")
         dead, since = kill_and_wait(lab, story, clients)
         router_goes_on(router, had)

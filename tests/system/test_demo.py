@@ -19,8 +19,8 @@ def test_the_demo_tells_a_true_story(database):
     done = subprocess.run([sys.executable, DEMO, "--db", database], capture_output=True, text=True, timeout=280,
                           check=False)
     expect(done.returncode == 0, f"exit {done.returncode}:\n{done.stdout}\n{done.stderr}")
-    for told in ("alice kept", "carol has", "dave kept", "was called dead", "the longest that a client waited",
-                 "No address was given to two clients", "stopped and removed"):
+    for told in ("alice kept", "carol has", "dave kept", "carol.example.org.", "was called dead",
+                 "the longest that a client waited", "No address was given to two clients", "stopped and removed"):
         expect(told in done.stdout, f"the demo does not tell {told!r}:\n{done.stdout}")
 
 

@@ -34,21 +34,11 @@ class ClientsLab(DnsLab):
         return settings
 
 
-def give_name(client: Client, label: str) -> None:
-    """udhcpc sends option 12. The others send option 81 or 39."""
-    if client.program == "udhcpc":
-        client.flags = ("-x", f"hostname:{label}")
-    elif client.program == "dhcpcd":
-        client.statements = f"hostname {label}\nfqdn both\n"
-    else:
-        client.statements = f'send fqdn.fqdn "{label}.{DOMAIN}.";\nsend fqdn.encoded on;\nsend fqdn.server-update on;\n'
-
-
 def boot(clients: list[Client], suffix: str) -> dict[str, str]:
     """Starts the clients under their own names with a suffix. Returns the address of each full name."""
     before = [len(client.events("bound")) for client in clients]
     for client in clients:
-        give_name(client, client.name + suffix)
+        client.send_name(client.name + suffix)
         client.start()
     return {f"{client.name}{suffix}.{DOMAIN}": client.wait_for("bound", after=count)["address"]
             for client, count in zip(clients, before)}
@@ -155,7 +145,7 @@ def test_a_dual_stack_host_has_both_addresses_under_one_name(kind: str) -> None:
         by_v4 = lab.client("dhclient", "alice", link=lab.server_link)
         by_v6 = lab.own(DhclientLaptop6(by_v4.namespace.alias("alice6"), by_v4.hwaddr))
         for client in (by_v4, by_v6):
-            give_name(client, "alice")
+            client.send_name("alice")
             client.start()
         v4, v6 = ({f"alice.{DOMAIN}": client.wait_for("bound")["address"]} for client in (by_v4, by_v6))
         wait_for_zones(server, both(v4) | both(v6))

@@ -14,7 +14,7 @@ class Client:
 
     program = None
     device = "eth0"
-    statements = ""  # further lines for the program's configuration file, if it has one
+    statements = ""  # further lines for dhclient's configuration file
 
     def __init__(self, namespace, hwaddr, flags=()):
         self.namespace, self.name, self.hwaddr, self.flags = namespace, namespace.name, hwaddr, flags
@@ -39,6 +39,15 @@ class Client:
 
     def command(self):
         raise NotImplementedError
+
+    def send_name(self, label: str) -> None:
+        """Takes effect at the next start. udhcpc sends option 12; the others send option 81 or 39, and ask for updates."""
+        if self.program == "udhcpc":
+            self.flags = ("-x", f"hostname:{label}")
+        elif self.program == "dhcpcd":
+            self.flags = ("--hostname=" + label, "--fqdn=both")
+        else:
+            self.statements = f'send fqdn.fqdn "{label}";\nsend fqdn.encoded on;\nsend fqdn.server-update on;\n'
 
     def events(self, kind=None):
         """What the client reported so far, oldest first: see client_event.py."""

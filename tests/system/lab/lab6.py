@@ -108,12 +108,12 @@ class Dhcpcd6(Client6, Dhcpcd):
         with open(path, "w", encoding="utf-8") as file:
             # Without routers nobody tells it to ask (RFC 4861 §4.2), so that it is told here.
             file.write(f"duid ll\nipv6only\nnoipv6rs\nnodelay\noption domain_name_servers\ninterface {self.device}\n"
-                       f"{self.wanted}{self.statements}")
+                       f"{self.wanted}")
         script = ["set -e"]
         for machines in ("/var/lib/dhcpcd", "/run/dhcpcd"):
             own = path + machines.replace("/", ".")
             script.append(f"mkdir -p {own} {machines}; mount --bind {own} {machines}")
-        script.append(f"exec dhcpcd -6 -B -f {path} -c {self.script} -t {PATIENCE} {self.device}")
+        script.append(f"exec dhcpcd -6 -B -f {path} -c {self.script} -t {PATIENCE} {' '.join(self.flags)} {self.device}")
         return ["unshare", "--mount", "--propagation", "private", "sh", "-c", "; ".join(script)]
 
 
