@@ -1,0 +1,70 @@
+"""docs/dns.md is true: its samples lead from an empty BIND to a name that resolves."""
+import os
+import re
+import shutil
+
+from lab import PATIENCE, Lab, until
+from lab.cases import case
+from lab.claims import expect, settled
+from lab.dns.kea_ddns import KeaDdns
+from lab.dns.servers import Bind, all_zones_of
+from lab.process import run, text_of
+from lab.programs import LEASEHOLD, ROOT
+
+PAGE = os.path.join(ROOT, "docs", "dns.md")
+
+
+def samples(root: str) -> dict[str, list[str]]:
+    """The samples of the page by their language. Their files are moved below `root`, and get no other owner."""
+    text = re.sub(r"(?=/etc/|/var/lib/)", root, re.sub(r" -[og] (bind|leasehold)\b", "", text_of(PAGE)))
+    found: dict[str, list[str]] = {}
+    for language, sample in re.findall(r"^```(\w+)\n(.*?)^```$", text, re.MULTILINE | re.DOTALL):
+        found.setdefault(language, []).append(sample)
+    return found
+
+
+class BindOfThePage(Bind):
+    statements = ""
+
+    def zone_statements(self) -> str:
+        return self.statements
+
+
+@case()
+def test_the_samples_lead_to_a_name_that_resolves() -> None:
+    with Lab("sqlite") as lab:
+        root = os.path.join(lab.directory, "root")
+        for folder in ("etc/bind", "etc/leasehold", "var/lib/bind", "etc/kea", "var/lib/leasehold"):
+            os.makedirs(os.path.join(root, folder))
+        page = samples(root)
+        (prepare,), (named_conf,), (whole, with_file_of_kea) = page["sh"], page["conf"], page["yaml"]
+        run("sh", "-ec", prepare, cwd=lab.directory)
+        server = lab.own(BindOfThePage(lab.host("dns", 53), "198.51.100.53", re.findall(r'zone "(.*?)"', named_conf)))
+        server.statements = named_conf
+        server.start()
+        frontend = lab.frontend(whole).start()
+        lab.start_relay()
+        client = lab.client("udhcpc", "laptop", ("-x", "hostname:laptop")).start()
+        address = client.wait_for("bound")["address"]
+
+        def digs() -> None:
+            for command, wanted in re.findall(r"^\$ (.*)\n(.*)$", page["console"][0], re.MULTILINE):
+                said = client.namespace.run("sh", "-c", command).strip()
+                expect(said == wanted, f"{command} prints {said!r}, and the page says {wanted!r}; the client has {address}")
+
+        until(lambda: len(server.records()) == 4, PATIENCE, "the address, the pointer and their DHCIDs")
+        settled(digs)
+        until(lambda: not lab.database.rows(page["sql"][0]), PATIENCE, "the page's query to find no missing name")
+
+        shutil.copy(KeaDdns(frontend.host, all_zones_of(server)).file, os.path.join(root, "etc", "kea"))
+        frontend.configure(with_file_of_kea)
+        said = run(LEASEHOLD, "-t", frontend.file)
+        expect("confirms nothing" not in said, f"requests still go to kea-dhcp-ddns: {said}")
+
+
+@case()
+def test_the_page_names_every_log_line_about_dns() -> None:
+    ids = re.compile(r"LEASEHOLD_DNS_\w+")
+    released = set(ids.findall(text_of(os.path.join(ROOT, "tests", "released", "interface", "log-ids.txt"))))
+    named = set(ids.findall(text_of(PAGE)))
+    expect(named and named == released, f"the page and the list of log ids differ in {named ^ released}")
