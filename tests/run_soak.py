@@ -90,10 +90,11 @@ def kea3(_: Options) -> Iterator[Step]:
     """answers and speed beside the Kea 3 of Debian testing"""
     peer = {"LEASEHOLD_KEA": str(ROOT / "build" / "kea3")}
     yield Step("install Kea 3", ["tests/debian/install_kea.sh", "testing", peer["LEASEHOLD_KEA"]])
-    yield Step("the same answers", [*SYSTEM, "diff_kea", "classes_kea"], environment=peer)
-    yield Step("the same rows for reports", [*SYSTEM, "--suite", "kea3"], environment=peer)
+    yield Step("the same answers", [*SYSTEM, "--suite", "system", "diff_kea", "classes_kea", "dns_from_kea"], environment=peer)
+    yield Step("the same rows for reports, and the same DNS zones", [*SYSTEM, "--suite", "kea3"], environment=peer)
     yield Step("a short bench", ["./dev", "bench", "leases", "--runs", "1", "--seconds", "2", "--db", "postgresql,memfile"],
                environment=peer)
+    yield Step("a short bench of DNS updates", ["./dev", "bench", "dns", "--runs", "1", "--names", "5000"], environment=peer)
 
 
 def debian13(_: Options) -> Iterator[Step]:

@@ -30,6 +30,10 @@ def ddns(**settings: Any) -> dict[str, Any]:
     return {"ddns-" + name.replace("_", "-"): value for name, value in settings.items()}
 
 
+def tuned(expression: str) -> dict[str, Any]:
+    return {"user-context": {"ddns-tuning": {"hostname-expr": expression}}}
+
+
 GET = "GET 1 fqdn=S:pc.@."
 
 
@@ -72,6 +76,10 @@ BOTH_FAMILIES = [
     Sequence("reserved name", "GET 1 fqdn=S:pc.@.", reserved="printer"),
     Sequence("reserved name, none sent", "GET 1", reserved="printer"),
     Sequence("reserved full name", "GET 1 fqdn=S:pc", reserved="printer.@."),
+    Sequence("computed name", GET, tuned("'desk'")),
+    Sequence("computed name, none sent", "GET 1", tuned("'desk'")),
+    Sequence("computed and reserved name", GET, tuned("'desk'"), reserved="printer"),
+    Sequence("class SKIP_DDNS", "GET 1 fqdn=S:skip.@."),
     Sequence("renew", f"{GET}; RENEW 1 fqdn=S:pc.@."),
     Sequence("rebind", f"{GET}; REBIND 1 fqdn=S:pc.@."),
     Sequence("renew without a name", f"{GET}; RENEW 1"),

@@ -1,7 +1,6 @@
 """The ways from Kea and kea-dhcp-ddns to Leasehold, as docs/dns.md describes them."""
 import os
 
-from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect
 from lab.dns.devices import device
@@ -59,7 +58,7 @@ def test_records_that_kea_made_become_ours_after_an_import() -> None:
         for section in settings.values():
             section["dhcp-ddns"]["config-file"] = ddns.file
         frontend = lab.serve(settings)
-        until(lambda: len(log_lines(frontend, "ADDED")) == 2 * len(DEVICES), PATIENCE, "the frontend to take over every record")
+        lab.wait_for_present(len(DEVICES))
         expect(server.records() == from_kea, f"these records changed: {server.records() ^ from_kea}")
 
         relay.servers = [addresses_of(11)]

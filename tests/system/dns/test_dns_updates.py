@@ -41,7 +41,7 @@ def test_each_conflict_mode_decides_who_gets_a_name(kind: str) -> None:
         relay.lease(*rivals, *lates)
         wanted, statics_left = set(), set()
         for mode, first, rival, late in groups:
-            wanted |= entries_of(first) if mode == "check-with-dhcid" else entries_of(rival) | {pointer(first.name, first.address)}
+            wanted |= entries_of(first if mode == "check-with-dhcid" else rival) | {pointer(first.name, first.address)}
             if mode.startswith("check"):
                 statics_left.add(static[late])
             else:
@@ -110,7 +110,7 @@ def test_a_missing_zone_is_logged_once_and_delays_no_other() -> None:
         wildcard, apex, good = device(4, 6, "*"), Device(7, "10.1.0.7", DOMAIN), device(4, 8, "good")
         devices = (*unserved, unknown, refused, wildcard, apex, good)
         relay.lease(*devices)
-        counts = {"SERVER_FAILED": 1, "NO_ZONE": 2, "REFUSED": 1, "INVALID_NAME": 1}
+        counts = {"SERVER_FAILED": 1, "NO_ZONE": 1, "REFUSED": 1, "INVALID_NAME": 1}
         for event, count in counts.items():
             wait_for_lines(frontend, event, count)
         wait_for_zones(server, entries_of(good))
@@ -147,13 +147,13 @@ def test_the_second_server_takes_the_updates_while_the_first_is_away() -> None:
         relay.lease(alice)
         wait_for_zones(first, entries_of(alice))
         expect(second.datagrams() == 0, "the second server got updates while the first one worked")
-        until(lambda: len(log_lines(frontend, "ADDED")) == UPDATES_FOR_A_NAME, PATIENCE, "the frontend to read both answers")
+        lab.wait_for_present(1)
         first.stop()
         relay.lease(bob)
         wait_for_zones(second, entries_of(bob))
         expect(first.address in wait_for_lines(frontend, "SERVER_FAILED")[0], "the log does not name the first server")
 
-        until(lambda: len(log_lines(frontend, "ADDED")) == 2 * UPDATES_FOR_A_NAME, PATIENCE, "both answers of the second server")
+        lab.wait_for_present(2)
         second.stop()
         relay.lease(carol)
         wait_for_lines(frontend, "SERVER_FAILED", 2)
@@ -176,7 +176,7 @@ def test_a_renewal_sends_nothing_unless_the_subnet_asks_for_it() -> None:
         relay.lease(*markers)
         wait_for_zones(server, entries_of(*plain, eager, *markers))
         sent = server.datagrams() - before
-        expect(sent == UPDATES_FOR_A_NAME * len(markers), f"{len(plain)} renewals and {len(markers)} new names took {sent} updates")
+        expect(sent == UPDATES_FOR_A_NAME * len(markers), f"the renewals and {len(markers)} new names took {sent} updates")
 
         server.edit(f"delete {eager.name}")
         relay.renew(eager)

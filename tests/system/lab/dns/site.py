@@ -93,6 +93,11 @@ class DnsLab(Lab6):
         schema = self.database.view.removesuffix("lease4")
         return self.database.rows(f"SELECT {columns} FROM {schema}{view} WHERE {condition}")
 
+    def wait_for_present(self, count: int) -> None:
+        """Waits until the keeper has noted that so many leases have both their records."""
+        until(lambda: len(self.rows("1", "dns_status", "forward_status = 'present' AND reverse_status = 'present'")) == count,
+              PATIENCE, f"{count} names to be present")
+
 
 def wait_for_both(frontend: Frontend) -> Frontend:
     for family in (4, 6):
