@@ -100,7 +100,7 @@ def start_clients(lab, story):
     for name, program in CLIENTS:
         direct = name in DIRECT
         client = lab.client(program, name, link=lab.server_link if direct else None)
-        client.send_name(name)
+        client.send_name(name, DOMAIN)
         if direct:
             story.direct.add(client.hwaddr)
         where = "on the link of the frontends, which answer by raw sockets" if direct else "behind the relay"
@@ -123,7 +123,7 @@ def start_clients(lab, story):
 def start_router(lab):
     """A home's router: one message asks for its own address and for a network behind it. Returns it and both."""
     router = lab.client("dhclient -6", "dave", link=lab.server_link)
-    router.send_name("dave")
+    router.send_name("dave", DOMAIN)
     address, prefix = router.start().got()
     print(f"dave (dhclient -6, {router.hwaddr}), on the link of the frontends, has {address},\n"
           f"and {prefix} for the hosts behind it", flush=True)

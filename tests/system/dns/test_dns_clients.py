@@ -38,7 +38,7 @@ def boot(clients: list[Client], suffix: str) -> dict[str, str]:
     """Starts the clients under their own names with a suffix. Returns the address of each full name."""
     before = [len(client.events("bound")) for client in clients]
     for client in clients:
-        client.send_name(client.name + suffix)
+        client.send_name(client.name + suffix, DOMAIN)
         client.start()
     return {f"{client.name}{suffix}.{DOMAIN}": client.wait_for("bound", after=count)["address"]
             for client, count in zip(clients, before)}
@@ -58,8 +58,9 @@ def switch_off(clients: list[Client]) -> None:
     for client in clients:
         client.kill()
         path = os.path.join(client.namespace.directory, client.name)
-        shutil.rmtree(f"{path}.var.lib.dhcpcd", ignore_errors=True)
-        if client.program == "dhclient":
+        if client.program == "dhcpcd":
+            shutil.rmtree(f"{path}.dhcpcd.conf.var.lib.dhcpcd")
+        elif client.program == "dhclient":
             with open(f"{path}.dhclient.leases", "r+", encoding="latin-1") as file:
                 duid = [line for line in file if line.startswith("default-duid")]
                 file.seek(0)
@@ -145,7 +146,7 @@ def test_a_dual_stack_host_has_both_addresses_under_one_name(kind: str) -> None:
         by_v4 = lab.client("dhclient", "alice", link=lab.server_link)
         by_v6 = lab.own(DhclientLaptop6(by_v4.namespace.alias("alice6"), by_v4.hwaddr))
         for client in (by_v4, by_v6):
-            client.send_name("alice")
+            client.send_name("alice", DOMAIN)
             client.start()
         v4, v6 = ({f"alice.{DOMAIN}": client.wait_for("bound")["address"]} for client in (by_v4, by_v6))
         wait_for_zones(server, both(v4) | both(v6))

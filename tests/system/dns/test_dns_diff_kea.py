@@ -147,7 +147,7 @@ def start_sides(lab: DnsLab, family: int, everything: list[Placed]) -> list[Side
     zones = [lab.dns_server().start() for _ in range(2)]
     name = f"Dhcp{family}"
     section = lab.settings(None)[name]
-    section["hooks-libraries"] = [{"library": kea_install.hook("ddns_tuning")}]
+    section["hooks-libraries"] = [{"library": kea_install.hook("ddns_tuning"), "parameters": {}}]
     first_label = "substring(option[81].hex, 4, 4)" if family == 4 else "substring(option[39].hex, 2, 4)"
     section["client-classes"] = [{"name": "SKIP_DDNS", "test": f"{first_label} == 'skip'"}]
     for_probes = {"id": 999, "subnet": str(lab.client_network) if family == 4 else "2001:db8:1::/64"}

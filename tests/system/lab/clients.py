@@ -40,14 +40,15 @@ class Client:
     def command(self):
         raise NotImplementedError
 
-    def send_name(self, label: str) -> None:
+    def send_name(self, label: str, domain: str) -> None:
         """Takes effect at the next start. udhcpc sends option 12; the others send option 81 or 39, and ask for updates."""
         if self.program == "udhcpc":
             self.flags = ("-x", f"hostname:{label}")
         elif self.program == "dhcpcd":
             self.flags = ("--hostname=" + label, "--fqdn=both")
         else:
-            self.statements = f'send fqdn.fqdn "{label}";\nsend fqdn.encoded on;\nsend fqdn.server-update on;\n'
+            # dhclient cannot send a partial name: it always adds the root label.
+            self.statements = f'send fqdn.fqdn "{label}.{domain}.";\nsend fqdn.encoded on;\nsend fqdn.server-update on;\n'
 
     def events(self, kind=None):
         """What the client reported so far, oldest first: see client_event.py."""
