@@ -38,7 +38,17 @@ TEST(Routes, KeepTheParsedCommandForTheStoreThread) {
     ControlRequest request{{"ops"}, R"({"command": "lease4-get-all"})"};
     const RequestHandler handler = find_route(HttpMethod::Post, "/")->handler;
     EXPECT_FALSE(handler(request, frontend, nullptr).has_value());
-    EXPECT_EQ(request.body, "");
+    request.body = "this is not parsed again";
+    const std::string answer = handler(request, frontend, &frontend.access).value().body;
+    EXPECT_NE(answer.find("0 IPv4 lease(s) found."), std::string::npos) << answer;
+}
+
+TEST(Routes, LetALargeCommandWaitAsText) {
+    test::SmallFrontend frontend;
+    ControlRequest request{{"ops"}, R"({"command": "lease4-get-all"})" + std::string(5000, ' ')};
+    const RequestHandler handler = find_route(HttpMethod::Post, "/")->handler;
+    EXPECT_FALSE(handler(request, frontend, nullptr).has_value());
+    EXPECT_FALSE(request.command.has_value());
     const std::string answer = handler(request, frontend, &frontend.access).value().body;
     EXPECT_NE(answer.find("0 IPv4 lease(s) found."), std::string::npos) << answer;
 }
