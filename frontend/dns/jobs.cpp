@@ -64,7 +64,7 @@ void DnsJobs::try_next_server(std::uint64_t id, Running& running, MonotonicTime 
     const DnsZone& zone = running.job.zone;
     const bool has_more = running.servers_tried++ < zone.servers.size();
     running.server = has_more ? health_.choose(zone, now) : nullptr;
-    running.probes = false;
+    running.probes = running.was_probed = false;
     if (running.server != nullptr) return send(id, running);
     finish(id, DnsJob::Outcome::Failed, health_.error_of(zone));
 }
@@ -111,6 +111,11 @@ void DnsJobs::advance(std::uint64_t id, Running& running, DnsCode code, Monotoni
         return try_next_server(id, running, now);
     }
     recovered_ = health_.succeeded(job.zone, *running.server) || recovered_;
+    if (running.probes && !std::exchange(running.was_probed, true)) {
+        // The whole zone may have refused until a moment ago, so the name gets a second try.
+        running.probes = false;
+        return send(id, running);
+    }
     if (running.probes) {
         return finish(
             id, DnsJob::Outcome::Refused,

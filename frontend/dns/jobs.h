@@ -70,6 +70,7 @@ class DnsJobs {
         std::size_t servers_tried = 0;
         /// The server has refused, and an empty update is finding out whether it refuses all.
         bool probes = false;
+        bool was_probed = false;  ///< a probe has succeeded before
     };
     /// The jobs of all zones that have the same first server.
     struct Lane {
