@@ -50,8 +50,12 @@ Result<WorkingSet> WorkingSet::read(DnsStore& store, const std::vector<const Dns
     WorkingSet set;
     for (const auto* rows : {&*at, &*named}) {
         for (const DnsRecord& row : *rows) {
-            if (set.records_.emplace(row.id, row).second) set.by_name_.emplace(row.name, row.id);
+            const auto [entry, is_new] = set.records_.try_emplace(row.id, row);
+            if (is_new) set.by_name_[row.name].push_back(&entry->second);
         }
+    }
+    for (auto& [name, rows] : set.by_name_) {
+        std::ranges::sort(rows, [](auto* one, auto* other) { return is_newer(*one, *other); });
     }
     return set;
 }
@@ -83,13 +87,12 @@ DnsChanges WorkingSet::changes() const {
 std::vector<const DnsRecord*> WorkingSet::namesakes(const DnsRecord& record,
                                                     bool same_family) const {
     std::vector<const DnsRecord*> found;
-    const auto [first, last] = by_name_.equal_range(record.name);
-    for (auto entry = first; entry != last; ++entry) {
-        const DnsRecordId& id = entry->second;
-        const bool is_same = id.address.is_v4() == record.id.address.is_v4();
-        if (id != record.id && is_same == same_family) found.push_back(&records_.at(id));
+    const auto rows = by_name_.find(record.name);
+    if (rows == by_name_.end()) return found;
+    for (const DnsRecord* other : rows->second) {
+        const bool is_same = other->id.address.is_v4() == record.id.address.is_v4();
+        if (is_same == same_family && other->id != record.id) found.push_back(other);
     }
-    std::ranges::sort(found, [](auto* one, auto* other) { return is_newer(*one, *other); });
     return found;
 }
 

@@ -20,6 +20,8 @@ class WorkingSet {
     /// Reads the rows that have the address or the name of any of these records.
     static Result<WorkingSet> read(DnsStore& store, const std::vector<const DnsRecord*>& records);
 
+    WorkingSet(WorkingSet&&) = default;
+
     /// nullptr: the row has been deleted.
     const DnsRecord* find(const DnsRecordId& id) const;
     /// The record must be in the set. It becomes part of changes().
@@ -47,11 +49,14 @@ class WorkingSet {
     void pass_name_on(const DnsRecord& record, bool confirmed);
 
   private:
+    WorkingSet() = default;
+
     /// The other records of the name, the newest first.
     std::vector<const DnsRecord*> namesakes(const DnsRecord& record, bool same_family) const;
 
     std::map<DnsRecordId, DnsRecord> records_;
-    std::multimap<std::string, DnsRecordId> by_name_;
+    /// Points into records_. Each list has the newest first.
+    std::map<std::string, std::vector<const DnsRecord*>> by_name_;
     std::set<DnsRecordId> edited_;
     std::set<Ip> requested_;
 };
