@@ -1,0 +1,270 @@
+// The keeper when DNS servers, the database or other frontends fail.
+
+#include "tests/dns/keeper_bed.h"
+
+namespace leasehold {
+namespace {
+
+class KeeperFaults : public KeeperBed, public testing::Test {
+  protected:
+    static std::string name(unsigned number, const std::string& zone = "example.org") {
+        return "pc" + std::to_string(number) + "." + zone;
+    }
+    Lease come(unsigned number, const std::string& zone = "example.org") {
+        return give(address(number), number, name(number, zone));
+    }
+    bool is_in_dns(unsigned number, const std::string& zone = "example.org") const {
+        return resolve(name(number, zone)) == address(number).text() &&
+               pointer(address(number)) == name(number, zone);
+    }
+    void check_that_outage_is_contained(const std::function<void(bool)>& set_failing) {
+        add_zone("dead.org", {{kOtherServer}});
+        reload();
+        set_failing(true);
+        for (unsigned i = 100; i < 700; ++i) come(i, "dead.org");
+        for (unsigned i = 1; i < 40; ++i) {
+            come(i);
+            run();
+            EXPECT_TRUE(is_in_dns(i)) << i;
+        }
+        EXPECT_EQ(events[DnsEvent::TargetFailed], 1U);
+        EXPECT_LT(network.messages_to[kOtherServer], 200U);
+        EXPECT_NE(row(address(699)).error.find(kOtherServer.text()), std::string::npos);
+        set_failing(false);
+        EXPECT_LT(drain(seconds(30)), seconds(8));
+        for (unsigned i = 100; i < 700; ++i) EXPECT_TRUE(is_in_dns(i, "dead.org")) << i;
+        EXPECT_EQ(row(address(699)).error, "");
+        EXPECT_EQ(events[DnsEvent::TargetRecovered], 1U);
+    }
+
+    Frontend& holder = frontends.front();
+};
+
+TEST_F(KeeperFaults, TriesServersInTurnAndReturnsToTheFirst) {
+    add_zone("example.org", {{kOtherServer}, {kServer}});
+    reload();
+    network.away = {kOtherServer};
+    come(1);
+    run(seconds(5));
+    EXPECT_TRUE(is_in_dns(1));
+    come(2);
+    run();
+    EXPECT_TRUE(is_in_dns(2));
+    network.away.clear();
+    run(seconds(60));
+    come(3);
+    run();
+    EXPECT_EQ(events[DnsEvent::TargetRecovered], 1U);
+}
+
+TEST_F(KeeperFaults, RetriesAZonesOnlyServerSoonEvenIfItIsASpareElsewhere) {
+    add_zone("example.org", {{kServer}, {kOtherServer}});
+    reload();
+    network.away = {kServer};
+    come(1);
+    run(seconds(4));
+    network.away.clear();
+    run(seconds(4));
+    EXPECT_TRUE(is_in_dns(1));
+}
+
+TEST_F(KeeperFaults, ADeadServerDelaysNoOtherZone) {
+    check_that_outage_is_contained(
+        [&](bool fails) { network.away = fails ? std::set{kOtherServer} : std::set<Ip>(); });
+}
+
+TEST_F(KeeperFaults, ARefusingZoneDelaysNoOther) {
+    check_that_outage_is_contained(
+        [&](bool fails) { server.refused_zones = {fails ? "dead.org" : ""}; });
+}
+
+TEST_F(KeeperFaults, ARefusedNameDoesNotStopItsZone) {
+    server.refused_names = {name(1)};
+    come(1);
+    come(2);
+    run();
+    EXPECT_TRUE(is_in_dns(2));
+    EXPECT_EQ(row(address(1)).forward, DnsState::Refused);
+    run(seconds(310));
+    EXPECT_EQ(events[DnsEvent::Refused], 1U);
+    EXPECT_EQ(events[DnsEvent::TargetFailed], 0U);
+    server.refused_names.clear();
+    run(seconds(310));
+    EXPECT_TRUE(is_in_dns(1));
+}
+
+TEST_F(KeeperFaults, DoesNotBlameANameIfItsZoneHasJustRecovered) {
+    server.refused_zones = {"example.org"};
+    holder.sender.on_answer = [&] { server.refused_zones.clear(); };
+    come(1);
+    run();
+    EXPECT_TRUE(is_in_dns(1));
+}
+
+TEST_F(KeeperFaults, RetriesARefusedRemoval) {
+    const Lease lease = come(1);
+    run();
+    server.refused_names = {name(1)};
+    end(lease);
+    run();
+    EXPECT_EQ(row(address(1)).forward, DnsState::Stuck);
+    server.refused_names.clear();
+    run(seconds(310));
+    EXPECT_TRUE(is_clean());
+}
+
+TEST_F(KeeperFaults, UsesAZoneThatAReloadAdds) {
+    come(1, "new.org");
+    run(seconds(20));
+    EXPECT_EQ(events[DnsEvent::NoZone], 1U);
+    EXPECT_EQ(pointer(address(1)), "");
+    add_zone("new.org", {{kServer}});
+    reload();
+    run();
+    EXPECT_TRUE(is_in_dns(1, "new.org"));
+}
+
+TEST_F(KeeperFaults, AddsThePointerOnceForwardUpdatesAreOff) {
+    come(1, "new.org");
+    run();
+    zones->forward.clear();
+    reload();
+    run();
+    EXPECT_EQ(pointer(address(1)), name(1, "new.org"));
+}
+
+TEST_F(KeeperFaults, UsesAKeyThatAReloadCorrects) {
+    network.key_name = "right";
+    come(1);
+    run(seconds(10));
+    EXPECT_NE(row(address(1)).error.find("key"), std::string::npos);
+    const DnsServer keyed{kServer, 53, TsigKey{"right"}};
+    zones->forward["example.org"].servers = zones->reverse["in-addr.arpa"].servers = {keyed};
+    reload();
+    run();
+    EXPECT_TRUE(is_in_dns(1));
+}
+
+TEST_F(KeeperFaults, WaitsForKeaDhcpDdns) {
+    zones.reset();
+    reload();
+    network.away = {DhcpDdnsClient().server_address};
+    come(1);
+    run(seconds(10));
+    EXPECT_EQ(events[DnsEvent::TargetFailed], 1U);
+    network.away.clear();
+    run(seconds(2));
+    EXPECT_TRUE(is_in_dns(1));
+}
+
+TEST_F(KeeperFaults, AnotherFrontendTakesOverFromADeadHolder) {
+    start(Family::V4);
+    const Lease old = come(1);
+    run();
+    holder.frozen = true;
+    end(old);
+    come(2);
+    run(seconds(8));
+    EXPECT_FALSE(is_in_dns(2));
+    run(seconds(4));
+    EXPECT_TRUE(is_in_dns(2));
+    EXPECT_EQ(resolve(name(1)), "");
+}
+
+TEST_F(KeeperFaults, AnotherFrontendTakesOverAtOnceFromAHolderThatResigns) {
+    const Frontend& heir = start(Family::V4);
+    run();
+    holder.keeper.resign(holder.store);
+    holder.frozen = true;
+    run(seconds(2));
+    EXPECT_TRUE(heir.keeper.holds_duty());
+}
+
+TEST_F(KeeperFaults, UndoesTheStaleUpdateOfAFrozenHolder) {
+    start(Family::V4);
+    holder.sender.cut_off = true;
+    const Lease lease = come(1);
+    run();
+    holder.frozen = true;
+    end(lease);
+    run(milliseconds(15'100));  // between two polls of the new holder
+    ASSERT_TRUE(is_clean());
+    holder.frozen = holder.sender.cut_off = false;
+    run(milliseconds(2));
+    ASSERT_EQ(resolve(name(1)), address(1).text());
+    run();
+    EXPECT_TRUE(is_clean());
+}
+
+TEST_F(KeeperFaults, StepsDownIfItReachesNoServer) {
+    start(Family::V4);
+    holder.sender.cut_off = true;
+    come(1);
+    run(seconds(40));
+    EXPECT_EQ(events[DnsEvent::SteppedDown], 1U);
+    EXPECT_TRUE(is_in_dns(1));
+}
+
+TEST_F(KeeperFaults, BecomesMorePatientUntilAnUpdateSucceeds) {
+    network.away = {kServer};
+    come(1);
+    run(seconds(200));
+    EXPECT_EQ(events[DnsEvent::SteppedDown], 2U);
+    EXPECT_EQ(events[DnsEvent::TargetFailed], 1U);
+    network.away.clear();
+    run(seconds(10));
+    network.away = {kServer};
+    come(2);
+    run(seconds(40));
+    EXPECT_EQ(events[DnsEvent::SteppedDown], 3U);
+}
+
+TEST_F(KeeperFaults, StopsSendingWithoutTheDatabase) {
+    network.away = {kServer};
+    come(1);
+    run();
+    holder.store.down = true;
+    run(seconds(7));
+    const std::size_t messages = network.messages, calls = holder.store.calls;
+    network.away.clear();
+    run(seconds(20));
+    EXPECT_EQ(network.messages, messages);
+    EXPECT_LT(holder.store.calls - calls, 50U);
+    holder.store.down = false;
+    run(seconds(2));
+    EXPECT_TRUE(is_in_dns(1));
+}
+
+/// A client moves, and then leaves. Returns the number of store calls.
+std::size_t move_and_leave(std::size_t failing_call, bool fails_after_acting) {
+    KeeperBed bed;
+    bed.frontends[1].frozen = true;
+    WatchedStore& store = bed.frontends[0].store;
+    store.failing_call = failing_call;
+    store.fails_after_acting = fails_after_acting;
+    const Lease older = bed.give(bed.address(1), 1, "pc.example.org");
+    bed.run(milliseconds(300));
+    const Lease newer = bed.give(bed.address(2), 1, "pc.example.org");
+    bed.run(seconds(3));
+    EXPECT_EQ(bed.resolve("pc.example.org"), newer.address.text());
+    bed.end(newer);
+    bed.run(seconds(3));
+    EXPECT_EQ(bed.resolve("pc.example.org"), older.address.text());
+    bed.end(older);
+    bed.run(seconds(3));
+    EXPECT_TRUE(bed.is_clean());
+    EXPECT_EQ(bed.events[DnsEvent::StoreFailed], failing_call == 0 ? 0U : 1U);
+    return store.calls;
+}
+
+TEST(KeeperStore, SurvivesAnErrorAtEveryCall) {
+    const std::size_t calls = move_and_leave(0, false);
+    for (std::size_t call = 1; call <= calls; ++call) {
+        SCOPED_TRACE(call);
+        move_and_leave(call, false);
+        move_and_leave(call, true);
+    }
+}
+
+}  // namespace
+}  // namespace leasehold

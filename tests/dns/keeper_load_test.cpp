@@ -1,0 +1,70 @@
+// The keeper's work, counted in rows and messages, must grow about linearly with its backlog.
+
+#include "tests/dns/keeper_bed.h"
+#include "tests/support/soak.h"
+
+namespace leasehold {
+namespace {
+
+class KeeperLoad : public KeeperBed, public testing::Test {
+  protected:
+    KeeperLoad() { frontends[1].frozen = true; }
+
+    void share_one_name(ConflictMode mode) {
+        const unsigned clients = test::is_soak() ? 10'000 : 500;
+        rules.conflict_mode = mode;
+        reload();
+        for (unsigned i = 1; i <= clients; ++i) give(address(i), i, "phone.example.org");
+        const Duration limit = milliseconds(60 * clients);
+        EXPECT_LT(drain(limit), limit);
+        EXPECT_EQ(server.node("phone.example.org")[DnsType::A].data.size(), 1U);
+        EXPECT_LE(network.messages, 3 * clients);
+        EXPECT_LT(store.rows_read, 300 * clients);
+        database.clear();
+        run(seconds(6 + clients / 1000));
+        EXPECT_LT(drain(limit), limit);
+        EXPECT_TRUE(is_clean());
+        EXPECT_LE(network.messages, 6 * clients);
+        EXPECT_LT(store.rows_read, 600 * clients);
+    }
+
+    WatchedStore& store = frontends[0].store;
+};
+
+TEST_F(KeeperLoad, AnIdleKeeperOnlyPolls) {
+    give(address(1), 1, "pc.example.org");
+    run();
+    store.calls = store.writes = network.messages = 0;
+    run(seconds(100));
+    EXPECT_LT(store.calls, 1200U);
+    EXPECT_EQ(store.writes + network.messages, 0U);
+}
+
+TEST_F(KeeperLoad, DrainsABacklog) {
+    const unsigned clients = test::is_soak() ? 100'000 : 10'000;
+    for (unsigned i = 1; i <= clients; ++i)
+        give(address(i), i, "pc" + std::to_string(i) + ".example.org");
+    EXPECT_LT(drain(seconds(100)), milliseconds(clients / 2));
+    EXPECT_EQ(server.names.size(), 2 * clients);
+    EXPECT_EQ(network.messages, 2 * clients);
+    EXPECT_LT(store.rows_read, 30 * clients);
+    EXPECT_LT(store.writes, clients / 20);
+}
+
+TEST_F(KeeperLoad, KeepsTheLimitOnKeysWithManyServers) {
+    constexpr unsigned kZones = 40, kClients = 4000;
+    const auto zone = [](unsigned i) { return "zone" + std::to_string(i % kZones) + ".org"; };
+    for (unsigned i = 0; i < kZones; ++i) add_zone(zone(i), {{kOtherServer.plus(i)}});
+    reload();
+    for (unsigned i = 1; i <= kClients; ++i)
+        give(address(i), i, "pc" + std::to_string(i) + "." + zone(i));
+    EXPECT_LT(drain(seconds(30)), seconds(5));
+    EXPECT_EQ(server.names.size(), 2 * kClients);
+}
+
+TEST_F(KeeperLoad, ManyClientsLoseOneName) { share_one_name(ConflictMode::CheckWithDhcid); }
+
+TEST_F(KeeperLoad, ManyClientsTakeOneName) { share_one_name(ConflictMode::NoCheckWithDhcid); }
+
+}  // namespace
+}  // namespace leasehold

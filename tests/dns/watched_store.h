@@ -1,0 +1,95 @@
+#pragma once
+// The memory store as a keeper sees it in the tests: it counts calls and rows, checks the limit on
+// keys, and can fail a call before or after it has taken effect.
+
+#include <gtest/gtest.h>
+
+#include "store/memory/memory_lease_store.h"
+
+namespace leasehold {
+
+class WatchedStore final : public LeaseStore, public DnsStore {
+  public:
+    /// `database` must outlive this object.
+    explicit WatchedStore(MemoryDatabase& database)
+        : database_(database), tables_(database.dns()) {}
+
+    std::size_t calls = 0, writes = 0, rows_read = 0;
+    bool down = false;
+    std::size_t failing_call = 0;  ///< the number of the call that fails; 0: none does
+    bool fails_after_acting = false;
+
+  private:
+    template <class Action>
+    auto call(Action action) -> decltype(action()) {
+        if (++calls != failing_call && !down) return action();
+        if (fails_after_acting && !down) (void)action();
+        return fail("the connection to the database was lost");
+    }
+    template <class Action>
+    auto read(std::size_t keys, Action action) -> decltype(action()) {
+        EXPECT_LE(keys, kDnsKeysMax);
+        auto rows = call(action);
+        if (rows) rows_read += rows->size();
+        return rows;
+    }
+
+    DnsStore* dns() override { return this; }
+    Result<std::vector<Facts>> look_up(std::span<const Question>) override {
+        return fail("not for keepers");
+    }
+    Result<std::vector<Outcome>> commit(std::span<const Writes>) override {
+        return fail("not for keepers");
+    }
+    Result<std::size_t> reclaim(Share, std::size_t, std::uint32_t) override {
+        return fail("not for keepers");
+    }
+    Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override {
+        return call([&] { return Result<Page<Lease>>(database_.list(filter, cursor)); });
+    }
+    Result<Changes> changed_since(const Mark& mark) override {
+        return call([&] { return Result<Changes>(database_.changed_since(mark)); });
+    }
+    Result<DutyState> take_duty(const DutyClaim& claim, Duration length) override {
+        return call([&] { return tables_.take_duty(claim, length); });
+    }
+    Result<void> release_duty(const DutyClaim& claim) override {
+        return call([&] { return tables_.release_duty(claim); });
+    }
+    Result<std::vector<Lease>> leases_at(std::span<const Ip> addresses) override {
+        return read(addresses.size(), [&] { return tables_.leases_at(addresses); });
+    }
+    Result<std::vector<DnsRecord>> records_at(std::span<const Ip> addresses) override {
+        return read(addresses.size(), [&] { return tables_.records_at(addresses); });
+    }
+    Result<std::vector<DnsRecord>> records_named(std::span<const std::string> names) override {
+        return read(names.size(), [&] { return tables_.records_named(names); });
+    }
+    Result<std::vector<DnsRecord>> list(Family family, DnsRows which,
+                                        const std::optional<DnsRecordId>& after,
+                                        std::size_t limit) override {
+        return read(limit, [&] { return tables_.list(family, which, after, limit); });
+    }
+    Result<DnsBacklog> backlog(Family family, const std::string& duty) override {
+        return call([&] { return tables_.backlog(family, duty); });
+    }
+    Result<bool> write(const DutyClaim& claim, const DnsChanges& changes) override {
+        ++writes;
+        std::set<DnsRecordId> ids(changes.erase.begin(), changes.erase.end());
+        for (const DnsRecord& record : changes.put) ids.insert(record.id);
+        EXPECT_EQ(ids.size(), changes.put.size() + changes.erase.size());
+        return call([&] { return tables_.write(claim, changes); });
+    }
+    Result<void> request(std::span<const DnsRecord> records) override {
+        EXPECT_LE(records.size(), kDnsKeysMax);
+        return call([&] { return tables_.request(records); });
+    }
+    Result<std::vector<DnsRequest>> requests(Family family, std::size_t limit) override {
+        return read(limit, [&] { return tables_.requests(family, limit); });
+    }
+
+    MemoryDatabase& database_;
+    DnsStore& tables_;
+};
+
+}  // namespace leasehold
