@@ -1,9 +1,9 @@
 # The deterministic simulator: a library, the program `simulate`, and named seeds as tests.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/(main|sim_test)\\.cpp$")
-add_library(leasehold_sim STATIC ${sources})
+add_library(leasehold_sim STATIC ${sources} ../dns/model_sender.cpp ../dns/server_model.cpp)
 leasehold_batches(leasehold_sim)
-target_include_directories(leasehold_sim PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
+target_include_directories(leasehold_sim PUBLIC ${CMAKE_CURRENT_SOURCE_DIR} ${PROJECT_SOURCE_DIR})
 target_link_libraries(leasehold_sim PUBLIC leasehold_server leasehold_admin Boost::context)
 
 add_executable(simulate main.cpp)

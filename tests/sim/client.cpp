@@ -81,6 +81,7 @@ Saying Client::saying(ClientState about, std::vector<Leased> leases) const {
     Saying saying{about, transaction_, hwaddr_, {}, false, std::move(leases), server_};
     if (says_how_long_) saying.waited = timeline_.now() - began_at_;
     saying.in_a_hurry = in_a_hurry_ && about == ClientState::Selecting;
+    if (saying.asks_for_leases()) saying.hostname = hostname_;
     return saying;
 }
 

@@ -25,6 +25,9 @@ class Client {
     void start_after(Duration delay);
     /// From now on it waits before it starts over, so that it cannot win by sheer repetition.
     void pause_after_refusals() { pauses_ = true; }
+    void set_hostname(std::string hostname) { hostname_ = std::move(hostname); }
+    /// Makes this client and one of the other family a dual-stack host.
+    void share_hardware_with(const Client& other) { hwaddr_ = other.hwaddr_; }
     void receive(const Answer& answer, unsigned decline_per_mille);
     /// Gives the leases back and stays off for a while; nothing if there are none.
     void release();
@@ -68,7 +71,7 @@ class Client {
     Saying saying(ClientState about, std::vector<Leased> leases) const;
     void count(const char* what) { counts_.add(family(), what); }
 
-    std::string name_;
+    std::string name_, hostname_;
     std::vector<LeaseKind> wishes_;
     HardwareAddress hwaddr_;
     Timeline& timeline_;

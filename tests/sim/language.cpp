@@ -1,5 +1,6 @@
 #include "language.h"
 
+#include "codec/domain_name.h"
 #include "codec/duid.h"
 
 namespace leasehold::sim {
@@ -18,6 +19,13 @@ Message say(const Saying& saying) {
 
 Result<Answer> hear(const Outgoing& sent) {
     return family_of(sent.destination) == Family::V4 ? hear4(sent.wire) : hear6(sent.wire);
+}
+
+Bytes fqdn_option(const Bytes& flags, const Saying& saying) {
+    Writer option;
+    option.bytes(flags);
+    write_domain_name(saying.hostname, option);
+    return option.take();
 }
 
 Ip frontend_address(Family family, unsigned number) {

@@ -43,6 +43,7 @@ struct Saying {
     bool in_a_hurry = false;         ///< it asks for its lease at once (rapid commit)
     std::vector<Leased> leases;      ///< one for each kind that the client wants
     Bytes server;                    ///< the one that it means, by its identifier
+    std::string hostname = {};       ///< if set, it asks the server to put this name into DNS
 
     Family family() const;
     bool asks_for_leases() const;
@@ -74,6 +75,9 @@ Result<Answer> hear(const Outgoing& sent);
 /// Where a frontend is in the network of this family, and by what clients name it alone.
 Ip frontend_address(Family family, unsigned number);
 Bytes frontend_identifier(Family family, unsigned number);
+
+/// The body of option 81 or 39: these flags, then the host name in wire format.
+Bytes fqdn_option(const Bytes& flags, const Saying& saying);
 
 // Of each family.
 Message say4(const Saying& saying);

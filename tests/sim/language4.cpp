@@ -55,6 +55,10 @@ Message say4(const Saying& saying) {
     }
     if (names_server(about)) packet.options.set(option4::kServerIdentifier, saying.server);
     if (saying.in_a_hurry) packet.options.set(option4::kRapidCommit, {});
+    if (!saying.hostname.empty()) {
+        // RFC 4702 §2: the flags E and S, and two unused codes.
+        packet.options.set(option4::kClientFqdn, fqdn_option({5, 0, 0}, saying));
+    }
     const Arrival arrival{
         to_all ? kRelay : packet.ciaddr, to_all ? kServerPort4 : kClientPort4, {}, "eth0", {}};
     return {std::string(name_of(type)), {encode(packet, 1472), arrival}, to_all};

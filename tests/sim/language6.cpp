@@ -61,6 +61,10 @@ Message say6(const Saying& saying) {
             write_ia(association_of(lease), packet.options);
         }
     }
+    if (!saying.hostname.empty()) {
+        // RFC 4704 §4.1: the flag S.
+        packet.options.append(option6::kClientFqdn, fqdn_option({1}, saying));
+    }
     packet.relays = {{0, kRelay, kClient, {}}};
     const Arrival arrival{kRelay, kServerPort6, {}, "eth0", {}};
     return {std::string(name_of(type)), {encode(packet), arrival}, true};

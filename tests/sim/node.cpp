@@ -67,6 +67,11 @@ Node::Node(const Surroundings& surroundings, Random random, NodeIdentity identit
     housekeeper_ = std::make_shared<Fiber>([this](Fiber& fiber) { keep_house(fiber); });
     server_->resume();
     housekeeper_->resume();
+    for (const Family family : {Family::V4, Family::V6}) {
+        if (around_.dns == nullptr) break;
+        keepers_.push_back(std::make_unique<KeeperPart>(around_, *process_, random.split(), family,
+                                                        "f" + std::to_string(identity_.number)));
+    }
     if (!identity_.gossips) return;
     cluster_ =
         std::make_unique<ClusterPart>(around_.cluster, *process_, views_, random.split(),
@@ -77,6 +82,7 @@ Node::~Node() {
     cut_database(false);
     server_.reset();
     housekeeper_.reset();
+    keepers_.clear();
     cluster_.reset();
     process_.reset();
 }

@@ -266,6 +266,31 @@ std::vector<Scenario> of_kea_s_modes() {
     };
 }
 
+Scenario with_dns_updates() {
+    return {.name = "dns",
+            .story = "keepers update DNS while frontends, the database and DNS servers fail",
+            .clients = 8,
+            .addresses = 24,
+            .packet_lost = 20,
+            .answer_lost = 10,
+            .request_lost = 10,
+            .frontend_dies = 8,
+            .database_down = 5,
+            .database_slow = 10,
+            .client_releases = 30,
+            .client_declines = 10,
+            .client_reboots = 20,
+            .frontend_freezes = 15,
+            .freeze_max = 40,
+            .database_cuts = 3,
+            .updates_dns = true,
+            .client_renames = 20,
+            .promises = {"renames", "frontends died", "DNS records added", "DNS records removed",
+                         "DNS conflicts", "DNS duties lost", "DNS updates after the duty",
+                         "DNS servers away", "DNS zones refusing", "DNS recoveries",
+                         "DNS store errors"}};
+}
+
 std::vector<Scenario> of_all() {
     std::vector<Scenario> all = of_three_frontends();
     for (Scenario& one : with_reservations()) all.push_back(std::move(one));
@@ -275,6 +300,7 @@ std::vector<Scenario> of_all() {
     for (Scenario& one : of_hidden_faults()) all.push_back(std::move(one));
     for (Scenario& one : of_kea_s_modes()) all.push_back(std::move(one));
     for (Scenario& one : hardship_scenarios()) all.push_back(std::move(one));
+    all.push_back(with_dns_updates());
     for (Scenario& one : all) {
         for (const std::string_view promise : kOfIpv6) one.promises.push_back(promise);
     }

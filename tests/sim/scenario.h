@@ -80,6 +80,8 @@ struct Scenario {
     std::optional<HaMode> mode = std::nullopt;
     unsigned max_unacked_clients = 0;
     bool renewals_in_outage = false;  ///< serve-during-outage: renewals
+    bool updates_dns = false;         ///< clients have names, and every frontend runs keepers
+    unsigned client_renames = 0;      ///< of 1,000, every second, each client
     std::optional<Hardships> hardships = std::nullopt;
     /// Names of counts that no run over many seeds may end without.
     std::vector<std::string_view> promises;

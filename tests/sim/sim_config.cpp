@@ -82,6 +82,11 @@ std::shared_ptr<const Config> make_config(const Scenario& scenario, const Layout
         config->client_limits = {kGreedLeasesMax, kGreedDeclinesMax};
     config->hold_reclaimed_s = 60;
     config->renewals_in_outage = family == Family::V4 && scenario.renewals_in_outage;
+    if (layout.dns_mode) {
+        config->dhcp_ddns.enable_updates = config->ddns.send_updates = true;
+        config->ddns.conflict_mode = *layout.dns_mode;
+        for (Subnet& subnet : config->subnets) subnet.ddns = config->ddns;
+    }
     if (scenario.mode) {
         config->high_availability = {make_relationship(scenario)};
         for (Subnet& subnet : config->subnets) subnet.relationship = 0;
@@ -96,6 +101,8 @@ Layout::Layout(const Scenario& scenario, std::uint64_t seed)
       addresses(scenario.addresses),
       hardships(scenario.hardships.value_or(Hardships())) {
     if (scenario.hardships) delegated_length = kDelegatedMin;
+    // Four seeds of seven have the default mode, which has the most rules.
+    if (scenario.updates_dns) dns_mode = static_cast<ConflictMode>(seed % 7 < 4 ? seed % 7 : 0);
     constexpr unsigned kSome = 4;
     // Who declined a reserved address is rightly given another for a while.
     const bool reserves = seed % 5 == 4 && scenario.client_declines == 0 && !scenario.hardships;

@@ -25,6 +25,7 @@ struct Layout {
     unsigned addresses = 0;
     Hardships hardships;  ///< the defaults, if the scenario has none
     std::uint8_t delegated_length = kDelegatedMin + 1;
+    std::optional<ConflictMode> dns_mode;  ///< nullopt: no DNS updates
     /// Of the first clients of each family, by turns inside the pool and outside: of the second
     /// subnet, if there is one. In IPv6 each has a prefix as well.
     std::vector<Reservation> reservations;

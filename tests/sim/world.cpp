@@ -62,6 +62,11 @@ World::World(const Scenario& scenario, std::uint64_t seed, const RunOptions& opt
             seconds(1 + static_cast<std::int64_t>(random_.below(scenario.database_ahead_max)));
         timeline_.after(up_to(kFaultsLast.us / 2'000'000), [this] { correct_clock(); });
     }
+    if (layout_.dns_mode) {
+        surroundings_.dns =
+            &dns_.emplace(timeline_, random_.split(), *layout_.dns_mode, result_.counts,
+                          [this](const std::string& what) { tell(what); });
+    }
     nodes_.resize(scenario_.frontends);
     lives_.resize(scenario_.frontends);
     for (unsigned i = 0; i < scenario_.frontends; ++i) start_node(i);
@@ -69,6 +74,7 @@ World::World(const Scenario& scenario, std::uint64_t seed, const RunOptions& opt
     for (unsigned i = 0; i < scenario.clients6; ++i) add_client(wishes_of6(i));
     for (unsigned i = 0; i < layout_.hardships.routers; ++i) add_client({LeaseKind::Pd});
     honest_ = clients_.size();
+    if (dns_) name_clients();
     if (scenario.hardships) {
         begin_hardships();
     } else if (random_.chance(1, 2)) {
@@ -168,7 +174,9 @@ void World::to_node(unsigned number, Datagram datagram) {
 void World::to_client(unsigned from, const Outgoing& outgoing) {
     const auto answer = hear(outgoing);
     if (!answer) return oracle_.broken("an answer that nobody can read: " + answer.error().message);
-    const auto client = std::ranges::find(clients_, answer->hwaddr, &Client::hwaddr);
+    const auto client = std::ranges::find_if(clients_, [&](const auto& one) {
+        return one->hwaddr() == answer->hwaddr && one->family() == family_of(outgoing.destination);
+    });
     if (client == clients_.end()) return;  // a visitor who has gone
     const auto number = static_cast<unsigned>(client - clients_.begin());
     Client& asker = **client;
@@ -201,6 +209,7 @@ void World::every_second() {
     trouble_links();
     for (unsigned i = 0; i < nodes_.size(); ++i) trouble_frontend(i);
     trouble_clients();
+    if (dns_) trouble_dns();
     check();
     timeline_.after(seconds(1), [this] { every_second(); });
 }
@@ -275,6 +284,7 @@ RunResult World::run() {
                            " has not all that it wants 60 s after the faults stopped");
         }
     }
+    if (dns_ && !oracle_.verdict()) check_dns();
     if (oracle_.verdict()) {
         // Whatever gossip suffered, it must not break the others: that is P6.
         result_.broken = *oracle_.verdict() + (gossips_ ? ", with gossip (P6)" : "") + ", after " +

@@ -212,6 +212,7 @@ void World::stop_faults() {
     database_.faults_on = database_.down = database_.slow = false;
     gossip_.cut_off({});
     gossip_.hear_all();
+    if (dns_) dns_->stop_faults();
     gossip_.set_faults(0, 0);
     database_.cut_off.clear();
     for (unsigned i = 0; i < nodes_.size(); ++i) thaw_node(i);

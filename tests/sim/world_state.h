@@ -42,6 +42,10 @@ class World {
     void back_up();
     void lose_database(std::vector<Lease> backup);
     void ask_greedily(unsigned turn);
+    void name_clients();
+    void rename_host(const Client& client);
+    void trouble_dns();
+    void check_dns();
     void stop_faults();
     void check();
     void check_hardships(const std::vector<Lease>& rows);
@@ -82,6 +86,7 @@ class World {
     bool gossips_, shared_identifiers_;
     unsigned packet_lost_;
     GossipNetwork gossip_;
+    std::optional<DnsWorld> dns_;
     Surroundings surroundings_;
     std::uint16_t visitors_ = 0;
     std::vector<std::unique_ptr<Client>> clients_;

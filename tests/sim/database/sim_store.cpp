@@ -29,13 +29,10 @@ void count_overlaps(const std::vector<Outcome>& outcomes, const std::vector<Leas
 
 }  // namespace
 
-template <class Answer>
-Result<Answer> SimStore::answer_to(std::function<Answer()> at_the_database) {
-    auto answer = session_.attempt<Answer>(std::move(at_the_database));
-    if (answer) return *std::move(answer);
+Error SimStore::connection_lost() {
     counts_.add("store errors");
     session_.sleep(kReconnect);
-    return fail("the connection to the database was lost");
+    return fail("the connection to the database was lost").value();
 }
 
 Result<std::vector<Facts>> SimStore::look_up(std::span<const Question> questions) {

@@ -20,11 +20,18 @@ class SimStore : public LeaseStore {
     Result<Changes> changed_since(const Mark& mark) override;
     Result<std::size_t> reclaim(Share share, std::size_t max, std::uint32_t hold_seconds) override;
 
+  protected:
+    template <class Answer>
+    Result<Answer> answer_to(std::function<Answer()> at_the_database) {
+        auto answer = session_.attempt<Answer>(std::move(at_the_database));
+        if (!answer) return tl::unexpected(connection_lost());
+        return Result<Answer>(tl::in_place, *std::move(answer));
+    }
+
   private:
     struct Transaction;
 
-    template <class Answer>
-    Result<Answer> answer_to(std::function<Answer()> at_the_database);
+    Error connection_lost();
 
     SimDatabase& database_;
     SimSession session_;
