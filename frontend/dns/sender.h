@@ -30,7 +30,9 @@ class DnsSender {
     virtual ~DnsSender() = default;
 
     /// Sends an update to one server. It is sent again after `timeout`, and once more after twice
-    /// that time. Exactly one DnsReply with this id follows, within seven times `timeout`.
+    /// that time. Exactly one DnsReply with this id follows, normally within seven times
+    /// `timeout`. It takes longer if the update has to queue, or if the thread is blocked
+    /// meanwhile.
     virtual void send(std::uint64_t id, const DnsUpdate& update, const DnsServer& server,
                       Duration timeout) = 0;
     /// Sends a request to kea-dhcp-ddns, which never answers. The reply is Unreachable if the

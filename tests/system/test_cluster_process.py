@@ -227,7 +227,7 @@ def test_kea_dhcp4_is_this_program_under_keas_name(database):
         expect(checked.returncode == 0, f"-t: {checked.stdout}{checked.stderr}")
         for section in ("Dhcp6", "Control-agent", "DhcpDdns"):
             expect(f"{section}: skipped" in checked.stdout, f"-t says nothing of {section}: {checked.stdout}")
-        expect(run(LEASEHOLD, "-t", frontend.file).returncode == 1, "leasehold takes Dhcp6 silently")
+        expect("skipped" not in run(LEASEHOLD, "-t", frontend.file).stdout, "leasehold skips sections too")
         process = frontend.host.start("kea-dhcp4", [KEA, "-d", "-c", frontend.file],
                                       environment={"LEASEHOLD_NAME": frontend.name})
         process.wait_for("DHCP4_STARTED")

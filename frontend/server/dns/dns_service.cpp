@@ -31,7 +31,6 @@ void DnsService::switch_to(Keepers keepers) {
     }
     std::erase_if(retired_, [](const auto& keeper) { return keeper->stop({}); });
     keepers_ = std::move(keepers);
-    if (!keepers_.empty()) setup_.counters.list_dns();
 }
 
 void DnsService::configure_keepers() {

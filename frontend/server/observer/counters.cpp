@@ -127,7 +127,6 @@ std::vector<Counter> Counters::listed() const {
         for (std::size_t at = 0; at < kCounters; ++at) {
             const Counter counter = counter_of(family, static_cast<Counter>(at));
             const std::string_view name = name_of(counter);
-            if (name.starts_with("dns-") && !lists_dns_) continue;
             const bool is_others = family == Family::V6 && name.starts_with("pkt4-");
             const bool is_new = std::ranges::find(all, counter) == all.end();
             if (is_new && !is_others && !name.empty()) all.push_back(counter);

@@ -167,8 +167,6 @@ class Counters {
     std::uint64_t value(Counter counter) const {
         return values_[static_cast<std::size_t>(counter)].load(std::memory_order_relaxed);
     }
-    /// Makes listed() include the counters of DNS updates from now on.
-    void list_dns() { lists_dns_ = true; }
     /// All that can have counted anything, in the order of the enum.
     std::vector<Counter> listed() const;
     /// Each of these as "name=value", then those of subnets, relays and interfaces, separated by
@@ -181,7 +179,6 @@ class Counters {
     }
 
     const std::vector<Family> families_;
-    std::atomic<bool> lists_dns_ = false;
     /// Those of DHCPv6 stand behind those of DHCPv4.
     std::array<std::atomic<std::uint64_t>, 2 * kCounters> values_{};
     std::map<Counter, Histogram> histograms_;  ///< none is added after the start

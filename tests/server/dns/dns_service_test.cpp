@@ -23,7 +23,6 @@ class DnsKeepers : public testing::Test {
         service.prepare({config, nullptr, process}, {}).value().apply();
     }
     std::string keeper() { return database->dns().backlog(Family::V4, "dns4").value().keeper; }
-    bool counts_dns() const { return counters.text().find("dns-") != std::string::npos; }
 
     FakeDnsServer fake;
     LogFile file;
@@ -44,13 +43,11 @@ class DnsKeepers : public testing::Test {
 TEST_F(DnsKeepers, AReloadSwitchesTheKeeperOnAndOff) {
     load(false);
     service.start();
-    EXPECT_FALSE(counts_dns());
     load(true);
     ASSERT_TRUE(test::eventually([&] { return keeper() == "a"; }));
     FrontendStatus on, off;
     service.report(on);
     EXPECT_TRUE(on.dns.contains(Family::V4));
-    EXPECT_TRUE(counts_dns());
     load(true);
     load(false);
     service.report(off);
