@@ -30,7 +30,7 @@ class ClientsLab(DnsLab):
         settings["Dhcp6"]["subnet6"] = [*self.configuration()["Dhcp6"]["subnet6"], {
             "id": 2, "subnet": f"{SERVERS}/64", "interface": "eth0", "pools": [{"pool": f"{SERVERS}1000 - {SERVERS}1fff"}]}]
         for section in ("Dhcp4", "Dhcp6"):
-            settings[section].update({"expired-leases-processing": {"reclaim-timer-wait-time": 1}, **more})
+            settings[section].update(more)
         return settings
 
 
@@ -104,7 +104,7 @@ def play_life_of_leases(kind: str, mode: str) -> None:
         zones_have("move", both(moved) | {pointer(name, address) for name, address in renamed.items()})
         for address in renamed.values():
             family = 6 if ":" in address else 4
-            lab.command(f"lease{family}-del", {"ip-address": address}, family)
+            lab.command(f"lease{family}-del", {"ip-address": address})
         zones_have("delete", both(moved))
 
         leaving, staying = clients[:2], clients[2:]

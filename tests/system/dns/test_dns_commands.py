@@ -44,7 +44,7 @@ def test_the_status_says_why_a_name_is_missing_and_a_resend_adds_it(database: st
         server.edit(f"delete {STATIC[0]}", f"delete {alice.name}", f"delete {reverse_name(bob.address)}")
         for one in (alice, bob, rival):
             family = 4 if one.is_v4 else 6
-            lab.command(f"lease{family}-resend-ddns", {"ip-address": one.address}, family)
+            lab.command(f"lease{family}-resend-ddns", {"ip-address": one.address})
         wait_for_zones(server, entries_of(alice, bob, rival, late))
 
 

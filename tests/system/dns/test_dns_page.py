@@ -6,6 +6,7 @@ import shutil
 from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect, settled
+from lab.database import Sqlite
 from lab.dns.kea_ddns import KeaDdns
 from lab.dns.servers import Bind, all_zones_of
 from lab.process import run, text_of
@@ -54,7 +55,8 @@ def test_the_samples_lead_to_a_name_that_resolves() -> None:
 
         until(lambda: len(server.records()) == 4, PATIENCE, "the address, the pointer and their DHCIDs")
         settled(digs)
-        until(lambda: not lab.database.rows(page["sql"][0]), PATIENCE, "the page's query to find no missing name")
+        database = Sqlite(os.path.join(root, "var", "lib", "leasehold"))
+        until(lambda: not database.rows(page["sql"][0]), PATIENCE, "the page's query to find no missing name")
 
         shutil.copy(KeaDdns(frontend.host, all_zones_of(server)).file, os.path.join(root, "etc", "kea"))
         frontend.configure(with_file_of_kea)

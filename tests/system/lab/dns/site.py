@@ -77,10 +77,9 @@ class DnsLab(Lab6):
         frontend.process.send(signal.SIGHUP)
         until(lambda: reloads() > before, PATIENCE, "the reload")
 
-    def command(self, name: str, arguments: Optional[Settings] = None, family: int = 4) -> Settings:
+    def command(self, name: str, arguments: Optional[Settings] = None) -> Settings:
         """Sends a command to the first frontend. It must succeed; returns the arguments of the answer."""
-        answer = ask_unix(self.socket_of(1), name, service=[f"dhcp{family}"], **({"arguments": arguments} if arguments else {}))
-        answer = answer[0] if isinstance(answer, list) else answer
+        answer = ask_unix(self.socket_of(1), name, **({"arguments": arguments} if arguments else {}))
         expect(answer["result"] == 0, f"{name} {arguments}: {answer}")
         return answer.get("arguments", {})
 
