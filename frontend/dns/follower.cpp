@@ -16,6 +16,8 @@ constexpr Duration kTakeoverOverlap = seconds(20);
 /// The slow walk reads one page in each period, and pauses after a whole round.
 constexpr std::size_t kWalkPage = 1000;
 constexpr Duration kWalkPeriod = milliseconds(500), kWalkPause = seconds(5);
+/// A page of leases has kChangesPage rows.
+constexpr Duration kWalkPeriodOfLeases = seconds(2);
 /// Each request can add namesakes, and the sum must stay below kDnsKeysMax.
 constexpr std::size_t kRequestsAtOnce = 256;
 /// Bounds the memory for writes that were seen. Beyond it, a write is just planned twice.
@@ -149,22 +151,23 @@ Result<void> LeaseFollower::walk(const KeeperContext& context, std::vector<DnsRe
         if (!requests) return tl::unexpected(requests.error());
         changes.new_requests = *std::move(requests);
     } else {
-        const auto after = walk_.after ? std::optional(walk_.after->address) : std::nullopt;
-        const auto page = context.leases.list({named_kind(family), {}, {}}, {after, kWalkPage});
+        const auto page = context.leases.changed_since(walk_.leases);
         if (!page) return tl::unexpected(page.error());
-        for (const Lease& lease : page->rows) {
-            if (wants_dns(lease)) addresses.push_back(lease.address);
+        for (const Lease& row : page->rows) {
+            if (row.kind == named_kind(family) && is_live(row)) addresses.push_back(row.address);
         }
-        if (!page->last && !page->rows.empty()) next.after = {page->rows.back().address};
+        if (!page->last) next.leases = page->next;
     }
     if (auto done = reconcile(context, std::move(addresses), false, changes, pending); !done) {
         return done;
     }
-    const bool round_is_over = !next.after && walk_.in_records;
-    if (!next.after) next.in_records = !next.in_records;
+    const bool table_is_done = !next.after && !next.leases.place;
+    const bool round_is_over = table_is_done && walk_.in_records;
+    const Duration period = next.leases.place ? kWalkPeriodOfLeases : kWalkPeriod;
+    if (table_is_done) next.in_records = !next.in_records;
     walk_ = next;
     if (round_is_over) walks_fast_ = false;
-    walk_due_ = context.now + (round_is_over ? kWalkPause : walks_fast_ ? Duration{} : kWalkPeriod);
+    walk_due_ = context.now + (round_is_over ? kWalkPause : walks_fast_ ? Duration{} : period);
     return {};
 }
 

@@ -29,9 +29,12 @@ class LeaseFollower {
     MonotonicTime due() const { return std::min(changes_due_, walk_due_); }
 
   private:
-    /// The position of the walk: first through `lease`, then through `dns_record`.
+    /// The position of the walk: first through `lease`, then through `dns_record`. It reads leases
+    /// in the order of their changes, because a page of one family's addresses can cost a scan of
+    /// all leases of the other.
     struct Walk {
         bool in_records = false;
+        Mark leases = {};
         std::optional<DnsRecordId> after = {};
     };
 

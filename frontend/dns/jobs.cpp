@@ -70,8 +70,9 @@ void DnsJobs::try_next_server(std::uint64_t id, Running& running, MonotonicTime 
 }
 
 void DnsJobs::send(std::uint64_t id, Running& running) {
-    const DnsJob& job = running.job;
+    DnsJob& job = running.job;
     const DnsRecord& record = job.record;
+    job.was_sent = true;
     if (job.through_kea) {
         return sender_.send(id,
                             NameChange{job.adds, job.forward, job.reverse, record.name,
@@ -90,7 +91,7 @@ void DnsJobs::take(const DnsReply& reply, MonotonicTime now) {
     Running& running = found->second;
     if (reply.kind == DnsReply::Kind::Answered) return advance(reply.id, running, reply.code, now);
     if (reply.kind == DnsReply::Kind::Unreachable) {
-        health_.unreachable(*running.server, reply.error, now);
+        health_.unreachable(running.job.zone, *running.server, reply.error, now);
     } else {
         health_.rejected(running.job.zone, *running.server, reply.error, now);
     }
@@ -107,7 +108,16 @@ void DnsJobs::advance(std::uint64_t id, Running& running, DnsCode code, Monotoni
         const bool may_be_name = code == DnsCode::Refused || code == DnsCode::NotZone ||
                                  code == DnsCode::FormErr || code == DnsCode::NotAuth;
         if (may_be_name && !std::exchange(running.probes, true)) return send(id, running);
-        health_.rejected(job.zone, *running.server, advice_for(code, *running.server), now);
+        const std::string advice = advice_for(code, *running.server);
+        // A probe says nothing about SERVFAIL, because an empty update needs no journal. But if the
+        // record has failed like this before, and the zone has recovered since, the name is at
+        // fault.
+        const bool failed_before =
+            job.record.attempted_at > job.record.planned_at && job.record.error.ends_with(advice);
+        if (!may_be_name && failed_before && health_.works(job.zone, *running.server)) {
+            return finish(id, DnsJob::Outcome::Refused, job.record.error);
+        }
+        health_.rejected(job.zone, *running.server, advice, now);
         return try_next_server(id, running, now);
     }
     recovered_ = health_.succeeded(job.zone, *running.server) || recovered_;
@@ -159,9 +169,11 @@ void DnsJobs::drop_new() {
 std::vector<DnsRecord> DnsJobs::abandon() {
     sender_.cancel_all();
     std::vector<DnsRecord> sent;
-    for (const DnsJob& job : finished_) sent.push_back(job.record);
+    for (const DnsJob& job : finished_) {
+        if (job.was_sent) sent.push_back(job.record);
+    }
     for (const auto& [id, running] : jobs_) {
-        if (running.server != nullptr) sent.push_back(running.job.record);
+        if (running.job.was_sent) sent.push_back(running.job.record);
     }
     jobs_.clear();
     lanes_.clear();

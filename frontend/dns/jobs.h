@@ -27,6 +27,7 @@ struct DnsJob {
     Duration timeout = {};
     std::optional<DhcpDdnsClient> through_kea = {};
 
+    bool was_sent = false;
     Outcome outcome = Outcome::Failed;
     std::string error = {};
 };

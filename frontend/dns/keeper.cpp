@@ -60,10 +60,7 @@ void DnsKeeper::take(const DnsReply& reply) {
 
 Result<void> DnsKeeper::work(LeaseStore& store) {
     DnsStore& records = *store.dns();
-    if (!in_doubt_.empty()) {
-        if (auto asked = records.request(in_doubt_); !asked) return asked;
-        in_doubt_.clear();
-    }
+    if (auto reported = report_unnoted(records); !reported) return reported;
     if (auto kept = keep_duty(records); !kept || !working_) return kept;
     if (should_step_down()) {
         events_(DnsEvent::SteppedDown,
@@ -127,7 +124,13 @@ bool DnsKeeper::check_duty() {
 void DnsKeeper::stop_working() {
     working_ = false;
     held_until_ = {};
-    for (DnsRecord& record : publisher_.abandon()) in_doubt_.push_back(std::move(record));
+    publisher_.abandon();
+}
+
+Result<void> DnsKeeper::report_unnoted(DnsStore& store) {
+    std::vector<DnsRecord>& records = publisher_.unnoted();
+    if (records.empty()) return {};
+    return store.request(records).map([&] { records.clear(); });
 }
 
 bool DnsKeeper::should_step_down() {
@@ -144,7 +147,7 @@ void DnsKeeper::resign(LeaseStore& store) {
     stop_working();
     duty_due_ = {};
     // If this fails, the duty ends by itself, and the pending rows are sent again anyway.
-    if (in_doubt_.empty() || store.dns()->request(in_doubt_)) in_doubt_.clear();
+    (void)report_unnoted(*store.dns());
     (void)store.dns()->release_duty(claim_);
 }
 

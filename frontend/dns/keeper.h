@@ -47,6 +47,7 @@ class DnsKeeper {
     bool check_duty();
     void stop_working();
     bool should_step_down();
+    Result<void> report_unnoted(DnsStore& store);
 
     const DutyClaim claim_;
     const std::function<MonotonicTime()> clock_;
@@ -57,8 +58,6 @@ class DnsKeeper {
 
     DnsPublisher publisher_;
     std::optional<LeaseFollower> follower_;
-    /// Records whose updates may have arrived after the duty ended. The holder must check them.
-    std::vector<DnsRecord> in_doubt_;
 
     bool working_ = false;
     std::uint64_t term_ = 0;

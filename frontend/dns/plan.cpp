@@ -51,6 +51,15 @@ DnsState when_unwanted(DnsState state, const DnsRecord& record, const PlanContex
     return is_retry_due(state, record, context) ? DnsState::Removing : state;
 }
 
+/// A record is removed in the mode in which it was added, so it takes the configured mode only when
+/// it is added again. If it may be in DNS without a DHCID, it keeps its mode until its lease ends:
+/// any check would take it for a static record.
+bool may_change_mode(const DnsRecord& before) {
+    const DnsState state = before.forward;
+    return before.mode != ConflictMode::NoCheckWithoutDhcid || state == DnsState::Conflict ||
+           state == DnsState::NoZone || state == DnsState::Refused;
+}
+
 /// Brings the lease's own record up to date. True: DNS must hear of it again.
 bool follow_lease(DnsRecord& record, const Lease& lease, const PlanContext& context) {
     const DdnsRules& rules = context.config.ddns_of(lease);
@@ -58,11 +67,7 @@ bool follow_lease(DnsRecord& record, const Lease& lease, const PlanContext& cont
     bool resend = record.ttl != ttl;
     record.ttl = ttl;
     record.hwaddr = lease.hwaddr;
-    // A published record must be removed in the mode in which it was added.
-    if (record.mode != rules.conflict_mode && record.forward == DnsState::Conflict) {
-        record.mode = rules.conflict_mode;
-        resend = true;
-    }
+    if (record.mode != rules.conflict_mode && record.forward == DnsState::Conflict) resend = true;
     const DatabaseTime since =
         rules.update_on_renew ? std::max(begun_at(lease), lease.changed_at) : lease.changed_at;
     if (since > record.since) {
@@ -76,8 +81,7 @@ bool follow_lease(DnsRecord& record, const Lease& lease, const PlanContext& cont
 }  // namespace
 
 bool wants_dns(const Lease& lease) {
-    const bool live = lease.state == LeaseState::Assigned || lease.state == LeaseState::Registered;
-    return live && lease.kind != LeaseKind::Pd && !lease.hostname.empty() &&
+    return is_live(lease) && lease.kind != LeaseKind::Pd && !lease.hostname.empty() &&
            (lease.fqdn_forward || lease.fqdn_reverse);
 }
 
@@ -106,12 +110,17 @@ std::vector<DnsRecord> plan(const Lease* lease, std::vector<DnsRecord> records,
         };
         record.forward = next(record.forward, is_own && lease->fqdn_forward);
         record.reverse = next(record.reverse, is_own && lease->fqdn_reverse);
+        const bool adds = (record.forward == DnsState::Unused ? record.reverse : record.forward) ==
+                          DnsState::Adding;
+        if (is_own && adds && may_change_mode(before)) {
+            record.mode = context.config.ddns_of(*lease).conflict_mode;
+        }
         // From here on, `since` is the time at which the name ended.
         if (!is_own && !is_leaving(before.forward) && !is_leaving(before.reverse)) {
             record.since = context.now;
         }
-        const bool has_work =
-            again || record.forward != before.forward || record.reverse != before.reverse;
+        const bool has_work = again || record.mode != before.mode ||
+                              record.forward != before.forward || record.reverse != before.reverse;
         if (has_work) record.planned_at = std::max(context.now, before.planned_at + Duration{1});
         if (record != before) changed.push_back(std::move(record));
     }

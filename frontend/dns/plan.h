@@ -8,6 +8,10 @@
 
 namespace leasehold {
 
+inline bool is_live(const Lease& lease) {
+    return lease.state == LeaseState::Assigned || lease.state == LeaseState::Registered;
+}
+
 /// True if the lease asks for a record in DNS. This follows the lease's state and not the clock: an
 /// expired lease keeps its name until it is reclaimed, because it can still be renewed.
 bool wants_dns(const Lease& lease);

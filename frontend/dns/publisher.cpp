@@ -72,18 +72,29 @@ Result<void> DnsPublisher::tick(const KeeperContext& context) {
     if (jobs_.take_recovery()) missed_ = recovered_ = true;
     if (context.now >= trials_due_) {
         trials_due_ = context.now + kTrialPeriod;
-        for (const auto& [zone, record] : std::exchange(trials_, {})) enqueue(record, true);
+        queue_trials();
     }
     if (auto scanned = scan(context); !scanned) return scanned;
     if (context.now < turn_due_ && jobs_.finished().size() < kOutcomesEnough) return {};
     turn_due_ = context.now + kTurnPeriod;
-    auto done = turn(context);
+    const std::vector<DnsJob> finished = jobs_.take_finished();
+    auto done = turn(finished, context);
     if (!done) {
+        for (const DnsJob& job : finished) {
+            if (job.was_sent) unnoted_.push_back(job.record);
+        }
         // The rows are still pending, so their updates are repeated.
         jobs_.drop_new();
         missed_ = true;
     }
     return done;
+}
+
+void DnsPublisher::queue_trials() {
+    std::vector<DnsRecord> records;
+    for (auto& [zone, record] : std::exchange(trials_, {})) records.push_back(std::move(record));
+    std::ranges::stable_sort(records, {}, &DnsRecord::attempted_at);
+    for (const DnsRecord& record : records) enqueue(record, /*urgent=*/true);
 }
 
 Result<void> DnsPublisher::scan(const KeeperContext& context) {
@@ -126,8 +137,7 @@ std::vector<DnsRecord> DnsPublisher::take_candidates(const KeeperContext& contex
     return taken;
 }
 
-Result<void> DnsPublisher::turn(const KeeperContext& context) {
-    const std::vector<DnsJob> finished = jobs_.take_finished();
+Result<void> DnsPublisher::turn(const std::vector<DnsJob>& finished, const KeeperContext& context) {
     const std::vector<DnsRecord> candidates =
         take_candidates(context, jobs_.running() + finished.size());
     std::vector<const DnsRecord*> all;
@@ -153,11 +163,12 @@ Result<void> DnsPublisher::turn(const KeeperContext& context) {
 void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const KeeperContext& context) {
     using Outcome = DnsJob::Outcome;
     const DnsRecord* stored = set.find(job.record.id);
-    if (stored == nullptr) return;
-    // If the lease has changed meanwhile, the record stays pending for its new state.
-    if (stored->planned_at != job.record.planned_at) return;
+    if (stored == nullptr) return unnoted_.push_back(job.record);
+    // The row is written even if it stays the same, because the write checks the duty.
     DnsRecord& record = set.edit(*stored);
-    record.attempted_at = context.database_now;
+    // If the lease has changed meanwhile, the record stays pending for its new state.
+    if (record.planned_at != job.record.planned_at) return;
+    if (job.was_sent) record.attempted_at = context.database_now;
     // The other direction's error stays for as long as that direction is not in DNS.
     const DnsState other = job.forward ? record.reverse : record.forward;
     const bool other_failed = other > DnsState::Superseded && other != DnsState::Withheld;
@@ -169,7 +180,8 @@ void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const Keeper
         state_of(record, job.forward) = job.adds ? DnsState::Refused : DnsState::Stuck;
         if (job.adds && job.forward) give_up_forward(record, DnsState::Refused);
         if (job.forward) set.wake_superseded(record);
-        if (job.record.error != record.error) events_(DnsEvent::Refused, text + ": " + job.error);
+        if (job.record.error != record.error || job.record.attempted_at > job.record.planned_at)
+            events_(DnsEvent::Refused, text + ": " + job.error);
         return;
     }
     const DnsState added = job.through_kea ? DnsState::Sent : DnsState::Present;
@@ -177,6 +189,7 @@ void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const Keeper
         if (!(forward ? job.forward : job.reverse)) continue;
         state_of(record, forward) = job.adds ? added : DnsState::Unused;
         events_(job.adds ? DnsEvent::Added : DnsEvent::Removed, text_of(record, forward));
+        if (!job.adds) set.restore_successor(record, forward);
     }
     if (!job.forward) return;
     if (!job.adds) return set.pass_name_on(record, /*confirmed=*/!job.through_kea);
@@ -252,7 +265,6 @@ bool DnsPublisher::prepare_update(DnsJob& job, WorkingSet& set, const KeeperCont
     }
     DnsRecord& record = set.edit(job.record);
     state_of(record, job.forward) = job.adds ? DnsState::NoZone : DnsState::Unused;
-    if (!job.adds) return false;
     record.attempted_at = context.database_now;
     // As in Kea, a configuration without any zone of one direction switches that direction off.
     const DnsSettings& zones = *context.zones;
@@ -262,7 +274,10 @@ bool DnsPublisher::prepare_update(DnsJob& job, WorkingSet& set, const KeeperCont
         if (record.reverse == DnsState::Withheld) record.reverse = DnsState::Adding;
         return false;
     }
-    if (job.forward) give_up_forward(record, DnsState::NoZone);
+    if (!job.adds && zone != nullptr) return false;
+    // The zone may only be missing on this frontend, so the removal is kept for a later try.
+    if (!job.adds) state_of(record, job.forward) = DnsState::Stuck;
+    if (job.adds && job.forward) give_up_forward(record, DnsState::NoZone);
     record.error = job.forward ? "no zone in forward-ddns contains the name: add the zone, or set "
                                  "ddns-qualifying-suffix"
                                : "no zone in reverse-ddns contains " + owner + ": add the zone";
@@ -285,7 +300,8 @@ bool DnsPublisher::may_send(const DnsJob& job, WorkingSet& set, const KeeperCont
         enqueue(job.record, true);
         return false;
     }
-    trials_.emplace(job.zone.name, job.record);
+    DnsRecord& trial = trials_.try_emplace(job.zone.name, job.record).first->second;
+    if (job.record.attempted_at < trial.attempted_at) trial = job.record;
     // The view shows the reason, which takes one write for each record and outage.
     if (job.record.error.empty()) {
         set.edit(job.record).error = head_of(health_.error_of(job.zone), kDnsErrorMax);
@@ -293,14 +309,14 @@ bool DnsPublisher::may_send(const DnsJob& job, WorkingSet& set, const KeeperCont
     return false;
 }
 
-std::vector<DnsRecord> DnsPublisher::abandon() {
+void DnsPublisher::abandon() {
     urgent_.clear();
     backlog_.clear();
     queued_.clear();
     trials_.clear();
     scanned_.reset();
     review();
-    return jobs_.abandon();
+    for (DnsRecord& record : jobs_.abandon()) unnoted_.push_back(std::move(record));
 }
 
 }  // namespace leasehold

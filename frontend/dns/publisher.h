@@ -31,15 +31,20 @@ class DnsPublisher {
 
     void send(MonotonicTime now) { jobs_.send_waiting(now); }
     void take(const DnsReply& reply, MonotonicTime now) { jobs_.take(reply, now); }
-    /// Forgets all work. Returns the records whose updates may have been sent but are not noted.
-    std::vector<DnsRecord> abandon();
+    /// Forgets all work.
+    void abandon();
+    /// The records whose updates may have been sent, but whose outcomes could not be stored. If the
+    /// duty has passed, those updates may have undone the new holder's. The caller turns them into
+    /// requests, and clears the list.
+    std::vector<DnsRecord>& unnoted() { return unnoted_; }
     std::optional<MonotonicTime> failing_since() const { return health_.failing_since(); }
     /// True once after a failing server has taken an update again.
     bool take_recovery() { return std::exchange(recovered_, false); }
 
   private:
     Result<void> scan(const KeeperContext& context);
-    Result<void> turn(const KeeperContext& context);
+    Result<void> turn(const std::vector<DnsJob>& finished, const KeeperContext& context);
+    void queue_trials();
     /// Takes from the queues the records for which a job could start now.
     std::vector<DnsRecord> take_candidates(const KeeperContext& context, std::size_t under_way);
     void note_outcome(const DnsJob& job, WorkingSet& set, const KeeperContext& context);
@@ -57,8 +62,10 @@ class DnsPublisher {
     DnsJobs jobs_;
     std::deque<DnsRecord> urgent_, backlog_;
     std::set<DnsRecordId> queued_;
-    /// One waiting record of each failing zone, with which its servers are tried again.
+    /// For each failing zone, the record with which its servers are tried next. Records and zones
+    /// take turns, so that one that always fails cannot keep the others out.
     std::map<std::string, DnsRecord> trials_;
+    std::vector<DnsRecord> unnoted_;
     std::optional<DnsRecordId> scanned_;  ///< the scan's position; nullopt between scans
     std::size_t scanned_rows_ = 0;
     bool missed_ = false;  ///< the queues may lack a record that could be sent

@@ -79,15 +79,21 @@ bool has_record_of(const Lease& lease, const DnsRecordId& id) {
     return id.key == record_key(lease.hostname, dhcid_of(lease));
 }
 
+/// The flags do not matter, because a client may update its own forward record. A lease from
+/// another server may have only the first label, or no name at all, while that server's DHCID fits
+/// its client.
+bool has_name(Lease lease, const DnsRecord& found) {
+    if (lease.hostname == found.name) return true;
+    if (lease.fqdn_forward || lease.fqdn_reverse) return false;
+    if (found.name.starts_with(lease.hostname + ".")) return true;
+    lease.hostname = found.name;
+    return dhcid_of(lease) == found.dhcid;
+}
+
 /// True if a lease or a row of `dns_record` accounts for the record in DNS.
 bool is_accounted_for(const FoundRecord& found, const RepairRows& rows) {
     const std::string& name = found.record.name;
-    // The flags do not matter, because a client may update its own forward record.
-    if (rows.lease && rows.lease->hostname == name &&
-        (rows.lease->state == LeaseState::Assigned ||
-         rows.lease->state == LeaseState::Registered)) {
-        return true;
-    }
+    if (rows.lease && is_live(*rows.lease) && has_name(*rows.lease, found.record)) return true;
     return std::ranges::any_of(rows.records, [&](const DnsRecord& known) {
         if (found.forward) return known.name == name && known.forward != DnsState::Unused;
         // A PTR record that should point elsewhere counts as wrong, and is replaced.

@@ -134,6 +134,11 @@ std::optional<DnsNode> RepairZones::query(const DnsPlace& place, DnsType type) {
                 return node;
             }
             lookups_ = kLookupsPerStep;  // the failure may have taken a whole timeout
+            // A name below a delegation fails by itself, while the server still has the zone.
+            if (history.has_answered && lookup_.query(place.zone->name, DnsType::A, server)) {
+                zone.report.error = dhcids.error().message;
+                return std::nullopt;
+            }
             ++history.failed_queries;
             history.error = dhcids.error().message;
         }

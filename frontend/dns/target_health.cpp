@@ -70,9 +70,11 @@ void TargetHealth::fail(const std::string& key, const std::string& error, Monoto
     if (!failing_since_) failing_since_ = now;
 }
 
-void TargetHealth::unreachable(const DnsServer& server, const std::string& error,
-                               MonotonicTime now) {
-    fail(server.text(), error, now);
+void TargetHealth::unreachable(const DnsZone& zone, const DnsServer& server,
+                               const std::string& error, MonotonicTime now) {
+    const bool was_silent = !silent_.insert(key_of(zone, server)).second;
+    const bool is_only_zone = was_silent && !failures_.contains(server.text());
+    fail(is_only_zone ? key_of(zone, server) : server.text(), error, now);
 }
 
 void TargetHealth::rejected(const DnsZone& zone, const DnsServer& server, const std::string& error,
@@ -83,6 +85,7 @@ void TargetHealth::rejected(const DnsZone& zone, const DnsServer& server, const 
 
 bool TargetHealth::succeeded(const DnsZone& zone, const DnsServer& server) {
     failing_since_.reset();
+    if (!silent_.empty()) silent_.erase(key_of(zone, server));
     if (failures_.empty()) return false;
     bool recovered = false;
     for (const std::string& key : {server.text(), key_of(zone, server)}) {

@@ -4,6 +4,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 
 #include "dns/events.h"
@@ -23,11 +24,16 @@ class TargetHealth {
     bool is_open(const DnsZone& zone, MonotonicTime now) const;
     /// True if some server of the zone has not failed.
     bool works(const DnsZone& zone) const;
+    bool works(const DnsZone& zone, const DnsServer& server) const {
+        return failure_of(zone, server) == nullptr;
+    }
     /// The last error of the zone's first failing server.
     std::string error_of(const DnsZone& zone) const;
 
-    /// The server did not answer, so all of its zones fail.
-    void unreachable(const DnsServer& server, const std::string& error, MonotonicTime now);
+    /// The server did not answer. All of its zones fail, unless it has answered for another zone
+    /// since this one last timed out. That happens if it forwards this zone to a dead primary.
+    void unreachable(const DnsZone& zone, const DnsServer& server, const std::string& error,
+                     MonotonicTime now);
     /// The server answered, but takes no updates of this zone.
     void rejected(const DnsZone& zone, const DnsServer& server, const std::string& error,
                   MonotonicTime now);
@@ -55,6 +61,7 @@ class TargetHealth {
     const DnsEvents& events_;
     /// By DnsServer::text() for an unreachable server, and by key_of() for one zone of a server.
     std::map<std::string, Failure> failures_;
+    std::set<std::string> silent_;  ///< key_of() each zone that has not succeeded since a timeout
     std::optional<MonotonicTime> failing_since_;
 };
 

@@ -155,6 +155,15 @@ void WorkingSet::wake_other_family(const DnsRecord& record) {
     }
 }
 
+void WorkingSet::restore_successor(const DnsRecord& removed, bool forward) {
+    const auto direction = forward ? &DnsRecord::forward : &DnsRecord::reverse;
+    for (const DnsRecord* other : namesakes(removed, /*same_family=*/true)) {
+        if (other->id.address == removed.id.address && is_published(other->*direction)) {
+            edit(*other).*direction = DnsState::Adding;
+        }
+    }
+}
+
 void WorkingSet::wake_superseded(const DnsRecord& record) {
     const auto others = namesakes(record, /*same_family=*/true);
     for (const DnsRecord* waiting : others) {

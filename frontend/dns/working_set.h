@@ -42,6 +42,9 @@ class WorkingSet {
     void supersede_others(const DnsRecord& record);
     /// The record has won its name, so its host's lease of the other family can have it too.
     void wake_other_family(const DnsRecord& record);
+    /// A removal that had been refused may come after the same name and address were added for
+    /// another client, and takes that client's record along. This adds it again.
+    void restore_successor(const DnsRecord& removed, bool forward);
     /// Gives the name back to a superseded lease if no competitor has it any more.
     void wake_superseded(const DnsRecord& record);
     /// The record no longer has its name, so the next lease in line gets a turn. `confirmed` is

@@ -113,6 +113,79 @@ TEST_F(KeeperFaults, RetriesARefusedRemoval) {
     EXPECT_TRUE(is_clean());
 }
 
+TEST_F(KeeperFaults, ANameThatGetsServfailDoesNotStopItsZone) {
+    server.failing_names = {name(1)};
+    come(1);
+    run(seconds(5));
+    come(2);
+    run(seconds(10));
+    EXPECT_TRUE(is_in_dns(2));
+    EXPECT_EQ(row(address(1)).forward, DnsState::Refused);
+    come(3);
+    run();
+    EXPECT_TRUE(is_in_dns(3));
+}
+
+TEST_F(KeeperFaults, ASilentZoneDoesNotStopTheOtherZonesOfItsServer) {
+    add_zone("a.org", {{kServer}});
+    reload();
+    server.silent_zones = {"a.org"};
+    come(1, "a.org");
+    run(seconds(5));
+    come(2);
+    run(seconds(15));
+    EXPECT_TRUE(is_in_dns(2));
+    for (unsigned client = 3; client < 9; ++client) {
+        come(client);
+        run();
+        EXPECT_TRUE(is_in_dns(client)) << client;
+    }
+}
+
+TEST_F(KeeperFaults, KeepsARemovalWhileItsZoneIsNotConfigured) {
+    add_zone("new.org", {{kServer}});
+    reload();
+    const Lease lease = come(1, "new.org");
+    run();
+    zones->forward.erase("new.org");
+    reload();
+    end(lease);
+    run();
+    EXPECT_EQ(row(address(1)).forward, DnsState::Stuck);
+    add_zone("new.org", {{kServer}});
+    reload();
+    run();
+    EXPECT_TRUE(is_clean());
+}
+
+TEST_F(KeeperFaults, RestoresAPointerThatALateRemovalTakesAlong) {
+    give(address(1), 1, name(1));
+    run();
+    server.refused_names = {reverse_name(address(1))};
+    end(database.rows().at(0));
+    run();
+    server.refused_names.clear();
+    give(address(1), 2, name(1));
+    run(seconds(320));
+    EXPECT_EQ(pointer(address(1)), name(1));
+    EXPECT_EQ(row(address(1)).reverse, DnsState::Present);
+}
+
+TEST_F(KeeperFaults, ResendsInTheConfiguredConflictMode) {
+    rules.conflict_mode = ConflictMode::NoCheckWithDhcid;
+    reload();
+    come(1);
+    run();
+    server.names.erase(name(1));
+    server.put(name(1), DnsType::A, to_bytes(address(9).bytes()));
+    rules.conflict_mode = ConflictMode::CheckWithDhcid;
+    rules.ttl = 60;
+    reload();
+    run();
+    EXPECT_EQ(resolve(name(1)), address(9).text());
+    EXPECT_EQ(row(address(1)).forward, DnsState::Conflict);
+}
+
 TEST_F(KeeperFaults, UsesAZoneThatAReloadAdds) {
     come(1, "new.org");
     run(seconds(20));

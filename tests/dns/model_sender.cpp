@@ -66,6 +66,7 @@ void ModelSender::transmit(const std::shared_ptr<Exchange>& exchange) {
     if (cut_off) return;
     travel(network_, [&network = network_, exchange](bool delayed) {
         if (network.away.contains(exchange->server.address)) return;
+        if (network.server.silent_zones.contains(exchange->update.zone)) return;
         const DnsReply reply = exchange->serve(network, delayed);
         travel(network, [exchange, reply](bool) { exchange->answer(reply); });
     });

@@ -95,6 +95,7 @@ DnsCode DnsServerModel::update(const DnsUpdate& update) {
     if (const DnsCode code = check(update); code != DnsCode::NoError) return code;
     for (const DnsRr& change : update.changes) {
         if (refused_names.contains(change.name)) return DnsCode::Refused;
+        if (failing_names.contains(change.name)) return DnsCode::ServFail;
         if (!lies_in(change.name, update.zone)) return DnsCode::NotZone;
         if (!is_well_formed(change)) return DnsCode::FormErr;
     }

@@ -33,7 +33,8 @@ class DnsServerModel {
     Node node(const std::string& name) const;
 
     std::set<std::string> zones, refused_zones, refused_names;
-    std::map<std::string, Node> names;  ///< no node or RRset is empty
+    std::set<std::string> failing_names, silent_zones;  ///< SERVFAIL; no answer at all
+    std::map<std::string, Node> names;                  ///< no node or RRset is empty
 
   private:
     DnsCode check(const DnsUpdate& update) const;
