@@ -121,6 +121,11 @@ void RestorePlanner::settle_group() {
 
 void RestorePlanner::extend(Lease row) {
     if (row.expires_at >= end_) return emit_({RestoreStep::Kind::Keep, std::move(row)});
+    // A lease that had ended must not take its name from the owner's later lease. If the owner did
+    // come back for this address, its next renewal asks for the records again.
+    if (row.state != LeaseState::Assigned && row.state != LeaseState::Registered) {
+        row.fqdn_forward = row.fqdn_reverse = false;
+    }
     // Its owner may have renewed it, or come back for it, after the backup.
     if (row.owner.empty()) {
         row.state = LeaseState::Declined;

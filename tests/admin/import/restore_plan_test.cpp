@@ -83,6 +83,18 @@ TEST(RestorePlan, KeepsARowForItsOwnerWhateverBecameOfIt) {
     }
 }
 
+TEST(RestorePlan, PutsNoNameOfAnEndedLeaseBackIntoDns) {
+    for (const LeaseState state :
+         {LeaseState::Assigned, LeaseState::Released, LeaseState::ExpiredReclaimed}) {
+        Lease row = row_of("192.0.2.7/32", -1);
+        row.state = state;
+        row.fqdn_forward = row.fqdn_reverse = true;
+        const Lease kept = steps_for(pool_of("192.0.2.7/32", 32), {row}).at(0).lease;
+        EXPECT_EQ(kept.fqdn_forward, state == LeaseState::Assigned);
+        EXPECT_EQ(kept.fqdn_reverse, state == LeaseState::Assigned);
+    }
+}
+
 TEST(RestorePlan, LeavesWhatLastsLongEnough) {
     const RestoredPool pool = pool_of("192.0.2.7/32", 32);
     Lease row = row_of("192.0.2.7/32", 3600);
