@@ -184,10 +184,11 @@ class Checker {
                 const ConfigNode& item = value.children[i];
                 const bool maps = keyword.type == ValueType::MapList;
                 if (maps ? item.kind != NodeKind::Map : !is_text(item, json_)) {
+                    const bool may_be_secret = keyword.name == "tsig-keys";
                     problems_.error(item.origin, joined(path, i),
                                     std::string("expected ") +
                                         (maps ? "a map of keywords" : "a text") + ", got " +
-                                        describe(item));
+                                        (may_be_secret ? "something else" : describe(item)));
                 } else if (!maps) {
                     check_signs(item, item.origin, joined(path, i));
                 } else {

@@ -31,16 +31,30 @@ TEST(ConfigDnsFile, ReadsKeasFileAsItIs) {
               (std::vector<std::string>{"d2/d2.conf", "d2/keys.json", "/s"}));
 }
 
+TEST(ConfigDnsFile, JoinsTheLinesOfAWrappedSecret) {
+    for (const char* text : {"AQID\r\nBA==\r\n",
+                             "\xef\xbb\xbf"
+                             "AQID\nBA==",
+                             "AQIDBA==\n# a note\n"}) {
+        auto files = ddns_files();
+        files["/s"] = text;
+        const auto parsed = config_test::parse(kNamesDdnsFile, files);
+        ASSERT_EQ(config_test::texts(parsed.errors), "");
+        EXPECT_EQ(parsed.config->dns->forward.at("a.test").servers.at(0).key->secret,
+                  (Bytes{1, 2, 3, 4}));
+    }
+}
+
 TEST(ConfigDnsFile, ErrorsNameTheFileAndLine) {
     const auto errors_with = [](const std::string& path, const std::string& text) {
         auto files = ddns_files();
         files[path] = text;
         return config_test::errors(kNamesDdnsFile, files);
     };
-    EXPECT_EQ(
-        errors_with("/s", "key \"k\" {"),
-        "d2/keys.json:1: DhcpDdns/tsig-keys[0]/secret-file: in the first line of /s: expected "
-        "only the secret in base64, as tsig-keygen prints it in quotes\n");
+    EXPECT_EQ(errors_with("/s", "key \"k\" {"),
+              "d2/keys.json:1: DhcpDdns/tsig-keys[0]/secret-file: in /s: expected the secret in "
+              "base64: in the output of tsig-keygen, that is the text between the quotes after "
+              "'secret'\n");
     EXPECT_TRUE(errors_with("d2/d2.conf", "{ \"DhcpDdns\": {\n\"prot\": 1 } }")
                     .starts_with("d2/d2.conf:2: DhcpDdns/prot: unknown keyword"));
     for (const char* other : {"", "*TopSecret", "{ \"DhcpDdns\": 1 }"}) {

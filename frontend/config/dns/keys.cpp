@@ -48,17 +48,32 @@ std::optional<Bytes> from_base64(std::string text) {
 Result<Bytes> decode_secret(const std::string& text) {
     auto secret = from_base64(text);
     if (!secret || secret->empty()) {
-        return fail("expected only the secret in base64, as tsig-keygen prints it in quotes");
+        return fail(
+            "expected the secret in base64: in the output of tsig-keygen, that is the text between "
+            "the quotes after 'secret'");
     }
     if (secret->size() > kSecretSizeMax) return fail("expected a secret of at most 1024 octets");
     return std::move(*secret);
 }
 
+/// True if a file's name is probably the secret itself.
+bool looks_like_secret(const std::string& path) {
+    const bool is_odd = path.ends_with('=') || (path.size() >= 20 && !path.starts_with('/'));
+    return is_odd && from_base64(path).has_value();
+}
+
+/// Kea reads only the first line. But `openssl rand -base64` wraps long secrets, and a cut secret
+/// would be hard to find, so the following lines count if they are base64 too.
 Result<Bytes> secret_in_file(const std::string& path, const ReadFile& read_file) {
-    const auto line = read_secret(path, read_file);
+    const auto text = read_file(path);
+    if (!text && looks_like_secret(path)) {
+        return fail("expected the name of a file: to give the secret itself, use 'secret'");
+    }
+    const auto line = read_secret(path, [&](const std::string&) { return text; });
     if (!line) return tl::unexpected(line.error());
-    auto secret = decode_secret(line->text);
-    if (!secret) return fail("in the first line of " + path + ": " + secret.error().message);
+    auto secret = decode_secret(text->substr(text->find(line->text)));
+    if (!secret) secret = decode_secret(line->text);
+    if (!secret) return fail("in " + path + ": " + secret.error().message);
     return secret;
 }
 

@@ -24,7 +24,7 @@ class ZoneReader {
     DnsSettings run() {
         read_timeout();
         for (const Section& domain : domains("forward-ddns")) {
-            if (auto zone = read_zone(domain)) add(domain, std::move(*zone), settings_.forward);
+            if (auto zone = read_zone(domain)) add(domain, *zone, settings_.forward);
         }
         for (const Section& domain : domains("reverse-ddns")) {
             if (auto zone = read_zone(domain)) add_reverse(domain, std::move(*zone));
@@ -112,10 +112,13 @@ class ZoneReader {
         return nullptr;
     }
 
-    static void add(const Section& domain, DnsZone zone, DnsSettings::Zones& zones) {
-        const std::string name = zone.name;
-        if (zones.emplace(name, std::move(zone)).second) return;
-        domain.error("name", "'" + name + "' is listed twice: give one entry all its servers");
+    /// Kea takes "a.test" and "a.test." for two zones, so some files have both.
+    void add(const Section& domain, const DnsZone& zone, DnsSettings::Zones& zones) {
+        const auto [first, is_new] = zones.emplace(zone.name, zone);
+        if (is_new) return;
+        const std::string twice = "'" + zone.name + "' is listed twice";
+        if (first->second == zone) return note(domain, "has no effect: " + twice);
+        domain.error("name", twice + ": give one entry all its servers");
     }
 
     void add_reverse(const Section& domain, DnsZone zone) {
@@ -127,7 +130,7 @@ class ZoneReader {
                  "has no effect: no address belongs to it; expected a name such as "
                  "2.0.192.in-addr.arpa, 0/26.2.0.192.in-addr.arpa or 8.b.d.0.1.0.0.2.ip6.arpa");
         }
-        add(domain, std::move(zone), settings_.reverse);
+        add(domain, zone, settings_.reverse);
     }
 
     void add_classless(const Section& domain, ClasslessZone added) {

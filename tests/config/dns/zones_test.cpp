@@ -73,8 +73,10 @@ TEST(ConfigDnsZones, BoundsTheTimeout) {
 
 TEST(ConfigDnsZones, RefusesBadDomains) {
     expect_dns_error(with_domains("forward", {"*"}), "a wildcard cannot work");
-    expect_dns_error(with_domains("forward", {"a.test", "A.test."}),
-                     "[1]/name: 'a.test' is listed");
+    std::string twice = with_domains("forward", {"a.test", "A.test."});
+    EXPECT_NE(config_test::notes(twice).find("'a.test' is listed twice"), std::string::npos);
+    twice.replace(twice.find("192.0.2.53"), 10, "192.0.2.54");
+    expect_dns_error(twice, "[1]/name: 'a.test' is listed");
     for (const std::string& name :
          std::vector<std::string>{"", ".", "a..b", ".a", "a b", "a\\.b", std::string(64, 'a')}) {
         expect_dns_error(with_domains("forward", {name}), "[0]/name: expected a name");
@@ -146,6 +148,7 @@ TEST(ConfigDnsKeys, RefusesBadKeysWithoutRepeatingTheSecret) {
         {start + ", secret: " + std::string(2000, 'A'), "at most 1024"},
         {start + ", secret: '*****'", "was hidden by config-get"},
         {start + ", secret-file: f", "no file 'f'"},
+        {start + ", secret-file: TopSecret12=", "use 'secret'"},
         {"name: k, secret: TopSecret123", "needs 'algorithm'"},
         {"name: k, secret: TopSecret123, algorithm: sha1", "one of HMAC-MD5"},
         {start + ", secret: AAAA}, {name: K., algorithm: HMAC-MD5, secret: AAAA", "the same name"}};
@@ -154,6 +157,7 @@ TEST(ConfigDnsKeys, RefusesBadKeysWithoutRepeatingTheSecret) {
         EXPECT_EQ(config_test::errors(with_key(key)).find("TopSecret"), std::string::npos);
     }
     expect_dns_error(with_ddns("tsig-keys: 'k:TopSecret123'"), "got something else");
+    expect_dns_error(with_ddns("tsig-keys: [TopSecret123]"), "got something else");
 }
 
 TEST(ConfigDnsZones, ReadsEachSpellingOfAClasslessZone) {
