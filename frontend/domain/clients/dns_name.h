@@ -1,7 +1,7 @@
 #pragma once
 // A client's name while dhcp-ddns/enable-updates is true: the name and flags that its lease gets,
 // and the name option of the answer (RFC 4702, RFC 4704). As in Kea, they follow from the message
-// and the configuration alone, so a renewal without a name takes the name out of DNS.
+// and the configuration alone, so a DHCPv4 renewal without a name takes the name out of DNS.
 
 #include <optional>
 #include <string>

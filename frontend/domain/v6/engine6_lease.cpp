@@ -55,6 +55,20 @@ void put_hostname(const Request6& request, const Subnet& subnet, Lease& lease) {
     }
 }
 
+/// Some clients send option 39 only in their first exchange. Their names stay in DNS.
+void keep_dns_name(const Request6& request, const Lease& own, Lease& lease) {
+    const Packet6& packet = request.packet;
+    if (packet.type != MessageType6::Renew && packet.type != MessageType6::Rebind) return;
+    if (!own.fqdn_forward && !own.fqdn_reverse) return;
+    if (packet.options.find(option6::kClientFqdn) != nullptr) return;
+    if (!request.config->ddns_of(lease).send_updates) return;
+    const bool is_renamed = !lease.hostname.empty() && lease.hostname != own.hostname;
+    if (is_renamed || lease.fqdn_forward || lease.fqdn_reverse) return;
+    lease.hostname = own.hostname;
+    lease.fqdn_forward = own.fqdn_forward;
+    lease.fqdn_reverse = own.fqdn_reverse;
+}
+
 Lease new_lease(const Request6& request, std::size_t index, const Prefix& given,
                 const PoolPlace& place, const Facts& facts) {
     const Ia& ia = request.ias[index];
@@ -71,13 +85,15 @@ Lease new_lease(const Request6& request, std::size_t index, const Prefix& given,
     lease.hwaddr = hwaddr_of(request);
     // A renewal need not repeat what it said before.
     const Lease* own = own_row(request, index, facts);
-    if (own != nullptr && own->address == given.address) {
+    const bool is_same_address = own != nullptr && own->address == given.address;
+    if (is_same_address) {
         lease.hostname = own->hostname;
         lease.relay_id = own->relay_id;
         lease.remote_id = own->remote_id;
         if (lease.hwaddr.empty()) lease.hwaddr = own->hwaddr;
     }
     tell_of_client(request, lease);
+    if (is_same_address) keep_dns_name(request, *own, lease);
     keep_user_context(lease, own, facts, subnet.stores_relay_data);
     const auto named = std::ranges::find(ia.addresses, given.address, &IaAddress::address);
     const auto wish = named != ia.addresses.end() ? named : ia.addresses.begin();
