@@ -37,3 +37,11 @@ groups:
         for: 5m
         labels: { severity: page }
         annotations: { summary: "DNS updates for {{ $labels.family }} leases have waited {{ $value | humanizeDuration }}" }
+      - alert: LeaseholdDnsUpdatesFail
+        # A refused name counts again every 5 minutes, so this takes more than ten of them.
+        expr: |
+          max by (job) (leasehold_dns_database_failing) == 1
+          or sum by (job) (increase(leasehold_dns_refused_total[15m])) > 30
+        for: 15m
+        labels: { severity: page }
+        annotations: { summary: The database or a DNS server refuses DNS updates }

@@ -57,6 +57,8 @@ struct FrontendStatus {
     std::string trouble;  ///< why it does not answer all of them
     /// For each family with DNS updates, the cluster's backlog as it was read a few seconds ago.
     std::map<Family, DnsBacklog> dns = {};
+    /// For each family whose keeper here cannot use the database, the last error.
+    std::map<Family, std::string> dns_errors = {};
 };
 
 /// A network interface of this host, for interface-list.

@@ -127,10 +127,10 @@ void DnsJobs::advance(std::uint64_t id, Running& running, DnsCode code, Monotoni
         return send(id, running);
     }
     if (running.probes) {
-        return finish(
-            id, DnsJob::Outcome::Refused,
-            running.server->text() + " takes updates of " + job.zone.name +
-                ", but refuses this name: see its log, its update-policy and check-names");
+        return finish(id, DnsJob::Outcome::Refused,
+                      running.server->text() + " takes updates of " + job.zone.name +
+                          ", but refuses this name: see its log and check-names, and let its "
+                          "update-policy allow A, AAAA, PTR and DHCID");
     }
     if (result.kind == Kind::Next && ++running.exchanges < kExchangesMax) {
         running.step = result.next;

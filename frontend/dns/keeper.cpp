@@ -10,7 +10,10 @@ constexpr Duration kRenewPeriod = seconds(2), kTakePeriod = seconds(1);
 /// The holder stops sending well before its duty ends, so that its last updates have arrived by the
 /// time another frontend starts.
 constexpr Duration kSendsFor = seconds(7);
-constexpr Duration kPauseAfterError = milliseconds(500);
+/// Each try costs a new session, so the pause grows as the errors go on.
+constexpr Duration kPauseAfterError = milliseconds(500), kPauseAfterErrorMax = seconds(4);
+/// Errors of the database that go on for this long are not a passing outage.
+constexpr Duration kErrorsLast = seconds(10);
 /// If no frontend reaches a server, stepping down does not help, so each one waits longer next
 /// time.
 constexpr Duration kPatienceMin = seconds(30), kPatienceMax = seconds(960);
@@ -44,12 +47,33 @@ MonotonicTime DnsKeeper::tick(LeaseStore& store) {
     check_duty();
     if (clock_() < paused_until_) return due();
     if (const auto done = work(store); !done) {
-        events_(DnsEvent::StoreFailed, done.error().message);
-        paused_until_ = clock_() + kPauseAfterError;
-        duty_due_ = {};
+        note_store_error(done.error());
+    } else {
+        store_error_.reset();
     }
     if (check_duty()) publisher_.send(clock_());
     return due();
+}
+
+void DnsKeeper::note_store_error(const Error& error) {
+    const MonotonicTime now = clock_();
+    const MonotonicTime since = store_error_ ? store_error_->since : now;
+    store_error_ = StoreError{since, error.message};
+    events_(DnsEvent::StoreFailed, error.message);
+    paused_until_ =
+        now + std::clamp(Duration{(now - since).us / 4}, kPauseAfterError, kPauseAfterErrorMax);
+    duty_due_ = {};
+    if (!holds_duty() || now - since < kErrorsLast) return;
+    // It can renew the duty but not do the work, as when it lacks the rights on one table.
+    events_(DnsEvent::SteppedDown,
+            "the database keeps refusing this frontend, so it lets another frontend try");
+    stop_working();
+    paused_until_ = now + kDutyLength + kPauseAfterSteppingDown;
+}
+
+std::string DnsKeeper::lasting_store_error() const {
+    const bool lasts = store_error_ && clock_() - store_error_->since >= kErrorsLast;
+    return lasts ? store_error_->message : "";
 }
 
 void DnsKeeper::take(const DnsReply& reply) {

@@ -39,9 +39,16 @@ class DnsKeeper {
     void resign(LeaseStore& store);
 
     bool holds_duty() const { return clock_() < held_until_; }
+    /// The last error, if the database has failed every tick for some seconds. Otherwise empty.
+    std::string lasting_store_error() const;
 
   private:
+    struct StoreError {
+        MonotonicTime since;
+        std::string message;
+    };
     Result<void> work(LeaseStore& store);
+    void note_store_error(const Error& error);
     Result<void> keep_duty(DnsStore& store);
     /// Stops sending if the duty may have passed to another frontend. False: it has stopped.
     bool check_duty();
@@ -59,6 +66,7 @@ class DnsKeeper {
     DnsPublisher publisher_;
     std::optional<LeaseFollower> follower_;
 
+    std::optional<StoreError> store_error_;
     bool working_ = false;
     std::uint64_t term_ = 0;
     DatabaseTime renewed_at_;

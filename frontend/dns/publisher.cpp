@@ -161,7 +161,6 @@ Result<void> DnsPublisher::turn(const std::vector<DnsJob>& finished, const Keepe
 }
 
 void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const KeeperContext& context) {
-    using Outcome = DnsJob::Outcome;
     const DnsRecord* stored = set.find(job.record.id);
     if (stored == nullptr) return unnoted_.push_back(job.record);
     // The row is written even if it stays the same, because the write checks the duty.
@@ -174,9 +173,9 @@ void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const Keeper
     const bool other_failed = other > DnsState::Superseded && other != DnsState::Withheld;
     if (!job.error.empty() || !other_failed) record.error = head_of(job.error, kDnsErrorMax);
     const std::string text = text_of(record, job.forward);
-    if (job.outcome == Outcome::Failed) return;
-    if (job.outcome == Outcome::Conflict) return note_conflict(record, set);
-    if (job.outcome == Outcome::Refused) {
+    if (job.outcome == DnsJob::Outcome::Failed) return;
+    if (job.outcome == DnsJob::Outcome::Conflict) return note_conflict(record, set);
+    if (job.outcome == DnsJob::Outcome::Refused) {
         state_of(record, job.forward) = job.adds ? DnsState::Refused : DnsState::Stuck;
         if (job.adds && job.forward) give_up_forward(record, DnsState::Refused);
         if (job.forward) set.wake_superseded(record);
@@ -211,7 +210,7 @@ void DnsPublisher::note_conflict(DnsRecord& record, WorkingSet& set) {
     set.wake_superseded(record);
     record.error =
         "the name belongs to another client or to a static record: give the client another name, "
-        "or delete the record and resend";
+        "or delete the record and resend. For a dual-stack host, use check-exists-with-dhcid";
     events_(DnsEvent::Conflict, text_of(record, true) + ": " + record.error);
 }
 
@@ -278,8 +277,8 @@ bool DnsPublisher::prepare_update(DnsJob& job, WorkingSet& set, const KeeperCont
     // The zone may only be missing on this frontend, so the removal is kept for a later try.
     if (!job.adds) state_of(record, job.forward) = DnsState::Stuck;
     if (job.adds && job.forward) give_up_forward(record, DnsState::NoZone);
-    record.error = job.forward ? "no zone in forward-ddns contains the name: add the zone, or set "
-                                 "ddns-qualifying-suffix"
+    record.error = job.forward ? "no zone in forward-ddns contains the name: add the zone, set "
+                                 "ddns-qualifying-suffix, or reserve a name for the client"
                                : "no zone in reverse-ddns contains " + owner + ": add the zone";
     if (zone != nullptr) record.error = "the name is that of a zone: give the client another name";
     events_(DnsEvent::NoZone, text_of(record, job.forward) + ": " + record.error);

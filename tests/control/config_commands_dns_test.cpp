@@ -18,7 +18,7 @@ std::string ddns_section(const std::string& secret, const std::string& zone = "a
            secret + "}]}\n";
 }
 
-class DnsCommands : public testing::Test {
+class DnsConfigCommands : public testing::Test {
   protected:
     void SetUp() override {
         frontend_.file = "Dhcp4: {}\n" + ddns_section("secret: TopSecret123");
@@ -36,7 +36,7 @@ class DnsCommands : public testing::Test {
     test::SmallFrontend frontend_;
 };
 
-TEST_F(DnsCommands, KeepTheSectionUntilAnEmptyOneIsSent) {
+TEST_F(DnsConfigCommands, KeepTheSectionUntilAnEmptyOneIsSent) {
     const auto before = dns();
     ASSERT_TRUE(before);
     set(get());
@@ -51,7 +51,7 @@ TEST_F(DnsCommands, KeepTheSectionUntilAnEmptyOneIsSent) {
     EXPECT_FALSE(dns());
 }
 
-TEST_F(DnsCommands, ShowTheSectionToNoSingleServiceAndItsSecretsOnlyToAnAdmin) {
+TEST_F(DnsConfigCommands, ShowTheSectionToNoSingleServiceAndItsSecretsOnlyToAnAdmin) {
     EXPECT_FALSE(send({{"command", "config-get"}, {"service", {"dhcp4"}}}).contains("DhcpDdns"));
     EXPECT_EQ(get()["DhcpDdns"]["tsig-keys"][0]["secret"], "TopSecret123");
     const Json shown = get(Role::Operator);
@@ -61,7 +61,7 @@ TEST_F(DnsCommands, ShowTheSectionToNoSingleServiceAndItsSecretsOnlyToAnAdmin) {
     EXPECT_EQ(logged.dump().find("TopSecret"), std::string::npos);
 }
 
-TEST_F(DnsCommands, AReloadChangesAKey) {
+TEST_F(DnsConfigCommands, AReloadChangesAKey) {
     frontend_.file = "Dhcp4: {}\n" + ddns_section("secret: AQID");
     send({{"command", "config-reload"}});
     EXPECT_EQ(dns()->forward.at("a.test").servers.at(0).key->secret, (Bytes{1, 2, 3}));

@@ -116,6 +116,14 @@ TEST_F(DnsCommands, AnOldOrUnattendedBacklogImpairsHealth) {
     EXPECT_TRUE(health_of(frontend.status()).why.ends_with("and no frontend sends them"));
 }
 
+TEST_F(DnsCommands, AKeeperThatCannotUseTheDatabaseImpairsHealth) {
+    FrontendStatus status = frontend.status();
+    status.dns_errors[Family::V6] = "permission denied";
+    EXPECT_EQ(health_of(status),
+              (Health{HealthLevel::Impaired,
+                      "it cannot send the DNS updates of DHCPv6: permission denied"}));
+}
+
 TEST_F(DnsCommands, MetricsAndClusterStatusShowTheBacklog) {
     frontend.dns_backlogs[Family::V6] = {DatabaseTime{} + seconds(9), 2, DatabaseTime{}, "", "b"};
     frontend.counted = {{"dns-records-added", 1}, {"dns-records-removed", 2},

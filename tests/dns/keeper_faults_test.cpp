@@ -278,6 +278,20 @@ TEST_F(KeeperFaults, StepsDownIfItReachesNoServer) {
     EXPECT_TRUE(is_in_dns(1));
 }
 
+TEST_F(KeeperFaults, StepsDownIfItMayRenewTheDutyButNotWriteRecords) {
+    start(Family::V4);
+    holder.store.may_write_records = false;
+    come(1);
+    run(seconds(5));
+    EXPECT_EQ(holder.keeper.lasting_store_error(), "");
+    run(seconds(10));
+    EXPECT_EQ(holder.keeper.lasting_store_error(), "permission denied");
+    run(seconds(15));
+    EXPECT_EQ(events[DnsEvent::SteppedDown], 1U);
+    EXPECT_TRUE(is_in_dns(1));
+    EXPECT_EQ(holder.keeper.lasting_store_error(), "");
+}
+
 TEST_F(KeeperFaults, BecomesMorePatientUntilAnUpdateSucceeds) {
     network.away = {kServer};
     come(1);
@@ -304,7 +318,7 @@ TEST_F(KeeperFaults, StopsSendingWithoutTheDatabase) {
     EXPECT_EQ(network.messages, messages);
     EXPECT_LT(holder.store.calls - calls, 50U);
     holder.store.down = false;
-    run(seconds(2));
+    run(seconds(6));
     EXPECT_TRUE(is_in_dns(1));
 }
 

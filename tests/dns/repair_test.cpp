@@ -144,6 +144,15 @@ TEST_F(Repair, KeepsTheRecordsOfALeaseWhoseUpdatesAreOff) {
     EXPECT_TRUE(requests().empty());
 }
 
+TEST_F(Repair, KeepsTheRecordsOfAnImportedLeaseThatHasOnlyTheFirstLabel) {
+    Lease lease = add_lease(host(20), "h20");
+    lease.fqdn_forward = lease.fqdn_reverse = false;
+    database->overwrite({&lease, 1});
+    publish({{host(20)}, name(20), foreign_dhcid});
+    EXPECT_EQ(run({.apply = true, .delete_orphans = true}).orphaned, 0U);
+    EXPECT_TRUE(requests().empty());
+}
+
 TEST_F(Repair, IgnoresChangesDuringTheComparison) {
     add_row(10);
     publish({{host(20)}, name(20), foreign_dhcid});

@@ -16,6 +16,7 @@ class WatchedStore final : public LeaseStore, public DnsStore {
 
     std::size_t calls = 0, writes = 0, rows_read = 0;
     bool down = false;
+    bool may_write_records = true;
     std::size_t failing_call = 0;  ///< the number of the call that fails; 0: none does
     bool fails_after_acting = false;
 
@@ -74,6 +75,7 @@ class WatchedStore final : public LeaseStore, public DnsStore {
         return call([&] { return tables_.backlog(family, duty); });
     }
     Result<bool> write(const DutyClaim& claim, const DnsChanges& changes) override {
+        if (!may_write_records) return fail("permission denied");
         ++writes;
         std::set<DnsRecordId> ids(changes.erase.begin(), changes.erase.end());
         for (const DnsRecord& record : changes.put) ids.insert(record.id);

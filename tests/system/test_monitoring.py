@@ -122,6 +122,9 @@ tests:
       - {{ series: 'leasehold_pool_leases{{job="serves",pool="",state="assigned"}}', values: 99x100 }}
       - {{ series: 'leasehold_dns_backlog_age_seconds{{job="serves",family="ipv4"}}', values: 30x100 }}
       - {{ series: 'leasehold_dns_backlog_age_seconds{{job="lags",family="ipv4"}}', values: 0+60x100 }}
+      - {{ series: 'leasehold_dns_refused_total{{job="serves"}}', values: 0+1x100 }}
+      - {{ series: 'leasehold_dns_refused_total{{job="refused"}}', values: 0+40x100 }}
+      - {{ series: 'leasehold_dns_database_failing{{job="denied"}}', values: 1x100 }}
     promql_expr_test:
       - expr: count by (alertname, job) (ALERTS{{alertstate="firing"}})
         eval_time: 5m
@@ -131,6 +134,8 @@ tests:
           - {{ labels: '{{alertname="LeaseholdNobodyServes",job="dead"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdNobodyServes",job="down"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdDnsUpdatesDelayed",job="lags"}}', value: 1 }}
+          - {{ labels: '{{alertname="LeaseholdDnsUpdatesFail",job="refused"}}', value: 1 }}
+          - {{ labels: '{{alertname="LeaseholdDnsUpdatesFail",job="denied"}}', value: 1 }}
   - promql_expr_test:
       - expr: count by (alertname) (ALERTS{{alertstate="firing"}})
         eval_time: 5m

@@ -229,6 +229,9 @@ void add_dns(Exposition& page, const FrontendStatus& status, const Configs& conf
         [](const DnsBacklog& backlog) { return age_of(backlog).us / seconds(1).us; });
     add("leasehold_dns_keeper", "1 if some frontend sends the DNS updates of the cluster.",
         [](const DnsBacklog& backlog) { return !backlog.keeper.empty(); });
+    page.begin("leasehold_dns_database_failing",
+               "1 if this frontend cannot use the database for DNS updates.", MetricType::Gauge);
+    page.add({}, status.dns_errors.empty() ? 0 : 1);
 }
 
 /// Adds a line for each level, with the value 1 for the current one.

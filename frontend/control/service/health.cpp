@@ -105,6 +105,9 @@ Health health_of(const FrontendStatus& status) {
                                        : status.trouble};
     }
     if (!status.trouble.empty()) why.add(status.trouble);
+    for (const auto& [family, error] : status.dns_errors) {
+        why.add(numbered("it cannot send the DNS updates of DHCPv", family) + ": " + error);
+    }
     for (const auto& [family, backlog] : status.dns) {
         if (std::string trouble = dns_trouble(family, backlog); !trouble.empty()) {
             why.add(std::move(trouble));

@@ -47,6 +47,7 @@ void DnsService::start() {
 void DnsService::report(FrontendStatus& status) {
     for (const auto& [family, keeper] : keepers_) {
         if (auto backlog = keeper->backlog()) status.dns[family] = std::move(*backlog);
+        if (auto error = keeper->store_error(); !error.empty()) status.dns_errors[family] = error;
     }
 }
 

@@ -55,8 +55,12 @@ void DnsEventLog::note(DnsEvent event, const std::string& text, MonotonicTime no
     }
     const auto count = (event == DnsEvent::NoZone ? no_zone_ : database_).happened(now);
     if (!count) return;
-    write(kind, *count == 1 ? text
-                            : text + " (" + counted(*count, "time") + " since the last such line)");
+    std::string line = text;
+    if (event == DnsEvent::StoreFailed) {
+        line += "; updates wait. If the database is up, run leasehold-admin check for the rights";
+    }
+    if (*count > 1) line += " (" + counted(*count, "time") + " since the last such line)";
+    write(kind, line);
 }
 
 void DnsEventLog::tick(MonotonicTime now) {

@@ -57,6 +57,11 @@ std::optional<DnsBacklog> KeeperThread::backlog() const {
     return backlog_;
 }
 
+std::string KeeperThread::store_error() const {
+    const std::lock_guard lock(mutex_);
+    return store_error_;
+}
+
 bool KeeperThread::stop(Duration patience) {
     std::unique_lock lock(mutex_);
     stopping_ = true;
@@ -83,6 +88,13 @@ void KeeperThread::run() {
     changed_.notify_all();
 }
 
+void KeeperThread::read_backlog(DnsStore& store, const DnsKeeper& keeper) {
+    auto read = store.backlog(family_, dns_duty(family_));
+    const std::lock_guard lock(mutex_);
+    backlog_ = read ? std::optional(std::move(*read)) : std::nullopt;
+    store_error_ = keeper.lasting_store_error();
+}
+
 void KeeperThread::keep() {
     DnsEventLog events(family_, setup_.log, setup_.counters);
     ReconnectingStore store(setup_.open_store, retry_for_ever(),
@@ -97,14 +109,11 @@ void KeeperThread::keep() {
     for (std::optional<Settings> settings; take_orders(settings);) {
         if (settings) keeper.configure(std::move(settings->config), std::move(settings->zones));
         store.mend(monotonic_now());
-        if (monotonic_now() >= backlog_due) {
-            auto read = store.dns()->backlog(family_, dns_duty(family_));
-            if (!read) events.note(DnsEvent::StoreFailed, read.error().message, monotonic_now());
-            backlog_due = monotonic_now() + kBacklogPeriod;
-            const std::lock_guard lock(mutex_);
-            backlog_ = read ? std::optional(std::move(*read)) : std::nullopt;
-        }
         keeper.tick(store);
+        if (monotonic_now() >= backlog_due) {
+            read_backlog(*store.dns(), keeper);
+            backlog_due = monotonic_now() + kBacklogPeriod;
+        }
         events.tick(monotonic_now());
         sender.wait(waker_.number(), std::min(keeper.due(), backlog_due));
         // Nothing may be retransmitted after the duty has ended. The next tick cancels the rest.

@@ -18,6 +18,8 @@
 
 namespace leasehold {
 
+class DnsKeeper;
+
 /// The references must outlive every keeper.
 struct KeeperSetup {
     std::string frontend;
@@ -36,6 +38,8 @@ class KeeperThread {
     void configure(std::shared_ptr<const Config> config, std::shared_ptr<const DnsSettings> zones);
     /// As it was read at most 5 s ago. Nothing if that failed.
     std::optional<DnsBacklog> backlog() const;
+    /// See DnsKeeper::lasting_store_error().
+    std::string store_error() const;
     /// Makes the keeper resign and the thread end. False: it has not ended within `patience`.
     bool stop(Duration patience);
 
@@ -47,6 +51,7 @@ class KeeperThread {
     KeeperThread(Family family, KeeperSetup setup, Descriptor waker);
     void run();
     void keep();
+    void read_backlog(DnsStore& store, const DnsKeeper& keeper);
     /// Takes the latest settings, if there are new ones. False: the thread must end.
     bool take_orders(std::optional<Settings>& settings);
 
@@ -57,6 +62,7 @@ class KeeperThread {
     std::condition_variable changed_;
     std::optional<Settings> new_settings_;
     std::optional<DnsBacklog> backlog_;
+    std::string store_error_;
     bool stopping_ = false, ended_ = false;
     std::thread thread_;
 };
