@@ -73,7 +73,9 @@ def play(database: str, clients: int, outage_seconds: float, kills: tuple[int, .
                 wait_for_both(keeper.launch())
 
         ended = time.monotonic()
-        settled(lambda: check_zones(server, wanted_by_leases(lab)), 5 * PATIENCE)
+        # Polling the zones instead would slow the keeper down.
+        until(lambda: lab.rows("count(*)", "dns_record", "pending_family <> 0") == [["0"]], 5 * PATIENCE, "the backlog to drain")
+        settled(lambda: check_zones(server, wanted_by_leases(lab)))
         # A frontend that is killed may take a DHCPv4 release with it, so there can be more leases than clients.
         missing = entries_of(*population.present) - wanted_by_leases(lab)
         expect(not missing, f"clients have names that the leases lack: {sorted(missing)[:8]}")
