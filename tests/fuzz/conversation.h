@@ -15,6 +15,7 @@
 
 #include "base/bytes.h"
 #include "base/check.h"
+#include "domain/settings/log_settings.h"
 #include "server/observer/observer_log.h"
 
 namespace leasehold {

@@ -9,10 +9,6 @@ Family Saying::family() const {
     return leases.front().kind == LeaseKind::V4 ? Family::V4 : Family::V6;
 }
 
-bool Saying::asks_for_leases() const {
-    return about != ClientState::Releasing && about != ClientState::Declining;
-}
-
 Message say(const Saying& saying) {
     return saying.family() == Family::V4 ? say4(saying) : say6(saying);
 }

@@ -46,7 +46,9 @@ struct Saying {
     std::string hostname = {};       ///< if set, it asks the server to put this name into DNS
 
     Family family() const;
-    bool asks_for_leases() const;
+    bool asks_for_leases() const {
+        return about != ClientState::Releasing && about != ClientState::Declining;
+    }
 };
 
 /// A Saying on its way.
