@@ -31,17 +31,18 @@ TEST(ConfigDnsFile, ReadsKeasFileAsItIs) {
               (std::vector<std::string>{"d2/d2.conf", "d2/keys.json", "/s"}));
 }
 
-TEST(ConfigDnsFile, JoinsTheLinesOfAWrappedSecret) {
-    for (const char* text : {"AQID\r\nBA==\r\n",
-                             "\xef\xbb\xbf"
-                             "AQID\nBA==",
-                             "AQIDBA==\n# a note\n"}) {
+TEST(ConfigDnsFile, JoinsOnlyTheLinesOfAWrappedSecret) {
+    const std::string full(64, 'A');
+    const std::pair<std::string, std::size_t> rows[] = {{full + "\r\nAA==\r\n", 49},
+                                                        {"\xef\xbb\xbf" + full + "\nAA==", 49},
+                                                        {full + "\n# a note\n", 48},
+                                                        {"AAAA\nAAAA\n", 3}};
+    for (const auto& [text, size] : rows) {
         auto files = ddns_files();
         files["/s"] = text;
         const auto parsed = config_test::parse(kNamesDdnsFile, files);
         ASSERT_EQ(config_test::texts(parsed.errors), "");
-        EXPECT_EQ(parsed.config->dns->forward.at("a.test").servers.at(0).key->secret,
-                  (Bytes{1, 2, 3, 4}));
+        EXPECT_EQ(parsed.config->dns->forward.at("a.test").servers.at(0).key->secret, Bytes(size));
     }
 }
 

@@ -58,12 +58,12 @@ Result<Bytes> decode_secret(const std::string& text) {
 
 /// True if a file's name is probably the secret itself.
 bool looks_like_secret(const std::string& path) {
-    const bool is_odd = path.ends_with('=') || (path.size() >= 20 && !path.starts_with('/'));
+    const bool is_odd = path.ends_with('=') || path.size() >= (path.starts_with('/') ? 64U : 20U);
     return is_odd && from_base64(path).has_value();
 }
 
-/// Kea reads only the first line. But `openssl rand -base64` wraps long secrets, and a cut secret
-/// would be hard to find, so the following lines count if they are base64 too.
+/// Kea reads only the first line. But openssl and base64 wrap long secrets at 64 and 76 columns. A
+/// cut secret would be hard to find, so such a line is joined with the following ones.
 Result<Bytes> secret_in_file(const std::string& path, const ReadFile& read_file) {
     const auto text = read_file(path);
     if (!text && looks_like_secret(path)) {
@@ -71,7 +71,8 @@ Result<Bytes> secret_in_file(const std::string& path, const ReadFile& read_file)
     }
     const auto line = read_secret(path, [&](const std::string&) { return text; });
     if (!line) return tl::unexpected(line.error());
-    auto secret = decode_secret(text->substr(text->find(line->text)));
+    const bool may_be_wrapped = line->text.size() == 64 || line->text.size() == 76;
+    auto secret = decode_secret(may_be_wrapped ? text->substr(text->find(line->text)) : line->text);
     if (!secret) secret = decode_secret(line->text);
     if (!secret) return fail("in " + path + ": " + secret.error().message);
     return secret;
