@@ -150,7 +150,7 @@ class Naming {
     DnsName finish() {
         if (name_.generated) name_.hostname = generated_name();
         name_.hostname = lower_case(name_.hostname);
-        if (request_.config->ddns_tuning.loaded && is_in(request_.classes, "SKIP_DDNS")) {
+        if (skips_ddns(request_)) {
             name_.forward = name_.reverse = false;
             if (name_.fqdn) say_no_updates(*name_.fqdn);
         }
@@ -180,6 +180,10 @@ DnsName dns_name_of(const Request& request, const Lease& lease) {
     const AnyPacket packet = request.message();
     Naming naming(request, lease);
     return packet.v4() != nullptr ? naming.of(*packet.v4()) : naming.of(*packet.v6());
+}
+
+bool skips_ddns(const Request& request) {
+    return request.config->ddns_tuning.loaded && is_in(request.classes, "SKIP_DDNS");
 }
 
 void set_dns_name(const Request& request, Lease& lease) {

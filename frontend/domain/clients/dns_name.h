@@ -25,6 +25,9 @@ struct DnsName {
 /// generated name.
 DnsName dns_name_of(const Request& request, const Lease& lease);
 
+/// True if ddns_tuning keeps this client out of DNS, because it is in the class SKIP_DDNS.
+bool skips_ddns(const Request& request);
+
 /// Sets the lease's name and both flags. A delegated prefix never gets the flags.
 void set_dns_name(const Request& request, Lease& lease);
 

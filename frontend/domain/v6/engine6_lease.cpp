@@ -61,7 +61,7 @@ void keep_dns_name(const Request6& request, const Lease& own, Lease& lease) {
     if (packet.type != MessageType6::Renew && packet.type != MessageType6::Rebind) return;
     if (!own.fqdn_forward && !own.fqdn_reverse) return;
     if (packet.options.find(option6::kClientFqdn) != nullptr) return;
-    if (!request.config->ddns_of(lease).send_updates) return;
+    if (!request.config->ddns_of(lease).send_updates || skips_ddns(request)) return;
     const bool is_renamed = !lease.hostname.empty() && lease.hostname != own.hostname;
     if (is_renamed || lease.fqdn_forward || lease.fqdn_reverse) return;
     lease.hostname = own.hostname;
