@@ -120,7 +120,10 @@ void DnsJobs::advance(std::uint64_t id, Running& running, DnsCode code, Monotoni
         health_.rejected(job.zone, *running.server, advice, now);
         return try_next_server(id, running, now);
     }
-    recovered_ = health_.succeeded(job.zone, *running.server) || recovered_;
+    // A server that cannot write its journal still checks prerequisites, so that proves nothing.
+    if (code == DnsCode::NoError || result.kind != Kind::Next) {
+        recovered_ = health_.succeeded(job.zone, *running.server) || recovered_;
+    }
     if (running.probes && !std::exchange(running.was_probed, true)) {
         // The whole zone may have refused until a moment ago, so the name gets a second try.
         running.probes = false;

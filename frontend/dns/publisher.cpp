@@ -37,9 +37,12 @@ DnsZone zone_for(const DhcpDdnsClient& kea) {
 }
 
 /// Ends the attempt to add the forward record. As in Kea, no PTR points to a name that is not ours.
-void give_up_forward(DnsRecord& record, DnsState state) {
+void give_up_forward(DnsRecord& record, DnsState state, const DnsSettings* zones) {
     record.forward = state;
-    if (record.reverse == DnsState::Adding) record.reverse = DnsState::Withheld;
+    if (record.reverse != DnsState::Adding) return;
+    // A withheld PTR is removed when its lease ends, which would get stuck without a zone.
+    const bool has_zone = zones == nullptr || place_of(record, false, *zones).zone != nullptr;
+    record.reverse = has_zone ? DnsState::Withheld : DnsState::NoZone;
 }
 
 }  // namespace
@@ -174,10 +177,10 @@ void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const Keeper
     if (!job.error.empty() || !other_failed) record.error = head_of(job.error, kDnsErrorMax);
     const std::string text = text_of(record, job.forward);
     if (job.outcome == DnsJob::Outcome::Failed) return;
-    if (job.outcome == DnsJob::Outcome::Conflict) return note_conflict(record, set);
+    if (job.outcome == DnsJob::Outcome::Conflict) return note_conflict(record, set, context);
     if (job.outcome == DnsJob::Outcome::Refused) {
         state_of(record, job.forward) = job.adds ? DnsState::Refused : DnsState::Stuck;
-        if (job.adds && job.forward) give_up_forward(record, DnsState::Refused);
+        if (job.adds && job.forward) give_up_forward(record, DnsState::Refused, context.zones);
         if (job.forward) set.wake_superseded(record);
         if (job.record.error != record.error || job.record.attempted_at > job.record.planned_at)
             events_(DnsEvent::Refused, text + ": " + job.error);
@@ -199,14 +202,14 @@ void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const Keeper
 
 /// RFC 4703 lets a name have only one DHCID, but a dual-stack host usually has two identities. So
 /// its second lease borrows the DHCID of the first.
-void DnsPublisher::note_conflict(DnsRecord& record, WorkingSet& set) {
+void DnsPublisher::note_conflict(DnsRecord& record, WorkingSet& set, const KeeperContext& context) {
     const bool has_borrowed = record.id.key != record_key(record.name, record.dhcid);
     const DnsRecord* partner = set.lender_for(record);
     if (partner != nullptr && (!has_borrowed || is_published(partner->forward))) {
         record.dhcid = partner->dhcid;
         return;
     }
-    give_up_forward(record, DnsState::Conflict);
+    give_up_forward(record, DnsState::Conflict, context.zones);
     set.wake_superseded(record);
     record.error =
         "the name belongs to another client or to a static record: give the client another name, "
@@ -276,7 +279,7 @@ bool DnsPublisher::prepare_update(DnsJob& job, WorkingSet& set, const KeeperCont
     if (!job.adds && zone != nullptr) return false;
     // The zone may only be missing on this frontend, so the removal is kept for a later try.
     if (!job.adds) state_of(record, job.forward) = DnsState::Stuck;
-    if (job.adds && job.forward) give_up_forward(record, DnsState::NoZone);
+    if (job.adds && job.forward) give_up_forward(record, DnsState::NoZone, context.zones);
     record.error = job.forward ? "no zone in forward-ddns contains the name: add the zone, set "
                                  "ddns-qualifying-suffix, or reserve a name for the client"
                                : "no zone in reverse-ddns contains " + owner + ": add the zone";

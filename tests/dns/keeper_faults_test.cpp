@@ -126,6 +126,27 @@ TEST_F(KeeperFaults, ANameThatGetsServfailDoesNotStopItsZone) {
     EXPECT_TRUE(is_in_dns(3));
 }
 
+TEST_F(KeeperFaults, DoesNotBlameANameForServfailAfterAFailedPrerequisite) {
+    come(1);
+    run();
+    server.failing_names = {name(1)};
+    give(address(2), 1, name(1));
+    run(seconds(20));
+    server.failing_names.clear();
+    run(seconds(5));
+    EXPECT_EQ(resolve(name(1)), address(2).text());
+}
+
+TEST_F(KeeperFaults, ForgetsAPointerThatNeverHadAZone) {
+    zones->reverse.erase("in-addr.arpa");
+    reload();
+    const Lease lease = come(1, "unknown.org");
+    run();
+    end(lease);
+    run();
+    EXPECT_TRUE(is_clean());
+}
+
 TEST_F(KeeperFaults, ASilentZoneDoesNotStopTheOtherZonesOfItsServer) {
     add_zone("a.org", {{kServer}});
     reload();
