@@ -13,7 +13,7 @@ struct KeeperContext {
     DnsStore& records;
     const DutyClaim& claim;
     const Config& config;
-    const DnsSettings* zones;  ///< nullptr: requests go to kea-dhcp-ddns
+    const DnsSettings* zones = nullptr;  ///< nullptr: requests go to kea-dhcp-ddns
     MonotonicTime now;
     DatabaseTime database_now;  ///< an estimate, from the last renewal of the duty
 

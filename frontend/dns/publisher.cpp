@@ -144,6 +144,7 @@ Result<void> DnsPublisher::turn(const std::vector<DnsJob>& finished, const Keepe
     const std::vector<DnsRecord> candidates =
         take_candidates(context, jobs_.running() + finished.size());
     std::vector<const DnsRecord*> all;
+    all.reserve(finished.size() + candidates.size());
     for (const DnsJob& job : finished) all.push_back(&job.record);
     for (const DnsRecord& record : candidates) all.push_back(&record);
     if (all.empty()) return {};
