@@ -1,6 +1,8 @@
 #include "store/sql/session_factory.h"
 
 #include <chrono>
+#include <map>
+#include <mutex>
 
 #include "store/frontend_registry.h"
 #include "store/memory/memory_frontend_registry.h"
@@ -20,6 +22,15 @@ namespace {
 DatabaseTime system_now() {
     const auto now = std::chrono::system_clock::now().time_since_epoch();
     return {std::chrono::duration_cast<std::chrono::microseconds>(now).count()};
+}
+
+/// The stores and the registry of a process queue for one lock. SQLite's own lock is polled, so a
+/// series of short transactions would keep every other writer out until it ends.
+SqliteSettings queued_sqlite(const std::string& file) {
+    static std::mutex mutex;
+    static std::map<std::string, SqliteSettings> by_file;
+    const std::lock_guard lock(mutex);
+    return by_file.try_emplace(file, SqliteSettings{.file = file}).first->second;
 }
 
 }  // namespace
@@ -61,8 +72,7 @@ Result<StoreMaker> store_maker(const DatabaseConfig& database, StoreOptions opti
                                                        options);
             };
         case DatabaseType::Sqlite: {
-            SqliteSettings settings;
-            settings.file = database.name;
+            const SqliteSettings settings = queued_sqlite(database.name);
             return [=](Random random) -> std::unique_ptr<LeaseStore> {
                 return std::make_unique<SqlLeaseStore>(std::make_unique<SqliteSession>(settings),
                                                        random, options);
@@ -91,6 +101,10 @@ Result<std::unique_ptr<FrontendRegistry>> make_registry(const DatabaseConfig& da
         if (!duid) return tl::unexpected(duid.error());
         return std::make_unique<MemoryFrontendRegistry>(
             std::make_shared<MemoryFrontends>(system_now, std::move(*key), std::move(*duid)));
+    }
+    if (database.type == DatabaseType::Sqlite) {
+        return std::make_unique<SqlFrontendRegistry>(
+            std::make_unique<SqliteSession>(queued_sqlite(database.name)));
     }
     auto session = make_session(database);
     if (!session) return tl::unexpected(session.error());
