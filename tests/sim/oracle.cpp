@@ -92,7 +92,7 @@ void Oracle::check_overlaps(const std::vector<Lease>& rows, DatabaseTime now) {
 
 bool Oracle::was_committed(const Leased& lease, const Client& client, DatabaseTime now) const {
     const auto covers = [&](const Promise& promise) {
-        const bool just_made = promise.committed_at + kAnswerAgeMax >= now &&
+        const bool just_made = promise.committed_at + kAnswerAgeMax + longest_freeze_ >= now &&
                                promise.expires_at >= end_of(promise.committed_at, lease.lifetime);
         // Told again, as it was: no longer than it is known to last.
         const bool known = promise.expires_at >= end_of(now, lease.lifetime);

@@ -37,6 +37,8 @@ class Oracle {
     /// Until then, frontends may have different values of delegated-len. One of them may refuse a
     /// REQUEST for a prefix that another is granting at that moment.
     void lengths_differ_until(DatabaseTime end) { lengths_agree_at_ = end; }
+    /// An answer may wait this much longer after its commit, in a frontend that is frozen.
+    void allow_freezes(Duration longest) { longest_freeze_ = longest; }
 
     /// P1 as clients see it, and P3: what a client was promised is still in the database.
     void clients_checked(const std::vector<Client*>& clients, const std::vector<Lease>& rows,
@@ -78,6 +80,7 @@ class Oracle {
     std::map<Ip, std::map<Bytes, std::vector<Promise>>> promises_;
     std::optional<std::string> verdict_;
     DatabaseTime lengths_agree_at_;
+    Duration longest_freeze_;
 };
 
 }  // namespace leasehold::sim

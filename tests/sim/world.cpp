@@ -74,7 +74,10 @@ World::World(const Scenario& scenario, std::uint64_t seed, const RunOptions& opt
     for (unsigned i = 0; i < scenario.clients6; ++i) add_client(wishes_of6(i));
     for (unsigned i = 0; i < layout_.hardships.routers; ++i) add_client({LeaseKind::Pd});
     honest_ = clients_.size();
-    if (dns_) name_clients();
+    if (dns_) {
+        name_clients();
+        oracle_.allow_freezes(seconds(scenario.freeze_max));
+    }
     if (scenario.hardships) {
         begin_hardships();
     } else if (random_.chance(1, 2)) {
