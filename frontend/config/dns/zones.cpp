@@ -75,6 +75,7 @@ class ZoneReader {
             return std::nullopt;
         }
         std::vector<DnsServer> servers;
+        servers.reserve(entries.size());
         for (const Section& entry : entries) servers.push_back(read_server(entry, key));
         if (!name) return std::nullopt;
         if (std::ranges::any_of(servers, [](const DnsServer& server) { return !server.key; })) {
