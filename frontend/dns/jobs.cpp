@@ -173,7 +173,7 @@ std::vector<DnsRecord> DnsJobs::abandon() {
     sender_.cancel_all();
     std::vector<DnsRecord> sent;
     for (const DnsJob& job : finished_) {
-        if (job.was_sent) sent.push_back(job.record);
+        if (job.may_have_changed_dns()) sent.push_back(job.record);
     }
     for (const auto& [id, running] : jobs_) {
         if (running.job.was_sent) sent.push_back(running.job.record);

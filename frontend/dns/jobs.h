@@ -30,6 +30,10 @@ struct DnsJob {
     bool was_sent = false;
     Outcome outcome = Outcome::Failed;
     std::string error = {};
+
+    /// An update that met a conflict has changed nothing. Its DHCID must not be taken for the one
+    /// in DNS, because the record's next job may have borrowed another.
+    bool may_have_changed_dns() const { return was_sent && outcome != Outcome::Conflict; }
 };
 
 class DnsJobs {

@@ -84,7 +84,7 @@ Result<void> DnsPublisher::tick(const KeeperContext& context) {
     auto done = turn(finished, context);
     if (!done) {
         for (const DnsJob& job : finished) {
-            if (job.was_sent) unnoted_.push_back(job.record);
+            if (job.may_have_changed_dns()) unnoted_.push_back(job.record);
         }
         // The rows are still pending, so their updates are repeated.
         jobs_.drop_new();
@@ -166,7 +166,10 @@ Result<void> DnsPublisher::turn(const std::vector<DnsJob>& finished, const Keepe
 
 void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const KeeperContext& context) {
     const DnsRecord* stored = set.find(job.record.id);
-    if (stored == nullptr) return unnoted_.push_back(job.record);
+    if (stored == nullptr) {
+        if (job.may_have_changed_dns()) unnoted_.push_back(job.record);
+        return;
+    }
     // The row is written even if it stays the same, because the write checks the duty.
     DnsRecord& record = set.edit(*stored);
     // If the lease has changed meanwhile, the record stays pending for its new state.
