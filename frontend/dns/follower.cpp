@@ -4,6 +4,7 @@
 #include <map>
 
 #include "base/hash.h"
+#include "dns/dhcid.h"
 #include "dns/plan.h"
 #include "dns/working_set.h"
 
@@ -59,6 +60,27 @@ Result<std::vector<DnsRecord>> dual_stack_requests(DnsStore& store,
         }
     }
     return requests;
+}
+
+DnsRecord& find_or_add(const DnsRecordId& id, const DnsRecord& reported,
+                       std::vector<DnsRecord>& known) {
+    const auto found = std::ranges::find(known, id, &DnsRecord::id);
+    if (found != known.end()) return *found;
+    known.push_back({id, reported.name, reported.dhcid, {}, 0, reported.mode});
+    return known.back();
+}
+
+/// Marks a record that may be in DNS as present, so that plan() either resends or removes it.
+void adopt(const DnsRecord& reported, std::vector<DnsRecord>& known) {
+    DnsRecord& own = find_or_add(reported.id, reported, known);
+    if (reported.reverse != DnsState::Unused) own.reverse = DnsState::Present;
+    if (reported.forward == DnsState::Unused) return;
+    own.forward = DnsState::Present;
+    if (own.dhcid == reported.dhcid) return;
+    // One of the two has borrowed its DHCID, and only the right one removes the record. So the
+    // reported one gets a row of its own, with a key that no lease has.
+    const DnsRecordId twin{reported.id.address, record_key(reported.name, reported.dhcid) ^ 1U};
+    find_or_add(twin, reported, known).forward = DnsState::Present;
 }
 
 }  // namespace
@@ -192,15 +214,8 @@ Result<void> LeaseFollower::reconcile(const KeeperContext& context, std::vector<
         for (Lease& lease : *leases) rows[lease.address].lease = std::move(lease);
         for (DnsRecord& record : *records) rows[record.id.address].records.push_back(record);
     }
-    // Adopted records count as present, so that plan() either resends or removes them.
-    for (DnsRecord& adopted : std::exchange(changes.put, {})) {
-        std::vector<DnsRecord>& known = rows[adopted.id.address].records;
-        auto own = std::ranges::find(known, adopted.id, &DnsRecord::id);
-        if (own == known.end()) {
-            own = known.insert(own, {adopted.id, adopted.name, adopted.dhcid, {}, 0, adopted.mode});
-        }
-        if (adopted.forward != DnsState::Unused) own->forward = DnsState::Present;
-        if (adopted.reverse != DnsState::Unused) own->reverse = DnsState::Present;
+    for (const DnsRecord& reported : std::exchange(changes.put, {})) {
+        adopt(reported, rows[reported.id.address].records);
     }
     const PlanContext planning{context.config, context.database_now, retry_before_,
                                context.zones != nullptr};

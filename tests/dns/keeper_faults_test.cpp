@@ -147,6 +147,22 @@ TEST_F(KeeperFaults, ForgetsAPointerThatNeverHadAZone) {
     EXPECT_TRUE(is_clean());
 }
 
+TEST_F(KeeperFaults, RemovesARecordThatAnEarlierKeeperAddedWithABorrowedDhcid) {
+    const Bytes borrowed(35, 7);
+    server.put(name(1), DnsType::A, to_bytes(address(1).bytes()));
+    server.put(name(1), DnsType::Dhcid, borrowed);
+    const Lease lease = come(1);
+    run();
+    DnsRecord reported = row(address(1));
+    ASSERT_EQ(reported.forward, DnsState::Conflict);
+    reported.dhcid = borrowed;
+    ASSERT_TRUE(database.dns().request({&reported, 1}));
+    run();
+    end(lease);
+    run();
+    EXPECT_TRUE(is_clean());
+}
+
 TEST_F(KeeperFaults, ASilentZoneDoesNotStopTheOtherZonesOfItsServer) {
     add_zone("a.org", {{kServer}});
     reload();
