@@ -28,8 +28,18 @@ constexpr std::int64_t kConnectionsFree = 20;
 /// Tables that frontends only read.
 constexpr std::string_view kReadOnly[] = {"schema_version", "schema_statement", "gossip_key",
                                           "server_duid"};
-/// Tables that frontends use only if they update DNS.
-constexpr std::string_view kForDns[] = {"duty", "dns_record", "dns_request"};
+/// Tables that frontends write only for a feature that is off by default.
+struct OptionalTable {
+    std::string_view name, feature;
+};
+constexpr OptionalTable kOptionalTables[] = {
+    {"duty", "DNS updates"},
+    {"dns_record", "DNS updates"},
+    {"dns_request", "DNS updates"},
+    {"config_revision", "frontends with config-control"},
+    {"config_object", "frontends with config-control"},
+    {"config_use", "frontends with config-control"},
+};
 
 std::string text_or_number_in(const Cell& cell) {
     if (const auto* text = std::get_if<std::string>(&cell)) return *text;
@@ -195,7 +205,8 @@ bool DatabaseCheck::is_denied() {
 
 void DatabaseCheck::check_rights(const SchemaShape& expected) {
     std::string missing;
-    bool only_for_dns = true;
+    bool all_optional = true;
+    std::string features;
     for (const auto& [table, column] : expected.tables) {
         for (const RightProbe& probe : right_probes()) {
             if (!probe.always && std::ranges::find(kReadOnly, table) != std::end(kReadOnly))
@@ -208,15 +219,20 @@ void DatabaseCheck::check_rights(const SchemaShape& expected) {
                 return;
             }
             missing += (missing.empty() ? "" : ", ") + std::string(probe.right) + " on " + table;
-            only_for_dns = only_for_dns && std::ranges::count(kForDns, table) > 0;
+            const auto* known = std::ranges::find(kOptionalTables, table, &OptionalTable::name);
+            if (known == std::end(kOptionalTables)) {
+                all_optional = false;
+            } else if (features.find(known->feature) == std::string::npos) {
+                features += (features.empty() ? "" : " and ") + std::string(known->feature);
+            }
         }
     }
     if (missing.empty()) {
         lines_.push_back({"rights", true, "all that a frontend needs", ""});
         return;
     }
-    CheckLine line{"rights", only_for_dns, "lacks " + missing, "", only_for_dns};
-    if (only_for_dns) line.found += ", which only DNS updates need";
+    CheckLine line{"rights", all_optional, "lacks " + missing, "", all_optional};
+    if (all_optional) line.found += ", which only " + features + " need";
     line.remedy =
         statements_.grant.empty()
             ? "this user must be able to write to the file and its folder"

@@ -54,8 +54,9 @@ enum class CommandFamily : std::uint8_t {
     ByArguments,  ///< like ByService; without a service, the addresses in the arguments decide
 };
 
-/// Each of the two threads runs one command at a time.
-enum class RunsOn : std::uint8_t { CommandThread, StoreThread };
+/// Each thread runs one command at a time. ConfigThread is for the commands that change the
+/// configuration or read it from the database. They get the frontend, as on the command thread.
+enum class RunsOn : std::uint8_t { CommandThread, StoreThread, ConfigThread };
 
 // Bits of CommandRow::flags.
 /// Allowed on a restricted socket, which serves Kea's HA partners and the scripts that watch them.

@@ -28,8 +28,12 @@
 
 namespace leasehold {
 
+class ConfigStore;
 class DnsLookup;
 class StatisticHistory;
+class RevisionTopic;
+struct ConfigState;
+struct LoadedConfig;
 
 /// For version-get and build-report.
 struct ProgramVersion {
@@ -113,6 +117,8 @@ class ConfigurationTopic : public virtual FrontendBasics {
     /// Validates a configuration. Returns why it needs a restart, or an empty string if it does
     /// not.
     virtual Result<std::string> check(ConfigTree tree) const = 0;
+    /// nullptr: there is no config-control, or its first revision has not been read yet.
+    virtual RevisionTopic* revisions() { return nullptr; }
     /// The folders of data, logs and sockets, which Kea's variables may move. Each ends in "/".
     virtual std::vector<std::string> own_folders() const = 0;
     /// The file that reload() reads.
@@ -124,6 +130,20 @@ class ConfigurationTopic : public virtual FrontendBasics {
     virtual Result<void> write_file(const std::string& path, const std::string& text) = 0;
     /// `look_again`: first opens the configured interfaces that have appeared since the last scan.
     virtual Result<std::vector<HostInterface>> interfaces(bool look_again) = 0;
+};
+
+/// The configuration database. Only commands that run on RunsOn::ConfigThread may use it.
+class RevisionTopic {
+  public:
+    virtual ~RevisionTopic() = default;
+    virtual ConfigStore& store() = 0;
+    /// Loads a tree as ConfigurationTopic::use() would, without using it.
+    virtual LoadedConfig compile(ConfigTree tree) const = 0;
+    /// Switches to this revision, which the caller has just read or written, and tells the other
+    /// frontends to look for it. After an error the frontend serves the revision that it had.
+    virtual Result<void> follow(std::shared_ptr<const ConfigState> state) = 0;
+    /// For ChangeRequest::write_id.
+    virtual std::uint64_t random_number() = 0;
 };
 
 /// The state of this process, and whether it serves DHCP.

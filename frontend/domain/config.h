@@ -345,6 +345,9 @@ struct Config {
     DhcpDdnsClient dhcp_ddns;
     DdnsRules ddns;  ///< the global ones, for leases whose subnet is not configured
     DdnsTuning ddns_tuning;
+    std::string server_tag;  ///< in lower case; empty: none is set
+    /// This section names config-databases, so it takes objects from there.
+    bool follows_database = false;
 
     /// True if any client could have a reservation.
     bool reserves() const { return asks_hosts_databases || !reservations.empty(); }

@@ -11,6 +11,7 @@ namespace leasehold {
 
 struct Config;           // domain/config.h
 struct ProcessSettings;  // domain/settings/process_settings.h
+struct MergedFrom;       // config/objects/merge.h
 class WrittenConfig;     // config/written.h
 
 /// All members are nullptr if the configuration could not be loaded.
@@ -19,6 +20,8 @@ struct Configs {
     std::shared_ptr<const Config> v4, v6;
     std::shared_ptr<const ProcessSettings> process = nullptr;
     std::shared_ptr<const WrittenConfig> written = nullptr;
+    /// Set once `written` has the objects of the configuration database laid over the file.
+    std::shared_ptr<const MergedFrom> merged_from = nullptr;
 
     bool empty() const { return v4 == nullptr && v6 == nullptr; }
     const std::shared_ptr<const Config>& of(Family family) const {
@@ -36,7 +39,7 @@ struct Configs {
     /// The same configuration without the rules of the other family.
     Configs only(Family family) const {
         return {family == Family::V4 ? v4 : nullptr, family == Family::V6 ? v6 : nullptr, process,
-                written};
+                written, merged_from};
     }
 };
 

@@ -148,7 +148,10 @@ constexpr const char* kTables[] = {"lease",
                                    "lease_index_state",
                                    "duty",
                                    "dns_record",
-                                   "dns_request"};
+                                   "dns_request",
+                                   "config_revision",
+                                   "config_object",
+                                   "config_use"};
 constexpr char kDelete[] = "DELETE FROM leasehold.lease";
 constexpr char kRead[] = "SELECT * FROM leasehold.lease4";
 constexpr char kReadFrontends[] = "SELECT * FROM leasehold.frontend_status";

@@ -23,8 +23,9 @@ FLOORS = {
 # Folders of one floor, the lowest first: each may include those before it.
 ROOMS = (
     "domain/dns", "domain", "domain/settings", "domain/expression", "domain/pools", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
-    "config/keywords", "config/document", "config/dns", "config",
+    "config/keywords", "config/document", "config/dns", "config", "config/objects",
     "store", "store/statements", "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/sql",
+    "store/revisions",
     "dns", "dns/wire",
     "control", "control/service", "control/configuration", "control/stores", "control/dns",
     "control/statistics", "control/monitoring", "control/requests", "control/http",
@@ -32,13 +33,14 @@ ROOMS = (
     "server/dns",
     "server/control", "server/cluster", "server",
     "admin/command", "admin/migrate", "admin/import", "admin/import/isc", "admin/import/kea",
-    "admin/import/lists", "admin/kea_views", "admin",
+    "admin/import/lists", "admin/kea_views", "admin/config", "admin",
 )
 
 # Third-party header → the files that adapt it. Tests may use any of them.
 THIRD_PARTY = {
     r"tl/": r"frontend/(base/result|store/session)\.h",
-    r"nlohmann/": r"frontend/(codec/|control/|config/document/tree_json\.).*|admin/import/lists/windows_json\.cpp",
+    r"nlohmann/": r"frontend/(codec/|control/|config/document/tree_json\.|config/objects/).*|admin/config/.*|"
+                  r"admin/import/lists/windows_json\.cpp",
     r"expat\.h": r"admin/import/lists/windows_xml\.cpp",
     r"yaml-cpp/": r"frontend/config/document/\w+\.(h|cpp)",
     r"sqlite3\.h": r"frontend/store/sqlite/\w+\.(h|cpp)",

@@ -23,6 +23,7 @@ class Origins {
     struct Place {
         std::string source;  ///< usually a file's name
         int line = 0;        ///< from 1; 0: the source as a whole
+        bool is_object = false;
     };
 
     /// `file` is the configuration's main file.
@@ -32,13 +33,16 @@ class Origins {
     void set_lines(std::vector<std::string> files, std::vector<LineOrigin> lines);
     /// The origin for nodes from a source without lines. The same name gives the same origin.
     Origin add(const std::string& source);
+    /// A new origin for an object from the database, in constant time.
+    Origin add_object(std::string name);
 
     Place place_of(Origin origin) const;
     /// The main file, then the included files in the order in which they were read.
     const std::vector<std::string>& files() const { return files_; }
 
   private:
-    std::vector<std::string> files_, other_sources_;
+    std::vector<std::string> files_;
+    std::vector<Place> other_sources_;
     std::vector<LineOrigin> lines_;
 };
 

@@ -56,9 +56,10 @@ void ConfigProblems::append(ConfigProblems other) {
 }
 
 std::string ConfigProblems::place(Origin origin) const {
-    const ConfigProblem here = problem(origin, "", "");
-    return here.line == 0 ? "another place in " + here.file
-                          : here.file + ":" + std::to_string(here.line);
+    const Origins::Place here = origins_.place_of(origin);
+    if (here.is_object) return here.source;
+    return here.line == 0 ? "another place in " + here.source
+                          : here.source + ":" + std::to_string(here.line);
 }
 
 namespace {

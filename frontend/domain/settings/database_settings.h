@@ -50,6 +50,13 @@ struct DatabaseConfig {
     bool operator==(const DatabaseConfig&) const = default;
 };
 
+/// config-control: the database that holds the shared part of the configuration.
+struct ConfigControl {
+    DatabaseConfig database;
+    std::uint32_t fetch_wait_s = 1;  ///< config-fetch-wait-time; 0: never poll
+    bool operator==(const ConfigControl&) const = default;
+};
+
 /// lease-history: record every change of a lease (store/sql/records.h). Kea lacks this keyword.
 struct HistoryConfig {
     bool enabled = false;

@@ -21,6 +21,8 @@ struct ProcessSettings {
     std::string server_name;
     DatabaseConfig lease_database;
     std::vector<DatabaseConfig> hosts_databases;  ///< in the order in which they are asked
+    /// config-control; nullopt: no family takes its configuration from a database.
+    std::optional<ConfigControl> config_control;
     HistoryConfig lease_history;
     ClusterConfig cluster;
     /// multi-threading.thread-pool-size; 0: choose by the number of cores.

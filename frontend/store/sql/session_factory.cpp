@@ -64,6 +64,11 @@ Result<std::unique_ptr<Session>> open_session(const DatabaseConfig& database,
     return session;
 }
 
+Result<std::unique_ptr<Session>> make_queued_session(const DatabaseConfig& database) {
+    if (database.type != DatabaseType::Sqlite) return make_session(database);
+    return std::make_unique<SqliteSession>(queued_sqlite(database.name));
+}
+
 Result<StoreMaker> store_maker(const DatabaseConfig& database, StoreOptions options) {
     switch (database.type) {
         case DatabaseType::Postgres:
@@ -102,11 +107,7 @@ Result<std::unique_ptr<FrontendRegistry>> make_registry(const DatabaseConfig& da
         return std::make_unique<MemoryFrontendRegistry>(
             std::make_shared<MemoryFrontends>(system_now, std::move(*key), std::move(*duid)));
     }
-    if (database.type == DatabaseType::Sqlite) {
-        return std::make_unique<SqlFrontendRegistry>(
-            std::make_unique<SqliteSession>(queued_sqlite(database.name)));
-    }
-    auto session = make_session(database);
+    auto session = make_queued_session(database);
     if (!session) return tl::unexpected(session.error());
     return std::make_unique<SqlFrontendRegistry>(std::move(*session));
 }

@@ -23,6 +23,9 @@ Result<std::unique_ptr<Session>> make_session(const DatabaseConfig& database,
 Result<std::unique_ptr<Session>> open_session(const DatabaseConfig& database,
                                               MissingFile missing_file = MissingFile::Refuse);
 
+/// As make_session(), for a frontend's background work. On SQLite it takes turns with the workers.
+Result<std::unique_ptr<Session>> make_queued_session(const DatabaseConfig& database);
+
 /// Makes the stores of one process, one for each worker, all over one database. A store connects
 /// when it is first used. The maker may be called from any thread.
 using StoreMaker = std::function<std::unique_ptr<LeaseStore>(Random)>;

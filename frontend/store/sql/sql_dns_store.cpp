@@ -43,17 +43,6 @@ SessionResult<Answer> run_in_batches(Session& session, const Statement& statemen
     return all;
 }
 
-/// Commits if `work` returns true, and otherwise rolls back. On SQLite, begin() waits for its turn
-/// behind the workers.
-template <class Work>
-SessionResult<bool> in_dns_transaction(Session& session, Work work) {
-    if (auto begun = session.begin(); !begun) return tl::unexpected(begun.error());
-    SessionResult<bool> done = work();
-    if (done && *done) done = session.commit().map([] { return true; });
-    if (!done || !*done) session.rollback();
-    return done;
-}
-
 struct StoredDuty {
     DatabaseTime now, ends_at;
     std::uint64_t term = 0;  ///< 0: the duty has no row yet
@@ -222,7 +211,7 @@ Result<bool> SqlDnsStore::write(const DutyClaim& claim, const DnsChanges& change
     };
     std::optional<std::string> doubt;
     auto written = calls_.with_retries([&] {
-        auto attempt = in_dns_transaction(session, fence_and_write);
+        auto attempt = in_transaction(session, fence_and_write);
         if (!attempt && attempt.error().kind == SessionError::Kind::InDoubt) {
             doubt = attempt.error().message;
         }
@@ -242,7 +231,7 @@ Result<void> SqlDnsStore::request(std::span<const DnsRecord> records) {
             return true;
         });
     };
-    return calls_.with_retries([&] { return in_dns_transaction(session, add); }).map([](bool) {});
+    return calls_.with_retries([&] { return in_transaction(session, add); }).map([](bool) {});
 }
 
 Result<std::vector<DnsRequest>> SqlDnsStore::requests(Family family, std::size_t limit) {

@@ -149,7 +149,8 @@ TEST(Dialects, AreTwinsInEveryTable) {
     for (const char* table :
          {"lease", "frontend", "gossip_key", "server_duid", "configured_pool", "lease_change",
           "reservation", "reservation_ipv6", "schema_version", "schema_statement", "lease_index",
-          "lease_count", "lease_index_state", "duty", "dns_record", "dns_request"}) {
+          "lease_count", "lease_index_state", "duty", "dns_record", "dns_request",
+          "config_revision", "config_object", "config_use"}) {
         const auto columns = columns_of(postgres.database, table);
         EXPECT_FALSE(columns.empty());
         EXPECT_EQ(columns, columns_of(sqlite.database, table));
@@ -201,6 +202,9 @@ TEST(DbschemaReadme, ExplainsEveryColumn) {
                               "duty",
                               "dns_record",
                               "dns_request",
+                              "config_revision",
+                              "config_object",
+                              "config_use",
                               "dns_status"}) {
         EXPECT_NE(page.find("`" + std::string(table) + "`"), std::string::npos) << table;
         for (const std::string& column : names(columns_of(sqlite.database, table)))

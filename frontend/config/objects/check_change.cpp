@@ -1,0 +1,167 @@
+#include "config/objects/check_change.h"
+
+#include <algorithm>
+#include <set>
+
+#include "base/bytes.h"
+#include "base/text.h"
+#include "config/objects/merge.h"
+
+namespace leasehold {
+namespace {
+
+constexpr std::size_t kProblemsShownMax = 10;
+
+Result<void> check_object_sizes(const ConfigObjects& changes) {
+    for (const auto& [key, object] : changes) {
+        if (key.name.empty() || key.name.size() > kObjectNameMax || !is_storable_text(key.name)) {
+            return fail(printable(ObjectKey{key.family, key.kind, key.name.substr(0, 60)}.text()) +
+                        ": expected a name of 1 to 1020 bytes of UTF-8");
+        }
+        if (object != nullptr && object->body.size() > kObjectBodyMax) {
+            return fail(key.text() + ": it has more than 4 MB of JSON, the most for one object");
+        }
+    }
+    return {};
+}
+
+/// The tags whose frontends see a change in this family. "all" stands for those whose tags have no
+/// objects of their own.
+std::set<std::string> affected_tags(Family family, const ConfigObjects& before,
+                                    const Draft& draft) {
+    std::set<std::string> tags;
+    const auto add = [&](const ObjectKey& key, const ObjectPtr& object) {
+        if (object == nullptr || key.family != family || key.kind == ObjectKind::Server) return;
+        tags.insert(object->tags.begin(), object->tags.end());
+    };
+    for (const auto& [key, object] : draft.changes()) {
+        add(key, object);
+        add(key, find_object(before, key));
+    }
+    if (tags.contains(std::string(kAllServers))) {
+        for (const auto& [key, object] : draft.objects()) add(key, object);
+    }
+    return tags;
+}
+
+/// Changed objects that no frontend uses, together with the shared objects that they may need.
+ConfigObjects untagged_changes(Family family, const Draft& draft) {
+    ConfigObjects objects;
+    for (const auto& [key, object] : draft.changes()) {
+        const bool counts = object != nullptr && key.kind != ObjectKind::Server;
+        if (counts && key.family == family && object->tags.empty()) objects.emplace(key, object);
+    }
+    if (objects.empty()) return objects;
+    for (const auto& [key, object] : objects_for(draft.objects(), {{family, ""}})) {
+        if (key.kind < ObjectKind::Network) objects.emplace(key, object);
+    }
+    for (const auto& network : objects_of(draft.objects(), family, ObjectKind::Network)) {
+        objects.insert(network);
+    }
+    return objects;
+}
+
+class ChangeCheck {
+  public:
+    ChangeCheck(const ConfigTree& file, const Draft& draft, const CompileTree& compile)
+        : file_(file), compile_(compile) {
+        for (const auto& [key, object] : draft.changes()) {
+            changed_.insert(
+                object == nullptr || !is_per_tag(key.kind)
+                    ? key.text()
+                    : per_tag_key(key.family, key.kind, name_without_tag(key, *object), kAllServers)
+                          .text());
+        }
+    }
+
+    /// `before` is called only if `after` has errors.
+    Result<void> compare(const ConfigObjects& after, const std::function<ConfigObjects()>& before,
+                         const std::string& whose) {
+        std::vector<std::string> errors = errors_of(after, &notes_);
+        if (errors.empty()) return {};
+        const std::vector<std::string> old = errors_of(before(), nullptr);
+        const std::set<std::string> known(old.begin(), old.end());
+        // An object that cannot be merged hides all other errors, so it must be repaired first.
+        if (!unmerged_) std::erase_if(errors, [&](const auto& one) { return known.contains(one); });
+        if (errors.empty()) return {};
+        std::string text = whose;
+        for (std::size_t i = 0; i < std::min(errors.size(), kProblemsShownMax); ++i) {
+            text += (i == 0 ? "" : "; ") + errors[i];
+        }
+        if (errors.size() > kProblemsShownMax) {
+            text += "; and " + counted(errors.size() - kProblemsShownMax, "more error");
+        }
+        return fail(text);
+    }
+
+    std::vector<std::string> notes() const { return {notes_.begin(), notes_.end()}; }
+
+  private:
+    std::vector<std::string> errors_of(const ConfigObjects& objects, std::set<std::string>* notes) {
+        auto tree = merge(file_, objects);
+        if (notes != nullptr) unmerged_ = !tree;
+        if (!tree) return {tree.error().message};
+        const LoadedConfig loaded = compile_(std::move(*tree));
+        for (const ConfigProblem& note : loaded.notes) {
+            if (notes != nullptr && notes->size() < kProblemsShownMax &&
+                changed_.contains(note.file)) {
+                notes->insert(text_of_merged(note));
+            }
+        }
+        std::vector<std::string> errors;
+        errors.reserve(loaded.errors.size());
+        for (const ConfigProblem& error : loaded.errors) errors.push_back(text_of_merged(error));
+        return errors;
+    }
+
+    const ConfigTree& file_;
+    const CompileTree& compile_;
+    std::set<std::string> changed_;  ///< the sources that merge() gives the changed objects
+    std::set<std::string> notes_;
+    bool unmerged_ = false;
+};
+
+}  // namespace
+
+std::string text_of_merged(const ConfigProblem& problem) {
+    if (problem.line != 0 || !problem.file.starts_with("DHCPv")) return problem.text();
+    ConfigProblem shown = problem;
+    const auto skip = [&](std::string_view list) {
+        if (!shown.path.starts_with(list)) return false;
+        const std::size_t slash = shown.path.find('/');
+        shown.path.erase(0, slash == std::string::npos ? slash : slash + 1);
+        return true;
+    };
+    skip("Dhcp");
+    skip("shared-networks[");
+    const bool in_subnet = skip("subnet4[") || skip("subnet6[");
+    const bool is_global = problem.file.find(" global ") == std::string_view("DHCPv4").size();
+    skip("reservations[");
+    if (!in_subnet && !skip("client-classes[") && !skip("option-def[") && is_global) {
+        skip("option-data[");
+    }
+    return shown.text();
+}
+
+Result<std::vector<std::string>> check_change(const ConfigTree& file, const ConfigObjects& before,
+                                              const Draft& draft, const CompileTree& compile) {
+    Result<void> valid = check_object_sizes(draft.changes());
+    ChangeCheck checker(file, draft, compile);
+    for (const Family family : {Family::V4, Family::V6}) {
+        for (const std::string& tag : affected_tags(family, before, draft)) {
+            if (!valid) break;
+            const FamilyTags tags = {{family, tag}};
+            valid = checker.compare(
+                objects_for(draft.objects(), tags), [&] { return objects_for(before, tags); },
+                tag == kAllServers ? "" : "for the server tag '" + tag + "': ");
+        }
+        const ConfigObjects untagged = untagged_changes(family, draft);
+        if (valid && !untagged.empty()) {
+            valid =
+                checker.compare(untagged, [&] { return objects_for(before, {{family, ""}}); }, "");
+        }
+    }
+    return valid.map([&] { return checker.notes(); });
+}
+
+}  // namespace leasehold

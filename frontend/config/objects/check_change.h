@@ -1,0 +1,27 @@
+#pragma once
+// Checks a change to the objects in the database before it is written. The result must load for
+// every server tag that the change affects, with the writer's own file standing in for the files of
+// the other frontends.
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "config/load.h"
+#include "config/objects/draft.h"
+
+namespace leasehold {
+
+using CompileTree = std::function<LoadedConfig(ConfigTree)>;
+
+/// `before` is the draft's base. Returns the loader's notes about the changed objects, or its
+/// errors. An error that `before` has too does not count: another tag's objects may rely on
+/// definitions in that tag's own file.
+Result<std::vector<std::string>> check_change(const ConfigTree& file, const ConfigObjects& before,
+                                              const Draft& draft, const CompileTree& compile);
+
+/// A problem of a merged tree in one line, such as "DHCPv4 subnet 7: pools[0]/pool: …". For an
+/// object it omits the position in the merged lists, which nobody has written.
+std::string text_of_merged(const ConfigProblem& problem);
+
+}  // namespace leasehold

@@ -1,0 +1,34 @@
+#pragma once
+// The ConfigStore over any SQL database. It connects on demand, and again after an error.
+
+#include <memory>
+
+#include "domain/settings/database_settings.h"
+#include "store/revisions/config_store.h"
+#include "store/sql/sql_calls.h"
+
+namespace leasehold {
+
+class SqlConfigStore final : public ConfigStore {
+  public:
+    /// Each statement of a read has `time_limit`. A write gets more time for each of its objects.
+    explicit SqlConfigStore(std::unique_ptr<Session> session, Duration time_limit = seconds(5));
+
+    Result<std::vector<Revision>> revisions(std::uint64_t newest, std::size_t limit) override;
+    Result<ConfigObjects> changes(std::uint64_t after, std::uint64_t upto) override;
+    Result<bool> append(const Revision& base, const Revision& revision,
+                        const ConfigObjects& changes) override;
+    Result<void> report(const ConfigUse& use) override;
+    Result<std::vector<ConfigUse>> uses() override;
+    Result<bool> forget_oldest(Duration keep) override;
+
+  private:
+    std::unique_ptr<Session> session_;
+    Duration time_limit_;
+    SqlCalls calls_;
+};
+
+/// Fails for a database in memory, which no other frontend or tool could reach.
+Result<std::unique_ptr<ConfigStore>> make_config_store(const DatabaseConfig& database);
+
+}  // namespace leasehold
