@@ -1,6 +1,38 @@
 -- The schema that all steps of migrations/ together make. Written by a test (dbschema/README.md
 -- tells how), never by hand.
 
+CREATE TABLE config_object (
+    revision bigint NOT NULL,
+    family smallint NOT NULL,
+    kind smallint NOT NULL,
+    name character varying(1020) NOT NULL,
+    tags text NOT NULL,
+    body text NOT NULL,
+    CONSTRAINT config_object_row_check CHECK (((revision >= 1) AND (family = ANY (ARRAY[4, 6])) AND ((kind >= 1) AND (kind <= 255)))),
+    CONSTRAINT config_object_pkey PRIMARY KEY (revision, family, kind, name)
+);
+
+CREATE TABLE config_revision (
+    revision bigint NOT NULL,
+    write_id bigint NOT NULL,
+    made_at bigint NOT NULL,
+    author character varying(255) NOT NULL,
+    remark character varying(4000) NOT NULL,
+    CONSTRAINT config_revision_row_check CHECK (((revision >= 1) AND (write_id >= 0))),
+    CONSTRAINT config_revision_pkey PRIMARY KEY (revision)
+);
+
+CREATE TABLE config_use (
+    frontend character varying(255) NOT NULL,
+    tag4 character varying(256) NOT NULL,
+    tag6 character varying(256) NOT NULL,
+    revision bigint NOT NULL,
+    refused bigint NOT NULL,
+    error character varying(4000) NOT NULL,
+    reported_at bigint NOT NULL,
+    CONSTRAINT config_use_pkey PRIMARY KEY (frontend)
+);
+
 CREATE TABLE configured_pool (
     frontend character varying(255) NOT NULL,
     kind smallint NOT NULL,
@@ -174,6 +206,15 @@ CREATE TABLE lease_index_state (
     CONSTRAINT lease_index_state_pkey PRIMARY KEY (version)
 );
 
+CREATE TABLE lease_slot (
+    class_hash bigint NOT NULL,
+    slot smallint NOT NULL,
+    address bytea NOT NULL,
+    owner bytea NOT NULL,
+    write_id bigint NOT NULL,
+    CONSTRAINT lease_slot_pkey PRIMARY KEY (class_hash, slot)
+);
+
 CREATE TABLE reservation (
     subnet_id bigint NOT NULL,
     identifier_type character varying(10) NOT NULL,
@@ -248,6 +289,16 @@ CREATE TABLE server_duid (
     CONSTRAINT server_duid_pkey PRIMARY KEY (duid_id),
     CONSTRAINT server_duid_key UNIQUE (duid)
 );
+
+CREATE TABLE subscriber (
+    family smallint NOT NULL,
+    name character varying(255) NOT NULL,
+    kinds bigint NOT NULL,
+    named_at bigint NOT NULL,
+    CONSTRAINT subscriber_pkey PRIMARY KEY (family, name)
+);
+
+CREATE INDEX config_object_by_name ON leasehold.config_object USING btree (name, kind, family, revision);
 
 CREATE INDEX dns_record_by_name ON leasehold.dns_record USING btree (name, family, forward_state, since) WHERE (name <> '\x'::bytea);
 

@@ -1,6 +1,38 @@
 -- The schema that all steps of migrations/ together make. Written by a test (dbschema/README.md
 -- tells how), never by hand.
 
+CREATE TABLE config_object (
+    revision integer NOT NULL,
+    family integer NOT NULL,
+    kind integer NOT NULL,
+    name text NOT NULL,
+    tags text NOT NULL,
+    body text NOT NULL,
+    PRIMARY KEY (revision, family, kind, name),
+    CONSTRAINT config_object_row_check CHECK (revision >= 1 AND family IN (4, 6) AND kind BETWEEN 1 AND 255)
+) STRICT;
+
+CREATE TABLE config_revision (
+    revision integer NOT NULL,
+    write_id integer NOT NULL,
+    made_at integer NOT NULL,
+    author text NOT NULL,
+    remark text NOT NULL,
+    PRIMARY KEY (revision),
+    CONSTRAINT config_revision_row_check CHECK (revision >= 1 AND write_id >= 0)
+) STRICT, WITHOUT ROWID;
+
+CREATE TABLE config_use (
+    frontend text NOT NULL,
+    tag4 text NOT NULL,
+    tag6 text NOT NULL,
+    revision integer NOT NULL,
+    refused integer NOT NULL,
+    error text NOT NULL,
+    reported_at integer NOT NULL,
+    PRIMARY KEY (frontend)
+) STRICT, WITHOUT ROWID;
+
 CREATE TABLE configured_pool (
     frontend text NOT NULL,
     kind integer NOT NULL,
@@ -185,6 +217,15 @@ CREATE TABLE lease_index_state (
     PRIMARY KEY (version)
 ) STRICT, WITHOUT ROWID;
 
+CREATE TABLE lease_slot (
+    class_hash integer NOT NULL,
+    slot integer NOT NULL,
+    address blob NOT NULL,
+    owner blob NOT NULL,
+    write_id integer NOT NULL,
+    PRIMARY KEY (class_hash, slot)
+) STRICT, WITHOUT ROWID;
+
 CREATE TABLE reservation (
     subnet_id integer NOT NULL,
     identifier_type text NOT NULL,
@@ -290,6 +331,16 @@ CREATE TABLE server_duid (
     PRIMARY KEY (duid_id),
     CONSTRAINT server_duid_row_check CHECK (length(duid) BETWEEN 3 AND 130)
 ) STRICT, WITHOUT ROWID;
+
+CREATE TABLE subscriber (
+    family integer NOT NULL,
+    name text NOT NULL,
+    kinds integer NOT NULL,
+    named_at integer NOT NULL,
+    PRIMARY KEY (family, name)
+) STRICT, WITHOUT ROWID;
+
+CREATE INDEX config_object_by_name ON config_object (name, kind, family, revision);
 
 CREATE INDEX dns_record_by_name ON dns_record (name, family, forward_state, since) WHERE name <> x'';
 

@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -26,6 +27,10 @@
 #include "domain/reservation.h"
 
 namespace leasehold {
+
+struct HookSettings;        // domain/hooks/hook_settings.h
+struct Limits;              // domain/limits/limits.h
+struct SubscriberSettings;  // domain/events/subscriber_settings.h
 
 /// Lease times in seconds; min ≤ standard ≤ max.
 struct Lifetimes {
@@ -348,6 +353,9 @@ struct Config {
     std::string server_tag;  ///< in lower case; empty: none is set
     /// This section names config-databases, so it takes objects from there.
     bool follows_database = false;
+    std::vector<std::shared_ptr<const SubscriberSettings>> subscribers;
+    std::shared_ptr<const HookSettings> hook;  ///< nullptr: no program is asked about messages
+    std::shared_ptr<const Limits> limits;      ///< nullptr: no class or subnet is limited
 
     /// True if any client could have a reservation.
     bool reserves() const { return asks_hosts_databases || !reservations.empty(); }

@@ -22,6 +22,9 @@
 
 namespace leasehold {
 
+struct EventCause;  // domain/events/lease_event.h
+struct Verdict;     // domain/hooks/verdict.h
+
 /// An Ethernet address.
 using HardwareAddress = std::array<std::uint8_t, 6>;
 
@@ -94,6 +97,8 @@ struct Request {
     std::vector<Pool> guarded_pools;
     /// For a DECLINE: how many more addresses the client may take out of use this hour.
     std::uint32_t declines_left = ~std::uint32_t{0};
+    /// The hook's answer about this message; nullptr: no hook was asked.
+    std::shared_ptr<const Verdict> verdict;
 
   protected:
     Request() = default;
@@ -163,9 +168,23 @@ struct Question {
     std::uint32_t iaid = 0;
     std::vector<std::uint32_t> subnet_ids;
     std::vector<Ip> candidates;
+    /// The hashes of the client's classes whose leases are limited. Facts::slots has their slots.
+    std::vector<std::uint64_t> limited_classes = {};
     bool operator==(const Question&) const = default;
 
     std::vector<Bytes> owners() const;
+};
+
+/// One of the numbered places of a class whose leases are limited. Each lease of the class needs
+/// one.
+struct LeaseSlot {
+    std::uint64_t class_hash = 0;
+    std::uint16_t number = 0;
+    std::uint64_t write_id = 0;  ///< of its row as it was seen; 0: it has no row
+    Ip address = {};
+    Bytes owner = {};
+    bool is_taken = false;  ///< `owner` still has a lease of `address`
+    bool operator==(const LeaseSlot&) const = default;
 };
 
 struct Facts {
@@ -179,6 +198,8 @@ struct Facts {
     std::vector<Reservation> reservations{};
     /// How long the message had waited here when these facts were read, by a monotonic clock.
     Duration waited{};
+    /// The slots of Question::limited_classes that have a row.
+    std::vector<LeaseSlot> slots{};
 
     /// True if the lease was claimed, or extended, after the message arrived: the client has asked
     /// somebody else since, and what it says here is out of date.
@@ -202,6 +223,8 @@ struct Claim {
     /// RFC 6603. Of a prefix: the part of it that its client leaves to others. Of a lease in such a
     /// part: the prefix that the part was left out of. They do not overlap.
     std::optional<Prefix> excluded = std::nullopt;
+    /// The slots that the lease takes. The claim conflicts unless each is still as it was seen.
+    std::vector<LeaseSlot> slots = {};
     bool operator==(const Claim&) const = default;
 };
 
@@ -227,6 +250,8 @@ struct Writes {
     std::vector<Claim> claims;
     /// For a DECLINE: decliner_of() its client, which becomes part of the write_id. Otherwise 0.
     std::uint32_t decliner = 0;
+    /// For the events of these writes. nullptr unless LeaseStore::event_needs() asks for it.
+    std::shared_ptr<const EventCause> cause = nullptr;
 
     bool empty() const { return changes.empty() && claims.empty(); }
     bool operator==(const Writes&) const = default;
@@ -272,6 +297,9 @@ enum class EventKind : std::uint8_t {
     NoSubnet,         ///< DHCP4_SUBNET_SELECTION_FAILED
     PoolExhausted,    ///< ALLOC_ENGINE_V4_ALLOC_FAIL
     LeaseLimit,       ///< max-leases-per-client is reached
+    ClassLimit,       ///< a class or subnet, named in `detail`, has all the leases that it may have
+    RateLimit,        ///< the message exceeds the rate-limit of a class or subnet
+    DroppedByHook,    ///< the hook said so, or it failed and on-failure is `drop`
     LostRace,         ///< every round of the race for an address was lost: the client tries again
     Outdated,         ///< the client got another lease while this message waited; silence
     Dropped,          ///< DHCP4_PACKET_DROP_0010: the client is in the class DROP

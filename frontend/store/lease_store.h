@@ -22,6 +22,7 @@
 namespace leasehold {
 
 class DnsStore;
+class EventStore;
 struct Configs;
 
 /// Exchanges in one commit.
@@ -107,6 +108,9 @@ struct LeaseMove {
     Bytes owner;  ///< its key in that subnet; empty if it has no owner
 };
 
+/// The parts of Writes::cause that subscribers or the listener will read.
+enum class EventNeeds : std::uint8_t { Nothing, Query, QueryAndReply };
+
 class LeaseStore {
   public:
     virtual ~LeaseStore() = default;
@@ -168,6 +172,13 @@ class LeaseStore {
 
     /// The tables of DNS updates, over the same session. nullptr: this store has none.
     virtual DnsStore* dns() { return nullptr; }
+    /// The outbox, over the same session. nullptr: this store has none.
+    virtual EventStore* events() { return nullptr; }
+    /// To be asked just before commit(). It may read the subscribers from the database.
+    virtual Result<EventNeeds> event_needs(Family /*family*/) { return EventNeeds::Nothing; }
+
+    /// Deletes a bounded number of slots whose leases have ended, and returns how many.
+    virtual Result<std::size_t> forget_slots() { return 0; }
 };
 
 }  // namespace leasehold

@@ -1,6 +1,7 @@
 #pragma once
 // The options that every kind of store takes.
 
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -8,6 +9,9 @@
 #include "domain/settings/database_settings.h"
 
 namespace leasehold {
+
+class EventListener;     // store/event_store.h
+class KnownSubscribers;  // store/known_subscribers.h
 
 struct StoreOptions {
     /// How long another client's row must have been expired before it may be taken.
@@ -19,6 +23,10 @@ struct StoreOptions {
     Duration deadline = seconds(5);
     /// SQL only: record every write in lease_change under this frontend name. nullopt: no history.
     std::optional<std::string> recorded_as = std::nullopt;
+    std::string frontend = {};  ///< the name in this store's events
+    std::shared_ptr<EventListener> listener = nullptr;
+    /// Shared by the stores of one process. nullptr: this store writes no events to the outbox.
+    std::shared_ptr<KnownSubscribers> subscribers = nullptr;
     bool operator==(const StoreOptions&) const = default;
 };
 

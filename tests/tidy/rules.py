@@ -15,22 +15,26 @@ FLOORS = {
     "store": ("base", "codec", "domain", "config"),
     "cluster": ("base", "codec", "domain"),
     "dns": ("base", "codec", "domain", "store"),
-    "control": ("base", "codec", "domain", "config", "store", "cluster", "dns"),
-    "server": ("base", "codec", "domain", "config", "store", "cluster", "dns", "control"),
+    "events": ("base", "codec", "domain", "config", "store"),
+    "control": ("base", "codec", "domain", "config", "store", "cluster", "dns", "events"),
+    "server": ("base", "codec", "domain", "config", "store", "cluster", "dns", "events", "control"),
     "admin": ("base", "codec", "domain", "config", "store", "cluster"),
 }
 
 # Folders of one floor, the lowest first: each may include those before it.
 ROOMS = (
-    "domain/dns", "domain", "domain/settings", "domain/expression", "domain/pools", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
+    "domain/dns", "domain", "domain/settings", "domain/events", "domain/hooks", "domain/limits",
+    "domain/expression", "domain/pools", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
     "config/keywords", "config/document", "config/dns", "config", "config/objects",
     "store", "store/statements", "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/sql",
     "store/revisions",
     "dns", "dns/wire",
-    "control", "control/service", "control/configuration", "control/stores", "control/dns",
+    "events", "events/kea",
+    "control", "control/service", "control/configuration", "control/stores", "control/dns", "control/events",
     "control/statistics", "control/monitoring", "control/requests", "control/http",
-    "server/runtime", "server/observer", "server/sockets", "server/database", "server/packets", "server/queries",
-    "server/dns",
+    "server/runtime", "server/observer", "server/programs",
+    "server/sockets", "server/database", "server/packets", "server/queries",
+    "server/dns", "server/hooks", "server/receivers", "server/scripts", "server/events",
     "server/control", "server/cluster", "server",
     "admin/command", "admin/migrate", "admin/import", "admin/import/isc", "admin/import/kea",
     "admin/import/lists", "admin/kea_views", "admin/config", "admin",
@@ -39,7 +43,7 @@ ROOMS = (
 # Third-party header → the files that adapt it. Tests may use any of them.
 THIRD_PARTY = {
     r"tl/": r"frontend/(base/result|store/session)\.h",
-    r"nlohmann/": r"frontend/(codec/|control/|config/document/tree_json\.|config/objects/).*|admin/config/.*|"
+    r"nlohmann/": r"frontend/(codec/|control/|events/|config/document/tree_json\.|config/objects/).*|admin/config/.*|"
                   r"admin/import/lists/windows_json\.cpp",
     r"expat\.h": r"admin/import/lists/windows_xml\.cpp",
     r"yaml-cpp/": r"frontend/config/document/\w+\.(h|cpp)",
@@ -86,9 +90,9 @@ BANS = [
      "loading a configuration may read files, but starts no thread and logs nothing"),
     ("domain-counters", r"frontend/(domain|config)/", r"", r"\bstd::atomic\b|#\s*include\s*<atomic>",
      "counters belong to control and server: return what happened as an Event"),
-    ("no-sockets", r"frontend/(cluster|dns|control)/", r"", SOCKETS,
+    ("no-sockets", r"frontend/(cluster|dns|events|control)/", r"", SOCKETS,
      "this floor decides, server moves bytes: return what is to be sent"),
-    ("no-threads", r"frontend/(dns|control)/", r"", THREADS,
+    ("no-threads", r"frontend/(dns|events|control)/", r"", THREADS,
      "threads live in server"),
     ("no-dhcp-rules", r"frontend/store/", r"",
      r"#\s*include\s*\"(codec/packet|domain/v4/)",

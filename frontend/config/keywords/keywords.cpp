@@ -26,7 +26,7 @@ constexpr std::string_view kScopeNames[] = {
     "a DNS direction", "a DNS domain", "a DNS server", "a TSIG key",
     "the parameters of high availability", "high-availability", "multi-threading",
     "state-machine", "a state", "a peer", "the parameters of a hook library",
-    "an option", "a sub-option", "advanced", "cluster", "lease-history",
+    "an option", "a sub-option", "advanced", "cluster", "lease-history", "an entry of event-subscribers", "packet-hook",
     "a free map",
 };
 // clang-format on

@@ -70,21 +70,30 @@ enum class Scope : std::uint8_t {
     LeaseQueryAdvanced,
     Cluster,
     LeaseHistory,
-    Free,  ///< anything goes: user-context
+    Subscriber,    ///< an entry of event-subscribers
+    DecidingHook,  ///< packet-hook
+    Free,          ///< anything goes: user-context
 };
 
 /// A set of scopes.
 class Scopes {
   public:
-    constexpr Scopes(Scope scope) : bits_(std::uint64_t{1} << static_cast<unsigned>(scope)) {}
-    constexpr bool contain(Scope scope) const { return (bits_ & Scopes(scope).bits_) != 0; }
+    constexpr Scopes(Scope scope) {
+        const auto number = static_cast<unsigned>(scope);
+        (number < 64 ? low_ : high_) = std::uint64_t{1} << (number % 64);
+    }
+    constexpr bool contain(Scope scope) const {
+        const Scopes one(scope);
+        return ((low_ & one.low_) | (high_ & one.high_)) != 0;
+    }
     friend constexpr Scopes operator|(Scopes left, Scopes right) {
-        left.bits_ |= right.bits_;
+        left.low_ |= right.low_;
+        left.high_ |= right.high_;
         return left;
     }
 
   private:
-    std::uint64_t bits_;
+    std::uint64_t low_ = 0, high_ = 0;
 };
 constexpr Scopes operator|(Scope left, Scope right) { return Scopes(left) | Scopes(right); }
 

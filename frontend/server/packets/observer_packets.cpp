@@ -11,6 +11,7 @@
 #include "codec/option_layout.h"
 #include "domain/clients/network.h"
 #include "server/observer/log_ids.h"
+#include "server/packets/event_texts.h"
 #include "server/packets/message_counters.h"
 #include "server/packets/packet_text.h"
 #include "server/packets/peek.h"
@@ -19,131 +20,6 @@
 namespace leasehold {
 
 namespace {
-
-/// The log line for one kind of event. In the text, `%a` is the address, `%d` the detail, `%s` the
-/// subnet, `%l` the lifetime, `%n` the mention of a NAK, and `%w` why no address was found.
-struct EventText {
-    EventKind kind;
-    std::optional<Counter> counter;
-    LogTopic topic;
-    LogSeverity severity;
-    std::string_view id;
-    std::string_view text;
-};
-
-constexpr EventText kEvents[] = {
-    // tidy: table
-    {EventKind::Offered,
-     {},
-     LogTopic::Leases,
-     LogSeverity::Info,
-     "DHCP4_LEASE_OFFER",
-     "lease %a is offered"},
-    {EventKind::Allocated, Counter::LeasesAllocated, LogTopic::Leases, LogSeverity::Info,
-     "DHCP4_LEASE_ALLOC", "lease %a has been allocated%l"},
-    {EventKind::Renewed, Counter::LeasesRenewed, LogTopic::Leases, LogSeverity::Info,
-     "DHCP4_LEASE_ALLOC", "lease %a has been extended%l"},
-    {EventKind::Reused, Counter::LeasesReused, LogTopic::Leases, LogSeverity::Info,
-     "DHCP4_LEASE_REUSE", "lease %a has been reused%l"},
-    {EventKind::RenewedInOutage, Counter::LeasesRenewedInOutage, LogTopic::Leases,
-     LogSeverity::Info, "LEASEHOLD_LEASE_TOLD_AGAIN",
-     "no database answers: the client is told that lease %a is its own%l"},
-    {EventKind::Released, Counter::LeasesReleased, LogTopic::Leases, LogSeverity::Info,
-     "DHCP4_RELEASE", "the client gave lease %a back"},
-    {EventKind::ReleaseIgnored,
-     {},
-     LogTopic::Leases,
-     LogSeverity::Info,
-     "DHCP4_RELEASE_FAIL",
-     "the client gives back %a, which is not its lease"},
-    {EventKind::Declined, Counter::LeasesDeclined, LogTopic::Leases, LogSeverity::Warn,
-     "DHCP4_DECLINE_LEASE", "the client found %a in use by another host: nobody gets it%l"},
-    {EventKind::DeclineIgnored,
-     {},
-     LogTopic::Leases,
-     LogSeverity::Warn,
-     "DHCP4_DECLINE_LEASE_NOT_FOUND",
-     "the client declines %a, which is not its lease"},
-    {EventKind::DeclineLimit, Counter::DeclinesOverLimit, LogTopic::Leases, LogSeverity::Warn,
-     "LEASEHOLD_DECLINE_LIMIT", "the client has reached max-declines-per-hour: %a stays in use"},
-    {EventKind::FoundInUse, Counter::LeasesDeclined, LogTopic::Leases, LogSeverity::Warn,
-     "DHCP4_SERVER_INITIATED_DECLINE",
-     "a ping to %a, which no lease explains, was answered: nobody gets it%l"},
-    {EventKind::V6Only,
-     {},
-     LogTopic::Leases,
-     LogSeverity::Debug,
-     "LEASEHOLD_V6_ONLY_OFFER",
-     "IPv6 alone is preferred here: no address is offered"},
-    {EventKind::Informed,
-     {},
-     LogTopic::Packets,
-     LogSeverity::Info,
-     "DHCP4_INFORM_DIRECT_REPLY",
-     "the client at %a asked for options and gets them"},
-    {EventKind::Confirmed,
-     {},
-     LogTopic::Packets,
-     LogSeverity::Info,
-     "DHCP4_CONFIRM",
-     "the client is on the link that its address %a is of"},
-    {EventKind::Registered,
-     {},
-     LogTopic::Leases,
-     LogSeverity::Info,
-     "DHCP6_ADDR_REG_INFORM",
-     "the client uses %a%l%d"},
-    {EventKind::Refused,
-     {},
-     LogTopic::BadPackets,
-     LogSeverity::Info,
-     "DHCP4_PACKET_NAK_0004",
-     "the client may not use %a%n%d"},
-    {EventKind::NotForUs, Counter::NotForUs, LogTopic::Packets, LogSeverity::Debug,
-     "DHCP4_PACKET_DROP_0003", "the client chose another server%d"},
-    {EventKind::NotElected, Counter::NotElected, LogTopic::Packets, LogSeverity::Debug,
-     "HA_BUFFER4_RECEIVE_NOT_FOR_US", "another frontend answers this client%d"},
-    {EventKind::UnknownClient,
-     {},
-     LogTopic::Packets,
-     LogSeverity::Info,
-     "DHCP4_NO_LEASE_INIT_REBOOT",
-     "the client hears nothing, another server may know it%d"},
-    {EventKind::NoSubnet,
-     {},
-     LogTopic::BadPackets,
-     LogSeverity::Warn,
-     "DHCP4_SUBNET_SELECTION_FAILED",
-     "no subnet is configured for where the client is%d"},
-    {EventKind::PoolExhausted, Counter::AllocationFailed, LogTopic::Allocation, LogSeverity::Warn,
-     "ALLOC_ENGINE_V4_ALLOC_FAIL", "%w in subnet %s"},
-    {EventKind::LeaseLimit, Counter::LeasesOverLimit, LogTopic::Allocation, LogSeverity::Warn,
-     "LEASEHOLD_LEASE_LIMIT", "the client has reached max-leases-per-client in subnet %s%d"},
-    {EventKind::LostRace, Counter::AllocationFailed, LogTopic::Allocation, LogSeverity::Warn,
-     "ALLOC_ENGINE_V4_LOST_RACE", "other clients were faster every time%d"},
-    {EventKind::Outdated,
-     {},
-     LogTopic::Packets,
-     LogSeverity::Info,
-     "DHCP4_PACKET_OUTDATED",
-     "the message for %a waited too long here and is dropped%d"},
-    {EventKind::Dropped,
-     {},
-     LogTopic::Packets,
-     LogSeverity::Info,
-     "DHCP4_PACKET_DROP_0010",
-     "the message is dropped%d"},
-    {EventKind::Malformed, Counter::RfcViolation, LogTopic::BadPackets, LogSeverity::Info,
-     "DHCP4_PACKET_DROP_0007", "the message breaks a rule%d"},
-};
-
-/// The log ids for events about delegated prefixes.
-constexpr std::pair<EventKind, std::string_view> kPrefixIds[] = {
-    // tidy: table
-    {EventKind::Offered, "DHCP6_PD_LEASE_ADVERT"}, {EventKind::Allocated, "DHCP6_PD_LEASE_ALLOC"},
-    {EventKind::Renewed, "DHCP6_PD_LEASE_RENEW"},  {EventKind::Reused, "DHCP6_PD_LEASE_REUSE"},
-    {EventKind::Released, "DHCP6_RELEASE_PD"},
-};
 
 // Log lines that are not events.
 constexpr LineKind kReservedElsewhere{LogTopic::Allocation, LogSeverity::Warn,
@@ -162,38 +38,8 @@ constexpr LineKind kCopied{LogTopic::Packets, LogSeverity::Debug, "DHCP4_PACKET_
 constexpr LineKind kQueueFull{LogTopic::Packets, LogSeverity::Debug, "DHCP4_PACKET_QUEUE_FULL"};
 constexpr LineKind kNotServed{LogTopic::Packets, LogSeverity::Debug, "DHCP4_PACKET_DROP_0008"};
 
-constexpr bool every_kind_has_a_row() {
-    for (unsigned kind = 0; kind <= static_cast<unsigned>(EventKind::Malformed); ++kind) {
-        if (std::ranges::count(kEvents, static_cast<EventKind>(kind), &EventText::kind) != 1) {
-            return false;
-        }
-    }
-    return true;
-}
-// Otherwise a client could trigger the check in text_of(), and stop the process.
-static_assert(every_kind_has_a_row());
-
-const EventText& text_of(EventKind kind) {
-    for (const EventText& row : kEvents) {
-        if (row.kind == kind) return row;
-    }
-    check(false, "every kind of event has a row");
-    return kEvents[0];
-}
-
 std::uint64_t microseconds(Duration length) {
     return static_cast<std::uint64_t>(std::max<std::int64_t>(length.us, 0));
-}
-
-std::string_view id_of(const EventText& row, const Event& event, Family family) {
-    if (event.prefix_length > 0) {
-        for (const auto& [kind, id] : kPrefixIds) {
-            if (kind == event.kind) return id;
-        }
-    }
-    // DHCPv4 uses one id for new and renewed leases.
-    if (family == Family::V6 && row.kind == EventKind::Renewed) return "DHCP6_LEASE_RENEW";
-    return log_id(family, row.id);
 }
 
 /// Operators search the log for an address's holder, so these lines are suppressed only when one

@@ -333,7 +333,7 @@ SessionResult<void> CommitWriter::record_claims(std::span<const Pending> batch) 
     if (records.empty()) return {};
     return session_
         .run(statements::kRecord,
-             records.arguments(LeaseEvent::AssignedOrRenewed, *options_.recorded_as))
+             records.arguments(HistoryEvent::AssignedOrRenewed, *options_.recorded_as))
         .map([](const Answer&) {});
 }
 

@@ -8,7 +8,7 @@ void HistoryRecords::add(const Ip& address, std::uint64_t write_id) {
     rows_.push_back({address, write_id, address.text()});
 }
 
-std::vector<Argument> HistoryRecords::arguments(LeaseEvent event,
+std::vector<Argument> HistoryRecords::arguments(HistoryEvent event,
                                                 const std::string& frontend) const {
     std::vector<Argument> arguments(3, Argument::list({}));
     for (const auto& [address, write_id, text] : rows_) {

@@ -11,7 +11,7 @@
 namespace leasehold {
 
 /// The database and the view lease_history use these numbers, so only append new ones.
-enum class LeaseEvent : std::uint8_t {
+enum class HistoryEvent : std::uint8_t {
     AssignedOrRenewed = 0,  ///< never stored: kRecord decides which of the two applies
     Assigned = 1,
     Renewed = 2,
@@ -28,7 +28,7 @@ class HistoryRecords {
     void add(const Ip& address, std::uint64_t write_id);
     bool empty() const { return rows_.empty(); }
     /// The arguments of kRecord. They point into this object and into `frontend`.
-    std::vector<Argument> arguments(LeaseEvent event, const std::string& frontend) const;
+    std::vector<Argument> arguments(HistoryEvent event, const std::string& frontend) const;
 
   private:
     struct Entry {

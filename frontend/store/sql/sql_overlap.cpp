@@ -309,7 +309,8 @@ SessionResult<std::size_t> OverlapGuard::reclaim_expired(const std::set<Ip>& exp
     if (!recorded_as_ || marked->affected == 0) return marked->affected;
     HistoryRecords records;
     for (const Ip& address : expired) records.add(address, write_id_);
-    return session_.run(statements::kRecord, records.arguments(LeaseEvent::Expired, *recorded_as_))
+    return session_
+        .run(statements::kRecord, records.arguments(HistoryEvent::Expired, *recorded_as_))
         .map([&](const Answer&) { return marked->affected; });
 }
 

@@ -35,7 +35,7 @@ SessionResult<std::size_t> SqlReclaim::in_transaction(Work work) {
     return done;
 }
 
-SessionResult<void> SqlReclaim::record(LeaseEvent event, std::uint64_t write_id) {
+SessionResult<void> SqlReclaim::record(HistoryEvent event, std::uint64_t write_id) {
     HistoryRecords records;
     for (const Ip& address : addresses_) records.add(address, write_id);
     return session_.run(statements::kRecord, records.arguments(event, *options_.recorded_as))
@@ -54,7 +54,7 @@ SessionResult<std::size_t> SqlReclaim::remove(std::uint32_t hold_seconds, std::u
     return in_transaction([&]() -> SessionResult<std::size_t> {
         const auto chosen = run(statements::kReclaimChoose, arguments);
         if (!chosen || *chosen == 0) return chosen;
-        return record(LeaseEvent::Removed, write_id).and_then([&] {
+        return record(HistoryEvent::Removed, write_id).and_then([&] {
             return run(statements::kReclaimChosen, std::vector<Argument>{address_list_, id});
         });
     });
@@ -68,7 +68,7 @@ SessionResult<std::size_t> SqlReclaim::mark(std::uint64_t write_id) {
     return in_transaction([&]() -> SessionResult<std::size_t> {
         const auto marked = run(statements::kReclaimMark, arguments);
         if (!marked || *marked == 0) return marked;
-        return record(LeaseEvent::Expired, write_id).map([&] { return *marked; });
+        return record(HistoryEvent::Expired, write_id).map([&] { return *marked; });
     });
 }
 

@@ -26,7 +26,7 @@ class SqlReclaim {
     template <class Work>
     SessionResult<std::size_t> in_transaction(Work work);
     SessionResult<std::size_t> run(const Statement& statement, std::span<const Argument> arguments);
-    SessionResult<void> record(LeaseEvent event, std::uint64_t write_id);
+    SessionResult<void> record(HistoryEvent event, std::uint64_t write_id);
 
     Session& session_;
     const StoreOptions& options_;

@@ -71,7 +71,7 @@ bool Explain::packet_path() {
     good &= plan(statements::kChange, change_arguments(sample.change_rows));
     good &= plan(statements::kHeld, {sample.addresses});
     good &= plan(statements::kRecord,
-                 sample.records.arguments(LeaseEvent::AssignedOrRenewed, frontend));
+                 sample.records.arguments(HistoryEvent::AssignedOrRenewed, frontend));
     good &= plan(statements::kRecordChange,
                  record_change_arguments(sample.change_rows, sample.texts, frontend));
     good &= plan(statements::kChangedSince,

@@ -1,0 +1,25 @@
+#include "events/receiver.h"
+
+namespace leasehold {
+
+std::string_view name_of(LeaseEventKind kind) {
+    switch (kind) {
+        case LeaseEventKind::Assigned:
+            return "assigned";
+        case LeaseEventKind::Renewed:
+            return "renewed";
+        case LeaseEventKind::Released:
+            return "released";
+        case LeaseEventKind::Declined:
+            return "declined";
+        case LeaseEventKind::Expired:
+            return "expired";
+        case LeaseEventKind::Recovered:
+            return "recovered";
+        case LeaseEventKind::Test:
+            return "test";
+    }
+    return "unknown";
+}
+
+}  // namespace leasehold

@@ -1,0 +1,38 @@
+#pragma once
+// The destination of one subscriber's events, such as a webhook or a log file. A receiver belongs
+// to its subscriber's thread, and each call blocks for a bounded time.
+
+#include <cstdint>
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "domain/events/lease_event.h"
+
+namespace leasehold {
+
+/// "assigned", as the configuration and the JSON of events spell it.
+std::string_view name_of(LeaseEventKind kind);
+
+struct Delivery {
+    enum class Kind : std::uint8_t {
+        Done,      ///< it has taken `taken` events, at least one, and the rest may follow at once
+        Away,      ///< it takes nothing more for now, whatever the events are
+        Rejected,  ///< it works, but refuses at least one of the remaining events
+    };
+    Kind kind = Kind::Done;
+    std::size_t taken = 0;   ///< the first so many events have arrived, whatever the kind
+    std::string error = {};  ///< for the log: what failed, and what to do
+};
+
+class Receiver {
+  public:
+    virtual ~Receiver() = default;
+    /// `events` is not empty. A call should return within a few seconds, with Done and a part of
+    /// the events if necessary, unless it waits for the receiver's configured timeout.
+    virtual Delivery deliver(std::span<const LeaseEvent> events) = 0;
+    /// Makes the current call and all later ones return soon. Any thread may call it.
+    virtual void interrupt() {}
+};
+
+}  // namespace leasehold
