@@ -26,7 +26,7 @@ struct ConfigUse {
 };
 
 /// A row of `config_use` that has not been written for this long is deleted.
-inline constexpr Duration kConfigUseKept = seconds(30 * 86'400);
+inline constexpr Duration kConfigUseKept = seconds(std::int64_t{30} * 86'400);
 
 class ConfigStore {
   public:
