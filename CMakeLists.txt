@@ -112,7 +112,7 @@ endfunction()
 
 leasehold_floor(base frontend/base)
 leasehold_floor(codec frontend/codec leasehold_base nlohmann_json::nlohmann_json)
-leasehold_floor(domain frontend/domain leasehold_codec)
+leasehold_floor(domain frontend/domain leasehold_codec OpenSSL::Crypto)
 leasehold_floor(config frontend/config leasehold_domain yaml-cpp::yaml-cpp)
 leasehold_floor(store frontend/store leasehold_config PkgConfig::SQLITE PkgConfig::PQXX PkgConfig::PQ ${MYSQLCPPCONN} ${MARIADB})
 leasehold_floor(cluster frontend/cluster leasehold_domain OpenSSL::Crypto)

@@ -23,10 +23,11 @@ FLOORS = {
 
 # Folders of one floor, the lowest first: each may include those before it.
 ROOMS = (
-    "domain/dns", "domain", "domain/settings", "domain/events", "domain/hooks", "domain/limits",
-    "domain/expression", "domain/pools", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
+    "domain/dns", "domain", "domain/settings", "domain/events", "domain/hooks",
+    "domain/expression", "domain/pools", "domain/limits", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
     "config/keywords", "config/document", "config/dns", "config", "config/objects",
-    "store", "store/statements", "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/sql",
+    "store", "store/statements", "store/slots",
+    "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/sql",
     "store/revisions",
     "dns", "dns/wire",
     "events", "events/kea",
@@ -55,7 +56,8 @@ THIRD_PARTY = {
     # And the simulator's fibers.
     r"boost/": r"frontend/server/(cluster/gossip_loop\.cpp|(control/control|queries/bulk)_\w+\.(h|cpp))",
     r"prometheus/": r"frontend/control/monitoring/exposition\.(h|cpp)",
-    r"openssl/": r"frontend/(cluster/gossip_seal|control/configuration/config_hash|dns/dhcid|dns/wire/\w+)\.cpp",
+    r"openssl/": r"frontend/domain/limits/limits\.cpp|"
+                 r"frontend/(cluster/gossip_seal|control/configuration/config_hash|dns/dhcid|dns/wire/\w+)\.cpp",
     r"ldns/": r"frontend/dns/wire/\w+\.(h|cpp)",
     r"(gtest|gmock|benchmark)/": r"(?!)",
 }
