@@ -843,7 +843,9 @@ CREATE TABLE IF NOT EXISTS lease_slot (
     class_hash bigint NOT NULL,
     slot smallint NOT NULL,
     address varbinary(16) NOT NULL,
-    owner varbinary(266) NOT NULL,
+    owner varbinary(300) NOT NULL,
     write_id bigint NOT NULL,
-    PRIMARY KEY (class_hash, slot)
+    previous_write_id bigint NOT NULL,
+    PRIMARY KEY (class_hash, slot),
+    KEY lease_slot_by_address (address)
 ) ENGINE=InnoDB;

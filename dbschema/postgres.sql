@@ -212,8 +212,9 @@ CREATE TABLE lease_slot (
     address bytea NOT NULL,
     owner bytea NOT NULL,
     write_id bigint NOT NULL,
+    previous_write_id bigint NOT NULL,
     CONSTRAINT lease_slot_pkey PRIMARY KEY (class_hash, slot)
-);
+) WITH (fillfactor=70);
 
 CREATE TABLE reservation (
     subnet_id bigint NOT NULL,
@@ -321,6 +322,8 @@ CREATE INDEX lease_index_hostname ON leasehold.lease_index USING btree (hostname
 CREATE INDEX lease_index_hwaddr ON leasehold.lease_index USING btree (hwaddr_hash);
 
 CREATE INDEX lease_long_prefixes ON leasehold.lease USING btree (address) WHERE ((kind = 7) AND (prefix_length > 64));
+
+CREATE INDEX lease_slot_by_address ON leasehold.lease_slot USING btree (address);
 
 CREATE INDEX reservation6_by_subnet ON leasehold.reservation_ipv6 USING btree (subnet_id, identifier, identifier_type) WHERE ((identifier_type)::text <> ''::text);
 

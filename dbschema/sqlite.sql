@@ -223,6 +223,7 @@ CREATE TABLE lease_slot (
     address blob NOT NULL,
     owner blob NOT NULL,
     write_id integer NOT NULL,
+    previous_write_id integer NOT NULL,
     PRIMARY KEY (class_hash, slot)
 ) STRICT, WITHOUT ROWID;
 
@@ -363,6 +364,8 @@ CREATE INDEX lease_index_hostname ON lease_index (hostname_hash);
 CREATE INDEX lease_index_hwaddr ON lease_index (hwaddr_hash);
 
 CREATE UNIQUE INDEX lease_owner_key ON lease (owner);
+
+CREATE INDEX lease_slot_by_address ON lease_slot (address);
 
 CREATE UNIQUE INDEX reservation6_address_key ON reservation_ipv6 (address, subnet_id, address_unique);
 
