@@ -2,6 +2,7 @@
 
 #include "config/check.h"
 #include "config/ddns.h"
+#include "config/limits.h"
 #include "config/readers.h"
 
 namespace leasehold {
@@ -88,6 +89,7 @@ void read_hooks(const Section& dhcp, bool json, const OptionSchema& schema,
 }
 
 void finish_hooks(const Section& dhcp, bool json, const OptionSchema& schema, Config& config) {
+    read_limits(dhcp, config);
     finish_ddns_tuning(dhcp, config);
     for (const Section& hook : dhcp.list("hooks-libraries")) {
         const HookLibrary* library =

@@ -9,6 +9,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -160,6 +161,15 @@ struct PoolPlace {
     const Pool* other_pool = nullptr;
 };
 
+/// A class or subnet with an address-limit or prefix-limit.
+struct LimitedClass {
+    std::uint64_t class_hash = 0;  ///< limit_hash()
+    std::uint32_t limit = 0;       ///< at most kSlotsMax
+    std::uint32_t subnet_id = 0;   ///< 0: it is a class
+    std::string name = {};         ///< empty for a subnet
+    bool operator==(const LimitedClass&) const = default;
+};
+
 /// What the store is asked for one exchange: the rows of this client in these subnets, and whatever
 /// stands at the candidate addresses.
 struct Question {
@@ -168,23 +178,35 @@ struct Question {
     std::uint32_t iaid = 0;
     std::vector<std::uint32_t> subnet_ids;
     std::vector<Ip> candidates;
-    /// The hashes of the client's classes whose leases are limited. Facts::slots has their slots.
-    std::vector<std::uint64_t> limited_classes = {};
+    /// The configuration limits leases, so the store fills in Facts::slots and Facts::free_slots.
+    bool reads_slots = false;
+    /// The limits that a lease of this client may be subject to.
+    std::vector<LimitedClass> limited_classes = {};
     bool operator==(const Question&) const = default;
 
     std::vector<Bytes> owners() const;
 };
 
-/// One of the numbered places of a class whose leases are limited. Each lease of the class needs
-/// one.
+/// One of the numbered places of a LimitedClass, as it was seen (limits/slot_choice.h).
 struct LeaseSlot {
+    using Key = std::pair<std::uint64_t, std::uint16_t>;
+
     std::uint64_t class_hash = 0;
     std::uint16_t number = 0;
-    std::uint64_t write_id = 0;  ///< of its row as it was seen; 0: it has no row
-    Ip address = {};
-    Bytes owner = {};
-    bool is_taken = false;  ///< `owner` still has a lease of `address`
+    std::uint64_t write_id = 0;  ///< 0: it has no row
+    Ip address = {};             ///< the lease that holds it, or held it last
+
+    Key key() const { return {class_hash, number}; }
     bool operator==(const LeaseSlot&) const = default;
+};
+
+/// Some of the slots that the client may take in a class, the best first. Both lists are empty if
+/// it holds one there already.
+struct FreeSlots {
+    LimitedClass limited;
+    std::vector<LeaseSlot> free = {};  ///< empty: the limit is reached
+    /// Slots above the limit. A live lease takes one if none is free, so that it is counted.
+    std::vector<LeaseSlot> spare = {};
 };
 
 struct Facts {
@@ -198,8 +220,10 @@ struct Facts {
     std::vector<Reservation> reservations{};
     /// How long the message had waited here when these facts were read, by a monotonic clock.
     Duration waited{};
-    /// The slots of Question::limited_classes that have a row.
+    /// The slots that these leases hold, in any class.
     std::vector<LeaseSlot> slots{};
+    /// One entry for each of Question::limited_classes.
+    std::vector<FreeSlots> free_slots{};
 
     /// True if the lease was claimed, or extended, after the message arrived: the client has asked
     /// somebody else since, and what it says here is out of date.
@@ -223,8 +247,13 @@ struct Claim {
     /// RFC 6603. Of a prefix: the part of it that its client leaves to others. Of a lease in such a
     /// part: the prefix that the part was left out of. They do not overlap.
     std::optional<Prefix> excluded = std::nullopt;
-    /// The slots that the lease takes. The claim conflicts unless each is still as it was seen.
+    /// The slots that the lease takes or keeps. The claim conflicts if another write has changed
+    /// one of them since it was seen.
     std::vector<LeaseSlot> slots = {};
+    /// All other slots that name this address are deleted.
+    bool frees_other_slots = false;
+
+    bool writes_slots() const { return frees_other_slots || !slots.empty(); }
     bool operator==(const Claim&) const = default;
 };
 

@@ -22,7 +22,7 @@ Result<void> check_text(std::string_view field, const std::string& text, std::si
     return check_length(field, text.size(), size_max);
 }
 
-/// Addresses and owners that a batch writes to; claims no name twice.
+/// The addresses, owners and slots that a batch writes to, each at most once.
 class Names {
   public:
     /// False, and nothing is taken, if any of the names is taken already.
@@ -33,16 +33,22 @@ class Names {
         for (const Bytes& owner : others.owners_) {
             if (owners_.contains(owner)) return false;
         }
+        for (const LeaseSlot::Key& slot : others.slots_) {
+            if (slots_.contains(slot)) return false;
+        }
+        slots_.insert(others.slots_.begin(), others.slots_.end());
         addresses_.insert(others.addresses_.begin(), others.addresses_.end());
         owners_.insert(others.owners_.begin(), others.owners_.end());
         return true;
     }
     bool take_address(const Ip& address) { return addresses_.insert(address).second; }
     bool take_owner(const Bytes& owner) { return owners_.insert(owner).second; }
+    bool take_slot(const LeaseSlot& slot) { return slots_.insert(slot.key()).second; }
 
   private:
     std::set<Ip> addresses_;
     std::set<Bytes> owners_;
+    std::set<LeaseSlot::Key> slots_;
 };
 
 /// What a batch claims of IPv6.
@@ -80,6 +86,9 @@ Result<Names> names_of(const Writes& writes) {
         }
         if (!claim.lease.owner.empty() && !names.take_owner(claim.lease.owner)) {
             return fail("the exchange claims two addresses for one owner");
+        }
+        for (const LeaseSlot& slot : claim.slots) {
+            if (!names.take_slot(slot)) return fail("the exchange takes one slot twice");
         }
     }
     return names;

@@ -1,8 +1,7 @@
 #pragma once
-// What a batch of writes can be told before any database is asked: whose text no database holds
-// (Refused), and who writes to an address or for an owner that an earlier exchange of the batch
-// writes to, or claims addresses that overlap (Conflict). The same for every store, so that none of
-// them decides it otherwise.
+// Checks a batch of writes before any database is asked, in the same way for every store. An
+// exchange is Refused if no database could hold its text. It gets a Conflict if an earlier exchange
+// of the batch writes to the same address, owner or slot, or claims addresses that overlap its own.
 
 #include <span>
 #include <vector>

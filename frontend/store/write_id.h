@@ -20,6 +20,15 @@ inline std::uint64_t new_write_id(Random& random) {
     return id == 0 ? 1 : id;
 }
 
+/// The first 24 bits of a write_id whose leases hold slots. The look-up reads the slots of such a
+/// lease even if the client's message shows no limited class. Another write that has these bits by
+/// chance only costs that read.
+inline constexpr std::uint64_t kSlotMark = kOpenOfferMark + 1;
+
+inline bool has_slot_mark(std::uint64_t write_id) {
+    return write_id >> kOpenOfferShift == kSlotMark;
+}
+
 /// One for each exchange.
 inline std::vector<std::uint64_t> new_write_ids(Random& random, std::span<const Writes> batch) {
     std::vector<std::uint64_t> ids;
@@ -32,6 +41,11 @@ inline std::vector<std::uint64_t> new_write_ids(Random& random, std::span<const 
             continue;
         }
         constexpr std::uint64_t kRest = (std::uint64_t{1} << kOpenOfferShift) - 1;
+        const auto holds_slots = [](const Claim& claim) { return !claim.slots.empty(); };
+        if (std::ranges::any_of(writes.claims, holds_slots)) {
+            ids.push_back(kSlotMark << kOpenOfferShift | (id & kRest));
+            continue;
+        }
         const bool open = std::ranges::any_of(writes.claims, &Claim::open);
         ids.push_back(open ? kOpenOfferMark << kOpenOfferShift | (id & kRest) : id);
     }

@@ -9,8 +9,10 @@
 
 #include <cstdint>
 #include <limits>
+#include <map>
 #include <optional>
 #include <span>
+#include <utility>
 #include <vector>
 
 #include "base/clock_offset.h"
@@ -92,6 +94,14 @@ class PoolView {
     LeasesSeen& leases_seen() { return leases_seen_; }
     RecentDeclines& declines() { return declines_; }
     SearchTimes& search_times() { return search_times_; }
+
+    /// The database's lease counts, for the subnets whose limits are too large for slots.
+    using SubnetCounts = std::map<std::pair<LeaseKind, std::uint32_t>, std::int64_t>;
+    void set_counted_leases(SubnetCounts counts) { counted_leases_ = std::move(counts); }
+    std::int64_t counted_leases(LeaseKind kind, std::uint32_t subnet_id) const {
+        const auto found = counted_leases_.find({kind, subnet_id});
+        return found == counted_leases_.end() ? 0 : found->second;
+    }
 
     /// Addresses of the pools believed free and not held for others, each once: first of this
     /// frontend's share, from a start that depends on the owner's hash and on the turn, then of the
@@ -178,6 +188,7 @@ class PoolView {
     LeasesSeen leases_seen_;
     RecentDeclines declines_, unwanted_;
     SearchTimes search_times_;
+    SubnetCounts counted_leases_;
 };
 
 }  // namespace leasehold

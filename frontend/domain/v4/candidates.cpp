@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "domain/clients/classify.h"
+#include "domain/limits/limits.h"
 #include "domain/v4/owner.h"
 #include "domain/v4/reserved.h"
 
@@ -48,7 +49,7 @@ std::vector<Ip> candidates4(const Request4& request, const PoolView& view, unsig
             }
         }
     }
-    const std::size_t count = probes_in(attempt, request.config->asks_hosts_databases);
+    std::size_t count = probes_in(attempt, request.config->asks_hosts_databases);
     std::size_t found = 0;
     bool with_unwanted = false;
     const auto probe = [&](const Subnet& subnet, std::span<const Pool> pools) {
@@ -65,10 +66,13 @@ std::vector<Ip> candidates4(const Request4& request, const PoolView& view, unsig
         }
     };
     probe(*request.subnet, allowed_pools(request));
-    if (found == count) return candidates;
+    // Only the look-up shows which subnets have reached their limit, so each gets a candidate.
+    const bool from_each = network_has_limit(request, LeaseKind::V4);
+    if (found == count && !from_each) return candidates;
     // Kea: when the selected subnet is full, the others of its shared network in turn.
     const std::vector<OpenSubnet> open = open_subnets(request);
-    for (std::size_t i = 1; i < open.size() && found < count; ++i) {
+    for (std::size_t i = 1; i < open.size() && (found < count || from_each); ++i) {
+        count = std::max(count, found + 1);
         probe(*open[i].subnet, open[i].pools);
     }
     with_unwanted = view.may_have_unwanted();

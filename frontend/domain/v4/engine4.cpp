@@ -1,5 +1,7 @@
 #include "domain/v4/engine4.h"
 
+#include <algorithm>
+
 #include "base/check.h"
 #include "domain/clients/classify.h"
 #include "domain/clients/closed_link.h"
@@ -44,12 +46,17 @@ Question ask(const Request4& request, const Config& config, const PoolView& view
     if (request.type == MessageType4::Discover) {
         question.candidates = candidates4(request, view, attempt, share);
         if (request.last_resort) question.candidates.push_back(*request.last_resort);
+        ask_about_slots(request, question.subnet_ids, view, question);
     } else if (request.type == MessageType4::Request) {
         question.candidates = {named_address(request).value()};
         // Does another address wait for it?
         const auto reserved = reserved_address(request);
         if (reserved && *reserved != question.candidates.front()) {
             question.candidates.push_back(*reserved);
+        }
+        if (config.limits != nullptr) {
+            const std::uint32_t subnet_id = subnet_at(request, question.candidates.front()).id;
+            ask_about_slots(request, {&subnet_id, 1}, view, question);
         }
     } else {
         // Its lease may stand under the key of a subnet that is no more.
@@ -92,6 +99,8 @@ Decision4 give_up(const Request4& request, const Facts& facts, const Config&) {
         return refuse_others(request, address, facts);
     }
     Decision4 decision = silence({EventKind::LostRace, address, "every round was lost"});
+    // The races may have been for slots, and one may still be free when the client asks again.
+    if (!facts.free_slots.empty()) return decision;
     // RFC 2131 §3.1: a server that cannot satisfy the client that chose it SHOULD answer NAK. A
     // client that has the lease already would lose it, so that one asks again instead.
     const Lease* own = own_row(request, facts);
@@ -106,7 +115,11 @@ Decision4 give_up(const Request4& request, const Facts& facts, const Config&) {
 Decision4 decide_discover(const Request4& request, const Question& question, const Facts& facts) {
     if (prefers_v6_only(request, {request.subnet, nullptr}))
         return offer_v6_only(request, {request.subnet, nullptr});
+    const auto limit_at = [&](const Ip& address) {
+        return slots_for(request, address, facts).reached;
+    };
     const auto give = [&](const Ip& address) {
+        if (const LimitedClass* limit = limit_at(address)) return refuse_at_limit(request, *limit);
         if (is_found_in_use(request, address, facts)) return quarantine(request, address, facts);
         const PoolPlace place = place_of(request, address);
         if (prefers_v6_only(request, place)) return offer_v6_only(request, place);
@@ -125,12 +138,17 @@ Decision4 decide_discover(const Request4& request, const Question& question, con
     // RFC 2131 §4.3.1: the client's current address, or its previous one if that is still ours to
     // give; nobody else's row stands there, because it is the client's own.
     const Lease* own = own_row(request, facts);
+    if (own != nullptr && limit_at(own->address) != nullptr) own = nullptr;
     if (own != nullptr && may_be_given(request, own->address, facts)) return give(own->address);
     // Then the requested one and the probes, in the order of the question.
     for (const Ip& candidate : question.candidates) {
+        if (limit_at(candidate) != nullptr) continue;  // another subnet may have room
         if (is_claimable(request, candidate, facts) && may_be_given(request, candidate, facts)) {
             return give(candidate);
         }
+    }
+    if (!question.candidates.empty() && std::ranges::all_of(question.candidates, limit_at)) {
+        return refuse_at_limit(request, *limit_at(question.candidates.front()));
     }
     Decision4 decision = silence({EventKind::PoolExhausted, {}, {}});
     decision.wants_more_candidates = true;

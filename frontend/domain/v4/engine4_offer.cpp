@@ -44,6 +44,8 @@ Writes offer_writes(const Request4& request, const Facts& facts, const Ip& addre
     lease.fqdn_forward = lease.fqdn_reverse = false;
     writes.changes = let_go_of_others(request, lease, facts);
     writes.claims.push_back({std::move(lease), /*offers=*/true, /*open=*/lifetime.automatic});
+    // The row would revive the slots of the client's earlier lease of this address.
+    writes.claims.back().frees_other_slots = !is_unlimited(facts);
     return writes;
 }
 

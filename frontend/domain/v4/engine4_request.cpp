@@ -31,9 +31,14 @@ Decision4 acknowledge(const Request4& request, const Ip& address, const Facts& f
     if (std::ranges::any_of(facts.mine, got_since)) {
         return silence({EventKind::Outdated, address, "the client has got another lease since"});
     }
+    if (would_evade_limits(request, address, facts)) {
+        return refuse(request, address, "the lease has ended");
+    }
+    const SlotChoice slots = slots_for(request, address, facts);
+    if (slots.reached != nullptr) return refuse_at_limit(request, *slots.reached);
     Decision4 decision;
     Lease lease = new_lease(request, address, facts);
-    if (const auto seconds = reusable_for(request, lease, facts)) {
+    if (const auto seconds = reusable_for(request, lease, facts); seconds && !slots.changes) {
         lease.valid_lifetime = *seconds;
         decision.reply = ack_of(request, lease);
         decision.event = {EventKind::Reused, address, {}, *seconds};
@@ -41,6 +46,7 @@ Decision4 acknowledge(const Request4& request, const Ip& address, const Facts& f
     }
     decision.writes.changes = let_go_of_others(request, lease, facts);
     decision.writes.claims.push_back({lease});
+    slots.add_to(decision.writes.claims.back());
     decision.reply = ack_of(request, lease);
     decision.event.kind =
         is_renewal(own, address, facts, request) ? EventKind::Renewed : EventKind::Allocated;

@@ -3,6 +3,7 @@
 // may assume that the message keeps broken_rule() and has a subnet.
 
 #include "domain/lease_reuse.h"
+#include "domain/limits/slot_choice.h"
 #include "domain/v4/engine4.h"
 
 namespace leasehold {
@@ -41,6 +42,14 @@ Decision4 silence(Event event);
 Decision4 refuse(const Request4& request, const Ip& address, std::string detail);
 /// NAK, since another client has the address; silence while it is only offered to that one.
 Decision4 refuse_others(const Request4& request, const Ip& address, const Facts& facts);
+
+/// The slots for a lease of this address, or the limit that forbids it.
+SlotChoice slots_for(const Request4& request, const Ip& address, const Facts& facts);
+/// NAK for a REQUEST, and no offer for a DISCOVER.
+Decision4 refuse_at_limit(const Request4& request, const LimitedClass& reached);
+/// True for a renewal that bypasses the relay although the lease has ended. It would get a new
+/// lease without showing the client's classes, some of which may have reached their limit.
+bool would_evade_limits(const Request4& request, const Ip& address, const Facts& facts);
 
 /// Is a DISCOVER answered by an ACK, its lease committed (RFC 4039), or is it of BOOTP, which has
 /// no offers?

@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "domain/clients/network.h"
+#include "domain/limits/limits.h"
 #include "domain/v6/engine6_rules.h"
 
 namespace leasehold {
@@ -35,9 +36,12 @@ std::size_t probe_pools(const Request6& request, std::size_t index, const Bytes&
     const LeaseKind kind = kind_of(ia);
     const std::uint8_t length =
         kind == LeaseKind::Pd && !ia.addresses.empty() ? ia.addresses.front().length : 0;
-    const std::size_t count = wish.count;
+    std::size_t count = wish.count;
     std::size_t found = 0;
+    // Only the look-up shows which subnets have reached their limit, so each gets a candidate.
+    const bool from_each = network_has_limit(request, kind);
     for (OpenSubnet& open : open_subnets(request, kind)) {
+        if (from_each) count = std::max(count, found + 1);
         if (found >= count) break;
         if (length != 0) order_by_length(open.pools, length);
         const std::span<const Pool> pools = open.pools;

@@ -7,6 +7,7 @@
 #include "domain/clients/dns_name.h"
 #include "domain/clients/network.h"
 #include "domain/lease_reuse.h"
+#include "domain/limits/limits.h"
 #include "domain/v6/candidates6.h"
 #include "domain/v6/engine6_rules.h"
 #include "domain/v6/reply6.h"
@@ -57,6 +58,9 @@ class Granting {
                    leases_left_ == 0U && would_count(index, lease)) {
             refuse(grant, asked, "the client has as many leases as it may", answer);
             grant.event = {EventKind::LeaseLimit, {}, {}};
+        } else if (const auto* limit = limit_in_way(request_, index, grant, lease, given_)) {
+            refuse(grant, asked, "the limit of leases is reached", answer);
+            grant.event = limit_event(*limit, kind_of(asked));
         } else if (lease) {
             if (leases_left_ && would_count(index, lease)) --*leases_left_;
             knows_any_ = true;
@@ -114,9 +118,13 @@ class Granting {
         const Lease* own = own_row(request_, index, grant.facts);
         const bool renews = own != nullptr && own->address == lease.address &&
                             own->prefix_length == lease.prefix_length && is_live(*own, grant.facts);
-        const Claim claim = claim_of(request_, lease);
+        const SlotChoice slots =
+            slots_for(request_, index, grant.facts, lease.address, lease.subnet_id, given_);
+        Claim claim = claim_of(request_, lease);
+        slots.add_to(claim);
         given_.push_back(claim);
         auto left = renews ? seconds_left(*own, lease, grant.facts) : std::nullopt;
+        if (slots.changes) left.reset();
         if (grant.gave_up) left = seconds_to_end(*own, grant.facts.now);
         if (!commits(request_)) {
             grant.event = {EventKind::Offered, lease.address, {}};
@@ -379,6 +387,7 @@ Question ask(const Request6& request, std::size_t index, const PoolView& view, u
     question.candidates = request.packet.type == MessageType6::AddrRegInform
                               ? registration_candidates(request)
                               : candidates6(request, index, view, attempt, share);
+    if (asks_for_leases(request)) ask_about_slots(request, question.subnet_ids, view, question);
     return question;
 }
 

@@ -244,6 +244,9 @@ class Choosing {
 
     /// What is reserved for others is none of this client's, whoever holds it now.
     bool is_free(const Prefix& prefix, const PoolPlace& place) const {
+        const SlotChoice slots =
+            slots_for(request_, index_, grant_.facts, prefix.address, place.subnet->id, of_others_);
+        if (slots.reached != nullptr) return false;
         const bool reserved = place.subnet->reserved.contains(prefix.address) ||
                               is_kept_for_other(request_, prefix.address, grant_.facts);
         return !reserved && is_claimable(prefix.address) && !is_of_others(prefix);

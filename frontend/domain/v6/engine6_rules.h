@@ -2,6 +2,7 @@
 // The parts of engine6; only engine6*.cpp, candidates6.cpp and reply6.cpp include this.
 
 #include "domain/lease_reuse.h"
+#include "domain/limits/slot_choice.h"
 #include "domain/v6/engine6.h"
 
 namespace leasehold {
@@ -54,6 +55,15 @@ bool is_reserved_for_client(const Request6& request, const Lease& lease);
 /// RFC 6603, as Claim::excluded has it: of a delegated prefix the part that its router leaves out;
 /// of an address in such a part that prefix. Nothing: there is none.
 std::optional<Prefix> excluded_of(const Request6& request, const Lease& lease);
+
+/// The slots for a lease of request.ias[index] at this address, or the limit that forbids it.
+/// `earlier`: the leases of the message's other associations.
+SlotChoice slots_for(const Request6& request, std::size_t index, const Facts& facts,
+                     const Ip& address, std::uint32_t subnet_id, std::span<const Claim> earlier);
+/// The limit that forbids the `chosen` lease, or that explains why none was chosen; else nullptr.
+const LimitedClass* limit_in_way(const Request6& request, std::size_t index, const Grant& grant,
+                                 const std::optional<Lease>& chosen,
+                                 std::span<const Claim> earlier);
 
 /// As the store is to be asked for it.
 Claim claim_of(const Request6& request, const Lease& lease);

@@ -5,7 +5,9 @@
 
 #include "base/text.h"
 #include "domain/configs.h"
+#include "domain/limits/limits.h"
 #include "server/database/pool_refresh.h"
+#include "server/database/subnet_counts.h"
 #include "store/statements/statements.h"
 
 namespace leasehold {
@@ -82,6 +84,10 @@ void Housekeeping::look_after(MonotonicTime now) {
     if (forget_due_ <= now) {
         forget_due_ = now + kReclaim;
         (void)forget();
+    }
+    if (forget_slots_due_ <= now) {
+        forget_slots_due_ = now + kReclaim;
+        forget_slots();
     }
     if (count_due_ <= now) {
         count_due_ = now + kRefresh;
@@ -225,6 +231,20 @@ Result<void> Housekeeping::forget() {
     return {};
 }
 
+/// Only the first frontend in the election deletes slots. Falling behind is harmless, because the
+/// slot of an ended lease can be taken whether it has a row or not.
+void Housekeeping::forget_slots() {
+    constexpr std::size_t kMany = 500;
+    const auto limits_leases = [](const ServedFamily& each) {
+        const std::shared_ptr<const Limits> limits = each.config.current()->limits;
+        return limits != nullptr && limits->has_lease_limits;
+    };
+    const bool ours = served_.front().cluster.current()->election.position() == 0;
+    if (!ours || std::ranges::none_of(served_, limits_leases)) return;
+    // If there were many, there are probably more: go on with the next tick.
+    if (store_.forget_slots().value_or(0) >= kMany) forget_slots_due_ = {};
+}
+
 Result<void> Housekeeping::count() {
     const bool ours = served_.front().cluster.current()->election.position() == 0;
     const std::string trouble = counts_.trouble;
@@ -238,6 +258,7 @@ Result<void> Housekeeping::count() {
     }
     if (!more) return tl::unexpected(more.error());
     if (*more) count_due_ = {};
+    for (const ServedFamily& each : served_) publish_subnet_counts(counts_, each);
     const auto told = told_counts_.current();
     if (told == nullptr || told->version != counts_.version) {
         told_counts_.publish(std::make_shared<const LeaseCounts>(counts_));

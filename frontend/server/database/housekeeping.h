@@ -65,6 +65,7 @@ class Housekeeping {
     Result<void> rescan();
     Result<void> reclaim();
     Result<void> forget();
+    void forget_slots();
     Result<void> count();
 
     ReconnectingStore store_;
@@ -82,6 +83,7 @@ class Housekeeping {
     unsigned setbacks_ = 0;  ///< of all views, when they were filled
     Mark mark_, settled_;
     unsigned turn_ = 0;
+    MonotonicTime forget_slots_due_;
     std::size_t rescanned_ = 0;          ///< an index of kept_
     std::optional<Ip> rescanned_up_to_;  ///< nullopt at the start of each kind
     MonotonicTime refresh_due_, reclaim_due_, forget_due_, count_due_, fill_again_due_;

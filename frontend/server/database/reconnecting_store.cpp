@@ -157,6 +157,14 @@ Result<std::size_t> ReconnectingStore::reclaim_all(std::size_t max, std::uint32_
     return checked(Call::Write, session_->reclaim_all(max, hold_seconds));
 }
 
+Result<std::size_t> ReconnectingStore::forget_slots() {
+    if (!session_) return fail(why_none_);
+    Result<std::size_t> deleted = session_->forget_slots();
+    // If nothing was deleted, the call has only read.
+    const Call call = deleted && *deleted == 0 ? Call::Read : Call::Write;
+    return checked(call, std::move(deleted));
+}
+
 Result<std::size_t> ReconnectingStore::forget_history(std::uint32_t retention_seconds) {
     if (!session_) return fail(why_none_);
     return checked(Call::Write, session_->forget_history(retention_seconds));

@@ -66,6 +66,7 @@ class ReconnectingStore : public LeaseStore {
     Result<std::size_t> move_leases(std::span<const LeaseMove> moves) override;
     Result<std::size_t> reclaim(Share share, std::size_t max, std::uint32_t hold_seconds) override;
     Result<std::size_t> reclaim_all(std::size_t max, std::uint32_t hold_seconds) override;
+    Result<std::size_t> forget_slots() override;
     Result<std::size_t> forget_history(std::uint32_t retention_seconds) override;
     Result<bool> count_leases(LeaseCounts& counts, const Configs& configs,
                               Duration patience) override;

@@ -1,9 +1,10 @@
 #pragma once
-// Shares the frontend's knowledge of its pools between threads.
+// Shares a family's PoolView and RateLimiter between threads. Both outlive a reload.
 
 #include <mutex>
 
 #include "codec/family.h"
+#include "domain/limits/rate_limiter.h"
 #include "domain/pools/pool_view.h"
 
 namespace leasehold {
@@ -20,11 +21,18 @@ class SharedPoolView {
         const std::lock_guard lock(mutex_);
         return use(view_);
     }
+    template <class Use>
+    auto with_rates(Use use) {
+        const std::lock_guard lock(rates_mutex_);
+        return use(rates_);
+    }
 
   private:
     const Family family_;
     std::mutex mutex_;
     PoolView view_;
+    std::mutex rates_mutex_;
+    RateLimiter rates_;
 };
 
 }  // namespace leasehold

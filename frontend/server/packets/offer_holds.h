@@ -23,6 +23,8 @@ bool is_known_newcomer(const GrantRef<Rules>& ref, const PoolView& view) {
     // With several candidates the decision also depends on the rows of other addresses.
     const Grant& grant = ref.grant();
     if (grant.attempt > 0 || grant.question.candidates.size() > 1) return false;
+    // Only the look-up finds a free slot.
+    if (!grant.question.limited_classes.empty()) return false;
     const auto address = Rules::chosen_offer(ref.request(), ref.index);
     return address && view.held_offers().offered_to_newcomer(*address, ref.owner(), view.now());
 }

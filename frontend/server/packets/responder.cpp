@@ -12,6 +12,7 @@
 #include "server/packets/offer_holds.h"
 #include "server/packets/outage.h"
 #include "server/packets/pool_search.h"
+#include "server/packets/rate_check.h"
 
 namespace leasehold {
 
@@ -81,6 +82,7 @@ auto ResponderBy<Rules>::decode(std::span<const Datagram> batch, const Config& c
             observer.decided(*request, {EventKind::NotElected, {}, std::move(*answerer)});
             continue;
         }
+        if (RateCheck<Rules>::drops(datagram, *request, context_)) continue;
         Exchange<Rules>& exchange = open.emplace_back();
         exchange.datagram = &datagram;
         exchange.request = std::move(*request);
@@ -90,6 +92,7 @@ auto ResponderBy<Rules>::decode(std::span<const Datagram> batch, const Config& c
     }
     context_.replies.start_batch(open.size());
     HostLookup<Rules>::find_for_clients(open, cluster, context_);
+    RateCheck<Rules>::drop_by_late_classes(open, cluster.identifiers, context_);
     for (const Exchange<Rules>& exchange : open) observer.understood(exchange.request);
     return open;
 }

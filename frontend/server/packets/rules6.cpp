@@ -49,6 +49,12 @@ void count_conflict(Exchange<Rules6>& exchange, const std::optional<Ip>& address
     }
 }
 
+/// A slot may still be free then, so the client should ask again rather than get a status.
+bool lost_races_for_slots(const Grant& grant) {
+    return grant.event.kind == EventKind::LostRace && grant.losses < kLossesOfGrantMax &&
+           !grant.question.limited_classes.empty();
+}
+
 }  // namespace
 
 Result<Request6> Rules6::read(const Datagram& datagram, const Config& config,
@@ -84,12 +90,16 @@ std::optional<Reply6> Rules6::decide(const Request6& request, std::span<Grant> g
         grant.event = {EventKind::LostRace, {}, "every round was lost"};
         grant.wants_more_candidates = false;
     }
+    if (std::ranges::any_of(grants, lost_races_for_slots)) {
+        writes = {};
+        return give_up(request, grants);
+    }
     writes = std::move(decision.writes);
     return std::move(decision.reply);
 }
 
-/// Only RELEASE, DECLINE and registrations get here. They get no reply, so that the client asks
-/// again: any reply would end its retransmissions (RFC 9915 §18.2.10.2).
+/// For RELEASE, DECLINE, registrations, and lost races for slots. They get no reply, so that the
+/// client asks again: any reply would end its retransmissions (RFC 9915 §18.2.10.2).
 std::optional<Reply6> Rules6::give_up(const Request6&, std::span<Grant> grants) {
     for (Grant& grant : grants) {
         grant.event = {EventKind::LostRace, grant.event.address, "every round was lost"};

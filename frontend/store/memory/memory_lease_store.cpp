@@ -78,7 +78,13 @@ std::vector<Facts> MemoryDatabase::look_up(std::span<const Question> questions) 
         }
         answers.push_back(std::move(facts));
     }
+    slots_.add_to(questions, answers);
     return answers;
+}
+
+std::size_t MemoryDatabase::forget_slots() {
+    const std::lock_guard lock(mutex_);
+    return slots_.forget(clock_());
 }
 
 void MemoryDatabase::put(Lease row) {
@@ -207,9 +213,11 @@ std::vector<Outcome> MemoryDatabase::apply(std::span<const Writes> batch,
     check(batch.size() == write_ids.size(), "a batch has one write_id per exchange");
     std::vector<Outcome> outcomes = screen(batch);
     const std::lock_guard lock(mutex_);
+    slots_.screen(batch, write_ids, outcomes);
     // As in SQL: an exchange that gets only a part of its writes is taken out, and the rest is
     // written again as if it had not been there.
     while (!write_all(batch, write_ids, outcomes)) roll_back();
+    slots_.write(batch, write_ids, outcomes);
     // Of a row that was written twice the first entry has it as it was.
     const std::map<Ip, std::optional<Lease>> written(undo_.begin(), undo_.end());
     for (const auto& [address, before] : written) count(address, before);

@@ -15,6 +15,7 @@
 #include "store/lease_index.h"
 #include "store/lease_store.h"
 #include "store/memory/memory_dns_store.h"
+#include "store/memory/memory_slots.h"
 #include "store/store_options.h"
 
 namespace leasehold {
@@ -34,6 +35,8 @@ class MemoryDatabase {
     std::size_t move_leases(std::span<const LeaseMove> moves);
     std::size_t reclaim(Share share, std::size_t max, std::uint32_t hold_seconds,
                         std::uint64_t write_id);
+
+    std::size_t forget_slots();
 
     /// Exact: every write counts.
     LeaseCounts counts(const Configs& configs) const;
@@ -66,6 +69,7 @@ class MemoryDatabase {
     const StoreOptions options_;
     mutable std::mutex mutex_;
     std::map<Ip, Lease> rows_;
+    MemorySlots slots_{rows_, options_.skew_margin};
     std::map<Bytes, Ip> owners_;  ///< the unique index of P4
     /// What this transaction found where it wrote; nothing: there was no row.
     std::vector<std::pair<Ip, std::optional<Lease>>> undo_;
@@ -84,6 +88,7 @@ class MemoryLeaseStore final : public LeaseStore {
     Result<Changes> changed_since(const Mark& mark) override;
     Result<std::size_t> move_leases(std::span<const LeaseMove> moves) override;
     Result<std::size_t> reclaim(Share share, std::size_t max, std::uint32_t hold_seconds) override;
+    Result<std::size_t> forget_slots() override { return database_->forget_slots(); }
     Result<bool> count_leases(LeaseCounts& counts, const Configs& configs,
                               Duration patience) override;
     DnsStore* dns() override { return &database_->dns(); }

@@ -17,6 +17,7 @@ BatchShape shape_of(std::span<const Pending> batch, bool writes_other_rows) {
         for (const Claim& claim : writes.claims) {
             if (shape.kind != write_kind(claim)) shape.kind.reset();
             if (claim.lease.kind != LeaseKind::V4) shape.claims_ipv6 = true;
+            if (claim.writes_slots()) shape.writes_other_rows = true;
         }
     }
     return shape;

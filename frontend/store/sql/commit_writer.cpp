@@ -7,6 +7,7 @@
 #include "base/check.h"
 #include "store/sql/records.h"
 #include "store/sql/sql_overlap.h"
+#include "store/sql/sql_slots.h"
 #include "store/sql/written_rows.h"
 
 namespace leasehold {
@@ -268,6 +269,7 @@ SessionResult<void> CommitWriter::write_in_transaction(std::vector<Pending> batc
     while (!batch.empty()) {
         if (auto begun = guard.begin(claims_to_lock(batch, false)); !begun) return begun;
         auto may_commit = run_statements(batch);
+        if (may_commit.value_or(false)) may_commit = write_slots(session_, batch);
         if (check_overlaps && may_commit.value_or(false)) {
             may_commit = check_new_leases(batch, guard);
         }

@@ -94,6 +94,10 @@ Result<std::vector<Facts>> facts_per_question(std::span<const Question> question
     return answers;
 }
 
+bool has_no_slots(const Pending& pending) {
+    return std::ranges::none_of(pending.writes->claims, &Claim::writes_slots);
+}
+
 }  // namespace
 
 SqlLeaseStore::SqlLeaseStore(std::unique_ptr<Session> session, Random random, StoreOptions options)
@@ -113,7 +117,8 @@ Result<std::vector<Facts>> SqlLeaseStore::look_up(std::span<const Question> ques
                 }
             }
             return facts_per_question(questions, owners, read);
-        });
+        })
+        .and_then([&](std::vector<Facts> all) { return slots_.add_to(questions, std::move(all)); });
 }
 
 /// Concatenates the results if the questions need several statements. The first one gives the time.
@@ -149,7 +154,12 @@ Result<std::vector<Outcome>> SqlLeaseStore::commit(std::span<const Writes> batch
         pending.push_back({&batch[i], write_ids[i], &outcomes[i], only_renews(batch[i])});
     }
     SqlCommit sql_commit(*session_, options_, calls_.start());
-    if (auto done = sql_commit.commit(pending); !done) return tl::unexpected(done.error());
+    // Slots need a transaction. They are committed apart, so that the others keep their fast paths.
+    const auto limited = std::stable_partition(pending.begin(), pending.end(), has_no_slots);
+    const auto done = sql_commit.commit({pending.begin(), limited}).and_then([&] {
+        return sql_commit.commit({limited, pending.end()});
+    });
+    if (!done) return tl::unexpected(done.error());
     return outcomes;
 }
 

@@ -11,6 +11,7 @@
 #include "store/session.h"
 #include "store/sql/sql_calls.h"
 #include "store/sql/sql_dns_store.h"
+#include "store/sql/sql_slots.h"
 #include "store/store_options.h"
 
 namespace leasehold {
@@ -30,6 +31,7 @@ class SqlLeaseStore final : public LeaseStore {
     Result<std::size_t> move_leases(std::span<const LeaseMove> moves) override;
     Result<std::size_t> reclaim(Share share, std::size_t max, std::uint32_t hold_seconds) override;
     Result<std::size_t> reclaim_all(std::size_t max, std::uint32_t hold_seconds) override;
+    Result<std::size_t> forget_slots() override { return slots_.forget(); }
     Result<std::size_t> forget_history(std::uint32_t retention_seconds) override;
     Result<bool> count_leases(LeaseCounts& counts, const Configs& configs,
                               Duration patience) override;
@@ -48,6 +50,7 @@ class SqlLeaseStore final : public LeaseStore {
     Random random_;
     StoreOptions options_;
     SqlCalls calls_{*session_, options_.deadline};
+    SqlSlots slots_{calls_, options_.skew_margin};
     SqlDnsStore dns_{calls_, random_};
     bool count_was_locked_ = false;  ///< a lock blocked the last count_leases()
     /// The IPv6 leases that the last look_up() found live and not about to end. The next commit

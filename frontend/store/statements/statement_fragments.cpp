@@ -3,7 +3,7 @@
 
 #include "base/check.h"
 #include "domain/lease.h"
-#include "store/statements/statements.h"
+#include "store/statements/statements_slots.h"
 
 namespace leasehold {
 namespace {
@@ -285,6 +285,7 @@ std::string fragment(std::string_view name, Dialect dialect) {
                "identifier_type AS found_type";
     }
     if (name == "rowsofhosts") return rows_of_hosts(dialect);
+    if (name == "slotcolumns") return slot_columns(dialect);
     if (name == "kinds") return kinds(dialect);
     if (name == "keyed") return keyed(dialect);
     if (name == "indexed") {

@@ -3,6 +3,7 @@
 #include "store/statements/statements_dns.h"
 #include "store/statements/statements_hosts.h"
 #include "store/statements/statements_index.h"
+#include "store/statements/statements_slots.h"
 
 // What a claim must survive, seen in races of eight writers over few addresses and clients:
 // - MySQL's ON DUPLICATE KEY fires on any unique key, so it would overwrite the client's row at
@@ -463,6 +464,12 @@ std::span<const Statement* const> all() {
                                                 &kHostsOfSubnet6,
                                                 &kCountErrors,
                                                 &kMove,
+                                                &kSlotsAt,
+                                                &kSlotsIn,
+                                                &kSlotsPage,
+                                                &kSlotsTake,
+                                                &kSlotsFree,
+                                                &kSlotsForget,
                                                 &kDutyRead,
                                                 &kDutyCreate,
                                                 &kDutyTake,

@@ -1,0 +1,69 @@
+// address-limit in DHCPv4 (domain/limits/slot_choice.h).
+
+#include "domain/clients/classify.h"
+#include "domain/clients/network.h"
+#include "domain/limits/limits.h"
+#include "domain/v4/engine4_rules.h"
+#include "domain/v4/owner.h"
+#include "domain/v4/reply4.h"
+
+namespace leasehold {
+namespace {
+
+/// A written offer looks like a lease, but entitles its client to no slot.
+bool may_be_offer(const Lease& row, const Request4& request) {
+    if (is_open_offer(row) || is_written_offer(row, request)) return true;
+    // Where offers last as long as leases, only a client that extends the lease shows that it has
+    // got one.
+    const OfferLifetime& offers = offer_lifetime_of(request, subnet_at(request, row.address));
+    return !offers.automatic && row.valid_lifetime == offers.seconds &&
+           request.packet.ciaddr.is_unspecified();
+}
+
+/// The client's lease that a lease of this address would continue or replace, or nullptr.
+const Lease* continued_lease(const Request4& request, const Ip& address, const Facts& facts) {
+    for (const Lease* row : {facts.at(address), own_row(request, facts)}) {
+        if (row != nullptr && is_live(*row, facts) && is_clients_own(*row, request) &&
+            !may_be_offer(*row, request)) {
+            return row;
+        }
+    }
+    return nullptr;
+}
+
+bool has_relay_information(const Request4& request) {
+    return request.packet.options.contains(option4::kRelayAgentInformation);
+}
+
+}  // namespace
+
+SlotChoice slots_for(const Request4& request, const Ip& address, const Facts& facts) {
+    if (is_unlimited(facts)) return {};
+    const bool passed_relay =
+        !request.packet.giaddr.is_unspecified() && has_relay_information(request);
+    return choose_slots(
+        {.address = address,
+         .subnet_id = subnet_at(request, address).id,
+         .live = continued_lease(request, address, facts),
+         .shows_all_classes = passed_relay || request.packet.ciaddr.is_unspecified()},
+        facts);
+}
+
+Decision4 refuse_at_limit(const Request4& request, const LimitedClass& reached) {
+    Decision4 decision = silence(limit_event(reached, LeaseKind::V4));
+    decision.reply = request.type == MessageType4::Request
+                         ? nak_of(request, "the limit of leases is reached")
+                         : no_address_offer_of(request);
+    return decision;
+}
+
+bool would_evade_limits(const Request4& request, const Ip& address, const Facts& facts) {
+    const Limits* limits = request.config->limits.get();
+    if (limits == nullptr || !limits->has_class_address_limits) return false;
+    return request.type == MessageType4::Request &&
+           request_state(request) == RequestState4::Renewing &&
+           request.packet.giaddr.is_unspecified() && !has_relay_information(request) &&
+           continued_lease(request, address, facts) == nullptr;
+}
+
+}  // namespace leasehold

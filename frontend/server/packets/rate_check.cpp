@@ -1,0 +1,66 @@
+#include "server/packets/rate_check.h"
+
+#include <algorithm>
+
+#include "domain/limits/limits.h"
+#include "server/packets/rules4.h"
+#include "server/packets/rules6.h"
+
+namespace leasehold {
+namespace {
+
+/// A message that gets no answer anyway does not use up the rate of other clients.
+std::vector<AppliedRate> counted_rates(const Request& request) {
+    std::vector<AppliedRate> rates = rates_of(request);
+    if (!rates.empty() && (request.for_other_server || request.classes.contains("DROP"))) return {};
+    return rates;
+}
+
+bool exceeds_rate(const Request& request, std::span<const AppliedRate> rates,
+                  BatchContext& context) {
+    if (rates.empty()) return false;
+    const AppliedRate* exceeded = context.view.with_rates(
+        [&](RateLimiter& limiter) { return limiter.admit(rates, context.now); });
+    if (exceeded != nullptr) context.observer.decided(request, limit_event(*exceeded));
+    return exceeded != nullptr;
+}
+
+}  // namespace
+
+template <class Rules>
+bool RateCheck<Rules>::drops(const Datagram& datagram, const Request& request,
+                             BatchContext& context) {
+    return datagram.first_seen && exceeds_rate(request, counted_rates(request), context);
+}
+
+template <class Rules>
+void RateCheck<Rules>::drop_by_late_classes(Exchanges<Rules>& open,
+                                            const ServerIdentifiers& identifiers,
+                                            BatchContext& context) {
+    for (Exchange<Rules>& exchange : open) {
+        const Request& request = exchange.request;
+        const bool may_have_more = request.config->asks_hosts_databases || request.verdict;
+        // A message that returns from a ping has been here before.
+        if (!may_have_more || !exchange.datagram->pings.empty()) continue;
+        std::vector<AppliedRate> rates = counted_rates(request);
+        if (rates.empty()) continue;
+        // Read the message again as drops() first saw it, to learn what was counted then.
+        Datagram first = *exchange.datagram;
+        if (!first.first_seen) first.verdict = nullptr;
+        if (const auto early = Rules::read(first, *request.config, identifiers)) {
+            for (const AppliedRate& counted : counted_rates(*early)) {
+                std::erase_if(rates,
+                              [&](const AppliedRate& each) { return each.key == counted.key; });
+            }
+        }
+        if (!exceeds_rate(request, rates, context)) continue;
+        exchange.next = NextStep::None;
+        context.replies.note_undecided();
+    }
+    remove_done(open);
+}
+
+template struct RateCheck<Rules4>;
+template struct RateCheck<Rules6>;
+
+}  // namespace leasehold
