@@ -166,7 +166,7 @@ constexpr HookLibrary kLibraries[] = {
     {"lease_cmds", Built, "control/lease_changes_test.cpp"},
     {"lease_query", Built, "ConfigLeaseQuery.ReadsEveryKeyword"},
     {"legal_log", NoEffect, "there is no legal log yet: nothing is written for it"},
-    {"limits", NotYet, kRefused},
+    {"limits", Built, "talks/limits/line.talk"},
     {"mysql", Built, "ConfigHooks.AcceptsLibrariesThatKeaShips"},
     {"mysql_cb", NoEffect, "configuration in the database is not built yet"},
     {"perfmon", NoEffect, kCommands},
