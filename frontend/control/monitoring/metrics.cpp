@@ -19,7 +19,7 @@ struct CountedMetric {
     std::string_view label;  ///< empty if the metric has no label
     /// The statistics, without a prefix such as "pkt4-". The part that '*' matches becomes the
     /// label's value. Without a '*', the whole name does.
-    std::array<std::string_view, 9> statistics;
+    std::array<std::string_view, 10> statistics;
 };
 
 /// A statistic that matches two rows belongs to the first.
@@ -36,7 +36,7 @@ constexpr CountedMetric kCounters[] = {
      true,
      "reason",
      {"parse-failed", "admin-filtered", "rfc-violation", "not-for-us", "not-elected", "duplicate",
-      "queue-full", "processing-failed", "send-failed"}},
+      "queue-full", "rate-limited", "processing-failed", "send-failed"}},
     {"leasehold_allocation_failures_total",
      "Clients without an address: none was free, or no pool lets them in.",
      true,
