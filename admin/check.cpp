@@ -33,6 +33,7 @@ struct OptionalTable {
     std::string_view name, feature;
 };
 constexpr OptionalTable kOptionalTables[] = {
+    {"lease_slot", "frontends with address-limit or prefix-limit"},
     {"duty", "DNS updates"},
     {"dns_record", "DNS updates"},
     {"dns_request", "DNS updates"},

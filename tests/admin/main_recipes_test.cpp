@@ -133,25 +133,11 @@ constexpr const char* kViews[] = {
     "lease4",           "lease6",        "leases_expiring", "subnet_utilisation",
     "pool_utilisation", "frontend_pool", "frontend_status", "lease_history",
     "reservation4",     "reservation6",  "dns_status"};
-constexpr const char* kTables[] = {"lease",
-                                   "frontend",
-                                   "configured_pool",
-                                   "lease_change",
-                                   "gossip_key",
-                                   "reservation",
-                                   "reservation_ipv6",
-                                   "schema_version",
-                                   "schema_statement",
-                                   "server_duid",
-                                   "lease_index",
-                                   "lease_count",
-                                   "lease_index_state",
-                                   "duty",
-                                   "dns_record",
-                                   "dns_request",
-                                   "config_revision",
-                                   "config_object",
-                                   "config_use"};
+constexpr const char* kTables[] = {
+    "lease",       "frontend",         "configured_pool",   "lease_change",     "gossip_key",
+    "reservation", "reservation_ipv6", "schema_version",    "schema_statement", "server_duid",
+    "lease_index", "lease_count",      "lease_index_state", "lease_slot",       "duty",
+    "dns_record",  "dns_request",      "config_revision",   "config_object",    "config_use"};
 constexpr char kDelete[] = "DELETE FROM leasehold.lease";
 constexpr char kRead[] = "SELECT * FROM leasehold.lease4";
 constexpr char kReadFrontends[] = "SELECT * FROM leasehold.frontend_status";
