@@ -31,6 +31,7 @@ Backend backend_of(const Kind& kind) {
                     *bed = test::make_bed(which);
                 } else {
                     (*bed)->sql("DELETE FROM lease");
+                    (*bed)->sql("DELETE FROM lease_slot");
                 }
             },
             [bed](std::uint32_t length) { (*bed)->pass(seconds(length)); }};
