@@ -6,17 +6,17 @@
 
 namespace leasehold {
 
-std::string OptionNames::space_of(const ConfigNode& entry) const {
+std::string OptionObjectNames::space_of(const ConfigNode& entry) const {
     const std::string_view space = entry.text_at("space");
     return space.empty() ? numbered("dhcp", family_) : std::string(space);
 }
 
-void OptionNames::define(const ConfigNode& definition) {
+void OptionObjectNames::define(const ConfigNode& definition) {
     codes_[{space_of(definition), std::string(definition.text_at("name"))}] =
         definition.text_at("code");
 }
 
-std::string OptionNames::name_of(const ConfigNode& entry) const {
+std::string OptionObjectNames::name_of(const ConfigNode& entry) const {
     const std::string space = space_of(entry), name(entry.text_at("name"));
     if (entry.has("code")) return space + "." + std::string(entry.text_at("code"));
     if (const auto own = codes_.find({space, name}); own != codes_.end()) {

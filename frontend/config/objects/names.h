@@ -12,9 +12,9 @@
 
 namespace leasehold {
 
-class OptionNames {
+class OptionObjectNames {
   public:
-    explicit OptionNames(Family family) : family_(family) {}
+    explicit OptionObjectNames(Family family) : family_(family) {}
 
     /// Learns the code of an entry of option-def.
     void define(const ConfigNode& definition);

@@ -71,7 +71,7 @@ class Disassembly {
     }
 
     void take_options(ConfigNode& dhcp) {
-        OptionNames names(family_);
+        OptionObjectNames names(family_);
         for (ConfigNode& definition : take_items(dhcp, "option-def")) {
             names.define(definition);
             const std::string name = names.name_of(definition);
