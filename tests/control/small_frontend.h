@@ -1,6 +1,7 @@
 #pragma once
 // The smallest frontend that takes commands: a configuration and a lease store of its own, reasons
-// not to serve, and a clock that stands until it is moved.
+// not to serve, and a clock that stands until it is moved. Several of them can share a
+// configuration database in memory.
 
 #include <functional>
 #include <string>
@@ -8,16 +9,20 @@
 
 #include "cluster/relationships.h"
 #include "config/load.h"
+#include "config/objects/merge.h"
+#include "config/written.h"
 #include "control/requests/requests.h"
 #include "control/service_switch.h"
 #include "control/statistics/statistic_history.h"
 #include "domain/settings/process_settings.h"
 #include "store/memory/memory_lease_store.h"
+#include "store/revisions/history.h"
+#include "store/revisions/memory_config_store.h"
 #include "tests/dns/fake_lookup.h"
 
 namespace leasehold::test {
 
-class SmallFrontend : public ControlledFrontend, public StoreTopic {
+class SmallFrontend : public ControlledFrontend, public StoreTopic, public RevisionTopic {
   public:
     const ProgramVersion& version() const override { return version_; }
     FrontendStatus status() const override {
@@ -35,7 +40,12 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic {
         status.dns = dns_backlogs;
         return status;
     }
-    Configs configs() const override { return configs_; }
+    Configs configs() const override {
+        // A test may set `hosts` without naming a hosts database in the file.
+        if (hosts.empty() || !configs_.process->hosts_databases.empty()) return configs_;
+        return with_each_config(configs_,
+                                [](Config& config) { config.asks_hosts_databases = true; });
+    }
     std::vector<std::pair<std::string, std::uint64_t>> counters() const override { return counted; }
     std::vector<std::pair<std::string_view, const Histogram*>> histograms() const override {
         return {{"pkt4-ack-sent", &waits}};
@@ -70,6 +80,29 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic {
             if (one.name == "eth9") return fail("this host has no interface \"eth9\"");
         }
         return only_after;
+    }
+    RevisionTopic* revisions() override { return configs_.merged_from ? this : nullptr; }
+    ConfigStore& store() override { return *config_store_; }
+    LoadedConfig compile(ConfigTree tree) const override {
+        return compile_config(std::move(tree), context());
+    }
+    Result<void> follow(std::shared_ptr<const ConfigState> state) override {
+        return serve(configs_.merged_from->file, std::move(state));
+    }
+    std::uint64_t random_number() override { return random_.next(); }
+    /// Puts these families under config-control with this tag, whatever the file says. The frontend
+    /// reads the database at the next pull().
+    void use_config_control(std::shared_ptr<ConfigStore> shared, FamilyTags tags) {
+        config_store_ = std::move(shared);
+        tags_ = std::move(tags);
+        configs_ = with_tags(configs_);
+    }
+    /// Serves the newest revision.
+    Result<void> pull() {
+        const auto own = configs_.merged_from ? configs_.merged_from->file : tree_in(configs_);
+        return read_state(store(), nullptr).and_then([&](const StatePtr& state) {
+            return serve(own, state);
+        });
     }
     std::vector<std::string> own_folders() const override { return {"/data/"}; }
     std::string config_file() const override { return "test.conf"; }
@@ -140,13 +173,10 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic {
     DnsLookup& dns_lookup() override { return dns_servers; }
     /// Switches DNS updates on until the next reload. Without zones they go to kea-dhcp-ddns.
     void enable_dns(const std::optional<DnsSettings>& zones) {
-        for (auto* config : {&configs_.v4, &configs_.v6}) {
-            if (*config == nullptr) continue;
-            Config changed = **config;
-            changed.dhcp_ddns.enable_updates = true;
-            for (Subnet& subnet : changed.subnets) subnet.ddns.send_updates = true;
-            *config = std::make_shared<const Config>(std::move(changed));
-        }
+        configs_ = with_each_config(configs_, [](Config& config) {
+            config.dhcp_ddns.enable_updates = true;
+            for (Subnet& subnet : config.subnets) subnet.ddns.send_updates = true;
+        });
         ProcessSettings process = *configs_.process;
         process.dns = zones;
         configs_.process = std::make_shared<const ProcessSettings>(std::move(process));
@@ -196,6 +226,8 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic {
 
     /// What check() says of a configuration without errors.
     std::string only_after;
+    /// If it is not empty, follow() fails with this text.
+    std::string cannot_follow;
     /// What stands in its configuration's file.
     std::string file = "Dhcp4: {}\n";
     /// Of the host, where the configuration does not name this server.
@@ -224,9 +256,40 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic {
     mutable std::vector<std::string> logged;
 
   private:
+    static Configs with_each_config(Configs configs, const std::function<void(Config&)>& change) {
+        for (auto* config : {&configs.v4, &configs.v6}) {
+            if (*config == nullptr) continue;
+            Config changed = **config;
+            change(changed);
+            *config = std::make_shared<const Config>(std::move(changed));
+        }
+        return configs;
+    }
+    Configs with_tags(const Configs& configs) const {
+        return with_each_config(configs, [&](Config& config) {
+            config.follows_database = tags_.contains(config.family);
+            if (config.follows_database) config.server_tag = tags_.at(config.family);
+        });
+    }
+    static std::shared_ptr<const ConfigTree> tree_in(const Configs& configs) {
+        return std::make_shared<const ConfigTree>(configs.written->tree());
+    }
+    Result<void> serve(std::shared_ptr<const ConfigTree> own, StatePtr state) {
+        if (!cannot_follow.empty()) return fail(cannot_follow);
+        auto merged = merge(*own, objects_for(state->objects, tags_));
+        if (!merged) return tl::unexpected(merged.error());
+        const LoadedConfig loaded = compile(std::move(*merged));
+        if (!loaded.errors.empty()) return fail(text_of_merged(loaded.errors.front()));
+        configs_ = with_tags(loaded.configs);
+        configs_.merged_from =
+            std::make_shared<const MergedFrom>(MergedFrom{std::move(own), std::move(state)});
+        return {};
+    }
     Result<void> take(const LoadedConfig& loaded) {
-        configs_ = loaded.configs;
         reloaded_ = now;
+        if (configs_.merged_from)
+            return serve(tree_in(loaded.configs), configs_.merged_from->state);
+        configs_ = loaded.configs;
         return {};
     }
     LoadContext context() const {
@@ -243,6 +306,9 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic {
     Configs configs_ = parse(file).configs;
     MonotonicTime reloaded_{};
     ClientTraces traces_;
+    std::shared_ptr<ConfigStore> config_store_;
+    FamilyTags tags_;
+    Random random_{2};
     std::optional<int> exit_value_;
 };
 
