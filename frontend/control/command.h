@@ -14,6 +14,9 @@
 
 namespace leasehold {
 
+struct CommandRow;
+struct Edit;  // edits/edit.h
+
 /// The recipient of a command. Kea has one program for each family, and a control agent.
 struct Asked {
     Configs configs;        ///< of the service that the request names, or all if it names none
@@ -32,6 +35,7 @@ struct CommandContext {
     const Config& config;
     ControlledFrontend* frontend_or_null;
     const StoreAccess* store_or_null;
+    const CommandRow* row = nullptr;  ///< for a function that several rows share
 
     ControlledFrontend& frontend() const {
         check(frontend_or_null != nullptr, "only the command thread uses the frontend's topics");
@@ -65,6 +69,13 @@ inline constexpr unsigned kForPartners = 1;
 inline constexpr unsigned kTakesConfiguration = 2;
 /// Only says that a feature is missing, and does so even if its family is not served.
 inline constexpr unsigned kPlaceholder = 4;
+/// Refused without config-control, and list-commands then omits it.
+inline constexpr unsigned kNeedsConfigControl = 16;
+
+inline bool has_config_control(const Configs& configs) {
+    return (configs.v4 && configs.v4->follows_database) ||
+           (configs.v6 && configs.v6->follows_database);
+}
 
 struct CommandRow {
     std::string_view name;
@@ -79,6 +90,12 @@ struct CommandRow {
     unsigned flags = 0;
     /// Its heading in docs/control-api.md. The table fills it in for each file of commands.
     std::string_view topic = {};
+    /// Set if the command is an edit of objects (edits/runner.h), which config-apply can run too.
+    CommandAnswer (*edit)(const Edit& edit) = nullptr;
+    /// Set if the arguments decide where the command runs. It returns the row that replaces this
+    /// one for them, or nullptr.
+    const CommandRow* (*variant)(std::string_view name, const Json& arguments,
+                                 const Config& config) = nullptr;
 
     bool has(unsigned flag) const { return (flags & flag) != 0; }
 };
@@ -87,6 +104,12 @@ struct CommandRow {
 std::span<const CommandRow> status_command_rows();
 std::span<const CommandRow> config_command_rows();
 std::span<const CommandRow> class_command_rows();
+std::span<const CommandRow> class_edit_rows();
+std::span<const CommandRow> subnet_edit_rows();
+std::span<const CommandRow> network_edit_rows();
+std::span<const CommandRow> apply_command_rows();
+std::span<const CommandRow> revision_command_rows();
+std::span<const CommandRow> remote_command_rows();
 std::span<const CommandRow> config_write_rows();
 std::span<const CommandRow> interface_command_rows();
 std::span<const CommandRow> select_command_rows();

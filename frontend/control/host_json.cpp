@@ -120,19 +120,6 @@ Json context_of(const Json& reservation) {
     return context;
 }
 
-/// Frontends read a client's reservation for each of its messages.
-Result<void> check_size(const Json& reservation) {
-    constexpr std::size_t kReservationSizeMax = 256U << 10U;
-    if (to_text(context_of(reservation)).size() > kUserContextMax) {
-        return fail("user-context is larger than " + std::to_string(kUserContextMax) +
-                    " octets, the most that a reservation may have: keep the rest elsewhere");
-    }
-    if (to_text(reservation).size() > kReservationSizeMax) {
-        return fail("the reservation is larger than 256 KiB, the most that a command stores");
-    }
-    return {};
-}
-
 bool is_searched(const Reservation& host, const HostSearch& search) {
     return (!search.identifier || host.identifier == *search.identifier) &&
            (search.hostname.empty() || lower_case(host.hostname) == search.hostname) &&
@@ -191,8 +178,20 @@ std::string no_subnet(std::uint32_t id, Family family) {
            "' is not configured";
 }
 
+Result<void> check_host_size(const Json& reservation) {
+    constexpr std::size_t kReservationSizeMax = 256U << 10U;
+    if (to_text(context_of(reservation)).size() > kUserContextMax) {
+        return fail("user-context is larger than " + std::to_string(kUserContextMax) +
+                    " octets, the most that a reservation may have: keep the rest elsewhere");
+    }
+    if (to_text(reservation).size() > kReservationSizeMax) {
+        return fail("the reservation is larger than 256 KiB, the most that a command stores");
+    }
+    return {};
+}
+
 Result<WantedHost> wanted_host(const Json& reservation, const Configs& configs, Family family) {
-    if (const auto fits = check_size(reservation); !fits) return tl::unexpected(fits.error());
+    if (const auto fits = check_host_size(reservation); !fits) return tl::unexpected(fits.error());
     const auto read = read_as_file(reservation, configs, family);
     if (!read) return tl::unexpected(read.error());
     WantedHost wanted;

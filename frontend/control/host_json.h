@@ -27,6 +27,9 @@ struct WantedHost {
 /// Kea's words for a subnet that is not configured.
 std::string no_subnet(std::uint32_t id, Family family);
 
+/// Limits a reservation from a command, because frontends read it for each message of its client.
+Result<void> check_host_size(const Json& reservation);
+
 /// `reservation`: as in the configuration file, with its `subnet-id`. It is checked as it would be
 /// in the file.
 Result<WantedHost> wanted_host(const Json& reservation, const Configs& configs, Family family);

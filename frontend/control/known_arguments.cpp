@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::size_t kArgumentsMax = 1000;
 constexpr std::size_t kListMax = 10'000;
-/// Higher, because a program may list the ids of all subnets.
+/// Higher, because a program may list the ids of all subnets, or a command for each.
 constexpr std::size_t kSubnetListMax = 100'000;
 
 using ArgumentNames = std::vector<std::string_view>;
@@ -55,7 +55,7 @@ std::string argument_fault(const KnownArguments& names, const Json& arguments) {
     }
     const ArgumentNames known = names_in(names.known), related = names_in(names.related);
     for (const auto& [key, value] : arguments.items()) {
-        const std::size_t most = key == "subnets" ? kSubnetListMax : kListMax;
+        const std::size_t most = key == "subnets" || key == "commands" ? kSubnetListMax : kListMax;
         if (value.is_array() && value.size() > most) {
             return "'" + key + "' has more than " + std::to_string(most) +
                    " entries: send them in several commands";

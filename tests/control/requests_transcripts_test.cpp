@@ -40,6 +40,14 @@ HttpAnswer play(const Json& step, test::SmallFrontend& frontend, std::unique_ptr
         frontend.hosts.emplace_back(bed->session());
     }
     if (step.contains("file")) frontend.file = step["file"].get<std::string>();
+    if (step.contains("database")) {
+        const auto tag = step["database"].get<std::string>();
+        EXPECT_TRUE(frontend.reload());
+        const auto now = [&frontend] { return DatabaseTime{frontend.host_time().us}; };
+        frontend.use_config_control(std::make_shared<MemoryConfigStore>(now),
+                                    {{Family::V4, tag}, {Family::V6, tag}});
+        EXPECT_TRUE(frontend.pull());
+    }
     if (step.contains("seconds")) {
         frontend.now = frontend.now + seconds(step["seconds"].get<int>());
     }
@@ -187,7 +195,13 @@ const Names kWithoutArguments = {"build-report",
                                  "version-get",
                                  "statistic-get-all",
                                  "statistic-global-get-all"};
-const Names kSeeksNothing = {"config-set",
+const Names kSeeksNothing = {"class-add",
+                             "config-apply",
+                             "network4-add",
+                             "network6-add",
+                             "subnet4-add",
+                             "subnet6-add",
+                             "config-set",
                              "config-test",
                              "config-write",
                              "dhcp-disable",
@@ -212,7 +226,9 @@ TEST(CommandTable, HasTranscriptsOfEachKindForEachCommand) {
         EXPECT_NE(shown.done.contains(row.name), kRefused.contains(row.name)) << row.name;
         if (kRefused.contains(row.name) || kWithoutArguments.contains(row.name)) continue;
         EXPECT_TRUE(shown.wrong.contains(row.name)) << row.name;
-        EXPECT_NE(shown.not_found.contains(row.name), kSeeksNothing.contains(row.name)) << row.name;
+        const bool sets = row.name.starts_with("remote-") && row.name.ends_with("-set");
+        EXPECT_NE(shown.not_found.contains(row.name), sets || kSeeksNothing.contains(row.name))
+            << row.name;
     }
 }
 
@@ -250,6 +266,7 @@ TEST(CommandTable, GivesEachCommandTheFamilyInItsName) {
 
 TEST(CommandTable, ListsEveryCommandOnce) {
     test::SmallFrontend frontend;
+    frontend.use_config_control(nullptr, {{Family::V4, ""}});
     const Json answer = Json::parse(*answer_unix(R"({"command": "list-commands"})", {}, frontend));
     EXPECT_EQ(answer["result"], 0);
     std::vector<std::string> names = answer["arguments"];
@@ -262,8 +279,9 @@ TEST(CommandTable, IsWhatThePageForOperatorsShows) {
     std::ifstream file("docs/control-api.md");
     // Each row of the page's tables of commands, after its heading.
     std::set<std::string> on_page;
-    std::string heading;
+    std::string heading, remote_section;
     for (std::string line; std::getline(file, line);) {
+        if (heading == "### Objects in the database") remote_section += line;
         if (line.starts_with("#")) heading = line;
         if (heading.starts_with("### ") && line.starts_with("| `") &&
             std::ranges::any_of(kRoleNames, [&](std::string_view role) {
@@ -273,6 +291,13 @@ TEST(CommandTable, IsWhatThePageForOperatorsShows) {
         }
     }
     for (const CommandRow& row : commands()) {
+        if (row.name.starts_with("remote-")) {
+            // The page has one table for both families.
+            std::string name = "`" + std::string(row.name) + "`";
+            if (name.find("pd-pool") == name.npos) std::ranges::replace(name, '6', '4');
+            EXPECT_NE(remote_section.find(name), name.npos) << name;
+            continue;
+        }
         const std::string line = "### " + std::string(row.topic) + " | `" + std::string(row.name) +
                                  "` | " + std::string(row.says) + " | " +
                                  std::string(kRoleNames[static_cast<std::size_t>(row.role)]) + " |";

@@ -1,4 +1,4 @@
-// The client classes of the configuration: class-list, class-get. No command changes them.
+// Commands that show the client classes: class-list and class-get.
 #include <set>
 
 #include "control/arguments.h"

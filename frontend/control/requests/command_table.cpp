@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "config/document/section.h"
+#include "control/host_arguments.h"
 
 namespace leasehold {
 namespace {
@@ -14,6 +15,7 @@ namespace {
 CommandAnswer list_commands(const CommandContext& context) {
     Json names = Json::array();
     for (const CommandRow& row : commands()) {
+        if (row.has(kNeedsConfigControl) && !has_config_control(context.served)) continue;
         if (!refusal(&row, context.caller)) names.push_back(row.name);
     }
     return {CommandResult::Done, "", std::move(names)};
@@ -35,6 +37,12 @@ std::vector<CommandRow> all_rows() {
         {"Subnets, classes and interfaces", subnet_command_rows()},
         {"Subnets, classes and interfaces", select_command_rows()},
         {"Subnets, classes and interfaces", class_command_rows()},
+        {"Changing subnets and classes", subnet_edit_rows()},
+        {"Changing subnets and classes", network_edit_rows()},
+        {"Changing subnets and classes", class_edit_rows()},
+        {"Changing subnets and classes", apply_command_rows()},
+        {"Revisions", revision_command_rows()},
+        {"Objects in the database", remote_command_rows()},
         {"High availability", ha_command_rows()},
         {"Leases", lease_search_rows()},
         {"Leases", lease_change_rows()},
@@ -50,11 +58,6 @@ std::vector<CommandRow> all_rows() {
     std::ranges::sort(rows, {}, &CommandRow::name);
     return rows;
 }
-
-/// Prefixes of Kea's commands that edit subnets, shared networks and classes. They have no rows, so
-/// that list-commands does not promise them.
-constexpr std::string_view kEditors[] = {"subnet4-",  "subnet6-", "network4-",
-                                         "network6-", "class-",   "remote-"};
 
 std::string_view name_of(Role role) { return kRoleNames[static_cast<std::size_t>(role)]; }
 
@@ -75,17 +78,6 @@ Asked asked(const Command& command, const Configs& served) {
     if (service == "dhcp6" && served.v6 != nullptr)
         return {.configs = served.only(Family::V6), .is_one_service = true};
     return {served, command.is_for_agent};
-}
-
-/// Whether a reservation, or the key of one, has an IPv6 address or prefix.
-bool names_ipv6_address(const Json& arguments) {
-    if (!arguments.is_object()) return false;
-    const auto inner = arguments.find("reservation");
-    const Json& host = inner == arguments.end() ? arguments : *inner;
-    if (!host.is_object()) return false;
-    if (host.contains("ip-addresses") || host.contains("prefixes")) return true;
-    const Json address = host.value("ip-address", Json());
-    return address.is_string() && address.get<std::string>().find(':') != std::string::npos;
 }
 
 /// The family of CommandContext::config. It may be one that is not served.
@@ -145,18 +137,11 @@ CommandAnswer check_and_run(const CommandRow& row, const Command& command, const
     }
     const bool uses_store = row.thread == RunsOn::StoreThread;
     return row.run({command.arguments, caller, served, recipient, *served.of(family),
-                    uses_store ? nullptr : &frontend, uses_store ? access : nullptr});
+                    uses_store ? nullptr : &frontend, uses_store ? access : nullptr, &row});
 }
 
 CommandAnswer not_supported(const std::string& name) {
-    const bool edits = std::ranges::any_of(
-        kEditors, [&](std::string_view prefix) { return name.starts_with(prefix); });
-    return {CommandResult::Unsupported,
-            "'" + name + "' command not supported." +
-                (edits ? " Configurations are not kept in the database yet: change the file, or "
-                         "send config-set."
-                       : ""),
-            nullptr};
+    return {CommandResult::Unsupported, "'" + name + "' command not supported.", nullptr};
 }
 
 }  // namespace
@@ -171,6 +156,19 @@ const CommandRow* find_command(std::string_view name) {
     return row == commands().end() ? nullptr : &*row;
 }
 
+const CommandRow* row_for(const Command& command, const Configs& served) {
+    const CommandRow* row = find_command(command.name);
+    if (row == nullptr || row->variant == nullptr) return row;
+    std::vector<Family> families = served.families();
+    if (command.services.size() < 2) families = {family_of(*row, command, served)};
+    const CommandRow* variant = nullptr;
+    for (const Family family : families) {
+        variant = row->variant(row->name, command.arguments, *served.of(family));
+        if (variant == nullptr) return row;
+    }
+    return variant;
+}
+
 std::optional<std::string> refusal(const CommandRow* row, const Caller& caller) {
     if (caller.is_restricted && (row == nullptr || !row->has(kForPartners))) return "";
     if (row == nullptr || row->role <= caller.role) return std::nullopt;
@@ -180,7 +178,9 @@ std::optional<std::string> refusal(const CommandRow* row, const Caller& caller) 
 
 std::optional<CommandAnswer> run_command(const Command& command, const Caller& caller,
                                          ControlledFrontend& frontend, StoreAccess* access) {
-    const CommandRow* row = find_command(command.name);
+    // A command that has reached the store thread stays there, for all of its services.
+    const CommandRow* row =
+        access == nullptr ? row_for(command, frontend.configs()) : find_command(command.name);
     if (row == nullptr) return not_supported(command.name);
     if (row->thread == RunsOn::StoreThread && access == nullptr) return std::nullopt;
     CommandAnswer answer;

@@ -14,6 +14,9 @@ namespace leasehold {
 std::span<const CommandRow> commands();
 /// nullptr if there is no such command.
 const CommandRow* find_command(std::string_view name);
+/// The row that runs this request, and so names its thread: see CommandRow::variant. A request for
+/// several services gets a variant only if each served family chooses it.
+const CommandRow* row_for(const Command& command, const Configs& served);
 /// The reason why the caller may not send this command; on a restricted socket it is empty. Returns
 /// nothing if the caller may send it. `row` is nullptr for an unknown command.
 std::optional<std::string> refusal(const CommandRow* row, const Caller& caller);

@@ -62,7 +62,7 @@ bool is_of_other_family(const CommandRow* row, const std::string& name,
     if (service.empty()) return false;
     const bool asks4 = service == "dhcp4";
     if (row != nullptr) return row->family == (asks4 ? CommandFamily::V6 : CommandFamily::V4);
-    // An unknown command, such as subnet4-add, has only its name to go by.
+    // An unknown command has only its name to go by.
     const auto digit = std::ranges::find_if(name, [](char c) { return c == '4' || c == '6'; });
     return digit != name.end() && *digit != service.back();
 }
@@ -83,7 +83,7 @@ std::optional<std::string> answer_services(Command& command, const Caller& calle
     for (std::string& service : services) service = std::string(trimmed(service));
     command.is_for_agent = services.empty();
     if (services.empty()) services.emplace_back();
-    const CommandRow* row = find_command(command.name);
+    const CommandRow* row = row_for(command, frontend.configs());
     const bool runs_once =
         row == nullptr || row->family == CommandFamily::Any || row->family == CommandFamily::Whole;
     std::string done;

@@ -20,7 +20,7 @@ std::size_t request_size_max(const Caller& caller);
 /// The refusal of a longer request. It names the limits.
 inline constexpr std::string_view kRequestTooLarge =
     "the request is larger than 8 MiB, the most that a command may have, or than 64 MiB for an "
-    "admin's config-set and config-test";
+    "admin's config-set, config-test and config-apply";
 
 /// Also used for unix sockets, which send only the body.
 struct HttpAnswer {

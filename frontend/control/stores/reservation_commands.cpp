@@ -1,5 +1,6 @@
 // Kea's host_cmds: the reservation- commands. They write to the first writable entry of
 // hosts-databases, where every frontend sees the change at the client's next message.
+// edits/reservation_edits.h takes over the writing commands that target the configuration.
 #include <algorithm>
 
 #include "base/text.h"
@@ -7,7 +8,9 @@
 #include "config/document/section.h"
 #include "control/arguments.h"
 #include "control/command.h"
+#include "control/edits/reservation_edits.h"
 #include "control/effective_document.h"
+#include "control/host_arguments.h"
 #include "control/host_json.h"
 #include "domain/clients/hosts.h"
 #include "domain/settings/process_settings.h"
@@ -21,13 +24,7 @@ constexpr std::size_t kHostsMax = 10'000;
 constexpr std::size_t kHostsAtOnce = 250, kOctetsAtOnce = 512U << 10U;
 /// Kea's limit for "source-index". It is raised if there are more databases.
 constexpr std::size_t kSourceIndexMax = 10;
-/// Kea has no result code for a duplicate, so programs look for these words in the text.
-constexpr auto kDuplicate = "Database duplicate entry error: ";
 
-constexpr std::string_view kHostFields =
-    "boot-file-name circuit-id client-classes client-id comment duid excluded-prefixes flex-id "
-    "hostname hw-address identifier identifier-type ip-address ip-addresses next-server "
-    "option-data prefixes server-hostname subnet-id user-context";
 constexpr KnownArguments kHostKey{
     "identifier identifier-type ip-address operation-target subnet-id", kHostFields};
 
@@ -62,32 +59,6 @@ Target target_in(Arguments& arguments) {
                            ") is not within expected set: (memory, database, all, default)");
     }
     return {};
-}
-
-HostIdentifier identifier_of_host(Arguments& arguments) {
-    const std::string type = arguments.text("identifier-type");
-    const auto value = option_from_hex(arguments.text("identifier"));
-    if (!value || value->empty()) arguments.complain("Unable to parse 'identifier' value.");
-    for (const auto one :
-         {IdentifierType::HwAddress, IdentifierType::Duid, IdentifierType::CircuitId,
-          IdentifierType::ClientId, IdentifierType::FlexId}) {
-        if (name_of(one) == type) return {one, value.value_or(Bytes())};
-    }
-    arguments.complain("Value of 'identifier-type' was not recognized.");
-    return {};
-}
-
-/// A search for a single reservation in a subnet, by address or by identifier.
-HostSearch one_host(Arguments& arguments, Family family) {
-    HostSearch search;
-    search.subnet_id = arguments.number("subnet-id");
-    if (arguments.has("ip-address")) {
-        search.address = arguments.address("ip-address", family);
-    } else {
-        search.identifier = identifier_of_host(arguments);
-    }
-    search.limit = 1;
-    return search;
 }
 
 bool is_in_file(const HostCommand& command, const HostSearch& search) {
@@ -313,14 +284,15 @@ CommandAnswer get_host_page(const CommandContext& context) {
     return answer;
 }
 
-/// Commands change only the database. The file belongs to the operator.
 void check_target(const HostCommand& command, Arguments& arguments) {
-    if (!target_in(arguments).database) {
-        arguments.complain("a command changes no reservation of the configuration file");
+    target_in(arguments);
+    if (arguments.flag("dry-run", false) || arguments.has("base-revision")) {
+        arguments.complain("a hosts database has neither 'dry-run' nor 'base-revision'");
     }
     if (command.table == nullptr) {
         arguments.complain("Host database not available: name one in hosts-databases of " +
-                           numbered("Dhcp", command.config.family) + ", without 'readonly'");
+                           numbered("Dhcp", command.config.family) +
+                           ", without 'readonly', or use the operation-target 'memory'");
     }
 }
 
@@ -333,10 +305,7 @@ Result<std::string> find_duplicate(const HostCommand& command, const WantedHost&
     if (!replaces) {
         const auto own = command.table->find(family, {host.subnet_id, host.identifier});
         if (!own) return tl::unexpected(own.error());
-        if (!own->empty()) {
-            return kDuplicate + ("a reservation for " + host.identifier.text()) +
-                   " already exists there: use reservation-update";
-        }
+        if (!own->empty()) return duplicate_host(host.identifier.text());
     }
     if (wanted.is_shared) return "";
     for (const Ip& address : addresses_of(host)) {
@@ -346,7 +315,7 @@ Result<std::string> find_duplicate(const HostCommand& command, const WantedHost&
             const Json other = host_to_json(rows, family);
             const std::string type(name_of(host.identifier.type));
             if (option_from_hex(other.value(type, "")) != host.identifier.value) {
-                return kDuplicate + ("a reservation of " + address.text()) +
+                return kDuplicateHost + ("a reservation of " + address.text()) +
                        " already exists for another client";
             }
         }
@@ -364,7 +333,7 @@ CommandAnswer not_written(const HostCommand& command, const WantedHost& wanted, 
 /// Explains that the reservation is in the file, if it is. Otherwise it returns an empty string.
 std::string remark_on_file(const HostCommand& command, const HostSearch& search) {
     if (!is_in_file(command, search)) return "";
-    return " It stands in the configuration file, which commands do not change.";
+    return " It is in the configuration: use the operation-target 'memory'.";
 }
 
 /// As in Kea, a conflict with the file does not prevent a write. The answer warns of it, because
@@ -372,48 +341,29 @@ std::string remark_on_file(const HostCommand& command, const HostSearch& search)
 std::string remark_on_addresses(const HostCommand& command, const WantedHost& wanted) {
     const std::uint32_t subnet_id = wanted.host.subnet_id;
     if (is_in_file(command, {subnet_id, wanted.host.identifier})) {
-        return " The client's reservation in the configuration file comes first: remove it there.";
+        return " The client's reservation in the configuration comes first: remove it there.";
     }
     if (wanted.is_shared) return "";
     for (const Ip& address : addresses_of(wanted.host)) {
         if (!is_in_file(command, {subnet_id, std::nullopt, address})) continue;
-        return " The configuration file reserves " + address.text() + " for another client, too.";
+        return " The configuration reserves " + address.text() + " for another client, too.";
     }
     return "";
-}
-
-/// Complains if the "reservation" map is missing: some programs send its fields without it.
-const Json& reservation_in(Arguments& arguments) {
-    const Json& reservation = arguments.map("reservation");
-    if (reservation.empty()) {
-        arguments.complain(
-            "reservation must be specified: 'arguments' needs a map 'reservation' with what is "
-            "reserved, and for whom");
-    }
-    return reservation;
 }
 
 CommandAnswer add_host(const CommandContext& context) {
     const HostCommand command = host_command(context);
     Arguments arguments(context.arguments);
     check_target(command, arguments);
-    const Json& reservation = reservation_in(arguments);
+    const Json& reservation = reservation_in(arguments, false);
     if (arguments.wrong()) return *arguments.wrong();
-    const bool assumed = !reservation.contains("subnet-id");
-    if (assumed && (reservation.contains("ip-address") || reservation.contains("ip-addresses") ||
-                    reservation.contains("prefixes"))) {
-        return failed("Mandatory 'subnet-id' parameter missing.");
-    }
     const auto host = wanted_host(reservation, command.served, command.config.family);
     if (!host) return failed(host.error().message);
     const auto why_not = find_duplicate(command, *host, false);
     if (!why_not || !why_not->empty()) return failed(why_not ? *why_not : why_not.error().message);
     const auto done = command.table->add(command.config.family, host->rows, host->is_shared);
     if (!done) return not_written(command, *host, false, done.error());
-    return {CommandResult::Done,
-            std::string("Host added.") +
-                (assumed ? " subnet-id not specified, assumed global (subnet-id 0)." : "") +
-                remark_on_addresses(command, *host),
+    return {CommandResult::Done, host_added(reservation) + remark_on_addresses(command, *host),
             nullptr};
 }
 
@@ -421,10 +371,7 @@ CommandAnswer update_host(const CommandContext& context) {
     const HostCommand command = host_command(context);
     Arguments arguments(context.arguments);
     check_target(command, arguments);
-    const Json& reservation = reservation_in(arguments);
-    if (!reservation.contains("subnet-id")) {
-        arguments.complain("Mandatory 'subnet-id' parameter missing.");
-    }
+    const Json& reservation = reservation_in(arguments, true);
     if (arguments.wrong()) return *arguments.wrong();
     const auto host = wanted_host(reservation, command.served, command.config.family);
     if (!host) return failed(host.error().message);
@@ -460,19 +407,28 @@ CommandAnswer delete_host(const CommandContext& context) {
     }
     return {CommandResult::Done,
             is_in_file(command, search)
-                ? "Host deleted. Its reservation in the configuration file stays."
+                ? "Host deleted. Its reservation in the configuration stays."
                 : "Host deleted.",
             nullptr};
 }
 
+constexpr CommandRow writing_row(std::string_view name, std::string_view says,
+                                 CommandAnswer (*run)(const CommandContext&),
+                                 KnownArguments arguments) {
+    CommandRow row{
+        name,     says, run, CommandFamily::ByArguments, Role::Operator, RunsOn::StoreThread,
+        arguments};
+    row.variant = reservation_edit_row;
+    return row;
+}
+
 constexpr CommandRow kReservationCommands[] = {
     // tidy: table
-    {"reservation-add", "adds a `reservation`", add_host, CommandFamily::ByArguments,
-     Role::Operator, RunsOn::StoreThread, takes("operation-target reservation")},
-    {"reservation-update", "replaces a `reservation`", update_host, CommandFamily::ByArguments,
-     Role::Operator, RunsOn::StoreThread, takes("operation-target reservation")},
-    {"reservation-del", "deletes a reservation, by `subnet-id` and an address or identifier",
-     delete_host, CommandFamily::ByArguments, Role::Operator, RunsOn::StoreThread, kHostKey},
+    writing_row("reservation-add", "adds a `reservation`", add_host, kSendsHost),
+    writing_row("reservation-update", "replaces a `reservation`", update_host, kSendsHost),
+    writing_row("reservation-del",
+                "deletes a reservation, by `subnet-id` and an address or identifier", delete_host,
+                kDeletesHost),
     {"reservation-get", "shows a reservation, by `subnet-id` and `ip-address`, or by an identifier",
      get_host, CommandFamily::ByArguments, Role::ReadOnly, RunsOn::StoreThread, kHostKey},
     {"reservation-get-all", "lists the reservations of a subnet", get_all_hosts,

@@ -1,0 +1,143 @@
+#include "control/edits/delta.h"
+
+#include <algorithm>
+#include <map>
+
+#include "config/document/tree_json.h"
+#include "control/edits/labels.h"
+
+namespace leasehold {
+namespace {
+
+enum class ListOf : std::uint8_t { Values, Pools, PrefixPools, Options };
+
+Json option_classes(const Json& option) {
+    Json classes = option.is_object() ? option.value("client-classes", Json()) : Json();
+    if (classes.is_array()) std::sort(classes.begin(), classes.end());
+    return classes.empty() ? Json() : classes;
+}
+
+/// A pool without the keys that identify it, and without empty lists.
+Json pool_settings(Json pool) {
+    if (!pool.is_object()) return Json::object();
+    for (const char* key : {"pool", "prefix", "prefix-len", "delegated-len"}) pool.erase(key);
+    std::erase_if(pool.get_ref<Json::object_t&>(),
+                  [](const auto& entry) { return entry.second == Json::array(); });
+    return pool;
+}
+
+class Delta {
+  public:
+    /// Without `names` it works inside a user-context, where no key has a meaning.
+    explicit Delta(const OptionObjectNames* names) : names_(names) {}
+
+    void add(Json& map, const Json& delta) const {
+        for (const auto& [key, value] : delta.get_ref<const Json::object_t&>()) {
+            Json& own = map[key];
+            if (own.is_object() && value.is_object()) {
+                inside(key).add(own, value);
+            } else if (own.is_array() && value.is_array()) {
+                add_items(list_of(key), own, value);
+            } else {
+                own = value;
+            }
+        }
+    }
+
+    std::size_t remove(Json& map, const Json& delta) const {
+        std::size_t count = 0;
+        for (const auto& [key, value] : delta.get_ref<const Json::object_t&>()) {
+            const auto own = map.find(key);
+            if (own == map.end()) continue;
+            std::size_t gone = 1;
+            if (own->is_object() && value.is_object()) {
+                gone = inside(key).remove(*own, value);
+            } else if (own->is_array() && value.is_array()) {
+                gone = remove_items(list_of(key), *own, value);
+            } else {
+                *own = nullptr;
+            }
+            if (gone > 0 && own->empty()) map.erase(own);
+            count += gone;
+        }
+        return count;
+    }
+
+  private:
+    Delta inside(const std::string& key) const {
+        return Delta(key == "user-context" ? nullptr : names_);
+    }
+
+    ListOf list_of(const std::string& key) const {
+        if (names_ == nullptr) return ListOf::Values;
+        if (key == "pools") return ListOf::Pools;
+        if (key == "pd-pools") return ListOf::PrefixPools;
+        return key == "option-data" ? ListOf::Options : ListOf::Values;
+    }
+
+    std::string identity(ListOf list, const Json& item) const {
+        if (list == ListOf::Values || !item.is_object()) return to_text(item);
+        if (list == ListOf::Pools) return pool_label(item).value_or(to_text(item));
+        if (list == ListOf::PrefixPools) {
+            return pd_pool_label(item).value_or(to_text(item)) + " " +
+                   to_text(item.value("delegated-len", Json()));
+        }
+        return any_classes(item) + to_text(option_classes(item));
+    }
+
+    std::string any_classes(const Json& option) const { return names_->name_of(tree_of(option)); }
+
+    void add_items(ListOf list, Json& items, const Json& delta) const {
+        std::map<std::string, std::size_t> places;
+        for (std::size_t i = 0; i < items.size(); ++i) places.emplace(identity(list, items[i]), i);
+        for (const Json& item : delta) {
+            const auto place = places.find(identity(list, item));
+            if (place == places.end()) {
+                items.push_back(item);
+            } else if (list == ListOf::Options) {
+                items[place->second] = item;
+            } else if (list != ListOf::Values && item.is_object()) {
+                add(items[place->second], pool_settings(item));
+            }
+        }
+    }
+
+    std::size_t remove_items(ListOf list, Json& items, const Json& delta) const {
+        const bool has_pools = list == ListOf::Pools || list == ListOf::PrefixPools;
+        std::map<std::string, const Json*> named;
+        for (const Json& item : delta) {
+            const bool names_all = list == ListOf::Options && option_classes(item).is_null();
+            named.emplace(names_all ? any_classes(item) : identity(list, item), &item);
+        }
+        std::size_t count = 0;
+        Json kept = Json::array();
+        for (Json& item : items) {
+            auto found = named.find(identity(list, item));
+            if (found == named.end() && list == ListOf::Options) {
+                found = named.find(any_classes(item));
+            }
+            if (found != named.end()) {
+                const Json settings = has_pools ? pool_settings(*found->second) : Json();
+                count += settings.empty() ? 1 : remove(item, settings);
+                if (settings.empty()) continue;
+            }
+            kept.push_back(std::move(item));
+        }
+        items = std::move(kept);
+        return count;
+    }
+
+    const OptionObjectNames* names_;
+};
+
+}  // namespace
+
+void add_delta(Json& body, const Json& delta, const OptionObjectNames& names) {
+    Delta(&names).add(body, delta);
+}
+
+std::size_t remove_delta(Json& body, const Json& delta, const OptionObjectNames& names) {
+    return Delta(&names).remove(body, delta);
+}
+
+}  // namespace leasehold

@@ -1,0 +1,109 @@
+#include "control/edits/reservation_edits.h"
+
+#include <algorithm>
+
+#include "config/document/tree_json.h"
+#include "control/edits/runner.h"
+#include "control/host_arguments.h"
+#include "control/host_json.h"
+
+namespace leasehold {
+namespace {
+
+struct SentHost {
+    ObjectKey key;
+    Json body;
+};
+
+Result<SentHost> sent_host(const Edit& edit, bool needs_subnet_id) {
+    Arguments arguments(edit.arguments);
+    const Json& sent = reservation_in(arguments, needs_subnet_id);
+    if (arguments.wrong()) return fail(arguments.wrong()->text);
+    Arguments fields(sent);
+    const std::uint32_t id = fields.number("subnet-id", kGlobalReservations);
+    if (fields.wrong()) return fail(fields.wrong()->text);
+    if (id != kGlobalReservations && edit.own().find(subnet_key(edit.family(), id)) == nullptr) {
+        return fail(no_subnet(id, edit.family()));
+    }
+    if (const auto fits = check_host_size(sent); !fits) return tl::unexpected(fits.error());
+    Json body = as_body(sent);
+    body.erase("subnet-id");
+    ObjectKey key = reservation_key(edit.family(), id, tree_of(body));
+    return SentHost{std::move(key), std::move(body)};
+}
+
+/// In Kea the default target is a database, so the sender may expect the change to last.
+CommandAnswer host_changed(const Edit& edit, std::string text) {
+    if (!edit.in_database && text_at(edit.arguments, "operation-target") != "memory") {
+        text +=
+            " There is no hosts database, so the change lasts until the next reload: save it "
+            "with config-write.";
+    }
+    return {CommandResult::Done, std::move(text), nullptr};
+}
+
+CommandAnswer host_add(const Edit& edit) {
+    const auto host = sent_host(edit, false);
+    if (!host) return failed(host.error().message);
+    const ObjectPtr old = edit.own().find(host->key);
+    if (old != nullptr && !(edit.may_repeat() && body_of(*old) == host->body)) {
+        return failed(duplicate_host(host->key.name.substr(host->key.name.find('/') + 1)));
+    }
+    return unless_failed(edit.own().put(host->key, host->body),
+                         host_changed(edit, host_added(edit.arguments.at("reservation"))));
+}
+
+CommandAnswer host_update(const Edit& edit) {
+    const auto host = sent_host(edit, true);
+    if (!host) return failed(host.error().message);
+    if (edit.own().find(host->key) == nullptr) return failed("Host not updated (not found).");
+    return unless_failed(edit.own().put(host->key, host->body),
+                         host_changed(edit, "Host updated."));
+}
+
+CommandAnswer host_del(const Edit& edit) {
+    Arguments arguments(edit.arguments);
+    const HostSearch search = one_host(arguments, edit.family());
+    if (arguments.wrong()) return *arguments.wrong();
+    const OwnObjects own = edit.own();
+    const ObjectKey named = reservation_key(edit.family(), *search.subnet_id,
+                                            search.identifier.value_or(HostIdentifier()));
+    std::vector<ObjectKey> found;
+    if (search.address) {
+        found = own.labelled(edit.family(), ObjectKind::Reservation,
+                             address_label(*search.subnet_id, *search.address));
+    } else if (own.find(named) != nullptr) {
+        found = {named};
+    }
+    if (found.empty()) return edit.nothing_to_delete(named, "Host not deleted (not found).");
+    Result<void> done;
+    for (const ObjectKey& key : found) {
+        if (done) done = own.erase(key);
+    }
+    return unless_failed(done, host_changed(edit, "Host deleted."));
+}
+
+constexpr CommandRow kReservationEdits[] = {
+    edit_row("reservation-add", "", host_add, CommandFamily::ByArguments, kSendsHost,
+             Role::Operator),
+    edit_row("reservation-update", "", host_update, CommandFamily::ByArguments, kSendsHost,
+             Role::Operator),
+    edit_row("reservation-del", "", host_del, CommandFamily::ByArguments, kDeletesHost,
+             Role::Operator),
+};
+
+}  // namespace
+
+const CommandRow* reservation_edit_row(std::string_view name, const Json& arguments,
+                                       const Config& config) {
+    Arguments read(arguments);
+    const std::string target = read.text("operation-target", "default");
+    const bool is_open = target == "default" || target == "all";
+    if (read.wrong() || (target != "memory" && (!is_open || config.asks_hosts_databases))) {
+        return nullptr;
+    }
+    const auto* const row = std::ranges::find(kReservationEdits, name, &CommandRow::name);
+    return row == std::end(kReservationEdits) ? nullptr : row;
+}
+
+}  // namespace leasehold

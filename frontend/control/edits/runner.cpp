@@ -1,0 +1,194 @@
+#include "control/edits/runner.h"
+
+#include "base/text.h"
+#include "config/objects/merge.h"
+#include "config/written.h"
+#include "control/arguments.h"
+#include "control/configuration/config_hash.h"
+#include "control/edits/changes_json.h"
+
+namespace leasehold {
+namespace {
+
+void add_sentence(CommandAnswer& answer, const std::string& sentence) {
+    answer.text += (answer.text.ends_with('.') ? " " : ". ") + sentence;
+}
+
+void add_notes(CommandAnswer& answer, const std::vector<std::string>& notes) {
+    for (const std::string& note : notes) add_sentence(answer, "Note: " + note);
+}
+
+void show_dry_run(CommandAnswer& answer, const ConfigObjects& before,
+                  const ConfigObjects& changes) {
+    answer.text = "The dry run found no error. The command would change " +
+                  counted(changes.size(), "object") + ".";
+    const Json& shown = answer.arguments["changes"] = changes_json(before, changes);
+    if (shown.size() < changes.size()) {
+        add_sentence(answer, "The answer shows the first " + std::to_string(shown.size()) + ".");
+    }
+}
+
+/// The live frontends of the same families whose last report in gossip has another hash.
+std::vector<std::string> differing_frontends(ControlledFrontend& frontend) {
+    const auto cluster = frontend.cluster();
+    if (!cluster || cluster->members.size() < 2) return {};
+    const Configs configs = frontend.configs();
+    const std::uint64_t own = std::stoull(config_hash(configs).substr(0, 16), nullptr, 16);
+    std::vector<std::string> names;
+    for (const MemberStatus& status : cluster->members) {
+        const Member& member = status.member;
+        if (member.name != cluster->self && member.state == MemberState::Alive &&
+            member.report.dhcp6_alone == (configs.v4 == nullptr) &&
+            member.report.configuration != 0 && member.report.configuration != own) {
+            names.push_back(member.name);
+        }
+    }
+    return names;
+}
+
+void name_differing_frontends(CommandAnswer& answer, ControlledFrontend& frontend) {
+    const std::vector<std::string> names = differing_frontends(frontend);
+    if (names.empty()) return;
+    std::string list;
+    for (const std::string& name : names) list += (list.empty() ? "" : ", ") + name;
+    add_sentence(answer, "These frontends now have another configuration: " + list +
+                             ". Send them the command too, or use config-control.");
+    answer.arguments["differing-frontends"] = names;
+}
+
+/// Loads the draft as separate objects, so that errors and notes name the object and not a place in
+/// the tree. Errors about files and the host do not count, because the base has them too.
+Result<std::vector<std::string>> check_as_objects(const ConfigTree& tree, const ConfigObjects& base,
+                                                  const Draft& draft) {
+    return check_change({without_objects(tree.root), tree.origins}, base, draft,
+                        [](ConfigTree merged) { return compile_config(std::move(merged)); });
+}
+
+CommandAnswer change_memory(const CommandContext& context, const ChangeRequest& request,
+                            const DraftChange& change) {
+    if (request.base) {
+        return failed("'base-revision' needs config-control: without it there are no revisions");
+    }
+    // If the other family follows the database, its objects must not become part of the file.
+    const Configs& served = context.served;
+    const ConfigTree& tree =
+        served.merged_from ? *served.merged_from->file : served.written->tree();
+    const ConfigObjects base = split(tree.root);
+    Draft draft(base);
+    CommandAnswer answer = change(draft);
+    if (answer.result != CommandResult::Done) return answer;
+    if (request.dry_run) show_dry_run(answer, base, draft.changes());
+    if (draft.changes().empty()) return answer;
+    ControlledFrontend& frontend = context.frontend();
+    const auto done = with_changes(tree, draft.changes()).and_then([&](ConfigTree changed) {
+        return request.dry_run ? frontend.check(std::move(changed)).map([](const std::string&) {})
+                               : frontend.use(std::move(changed));
+    });
+    if (done && !request.dry_run) {
+        name_differing_frontends(answer, frontend);
+        return answer;
+    }
+    const auto notes = check_as_objects(tree, base, draft);
+    if (!done) return failed(notes ? done.error().message : notes.error().message);
+    if (notes) add_notes(answer, *notes);
+    return answer;
+}
+
+/// Also follows a revision that another frontend has written, so that the sender of a repeated
+/// command finds its result here.
+void serve_revision(CommandAnswer& answer, const CommandContext& context, const StatePtr& state) {
+    if (context.served.merged_from->state->revision.is_same(state->revision)) return;
+    const auto followed = context.frontend().revisions()->follow(state);
+    if (followed) return;
+    answer.arguments["in-use"] = false;
+    add_sentence(answer, "The database has revision " + std::to_string(state->revision.number) +
+                             ", but this frontend cannot serve it, and keeps its previous one: " +
+                             followed.error().message);
+}
+
+CommandAnswer change_database(const CommandContext& context, ChangeRequest request,
+                              const DraftChange& change) {
+    if (auto refusal = without_database(context, true)) return std::move(*refusal);
+    RevisionTopic& revisions = *context.frontend().revisions();
+    const MergedFrom& sources = *context.served.merged_from;
+    request.write_id = revisions.random_number();
+    CommandAnswer answer;
+    const auto edit = [&](Draft& draft, const ConfigState&) -> Result<void> {
+        answer = change(draft);
+        if (answer.result != CommandResult::Done) return fail(answer.text);
+        return {};
+    };
+    const auto result =
+        write_change(revisions.store(), sources.state, request, edit, *sources.file,
+                     [&](ConfigTree tree) { return revisions.compile(std::move(tree)); });
+    if (answer.result != CommandResult::Done) return answer;
+    if (!result) return failed(result.error().message);
+    const Revision& newest = result->after->revision;
+    if (result->kind == ChangeResult::Kind::Outdated) {
+        return {CommandResult::Conflict,
+                "the newest revision is " + std::to_string(newest.number) + ", not " +
+                    std::to_string(*request.base) +
+                    ", so nothing was changed: see the difference with config-diff, and try again",
+                {{"revision", newest.number}}};
+    }
+    answer.arguments["revision"] = newest.number;
+    if (request.dry_run) {
+        show_dry_run(answer, result->before->objects, result->changes);
+    } else {
+        if (result->changes.empty()) add_sentence(answer, "Nothing had to change.");
+        serve_revision(answer, context, result->after);
+    }
+    add_notes(answer, result->notes);
+    return answer;
+}
+
+}  // namespace
+
+CommandAnswer run_change(const CommandContext& context, bool in_database, const DraftChange& change,
+                         const std::string& comment) {
+    Arguments arguments(context.arguments);
+    ChangeRequest request{context.caller.name, arguments.text("comment", comment)};
+    if (arguments.has("base-revision")) request.base = arguments.long_number("base-revision");
+    request.dry_run = arguments.flag("dry-run", false);
+    if (arguments.wrong()) return *arguments.wrong();
+    return in_database ? change_database(context, std::move(request), change)
+                       : change_memory(context, request, change);
+}
+
+ConfigObjects objects_under_draft(const Configs& served, bool in_database) {
+    if (!in_database || served.merged_from == nullptr) return {};
+    return split(served.merged_from->file->root);
+}
+
+std::optional<CommandAnswer> without_database(const CommandContext& context, bool follows) {
+    if (!follows) {
+        return CommandAnswer{
+            CommandResult::Unsupported,
+            "'" + std::string(context.row->name) +
+                "' needs the configuration in the database: add config-control to the file, or "
+                "change this frontend alone with the subnet, network and class commands",
+            nullptr};
+    }
+    if (context.frontend().revisions() != nullptr && context.served.merged_from) {
+        return std::nullopt;
+    }
+    return failed(
+        "this frontend has not read its configuration from the database yet: try again when it is "
+        "ready, or ask another frontend");
+}
+
+CommandAnswer run_edit(const CommandContext& context) {
+    const CommandRow& row = *context.row;
+    const bool in_database = context.config.follows_database;
+    if (row.has(kNeedsConfigControl) && !in_database) return *without_database(context, false);
+    const ConfigObjects of_file = objects_under_draft(context.served, in_database);
+    return run_change(context, in_database, [&](Draft& draft) {
+        Workspace workspace(draft, of_file);
+        CommandAnswer answer =
+            row.edit({row.name, context.arguments, context.config, workspace, in_database});
+        workspace.finish();
+        return answer;
+    });
+}
+
+}  // namespace leasehold
