@@ -38,9 +38,13 @@ struct Launch {
 bool drop_capabilities() {
     __user_cap_header_struct header{_LINUX_CAPABILITY_VERSION_3, 0};
     std::array<__user_cap_data_struct, 2> none{};
+    const bool has_none = syscall(SYS_capset, &header, none.data()) == 0;
     // Root would get all capabilities back from execve(). Other users keep the right to use sudo.
-    if (geteuid() == 0 && prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) return false;
-    return syscall(SYS_capset, &header, none.data()) == 0;
+    if (geteuid() == 0 || getuid() == 0) {
+        return has_none && prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0;
+    }
+    // The packaged unit forbids capset(). Only the ambient capabilities would survive execve().
+    return has_none || prctl(PR_CAP_AMBIENT, PR_CAP_AMBIENT_CLEAR_ALL, 0, 0, 0) == 0;
 }
 
 void close_other_descriptors() {
@@ -135,6 +139,8 @@ Result<ChildProcess> ChildProcess::start(const ProgramCall& call) {
         stream = theirs.emplace_back(ends[0]).number();
         fcntl(ours.emplace_back(ends[1]).number(), F_SETFL, O_NONBLOCK);
     }
+    // If the frontend had inherited an ignored SIGCHLD, the kernel would discard exit statuses.
+    signal(SIGCHLD, SIG_DFL);
     const pid_t pid = spawn_child(launch);
     if (launch.failure == 0) {
         return ChildProcess(pid, std::move(ours[0]), std::move(ours[1]), std::move(ours[2]));
