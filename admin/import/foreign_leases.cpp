@@ -67,7 +67,7 @@ constexpr std::array kForms = {
 }  // namespace
 
 std::string foreign_leases(const InputFile& file, std::string_view import) {
-    LineReader lines(file);
+    FileLineReader lines(file);
     while (lines.number() < kLinesMax && lines.next().value_or(false)) {
         const std::string_view line = trimmed(lines.text());
         const auto form =

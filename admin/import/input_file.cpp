@@ -105,13 +105,13 @@ Result<std::string> InputFile::read(std::uint64_t offset, std::size_t size) cons
     return octets;
 }
 
-void LineReader::append(std::string_view part) {
+void FileLineReader::append(std::string_view part) {
     const std::size_t room = kLineMax - text_.size();
     too_long_ = too_long_ || part.size() > room;
     text_.append(part.substr(0, room));
 }
 
-Result<bool> LineReader::next() {
+Result<bool> FileLineReader::next() {
     text_.clear();
     too_long_ = false;
     offset_ = end();

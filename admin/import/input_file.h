@@ -29,14 +29,14 @@ class InputFile {
 };
 
 /// The lines of a file, one after the other, in memory of a bounded size. Outlived by the file.
-class LineReader {
+class FileLineReader {
   public:
     /// Of a longer line only the beginning is kept.
     static constexpr std::size_t kLineMax = 1 << 20;
 
-    explicit LineReader(const InputFile& file) : file_(file) {}
+    explicit FileLineReader(const InputFile& file) : file_(file) {}
     /// For the one line that begins there.
-    LineReader(const InputFile& file, std::uint64_t offset)
+    FileLineReader(const InputFile& file, std::uint64_t offset)
         : file_(file), buffer_max_(kShort), buffer_offset_(offset), number_(1) {}
 
     /// Goes to the next line. False: there is none, or the file cannot be read.

@@ -60,7 +60,7 @@ Result<IscSource> IscSource::open(InputFile file, const SubnetPlan& plan) {
 }
 
 Result<void> IscSource::find_places() {
-    LineReader lines(file_);
+    FileLineReader lines(file_);
     Piece piece;
     for (;;) {
         const auto more = lines.next();

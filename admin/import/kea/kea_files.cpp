@@ -16,14 +16,15 @@ const std::string kTooLong = "a line of more than 1 MiB is none of Kea's";
 
 std::string name_of(KeaFamily family) { return family == KeaFamily::V4 ? "IPv4" : "IPv6"; }
 
-Result<KeaCsvLine> read_line(const KeaCsvReader& reader, const LineReader& line) {
+Result<KeaCsvLine> read_line(const KeaCsvReader& reader, const FileLineReader& line) {
     if (line.is_too_long()) return fail(kTooLong);
     return reader.read(line.text());
 }
 
 /// Goes to the line behind the header. Error: what is wrong with the first line, if no other is
 /// one.
-Result<KeaCsvReader> read_header(LineReader& lines, const InputFile& file, const SubnetPlan& plan) {
+Result<KeaCsvReader> read_header(FileLineReader& lines, const InputFile& file,
+                                 const SubnetPlan& plan) {
     std::optional<Error> first;
     for (std::size_t i = 0; i < kTitleLinesMax; ++i) {
         const auto more = lines.next();
@@ -97,7 +98,7 @@ Result<KeaFiles> KeaFiles::read(std::vector<InputFile> opened, SubnetPlan plan) 
     files.files_ = std::move(opened);
     std::optional<KeaFamily> family;
     for (const InputFile& file : files.files_) {
-        LineReader lines(file);
+        FileLineReader lines(file);
         const auto reader = read_header(lines, file, {});
         if (!reader) return tl::unexpected(reader.error());
         if (family && *family != reader->family())
@@ -120,7 +121,7 @@ Result<KeaFiles> KeaFiles::read(std::vector<InputFile> opened, SubnetPlan plan) 
 Result<void> KeaFiles::each_line(const Lines& lines) const {
     for (std::size_t number = 0; number < files_.size(); ++number) {
         const InputFile& file = files_[number];
-        LineReader line(file);
+        FileLineReader line(file);
         const auto reader = read_header(line, file, plan_);
         if (!reader) return tl::unexpected(reader.error());
         for (;;) {
@@ -141,7 +142,7 @@ Result<bool> KeaFiles::addresses_ascend() const {
     std::optional<Ip> last;
     bool ascend = true;
     const auto looked = each_line(
-        [&](const KeaCsvReader& reader, const LineReader& line, std::uint8_t) -> Result<void> {
+        [&](const KeaCsvReader& reader, const FileLineReader& line, std::uint8_t) -> Result<void> {
             const auto address = reader.read_address(line.text());
             if (!address) return {};
             ascend = !last || *last < *address;
@@ -154,18 +155,18 @@ Result<bool> KeaFiles::addresses_ascend() const {
 }
 
 Result<void> KeaFiles::find_last_lines() {
-    const auto looked = each_line(
-        [&](const KeaCsvReader& reader, const LineReader& line, std::uint8_t file) -> Result<void> {
-            // A line that is wrong says nothing about its address: the one before it counts.
-            const auto read = read_line(reader, line);
-            if (read) {
-                last_.push_back({read->lease.address, file,
-                                 static_cast<std::uint32_t>(line.number()), line.offset()});
-            } else {
-                has_wrong_ = true;
-            }
-            return {};
-        });
+    const auto looked = each_line([&](const KeaCsvReader& reader, const FileLineReader& line,
+                                      std::uint8_t file) -> Result<void> {
+        // A line that is wrong says nothing about its address: the one before it counts.
+        const auto read = read_line(reader, line);
+        if (read) {
+            last_.push_back({read->lease.address, file, static_cast<std::uint32_t>(line.number()),
+                             line.offset()});
+        } else {
+            has_wrong_ = true;
+        }
+        return {};
+    });
     if (!looked) return looked;
     std::ranges::sort(last_, std::ranges::greater());
     const auto same = [](const Place& one, const Place& other) {
@@ -183,17 +184,17 @@ std::string KeaFiles::where(std::uint8_t file, std::size_t line) const {
 
 Result<void> KeaFiles::visit_stream(const Visitor& visitor, bool only_wrong) const {
     std::uint64_t octets = 0;
-    return each_line(
-        [&](const KeaCsvReader& reader, const LineReader& line, std::uint8_t file) -> Result<void> {
-            octets += line.end() - line.offset();
-            auto read = read_line(reader, line);
-            if (!read) {
-                visitor.wrong(where(file, line.number()), read.error().message);
-                return {};
-            }
-            if (only_wrong) return {};
-            return visitor.lease(std::move(*read), where(file, line.number()), octets);
-        });
+    return each_line([&](const KeaCsvReader& reader, const FileLineReader& line,
+                         std::uint8_t file) -> Result<void> {
+        octets += line.end() - line.offset();
+        auto read = read_line(reader, line);
+        if (!read) {
+            visitor.wrong(where(file, line.number()), read.error().message);
+            return {};
+        }
+        if (only_wrong) return {};
+        return visitor.lease(std::move(*read), where(file, line.number()), octets);
+    });
 }
 
 Result<void> KeaFiles::visit(const Visitor& visitor) const {
@@ -203,14 +204,14 @@ Result<void> KeaFiles::visit(const Visitor& visitor) const {
     }
     std::vector<KeaCsvReader> readers;
     for (const InputFile& file : files_) {
-        LineReader lines(file);
+        FileLineReader lines(file);
         auto reader = read_header(lines, file, plan_);
         if (!reader) return tl::unexpected(reader.error());
         readers.push_back(std::move(*reader));
     }
     std::uint64_t octets = 0;
     for (const Place& place : last_) {
-        LineReader line(files_[place.file], place.offset);
+        FileLineReader line(files_[place.file], place.offset);
         const auto more = line.next();
         if (!more) return tl::unexpected(more.error());
         auto read = readers[place.file].read(line.text());

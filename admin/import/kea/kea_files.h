@@ -48,7 +48,7 @@ class KeaFiles {
         std::uint64_t offset = 0;
         auto operator<=>(const Place&) const = default;
     };
-    using Lines = std::function<Result<void>(const KeaCsvReader& reader, const LineReader& line,
+    using Lines = std::function<Result<void>(const KeaCsvReader& reader, const FileLineReader& line,
                                              std::uint8_t file)>;
 
     Result<void> each_line(const Lines& lines) const;

@@ -373,7 +373,7 @@ TEST_F(LeaseFile, IsRefusedWithTheCauseWhereItCannotBeRead) {
 
 // One line has no room for two, however long it is.
 TEST_F(LeaseFile, OfAHugeLineIsRefusedAtOnce) {
-    const std::string huge(LineReader::kLineMax * 8, 'x');
+    const std::string huge(FileLineReader::kLineMax * 8, 'x');
     expect_refused(upload(huge), {"in.csv:1", "more than 1 MiB"});
     const ProgramResult done =
         upload(header4() + line4(1, kNow + kDay) + huge + "\n" + line4(2, kNow + kDay));
