@@ -30,7 +30,7 @@ ROOMS = (
     "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/sql",
     "store/revisions",
     "dns", "dns/wire",
-    "events", "events/kea",
+    "events", "events/hooks", "events/kea",
     "control", "control/service", "control/configuration", "control/edits", "control/remote",
     "control/stores", "control/dns", "control/events",
     "control/statistics", "control/monitoring", "control/requests", "control/http",
