@@ -15,14 +15,15 @@ static std::span<const OptionValue> same_in(const OptionSet& set, std::uint16_t 
 }
 
 OptionLayers::OptionLayers(const Request& request, const PoolPlace& place, const ClassSet& classes,
-                           std::vector<const OptionSet*> of_classes)
+                           std::vector<const OptionSet*> of_classes, const OptionSet* of_hook)
     : classes_(classes), of_classes_(std::move(of_classes)) {
     if (request.config != nullptr) of_server_ = &request.config->options;
-    if (request.host != nullptr) inner_[0] = &request.host->options;
-    if (place.pool != nullptr) inner_[1] = &place.pool->options;
-    if (place.other_pool != nullptr) inner_[2] = &place.other_pool->options;
-    if (place.subnet != nullptr) inner_[3] = &place.subnet->options;
-    if (request.network != nullptr) inner_[4] = &request.network->options;
+    inner_[0] = of_hook;
+    if (request.host != nullptr) inner_[1] = &request.host->options;
+    if (place.pool != nullptr) inner_[2] = &place.pool->options;
+    if (place.other_pool != nullptr) inner_[3] = &place.other_pool->options;
+    if (place.subnet != nullptr) inner_[4] = &place.subnet->options;
+    if (request.network != nullptr) inner_[5] = &request.network->options;
     constexpr std::size_t kUnindexedMax = 16;
     if (of_classes_.size() > kUnindexedMax) make_index();
 }

@@ -1,8 +1,8 @@
 #pragma once
-// The option sets that an answer draws from, by precedence as in Kea: the host's reservation, pool,
-// subnet, shared network, the classes of the client in the order of evaluation, the whole server.
-// It copies no option. Where many classes have options, it indexes them once, so that a look-up
-// does not visit every class.
+// The option sets that an answer draws from, by precedence: the verdict of packet-hook, and then as
+// in Kea the host's reservation, pool, subnet, shared network, the classes of the client in the
+// order of evaluation, the whole server. It copies no option. Where many classes have options, it
+// indexes them once, so that a look-up does not visit every class.
 
 #include <algorithm>
 #include <array>
@@ -19,7 +19,7 @@ class OptionLayers {
     /// `classes`: the client's, and `of_classes` the options of those that have some, in the order
     /// of evaluation. All must outlive this.
     OptionLayers(const Request& request, const PoolPlace& place, const ClassSet& classes,
-                 std::vector<const OptionSet*> of_classes = {});
+                 std::vector<const OptionSet*> of_classes = {}, const OptionSet* of_hook = nullptr);
 
     /// The value for this client in the innermost set that has one; nullptr: none has.
     const OptionValue* find(std::uint16_t code, std::uint32_t enterprise = 0) const;
@@ -80,7 +80,7 @@ class OptionLayers {
     }
 
     const ClassSet& classes_;
-    std::array<const OptionSet*, 5> inner_{};
+    std::array<const OptionSet*, 6> inner_{};
     std::vector<const OptionSet*> of_classes_;
     const OptionSet* of_server_ = nullptr;
     // Both are empty unless many classes have options.

@@ -6,6 +6,7 @@
 #include "codec/option_defs6.h"
 #include "domain/clients/network.h"
 #include "domain/expression/options.h"
+#include "domain/hooks/verdict.h"
 
 namespace leasehold {
 namespace {
@@ -69,6 +70,11 @@ void add_classes_of_options(const Packet6& packet, ClassSet& classes) {
     classes.add("VENDOR_CLASS_" + name);
 }
 
+void add_classes_of_verdict(const Verdict* verdict, ClassSet& classes) {
+    if (verdict == nullptr) return;
+    for (const std::string& name : verdict->classes) classes.add(name);
+}
+
 /// Kea's class of the server whose client this is: of the file alone, whoever lives, so that pools
 /// that are split by it are the same for every frontend.
 void add_server_class(const HaRelationship& relationship, AnyPacket packet, ClassSet& classes) {
@@ -94,7 +100,8 @@ void leave_closed_subnet(Request& request) {
 
 void add_class(ClassSet& classes, std::string name) { classes.add(std::move(name)); }
 
-ClassSet classify(AnyPacket packet, const Arrival& arrival, const Config& config, bool recalled) {
+ClassSet classify(AnyPacket packet, const Arrival& arrival, const Config& config, bool recalled,
+                  const Verdict* verdict) {
     ClassSet classes;
     if (!config.classifies) return classes;
     if (config.high_availability.size() == 1) {
@@ -107,6 +114,7 @@ ClassSet classify(AnyPacket packet, const Arrival& arrival, const Config& config
     } else {
         add_classes_of_options(*packet.v6(), classes);
     }
+    add_classes_of_verdict(verdict, classes);
     evaluate_all(config, /*asks_if_known=*/false, packet, arrival, classes);
     return classes;
 }
@@ -117,6 +125,7 @@ void classify_again(Request& request, const ClassNames& reserved) {
         const ClientClass* found = request.config->client_class(name);
         return name.starts_with("SPAWN_") || (found != nullptr && found->test);
     });
+    add_classes_of_verdict(request.verdict.get(), request.classes);
     for (const std::string& name : reserved) add_class(request.classes, name);
     evaluate_all(*request.config, /*asks_if_known=*/false, request.message(), request.arrival,
                  request.classes);

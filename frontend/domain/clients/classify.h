@@ -10,8 +10,9 @@
 namespace leasehold {
 
 /// Before the subnet is chosen. `recalled`: option 82 is the lease's (stashed_information.h).
+/// The classes of `verdict` come before the tests, which may ask about them.
 ClassSet classify(AnyPacket packet, const Arrival& arrival, const Config& config,
-                  bool recalled = false);
+                  bool recalled = false, const Verdict* verdict = nullptr);
 /// The client's reservation puts it into these: what its tests said before is said again, since
 /// they may ask about them.
 void classify_again(Request& request, const ClassNames& reserved);

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "domain/clients/classify.h"
+#include "domain/clients/hook_clients.h"
 #include "domain/clients/network.h"
 
 namespace leasehold {
@@ -56,8 +57,9 @@ HostQuestion question_about_new_subnets(const Request& request, const HostQuesti
 
 }  // namespace
 
-/// Kea has dropped these before it looks for a reservation.
-bool is_dropped(const Request& request) { return is_in(request.classes, "DROP"); }
+bool is_dropped(const Request& request) {
+    return is_in(request.classes, "DROP") || is_dropped_by_hook(request);
+}
 
 /// The subnets whose reservations count for the client: the selected one, then the others of its
 /// shared network.
@@ -110,13 +112,14 @@ std::optional<Bytes> flex_id_of(const Request& request) {
 }
 
 Result<void> settle_host(Request& request, std::span<const Reservation> found,
-                         const std::function<Result<void>()>& select_subnet) {
+                         const std::function<Result<void>()>& select_subnet,
+                         const std::shared_ptr<const Reservation>& of_hook) {
     const Config& config = *request.config;
     const HostQuestion asked = std::exchange(request.host_question, {});
     std::shared_ptr<const Reservation> early;
-    if (config.reserves() && !is_dropped(request)) {
+    if ((config.reserves() || of_hook != nullptr) && !is_dropped(request)) {
         if (config.early_global_reservations) {
-            early = find_host(request, found, kGlobalReservations);
+            early = of_hook ? of_hook : find_host(request, found, kGlobalReservations);
         }
         if (early != nullptr) {
             if (config.classifies) add_class(request.classes, "KNOWN");
@@ -125,7 +128,7 @@ Result<void> settle_host(Request& request, std::span<const Reservation> found,
             request.host_question = question_about_new_subnets(request, asked);
             if (!request.host_question.empty()) return {};
         }
-        request.host = find_host_of_subnets(request, found);
+        request.host = of_hook ? of_hook : find_host_of_subnets(request, found);
         const bool globally = request.subnet != nullptr && request.subnet->reservation_modes.global;
         if (request.host == nullptr && globally) {
             request.host = early ? early : find_host(request, found, kGlobalReservations);

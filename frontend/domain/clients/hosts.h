@@ -14,7 +14,7 @@ struct Request6;
 /// What a host identifier of this type would be of the client; nothing: it has none.
 std::optional<Bytes> identifier_of(const Request4& request, IdentifierType type);
 std::optional<Bytes> identifier_of(const Request6& request, IdentifierType type);
-/// Kea has dropped these before it looks for a reservation.
+/// True for a client in the class DROP, or one that the hook drops. It needs no reservation.
 bool is_dropped(const Request& request);
 /// The subnets whose reservations count for the client: the selected one, then the others of its
 /// shared network.
@@ -31,9 +31,11 @@ std::optional<Bytes> flex_id_of(const Request& request);
 
 /// Finds the client's reservation, by request.identifiers, and the classes and pools that follow
 /// from it. `found`: the answer to request.host_question. `select_subnet` finds the subnet anew
-/// where a global reservation has changed the classes.
+/// where a global reservation has changed the classes. `of_hook`, unless it is nullptr, replaces
+/// all other reservations of the client.
 Result<void> settle_host(Request& request, std::span<const Reservation> found,
-                         const std::function<Result<void>()>& select_subnet);
+                         const std::function<Result<void>()>& select_subnet,
+                         const std::shared_ptr<const Reservation>& of_hook);
 
 /// Is the address reserved, and not for this client?
 bool is_kept_for_other(const Request& request, const Ip& address, const Facts& facts);

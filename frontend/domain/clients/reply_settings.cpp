@@ -1,6 +1,7 @@
 #include "domain/clients/reply_settings.h"
 
 #include "domain/clients/classify.h"
+#include "domain/hooks/verdict.h"
 
 namespace leasehold {
 
@@ -38,6 +39,7 @@ ReplySettings::ReplySettings(const Request& request, const PoolPlace& place)
       next_server_(&subnet_of(place).next_server),
       server_hostname_(&subnet_of(place).server_hostname),
       boot_file_name_(&subnet_of(place).boot_file_name) {
+    if (request.verdict != nullptr) of_hook_ = &request.verdict->options;
     if (request.host != nullptr) read_fields(*request.host);
     if (!request.config->classifies) return;
     classes_ = classes_of_answer(request, place);

@@ -1,8 +1,7 @@
 #pragma once
-// What the scopes of the configuration say of an answer to one client: its options, and the fields
-// that name a boot server. Options: host over pool over subnet over shared network over
-// classes (the first the client is in wins) over global; fields: host over classes over everything
-// else, as Kea has it; lifetimes alike.
+// The settings for a reply to one client: its options (option_layers.h), and the fields that name a
+// boot server. For the fields, as in Kea, the reservation takes precedence over the classes, and
+// those over everything else.
 
 #include "domain/option_layers.h"
 
@@ -14,7 +13,7 @@ class ReplySettings {
     ReplySettings(const Request& request, const PoolPlace& place);
 
     /// Points into this.
-    OptionLayers layers() const { return {request_, place_, classes_, of_classes_}; }
+    OptionLayers layers() const { return {request_, place_, classes_, of_classes_, of_hook_}; }
     const Ip& next_server() const { return *next_server_; }
     const std::string& server_hostname() const { return *server_hostname_; }
     const std::string& boot_file_name() const { return *boot_file_name_; }
@@ -27,6 +26,7 @@ class ReplySettings {
     PoolPlace place_;
     ClassSet classes_;
     std::vector<const OptionSet*> of_classes_;
+    const OptionSet* of_hook_ = nullptr;
     const Ip* next_server_;
     const std::string* server_hostname_;
     const std::string* boot_file_name_;

@@ -12,10 +12,11 @@ namespace leasehold {
 
 /// Reads a client's message against the configuration. Error: not a request that a server may
 /// answer (op, message type, no identity); the text says which rule. `recalled`: option 82 is the
-/// lease's (stashed_information.h).
+/// lease's (stashed_information.h). `verdict` is the answer of packet-hook, if it was asked.
 Result<Request4> read_request4(Packet4 packet, Arrival arrival, const Config& config,
                                const ServerIdentifiers& identifiers, bool recalled = false,
-                               const Subnet* leased_in = nullptr);
+                               const Subnet* leased_in = nullptr,
+                               std::shared_ptr<const Verdict> verdict = nullptr);
 
 /// Settles who the client is, once: its reservation (of the file, or among `found`, the answer to
 /// request.host_question), the classes that follow from it, and the pools that those open.

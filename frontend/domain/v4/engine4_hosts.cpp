@@ -5,6 +5,7 @@
 
 #include "codec/option_value.h"
 #include "domain/clients/classify.h"
+#include "domain/clients/hook_clients.h"
 #include "domain/clients/hosts.h"
 #include "domain/v4/engine4_rules.h"
 #include "domain/v4/owner.h"
@@ -94,7 +95,13 @@ Result<void> settle_hosts(Request4& request, std::span<const Reservation> found,
         request.identifiers = host_identifiers(request);
     }
     const auto placed = [&] { return select_subnet(request, identifiers); };
-    if (auto settled = settle_host(request, found, placed); !settled) return settled;
+    std::shared_ptr<const Reservation> of_hook;
+    if (has_hook_reservation(request)) {
+        // By its hardware address a host keeps its lease when it changes its client identifier.
+        of_hook = hook_reservation(request,
+                                   {IdentifierType::HwAddress, to_bytes(request.packet.hwaddr())});
+    }
+    if (auto settled = settle_host(request, found, placed, of_hook); !settled) return settled;
     // Its classes may name another one than was known when the message was read.
     const bool is_settled = request.host_question.empty();
     if (is_settled && request.config->classifies) read_server_identifier(request, identifiers);

@@ -6,6 +6,7 @@
 
 #include "codec/option_value.h"
 #include "domain/clients/classify.h"
+#include "domain/clients/hook_clients.h"
 #include "domain/clients/hosts.h"
 #include "domain/v4/engine4_rules.h"
 #include "domain/v4/stashed_information.h"
@@ -231,7 +232,7 @@ Result<void> select_subnet(Request4& request, const ServerIdentifiers& identifie
 
 Result<Request4> read_request4(Packet4 packet, Arrival arrival, const Config& config,
                                const ServerIdentifiers& identifiers, bool recalled,
-                               const Subnet* leased_in) {
+                               const Subnet* leased_in, std::shared_ptr<const Verdict> verdict) {
     const auto type = type_of(packet, config);
     if (!type) return tl::unexpected(type.error());
     Request4 request;
@@ -245,7 +246,9 @@ Result<Request4> read_request4(Packet4 packet, Arrival arrival, const Config& co
     request.leased_in = leased_in;
     request.packet = std::move(packet);
     request.arrival = std::move(arrival);
-    request.classes = classify(request.packet, request.arrival, config, recalled);
+    request.verdict = std::move(verdict);
+    request.classes =
+        classify(request.packet, request.arrival, config, recalled, request.verdict.get());
     if (auto placed = select_subnet(request, identifiers); !placed)
         return tl::unexpected(placed.error());
     request.host_question = first_host_question(request);
@@ -286,6 +289,7 @@ std::optional<Ip> named_address(const Request4& request) {
 
 std::optional<Event> reason_for_silence(const Request4& request) {
     const Ip address = named_address(request).value_or(Ip());
+    if (is_dropped_by_hook(request)) return drop_by_hook(request, address);
     if (is_in(request.classes, "DROP")) {
         return Event{EventKind::Dropped, address, "the client is in the class DROP"};
     }

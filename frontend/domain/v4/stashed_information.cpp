@@ -56,7 +56,7 @@ Request4 recalled(const Request4& request, const Facts& facts,
     Packet4 packet = request.packet;
     packet.options.set(option4::kRelayAgentInformation, std::move(*information));
     auto again = read_request4(std::move(packet), request.arrival, *request.config, identifiers,
-                               /*recalled=*/true);
+                               /*recalled=*/true, /*leased_in=*/nullptr, request.verdict);
     return again ? std::move(*again) : as_it_came;
 }
 

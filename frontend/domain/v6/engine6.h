@@ -11,9 +11,11 @@
 namespace leasehold {
 
 /// Reads a client's message against the configuration. Error: no message that a server may answer
-/// (its type, no client identifier); the text says which rule.
+/// (its type, no client identifier); the text says which rule. `verdict` is the answer of
+/// packet-hook, if it was asked.
 Result<Request6> read_request6(Packet6 packet, Arrival arrival, const Config& config,
-                               const ServerIdentifiers& identifiers);
+                               const ServerIdentifiers& identifiers,
+                               std::shared_ptr<const Verdict> verdict = nullptr);
 
 /// As of DHCPv4 (v4/engine4.h).
 Result<void> settle_hosts(Request6& request, std::span<const Reservation> found,

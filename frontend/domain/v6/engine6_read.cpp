@@ -6,6 +6,7 @@
 #include "codec/duid.h"
 #include "codec/option_defs6.h"
 #include "domain/clients/classify.h"
+#include "domain/clients/hook_clients.h"
 #include "domain/clients/hosts.h"
 #include "domain/clients/network.h"
 #include "domain/v6/engine6_rules.h"
@@ -133,6 +134,16 @@ HostQuestion first_host_question(const Request6& request) {
     return question;
 }
 
+/// By its hardware address a host keeps its lease when it changes its DUID, as it does between
+/// firmware and system.
+std::shared_ptr<const Reservation> reservation_of_hook(const Request6& request) {
+    if (!has_hook_reservation(request)) return nullptr;
+    Bytes hwaddr = hwaddr_of(request);
+    if (hwaddr.empty())
+        return hook_reservation(request, {IdentifierType::Duid, request.client.value});
+    return hook_reservation(request, {IdentifierType::HwAddress, std::move(hwaddr)});
+}
+
 std::vector<Ia> ias_of(const Packet6& packet) {
     const bool gives_back = packet.type == MessageType6::Release ||
                             packet.type == MessageType6::Decline ||
@@ -184,7 +195,8 @@ const Ip& address_of_client(const Packet6& packet, const Arrival& arrival) {
 }
 
 Result<Request6> read_request6(Packet6 packet, Arrival arrival, const Config& config,
-                               const ServerIdentifiers& identifiers) {
+                               const ServerIdentifiers& identifiers,
+                               std::shared_ptr<const Verdict> verdict) {
     if (rule_of(packet.type) == nullptr) {
         return fail("message type " + std::to_string(static_cast<int>(packet.type)) +
                     " is none that a client sends");
@@ -198,7 +210,9 @@ Result<Request6> read_request6(Packet6 packet, Arrival arrival, const Config& co
         packet.type == MessageType6::AddrRegInform ? registered_in(packet.options) : ias_of(packet);
     request.packet = std::move(packet);
     request.arrival = std::move(arrival);
-    request.classes = classify(request.packet, request.arrival, config);
+    request.verdict = std::move(verdict);
+    request.classes = classify(request.packet, request.arrival, config, /*recalled=*/false,
+                               request.verdict.get());
     apply_flex_id(request);
     select_subnet(request);
     read_server_identifier(request, identifiers);
@@ -213,10 +227,11 @@ Result<Request6> read_request6(Packet6 packet, Arrival arrival, const Config& co
 Result<void> settle_hosts(Request6& request, std::span<const Reservation> found,
                           const ServerIdentifiers&) {
     if (request.config->reserves()) request.identifiers = host_identifiers(request);
-    return settle_host(request, found, [&]() -> Result<void> {
+    const auto placed = [&]() -> Result<void> {
         select_subnet(request);
         return {};
-    });
+    };
+    return settle_host(request, found, placed, reservation_of_hook(request));
 }
 
 HostQuestion ask_hosts(const Request6& request, std::size_t index, const Question& question,
@@ -237,6 +252,7 @@ HostQuestion ask_hosts(const Request6& request, std::size_t index, const Questio
 }
 
 std::optional<Event> reason_for_silence(const Request6& request) {
+    if (is_dropped_by_hook(request)) return drop_by_hook(request, {});
     if (is_in(request.classes, "DROP")) {
         return Event{EventKind::Dropped, {}, "the client is in the class DROP"};
     }
