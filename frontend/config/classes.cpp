@@ -207,8 +207,11 @@ class ListChecker {
                                            "'" + name + "' is a peer, no class: taken for HA_" +
                                                name + ", the class of its clients");
         }
+        // The hook's own client-classes are checked before it is asked.
+        const bool by_hook = config_.hook != nullptr && !section.path().ends_with("packet-hook");
         section.problems().note(item.origin, item.path,
-                                "the class '" + name + "' is not defined: nobody is in it");
+                                "the class '" + name + "' is not defined: nobody is in it" +
+                                    (by_hook ? ", unless packet-hook assigns it" : ""));
     }
 
     const Config& config_;
@@ -259,9 +262,10 @@ void finish_classes(const Section& dhcp, Config& config) {
         if (!parameters) continue;
         for (const Section& option : parameters->list("options")) lists.check(option, false);
     }
-    // A reservation in a database may put its client into DROP.
-    config.classifies =
-        lists.found() || !config.client_classes.empty() || config.asks_hosts_databases;
+    if (const auto hook = dhcp.map("packet-hook")) lists.check(*hook, false);
+    // A reservation in a database, or the hook, may put a client into DROP.
+    config.classifies = lists.found() || !config.client_classes.empty() ||
+                        config.asks_hosts_databases || config.hook != nullptr;
 }
 
 }  // namespace leasehold

@@ -37,6 +37,10 @@ ClassNames read_additional_classes(const Section& section);
 /// after the subnets and reservations are read.
 void finish_classes(const Section& dhcp, Config& config);
 
+/// One reservation without its identifier. `subnet` is nullptr for a global one.
+Reservation read_reserved_values(const Section& entry, const Subnet* subnet,
+                                 const OptionSchema& schema);
+
 /// Collects the reservations of the file, and reports duplicates.
 class ReservationReader {
   public:

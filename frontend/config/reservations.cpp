@@ -222,7 +222,8 @@ void ReservationReader::read(const Section& section, const Subnet* subnet) {
     for (const Section& entry : section.list("reservations")) read_host(entry, subnet);
 }
 
-void ReservationReader::read_host(const Section& entry, const Subnet* subnet) {
+Reservation read_reserved_values(const Section& entry, const Subnet* subnet,
+                                 const OptionSchema& schema) {
     Reservation host;
     if (subnet != nullptr) host.subnet_id = subnet->id;
     if (entry.family() == Family::V4) {
@@ -235,7 +236,7 @@ void ReservationReader::read_host(const Section& entry, const Subnet* subnet) {
         entry.error("hostname", "expected at most " + std::to_string(kHostnameMax) +
                                     " bytes, got " + std::to_string(host.hostname.size()));
     }
-    host.options = read_options(entry, schema_);
+    host.options = read_options(entry, schema);
     for (const Section::Item& item : entry.texts("client-classes")) {
         host.classes.push_back(item.text);
     }
@@ -244,6 +245,11 @@ void ReservationReader::read_host(const Section& entry, const Subnet* subnet) {
     host.next_server = fields.next_server;
     host.server_hostname = std::move(fields.server_hostname);
     host.boot_file_name = std::move(fields.boot_file_name);
+    return host;
+}
+
+void ReservationReader::read_host(const Section& entry, const Subnet* subnet) {
+    Reservation host = read_reserved_values(entry, subnet, schema_);
     auto identifier = read_identifier(entry);
     if (!identifier) return;
     host.identifier = std::move(*identifier);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "config/document/value.h"
+#include "config/packet_hook.h"
 #include "config/readers.h"
 #include "domain/settings/process_settings.h"
 
@@ -188,6 +189,7 @@ class SectionCompiler {
             config.mac_sources = read_mac_sources(dhcp);
         }
         config.client_classes = read_client_classes(dhcp, schema);
+        config.hook = read_packet_hook(dhcp);
         ReservationReader reservations(dhcp, schema);
         reservations.read(dhcp, nullptr);
         read_subnets(dhcp, schema, reservations, config);
