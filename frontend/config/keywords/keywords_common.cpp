@@ -55,6 +55,17 @@ constexpr Keyword kCommonKeywords[] = {
     {kDatabases, "keyspace", Text, NoEffect, "it spoke of Cassandra"},
     {kDatabases, "contact-points", Text, NoEffect, "it spoke of Cassandra"},
 
+    // Leasehold's own: the program that is asked about messages
+    {Scope::Dhcp4 | Scope::Dhcp6, "packet-hook", Map, Built, "ConfigPacketHook.ReadsEveryKeyword", "", Scope::DecidingHook},
+    {Scope::DecidingHook, "program", Text, Built, "system/hooks/test_hooks.py"},
+    {Scope::DecidingHook, "arguments", TextList, Built, "system/hooks/test_hooks.py"},
+    {Scope::DecidingHook, "socket", Text, Built, "system/hooks/test_hooks.py"},
+    {Scope::DecidingHook, "on-failure", Word, Built, "talks/hooks/failure.talk", "", Scope::Free, 0, 0, "continue|drop"},
+    {Scope::DecidingHook, "client-classes", TextList, Built, "talks/hooks/asked_by_class.talk"},
+    {Scope::DecidingHook, "timeout", Integer, Built, "server/hooks/hook_broker_test.cpp", "", Scope::Free, 1, 60000},
+    {Scope::DecidingHook, "stale-time", Integer, Built, "server/hooks/hook_broker_test.cpp"},
+    {Scope::DecidingHook, "cache-size", Integer, Built, "server/hooks/hook_broker_test.cpp", "", Scope::Free, 0, 4095},
+
     // Leasehold's own: how frontends hear of each other
     {Scope::Dhcp4 | Scope::Dhcp6, "cluster", Map, Built, "ConfigCluster.ReadsEveryKeyword", "", Scope::Cluster},
     {Scope::Cluster, "address", Text, Built, "ConfigCluster.ReadsEveryKeyword"},
