@@ -64,6 +64,15 @@ constexpr std::array<Names, kCounters> kNames{{
     {"limit-declines-per-hour", ""},
     {"pings-sent", ""},
     {"pings-skipped", ""},
+    {"hook-answers", ""},
+    {"hook-cache-hits", ""},
+    {"hook-stale-verdicts", ""},
+    {"hook-restarts", ""},
+    {"hook-failure-timeout", ""},
+    {"hook-failure-wrong-answer", ""},
+    {"hook-failure-error", ""},
+    {"hook-failure-unavailable", ""},
+    {"hook-failure-overload", ""},
     {"exchanges-refused", ""},
     {"claim-conflicts", ""},
     {"exchanges-unserved", ""},
@@ -116,6 +125,7 @@ std::string_view name_of(Counter counter) {
 
 Counters::Counters(std::vector<Family> families) : families_(std::move(families)) {
     histograms_.try_emplace(Counter::Batches, kBatchSizes);
+    histograms_.try_emplace(Counter::HookAnswers, kMicroseconds);
     for (const Family family : families_) {
         for (const Counter counter : kTimed) {
             histograms_.try_emplace(counter_of(family, counter), kMicroseconds);
