@@ -114,6 +114,7 @@ std::span<const CommandRow> config_write_rows();
 std::span<const CommandRow> interface_command_rows();
 std::span<const CommandRow> select_command_rows();
 std::span<const CommandRow> service_command_rows();
+std::span<const CommandRow> hook_command_rows();
 std::span<const CommandRow> statistic_command_rows();
 std::span<const CommandRow> sample_command_rows();
 std::span<const CommandRow> ha_command_rows();

@@ -59,6 +59,8 @@ struct FrontendStatus {
     /// The frontend answers at least some of the clients that reach it.
     bool answers = true;
     std::string trouble;  ///< why it does not answer all of them
+    /// For each family whose packet-hook is failing, the last reason.
+    std::map<Family, std::string> hook_errors = {};
     /// For each family with DNS updates, the cluster's backlog as it was read a few seconds ago.
     std::map<Family, DnsBacklog> dns = {};
     /// For each family whose keeper here cannot use the database, the last error.
@@ -153,6 +155,8 @@ class ServiceTopic : public virtual FrontendBasics {
     virtual FrontendStatus status() const = 0;
     /// Stops the process as SIGTERM does. The command's answer is still sent.
     virtual void shut_down(int exit_value) = 0;
+    /// Forgets the cached verdicts of the family's packet-hook, and returns their number.
+    virtual std::size_t clear_hook_cache(Family) { return 0; }
     /// Disables DHCP on behalf of `origin` (service_switch.h), for `period` or until it is enabled.
     virtual void disable_service(std::uint32_t origin, std::optional<Duration> period) = 0;
     virtual void enable_service(std::uint32_t origin) = 0;

@@ -206,6 +206,12 @@ Result<std::vector<HostInterface>> FrontendControl::interfaces(bool look_again) 
     return all;
 }
 
+std::size_t FrontendControl::clear_hook_cache(Family family) {
+    std::size_t removed = 0;
+    calls_.call([&] { removed = actions_.clear_hook_cache(family); });
+    return removed;
+}
+
 void FrontendControl::shut_down(int exit_value) {
     calls_.call([&] { stop_ = exit_value; });
 }

@@ -32,6 +32,7 @@ struct LoopActions {
     std::function<std::vector<std::string>(bool look_again)> interfaces = [](bool) {
         return std::vector<std::string>();
     };
+    std::function<std::size_t(Family)> clear_hook_cache = [](Family) { return std::size_t{0}; };
 };
 
 class FrontendControl final : public Service, private ControlledFrontend {
@@ -86,6 +87,7 @@ class FrontendControl final : public Service, private ControlledFrontend {
     Result<void> write_file(const std::string& path, const std::string& text) override;
     Result<std::vector<HostInterface>> interfaces(bool look_again) override;
     void shut_down(int exit_value) override;
+    std::size_t clear_hook_cache(Family family) override;
     void disable_service(std::uint32_t origin, std::optional<Duration> period) override;
     void enable_service(std::uint32_t origin) override;
     std::vector<ClientTrace> traces() override;

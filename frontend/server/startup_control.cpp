@@ -41,8 +41,9 @@ StartupControl::StartupControl(ProgramVersion version, ConfigSource source, Conf
               [this] { return target_.current()->actions.reload(); },
               [this](ConfigTree tree) { return target_.current()->actions.use(std::move(tree)); },
               [this](FrontendStatus& status) { target_.current()->actions.status(status); },
-              [this](bool look_again) {
-                  return target_.current()->actions.interfaces(look_again);
+              [this](bool look_again) { return target_.current()->actions.interfaces(look_again); },
+              [this](Family family) {
+                  return target_.current()->actions.clear_hook_cache(family);
               }},
           [this] { return target_.current()->open_store(); }, *lease_counts_) {}
 

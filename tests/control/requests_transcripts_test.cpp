@@ -176,25 +176,12 @@ Shown all_shown() {
 
 // What cannot be shown of a command.
 const Names kRefused = {"config-backend-pull", "subnet4o6-select-test"};
-const Names kWithoutArguments = {"build-report",
-                                 "class-list",
-                                 "cluster-status",
-                                 "config-backend-pull",
-                                 "config-get",
-                                 "config-reload",
-                                 "interface-list",
-                                 "interface-redetect",
-                                 "config-hash-get",
-                                 "list-commands",
-                                 "network4-list",
-                                 "network6-list",
-                                 "server-tag-get",
-                                 "status-get",
-                                 "subnet4-list",
-                                 "subnet6-list",
-                                 "version-get",
-                                 "statistic-get-all",
-                                 "statistic-global-get-all"};
+const Names kWithoutArguments = {
+    "build-report",       "class-list",      "cluster-status",    "config-backend-pull",
+    "config-get",         "config-reload",   "hook-cache-clear",  "interface-list",
+    "interface-redetect", "config-hash-get", "list-commands",     "network4-list",
+    "network6-list",      "server-tag-get",  "status-get",        "subnet4-list",
+    "subnet6-list",       "version-get",     "statistic-get-all", "statistic-global-get-all"};
 const Names kSeeksNothing = {"class-add",
                              "config-apply",
                              "network4-add",

@@ -30,6 +30,7 @@ std::vector<CommandRow> all_rows() {
     const std::pair<std::string_view, std::span<const CommandRow>> files[] = {
         {"The frontend", kListCommands},
         {"The frontend", status_command_rows()},
+        {"The frontend", hook_command_rows()},
         {"The frontend", service_command_rows()},
         {"Configuration", config_command_rows()},
         {"Configuration", config_write_rows()},

@@ -105,6 +105,9 @@ Health health_of(const FrontendStatus& status) {
                                        : status.trouble};
     }
     if (!status.trouble.empty()) why.add(status.trouble);
+    for (const auto& [family, error] : status.hook_errors) {
+        why.add(numbered("packet-hook of Dhcp", family) + " fails: " + error);
+    }
     for (const auto& [family, error] : status.dns_errors) {
         why.add(numbered("it cannot send the DNS updates of DHCPv", family) + ": " + error);
     }

@@ -1,0 +1,31 @@
+// The command about packet-hook: hook-cache-clear.
+#include "base/text.h"
+#include "control/command.h"
+
+namespace leasehold {
+namespace {
+
+CommandAnswer hook_cache_clear(const CommandContext& context) {
+    bool has_hook = false;
+    std::size_t removed = 0;
+    for (const Family family : context.asked.configs.families()) {
+        if (context.asked.configs.of(family)->hook == nullptr) continue;
+        has_hook = true;
+        removed += context.frontend().clear_hook_cache(family);
+    }
+    if (!has_hook) return {CommandResult::Empty, "No packet-hook is configured.", nullptr};
+    return {CommandResult::Done,
+            counted(removed, "cached verdict") + " removed.",
+            {{"removed", removed}}};
+}
+
+constexpr CommandRow kHookCommands[] = {
+    {"hook-cache-clear", "makes this frontend forget the cached verdicts of packet-hook",
+     hook_cache_clear, CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("")},
+};
+
+}  // namespace
+
+std::span<const CommandRow> hook_command_rows() { return kHookCommands; }
+
+}  // namespace leasehold
