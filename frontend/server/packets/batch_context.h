@@ -19,6 +19,8 @@ using Clock = std::function<MonotonicTime()>;
 using WaitForPing =
     std::function<bool(const Datagram& discover, const Ip& address, const PingCheck& check)>;
 
+class HookAccess;  // hook_step.h
+
 struct BatchContext {
     LeaseStore& store;
     HostStore* hosts;  ///< nullptr if there are no hosts databases
@@ -26,6 +28,7 @@ struct BatchContext {
     Observer& observer;
     Clock clock;
     WaitForPing wait_for_ping;
+    HookAccess* hook = nullptr;
     ReplyQueue replies{observer};
     MonotonicTime asked_at{};  ///< when the last timed call began
     MonotonicTime now{};       ///< when that call returned; before the first, when the batch began

@@ -38,6 +38,10 @@ class Observer {
     // Intermediate steps, for tracing a client.
     /// The request's subnet, classes and reservation are known.
     virtual void understood(const Request&) {}
+    /// The message leaves its batch to wait for packet-hook. The text has the question's fields.
+    virtual void asking_hook(const Request&, const std::string&) {}
+    /// The request has a verdict.
+    virtual void advised(const Request&) {}
     /// Each grant has its facts, and the decision comes next.
     virtual void looked_up(const Request&, std::span<const Grant>) {}
     /// The reply waits for a ping to this address.

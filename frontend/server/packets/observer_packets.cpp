@@ -323,7 +323,7 @@ void PacketObserver::queue_full(const Queued& dropped) {
     const std::string place =
         family == Family::V4 ? came_by(Ip::v4(dropped.peek.relay), arrival)
                              : came_by(dropped.peek.relay == 0 ? Ip() : arrival.source, arrival);
-    count(family, Counter::Received);
+    if (dropped.datagram.first_seen) count(family, Counter::Received);
     counters_.add_from(place, counter_of(family, Counter::QueueFull));
     log_dropped(dropped.datagram, kQueueFull, "dropped, more comes in than can be answered, ");
     const std::lock_guard lock(queue_full_mutex_);
@@ -336,7 +336,7 @@ void PacketObserver::queue_full(const Queued& dropped) {
 
 void PacketObserver::service_stopped(const Datagram& datagram) {
     const Family family = datagram.family();
-    count(family, Counter::Received);
+    if (datagram.first_seen) count(family, Counter::Received);
     counters_.add(Counter::Unserved);
     log_dropped(
         datagram, kNotServed,

@@ -35,13 +35,15 @@ class PacketObserver : public Observer {
     void batch(std::size_t size) override;
     void ping_skipped(const Request& request, const Ip& address) override;
     void understood(const Request& request) override;
+    void asking_hook(const Request& request, const std::string& question) override;
+    void advised(const Request& request) override;
     void looked_up(const Request& request, std::span<const Grant> grants) override;
     void pinging(const Request& request, const Ip& address) override;
     void committed(const Request& request, const Writes& writes) override;
     void unserved(const Request& request, const Error& error) override;
     /// The datagram was dropped as a duplicate of a message that is being answered.
     void copied(const Datagram& datagram);
-    /// A full lane dropped the datagram. Both the socket thread and the ping thread call this.
+    /// A full lane dropped the datagram. Every thread that dispatches calls this.
     void queue_full(const Queued& dropped);
     /// A reply could not be sent.
     void send_failed(const Error& error);

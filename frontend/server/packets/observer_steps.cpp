@@ -53,7 +53,8 @@ std::string selection_of(const Request& request) {
     if (!request.classes.empty()) {
         text += "; classes " + joined(request.classes, [](const std::string& one) { return one; });
     }
-    if (!request.identifiers.empty()) text += "; " + reservation_of(request);
+    if (!request.identifiers.empty() || request.host != nullptr)
+        text += "; " + reservation_of(request);
     return text;
 }
 

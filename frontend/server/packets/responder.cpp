@@ -8,6 +8,7 @@
 #include "base/check.h"
 #include "server/database/pool_refresh.h"
 #include "server/packets/client_usage.h"
+#include "server/packets/hook_step.h"
 #include "server/packets/host_lookup.h"
 #include "server/packets/offer_holds.h"
 #include "server/packets/outage.h"
@@ -19,10 +20,10 @@ namespace leasehold {
 template <class Rules>
 ResponderBy<Rules>::ResponderBy(LeaseStore& store, const ConfigHolder& config, SharedPoolView& view,
                                 const ClusterHolder& cluster, Observer& observer, Clock clock,
-                                HostStore* hosts, WaitForPing wait_for_ping)
+                                HostStore* hosts, WaitForPing wait_for_ping, HookAccess* hook)
     : config_(config),
       cluster_(cluster),
-      context_{store, hosts, view, observer, std::move(clock), std::move(wait_for_ping)} {}
+      context_{store, hosts, view, observer, std::move(clock), std::move(wait_for_ping), hook} {}
 
 template <class Rules>
 Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const Send& send) {
@@ -78,7 +79,7 @@ auto ResponderBy<Rules>::decode(std::span<const Datagram> batch, const Config& c
             observer.malformed(datagram, {"another message of this client is in its batch"});
             continue;
         }
-        if (auto answerer = answered_by_other(*request, cluster)) {
+        if (auto answerer = elected_other(*request, cluster)) {
             observer.decided(*request, {EventKind::NotElected, {}, std::move(*answerer)});
             continue;
         }
@@ -93,6 +94,7 @@ auto ResponderBy<Rules>::decode(std::span<const Datagram> batch, const Config& c
     context_.replies.start_batch(open.size());
     HostLookup<Rules>::find_for_clients(open, cluster, context_);
     RateCheck<Rules>::drop_by_late_classes(open, cluster.identifiers, context_);
+    consult_hook(open, cluster, context_);
     for (const Exchange<Rules>& exchange : open) observer.understood(exchange.request);
     return open;
 }
@@ -110,6 +112,7 @@ Result<void> ResponderBy<Rules>::look_up(Open& open, Open& uncounted, const Clus
     if (done) done = read_leases(open);
     while (done && Rules::reread_with_leases(open, cluster.identifiers)) {
         HostLookup<Rules>::find_for_clients(open, cluster, context_);
+        consult_hook(open, cluster, context_);
         done = read_leases(open);
     }
     if (done) usage.read(open, uncounted);

@@ -26,7 +26,8 @@ Result<Request4> Rules4::read(const Datagram& datagram, const Config& config,
                               const ServerIdentifiers& identifiers) {
     return decode4(datagram.wire)
         .and_then([&](Packet4 packet) {
-            return read_request4(std::move(packet), datagram.arrival, config, identifiers);
+            return read_request4(std::move(packet), datagram.arrival, config, identifiers,
+                                 /*recalled=*/false, /*leased_in=*/nullptr, datagram.verdict);
         })
         .map([&](Request4 request) {
             request.pings = datagram.pings;
@@ -111,7 +112,7 @@ bool Rules4::reread_with_leases(Exchanges<Rules4>& open, const ServerIdentifiers
             any = true;
         } else if (const Subnet* leased = subnet_of_renewed_lease(request, facts)) {
             auto again = read_request4(request.packet, request.arrival, *request.config,
-                                       identifiers, request.recalled, leased);
+                                       identifiers, request.recalled, leased, request.verdict);
             if (!again) continue;
             request = std::move(*again);
             request.recalls_from = nullptr;
@@ -142,6 +143,7 @@ bool Rules4::leave_for_ping(const Exchange<Rules4>& exchange, BatchContext& cont
     Datagram discover = *exchange.datagram;
     discover.first_seen = false;
     discover.pings = exchange.request.pings;
+    discover.verdict = exchange.request.verdict;
     if (discover.pings.size() < kPingsMax && context.wait_for_ping &&
         context.wait_for_ping(discover, address, *check)) {
         context.observer.pinging(exchange.request, address);

@@ -60,7 +60,8 @@ bool lost_races_for_slots(const Grant& grant) {
 Result<Request6> Rules6::read(const Datagram& datagram, const Config& config,
                               const ServerIdentifiers& identifiers) {
     return decode6(datagram.wire).and_then([&](Packet6 packet) {
-        return read_request6(std::move(packet), datagram.arrival, config, identifiers);
+        return read_request6(std::move(packet), datagram.arrival, config, identifiers,
+                             datagram.verdict);
     });
 }
 

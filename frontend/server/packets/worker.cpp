@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "domain/v4/engine4.h"
+#include "server/packets/hook_step.h"
 #include "server/runtime/clock.h"
 
 namespace leasehold {
@@ -16,9 +17,9 @@ Worker::Worker(const WorkerContext& context, WorkerQueue& queue, unsigned number
              ReconnectSlot(context.reconnects, [&queue] { queue.wake_disconnected(); })),
       hosts_(context.make_hosts()),
       responder4_(store_, context.v4.config, context.v4.view, context.v4.cluster, context.observer,
-                  monotonic_now, hosts_.get(), context.wait_for_ping),
+                  monotonic_now, hosts_.get(), context.wait_for_ping, context.hook4),
       responder6_(store_, context.v6.config, context.v6.view, context.v6.cluster, context.observer,
-                  monotonic_now, hosts_.get()) {}
+                  monotonic_now, hosts_.get(), {}, context.hook6) {}
 
 void Worker::start() {
     thread_ = std::thread([this] { run(); });
@@ -98,9 +99,11 @@ bool WorkerGroup::another_answers(const Datagram& datagram, const ServedFamily& 
     const std::shared_ptr<const ClusterView> cluster = family.cluster.current();
     if (cluster->election.alone() && cluster->relationships.empty()) return false;
     const std::shared_ptr<const Config> config = family.config.current();
-    const auto request = Rules::read(datagram, *config, cluster->identifiers);
+    auto request = Rules::read(datagram, *config, cluster->identifiers);
     // The worker reports malformed datagrams.
     if (!request) return false;
+    // As in elected_other().
+    if (config->hook != nullptr) request->subnet = subnet_of_link(*request);
     if (const auto client = unanswered(*request, *cluster)) context_.unanswered(*client);
     if (const auto relayed = relayed_message(*request); relayed && datagram.first_seen) {
         context_.relayed(*relayed, datagram.received);
@@ -113,6 +116,7 @@ bool WorkerGroup::another_answers(const Datagram& datagram, const ServedFamily& 
 }
 
 bool WorkerGroup::another_answers(const Datagram& datagram) const {
+    if (datagram.verdict != nullptr) return false;  // this frontend was elected before it asked
     return datagram.family() == Family::V4 ? another_answers<Rules4>(datagram, context_.v4)
                                            : another_answers<Rules6>(datagram, context_.v6);
 }

@@ -37,6 +37,7 @@ struct WorkerContext {
         return nullptr;
     };
     WaitForPing wait_for_ping = {};
+    HookAccess *hook4 = nullptr, *hook6 = nullptr;
     /// Called with each relayed message that other frontends may have received too, and its time of
     /// arrival. Thread-safe.
     std::function<void(const RelayedMessage&, MonotonicTime)> relayed = [](auto&, auto) {};

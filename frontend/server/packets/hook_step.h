@@ -1,0 +1,56 @@
+#pragma once
+// The responder's use of packet-hook. A message that needs a verdict leaves its batch, and is
+// dispatched again with the verdict, so no worker waits. server/hooks/ has the other side.
+
+#include <memory>
+#include <optional>
+#include <span>
+#include <string>
+
+#include "cluster/election.h"
+#include "domain/v4/hook4.h"
+#include "domain/v6/hook6.h"
+#include "server/packets/batch_context.h"
+
+namespace leasehold {
+
+/// One message that needs a verdict.
+struct Consultation {
+    const Datagram* datagram = nullptr;
+    const Request* request = nullptr;
+    const Subnet* subnet = nullptr;  ///< subnet_of_link()
+
+    // consult() sets these.
+    std::shared_ptr<const Verdict> verdict = nullptr;  ///< nullptr: the message leaves its batch
+    std::string question = {};                         ///< its fields, for traces
+};
+
+/// The hook of one family. Thread-safe.
+class HookAccess {
+  public:
+    virtual ~HookAccess() = default;
+    /// Gives each message its verdict if that is known now, and otherwise keeps a copy of its
+    /// datagram until the hook has answered or failed. It never blocks on the hook.
+    virtual void consult(std::span<Consultation> batch, MonotonicTime now) = 0;
+};
+
+/// Gets the verdicts for the exchanges that need one, and removes those that must wait. Call it
+/// once their reservations are known, and again after a lease has supplied option 82.
+template <class Rules>
+void consult_hook(Exchanges<Rules>& open, const ClusterView& cluster, BatchContext& context);
+
+/// Like answered_by_other(), but the election must not depend on the verdict. Only the frontend
+/// that has asked knows it, so that frontend answers.
+template <class Request>
+std::optional<std::string> elected_other(Request& request, const ClusterView& cluster) {
+    if (request.verdict != nullptr) return std::nullopt;
+    if (request.subnet != nullptr || request.config->hook == nullptr) {
+        return answered_by_other(request, cluster);
+    }
+    request.subnet = subnet_of_link(request);
+    auto answerer = answered_by_other(request, cluster);
+    request.subnet = nullptr;
+    return answerer;
+}
+
+}  // namespace leasehold
