@@ -1,0 +1,75 @@
+#pragma once
+// The questions that packet-hook has not answered yet, and the messages that wait for them. Their
+// number is bounded for each client, for each relay or interface, and in all. Not thread-safe.
+
+#include <cstddef>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "events/hooks/question.h"
+#include "server/runtime/datagram.h"
+
+namespace leasehold {
+
+class OpenQuestions {
+  public:
+    /// A message takes one place, and another for each 4 KiB of itself and its question. A relay or
+    /// interface gets a further place only while it has fewer than are free. So one alone takes at
+    /// most half of them, and several always leave room for the next.
+    static constexpr std::size_t kPlaces = 2048;
+    static constexpr std::size_t kMessagesOfClientMax = 8;
+
+    /// The hashes of a client's identifier, and of its relay or interface.
+    struct Sender {
+        std::uint64_t client = 0, origin = 0;
+    };
+    struct Waiter {
+        Datagram datagram;
+        Sender sender;
+        std::size_t places = 1;
+    };
+    struct Entry {
+        HookQuestion question;
+        MonotonicTime asked_at;
+        std::uint64_t cache_epoch = 0;
+        std::vector<Waiter> waiters = {};  ///< never empty
+    };
+    enum class Admission : std::uint8_t {
+        Waits,
+        Copy,    ///< the same datagram is already waiting
+        Greedy,  ///< the client has kMessagesOfClientMax
+        Full,
+    };
+
+    /// Lets the message wait. If the same question is open already, the message joins it.
+    Admission add(const HookQuestion& question, const Datagram& datagram, Sender sender,
+                  std::uint64_t cache_epoch, MonotonicTime now);
+
+    /// Appends unsent questions, oldest first, until `out` has at least `size_enough` bytes.
+    void write_unsent(std::string& out, std::size_t size_enough);
+    /// For a new connection.
+    void mark_all_unsent() { first_unsent_ = 0; }
+    bool was_sent(std::uint64_t id) const { return id < first_unsent_; }
+
+    /// The id of the oldest question.
+    std::optional<std::uint64_t> oldest() const;
+    /// never() if there is no question.
+    MonotonicTime oldest_asked_at() const;
+    /// Removes the question, if it is open.
+    std::optional<Entry> take(std::uint64_t id);
+
+  private:
+    using Counts = std::map<std::uint64_t, std::size_t>;
+
+    std::map<std::uint64_t, Entry> by_id_;
+    std::map<std::string_view, Entry*> by_text_;
+    std::uint64_t next_id_ = 1, first_unsent_ = 0;
+    Counts messages_of_client_, places_of_origin_;
+    std::size_t places_ = 0;
+};
+
+}  // namespace leasehold
