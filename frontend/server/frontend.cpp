@@ -103,6 +103,9 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, StoreMaker maker
           ReconnectingStore(open_store(), plan_, "housekeeping", log_,
                             ReconnectSlot(cluster_.reconnects(), [] {})),
           served_contexts(), *lease_counts_, [this] { give_up_database(); }, log_),
+      hooks_(
+          setup_.name, [this](std::vector<Datagram> done) { dispatch(std::move(done)); }, log,
+          counters),
       workers_(worker_context(), worker_count(*configs.process), configs.process->lane_size),
       pinger_([this](std::vector<Datagram> done) { dispatch(std::move(done)); }, counters),
       queries_(
@@ -116,10 +119,12 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, StoreMaker maker
     };
     control_ = &commands_->hand_over(
         {.configs = [this] { return families_.configs(); },
-         .actions = {.reload = [this] { return reload(); },
-                     .use = use,
-                     .status = [this](FrontendStatus& status) { report(status); },
-                     .interfaces = [this](bool look_again) { return interfaces(look_again); }},
+         .actions = {
+             .reload = [this] { return reload(); },
+             .use = use,
+             .status = [this](FrontendStatus& status) { report(status); },
+             .interfaces = [this](bool look_again) { return interfaces(look_again); },
+             .clear_hook_cache = [this](Family of) { return hooks_.broker(of).clear_cache(); }},
          .open_store = open_store()});
     add_services();
 }
@@ -136,6 +141,7 @@ void Frontend::add_services() {
         std::make_unique<DnsService>(KeeperSetup{setup_.name, open_store(), log_, counters_}));
     services_.add(workers_);
     services_.add(pinger_);
+    services_.add(hooks_);
     services_.add([this](const Configs& wanted, const Configs& in_use) {
         return Switch{[this, wanted] { announce_identifiers(wanted); },
                       [this, in_use] { announce_identifiers(in_use); }};
@@ -191,6 +197,8 @@ WorkerContext Frontend::worker_context() {
             .unanswered = [this](const Unanswered& client) { cluster_.note(client); },
             .make_hosts = [this] { return hosts_.make(); },
             .wait_for_ping = std::bind_front(&Pinger::wait, &pinger_),
+            .hook4 = &hooks_.broker(Family::V4),
+            .hook6 = &hooks_.broker(Family::V6),
             .relayed = [this](const RelayedMessage& relayed,
                               MonotonicTime arrived) { cluster_.note(relayed, arrived); }};
 }

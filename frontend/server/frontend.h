@@ -14,6 +14,7 @@
 #include "server/cluster/cluster_service.h"
 #include "server/database/host_databases.h"
 #include "server/database/housekeeping_service.h"
+#include "server/hooks/hook_service.h"
 #include "server/packets/observer_packets.h"
 #include "server/packets/worker.h"
 #include "server/queries/lease_queries.h"
@@ -108,6 +109,7 @@ class Frontend {
     /// A share of its own, because commands_ is destroyed first.
     std::shared_ptr<SharedValue<LeaseCounts>> lease_counts_;
     HousekeepingService housekeeping_;
+    HookService hooks_;
     WorkerGroup workers_;
     Pinger pinger_;
     LeaseQueries queries_;
