@@ -53,6 +53,8 @@ std::optional<Step::Kind> kind_of(std::string_view head) {
     if (head == "=") return Step::Kind::Row;
     if (head == "wait") return Step::Kind::Wait;
     if (head == "replies") return Step::Kind::Replies;
+    if (head == "verdict") return Step::Kind::Verdict;
+    if (head == "asked") return Step::Kind::Asked;
     if (head == "cluster") return Step::Kind::Cluster;
     if (head == "dies") return Step::Kind::Dies;
     if (head == "joins") return Step::Kind::Joins;
@@ -89,11 +91,14 @@ Result<Talk> parse_talk(const std::string& file, std::string_view text) {
         if (!kind)
             return fail(where +
                         "a line starts with config, cluster, reload, >, <, =, wait, replies, dies, "
-                        "joins or database, not '" +
+                        "verdict, asked, joins or database, not '" +
                         head + "'");
         Step step{*kind, number, "", {}};
         const bool configures = *kind == Step::Kind::Config || *kind == Step::Kind::Reload;
         if (!configures) step.subject = take_subject(rest);
+        if (*kind == Step::Kind::Verdict || *kind == Step::Kind::Asked) {
+            step.subject += std::exchange(rest, {});
+        }
         auto words = parse_words(rest);
         if (!words) return fail(where + words.error().message);
         step.words = *std::move(words);

@@ -29,6 +29,8 @@ struct Step {
         Row,
         Wait,
         Replies,
+        Verdict,
+        Asked,
         Dies,
         Joins,
         Database
@@ -36,7 +38,7 @@ struct Step {
     Kind kind = Kind::Config;
     int line = 0;
     /// Send, Expect: the message type or "silence". Row, Replies: the address. Wait: seconds. Dies,
-    /// Joins: which frontend. Database: away or back.
+    /// Joins: which frontend. Database: away or back. Verdict, Asked: the rest of the line.
     std::string subject;
     std::vector<Word> words;
 

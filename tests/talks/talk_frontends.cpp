@@ -22,18 +22,22 @@ std::string name_of(std::size_t index) { return "frontend " + std::to_string(ind
 }  // namespace
 
 Frontends::Frontend::Frontend(const Backend& backend, const ConfigHolder& config,
-                              Observer& observer, const std::set<Ip>& repliers)
+                              Observer& observer, const std::set<Ip>& repliers, HookScript& script)
     : store(backend.open()),
       view(config.current()->family),
       cluster(ClusterView{{{interface_address(Family::V4)}, {kServerDuid}}, {}}),
+      hook(config.current()->family, script),
       responder4(
           store, config, view, cluster, observer, [] { return MonotonicTime{}; }, nullptr,
           [this, &repliers](const Datagram& discover, const Ip& address, const PingCheck&) {
               pinged.push_back(discover);
               pinged.back().pings.push_back({address, repliers.contains(address)});
               return true;
-          }),
-      responder6(store, config, view, cluster, observer, [] { return MonotonicTime{}; }) {
+          },
+          &hook.broker()),
+      responder6(
+          store, config, view, cluster, observer, [] { return MonotonicTime{}; }, nullptr, {},
+          &hook.broker()) {
     const bool renewals = config.current()->renewals_in_outage;
     view.with([&](PoolView& pools) { pools.leases().switch_on(renewals); });
 }
@@ -91,16 +95,18 @@ Frontends::Frontends(const Backend& backend, const ConfigHolder& config,
 void Frontends::forget() {
     frontends_.clear();
     for (std::size_t i = 0; i < alive_.size(); ++i) {
-        frontends_.push_back(std::make_unique<Frontend>(backend_, config_, observer_, repliers_));
+        frontends_.push_back(
+            std::make_unique<Frontend>(backend_, config_, observer_, repliers_, hook_));
     }
     serve();
     if (elects_) publish_views();
 }
 
 void Frontends::serve() {
-    if (family_ == Family::V4) return;
     const std::shared_ptr<const Config> config = config_.current();
     for (const auto& frontend : frontends_) {
+        frontend->hook.broker().configure(*config);
+        if (family_ == Family::V4) continue;
         frontend->view.with([&](PoolView& pools) { pools.serve(config->subnets); });
     }
 }
@@ -189,6 +195,7 @@ std::string Frontends::hear_one(std::size_t index, const Datagram& datagram,
         });
         if (!answered) return frontend.store.away ? "" : answered.error().message;
         next = std::exchange(frontend.pinged, {});
+        if (next.empty()) next = frontend.hook.answer();
     }
     return "";
 }

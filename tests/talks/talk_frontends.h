@@ -10,6 +10,7 @@
 
 #include "server/packets/responder.h"
 #include "talk.h"
+#include "talk_hook.h"
 #include "talk_run.h"
 
 namespace leasehold::talks {
@@ -30,6 +31,7 @@ class Frontends {
     std::string joins(const std::string& who);
     /// From now on a host that no lease explains replies to pings to the address.
     void replies(const Ip& address) { repliers_.insert(address); }
+    HookScript& hook() { return hook_; }
     /// "away" or "back": for all frontends, or with of=N for one.
     std::string database(const Step& step);
     /// Hands the message to those that get it, and takes their answers. What went wrong: the store
@@ -58,12 +60,13 @@ class Frontends {
 
     struct Frontend {
         Frontend(const Backend& backend, const ConfigHolder& config, Observer& observer,
-                 const std::set<Ip>& repliers);
+                 const std::set<Ip>& repliers, HookScript& script);
 
         SeverableStore store;
         SharedPoolView view;
         ClusterHolder cluster;
         std::vector<Datagram> pinged;  ///< they come again, with what was found
+        ScriptedHook hook;
         Responder responder4;
         Responder6 responder6;
 
@@ -88,6 +91,7 @@ class Frontends {
     bool elects_;
     std::vector<bool> alive_;
     std::set<Ip> repliers_;
+    HookScript hook_;
     std::vector<std::unique_ptr<Frontend>> frontends_;
     std::size_t turn_ = 0;
     std::uint8_t bucket_ = 0;  ///< of the last message's client

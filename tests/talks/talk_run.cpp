@@ -127,6 +127,11 @@ class Player {
                 frontends_->replies(*address);
                 return "";
             }
+            case Step::Kind::Verdict:
+                frontends_->hook().answer = step.subject;
+                return "";
+            case Step::Kind::Asked:
+                return frontends_->hook().check_questions(step.subject);
             case Step::Kind::Dies:
                 return frontends_->dies(step.subject);
             case Step::Kind::Joins:
