@@ -1,6 +1,6 @@
 """New leases: DISCOVER to ACK by clients that nobody has seen, a window of them at a time; of DHCPv6, SOLICIT to REPLY
 for an address."""
-from rig import table
+from rig import table, trivial_hook
 from rig.pairs import in_turn, middle, ratios, spreads
 
 HELP = "new leases a second, closed loop"
@@ -9,6 +9,7 @@ MODE, UNIT = "new", "new leases/s"
 
 def options(parser):
     parser.add_argument("--family", type=int, choices=(4, 6), default=4, help="DHCPv4 or DHCPv6 (4)")
+    trivial_hook.add_option(parser)
     parser.add_argument("--window", type=int, default=64, metavar="N", help="exchanges under way at a time (64)")
 
 
@@ -20,7 +21,7 @@ def clients(chosen):
 def run(chosen, bench):
     def measure(who, kind):
         bench.empty(kind)
-        with bench.serving(who, kind) as servers:
+        with bench.serving(who, kind, **trivial_hook.settings(chosen.hook, who)) as servers:
             counted = bench.measure(servers, chosen.seconds, mode=MODE, window=chosen.window, clients=clients(chosen))
         return {**counted, "told": servers[0].told}
 

@@ -1,5 +1,6 @@
 """Renewals: REQUEST with ciaddr, or RENEW, by clients that hold a lease, in rotation; each is a write."""
 from named import leases
+from rig import trivial_hook
 from rig.pairs import in_turn
 
 HELP = "renewals a second, closed loop"
@@ -13,7 +14,7 @@ def options(parser):
 def run(chosen, bench):
     def measure(who, kind):
         bench.empty(kind)
-        with bench.serving(who, kind) as servers:
+        with bench.serving(who, kind, **trivial_hook.settings(chosen.hook, who)) as servers:
             series = bench.load.next_series()
             bench.measure(servers, 120, series, mode="new", window=chosen.window, clients=chosen.leases)
             counted = bench.measure(servers, chosen.seconds, series, mode="renew", window=chosen.window,
