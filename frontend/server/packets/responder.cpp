@@ -93,8 +93,8 @@ auto ResponderBy<Rules>::decode(std::span<const Datagram> batch, const Config& c
     }
     context_.replies.start_batch(open.size());
     HostLookup<Rules>::find_for_clients(open, cluster, context_);
-    RateCheck<Rules>::drop_by_late_classes(open, cluster.identifiers, context_);
     consult_hook(open, cluster, context_);
+    RateCheck<Rules>::drop_by_late_classes(open, cluster.identifiers, context_);
     for (const Exchange<Rules>& exchange : open) observer.understood(exchange.request);
     return open;
 }
