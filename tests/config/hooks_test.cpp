@@ -22,9 +22,13 @@ std::string ha(const std::string& keywords) {
 
 TEST(ConfigHooks, AcceptsLibrariesThatKeaShips) {
     EXPECT_EQ(notes(hook("/usr/lib64/kea/hooks/libdhcp_lease_cmds.so")), "");
-    EXPECT_EQ(notes(hook("/usr/lib64/kea/hooks/libdhcp_class_cmds.so")),
+    for (const std::string name :
+         {"cb_cmds", "class_cmds", "subnet_cmds", "mysql_cb", "pgsql_cb"}) {
+        EXPECT_EQ(notes(hook("libdhcp_" + name + ".so")), "");
+    }
+    EXPECT_EQ(notes(hook("/usr/lib64/kea/hooks/libdhcp_perfmon.so")),
               "test.conf:4: Dhcp4/hooks-libraries[0]/library: "
-              "'/usr/lib64/kea/hooks/libdhcp_class_cmds.so' is accepted: its commands are not "
+              "'/usr/lib64/kea/hooks/libdhcp_perfmon.so' is accepted: its commands are not "
               "built yet\n");
     EXPECT_EQ(notes(hook("libdhcp_pgsql.so")), "");
     EXPECT_EQ(notes(hook("libdhcp_run_script.so", "name: /bin/x, sync: false")),

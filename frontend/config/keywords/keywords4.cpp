@@ -226,10 +226,11 @@ constexpr Keyword kKeywords4[] = {
     {Scope::DdnsClient, "hostname-char-replacement", Text, Built, "ConfigHostnames.OldKeywordsStandInDhcpDdns"},
 
     // this server, its statistics and its configuration's source
-    {kServer, "server-tag", Text, NoEffect, "configuration in the database is not built yet"},
-    {kServer, "config-control", Map, Built, "ConfigKeywords.RefusesWhatIsNotBuiltYet", "", Scope::ConfigControl},
-    {Scope::ConfigControl, "config-databases", MapList, NotYet, "configuration in the database", "", Scope::OtherDatabase},
-    {Scope::ConfigControl, "config-fetch-wait-time", Integer, NoEffect, "configuration in the database is not built yet", "30", Scope::Free, 0, 65535},
+    {kServer, "server-tag", Text, Built, "ConfigControlDatabase.ReadsATagForEachFamily"},
+    {kServer, "config-control", Map, Built, "ConfigControlDatabase.ReadsOneDatabase", "", Scope::ConfigControl},
+    {Scope::ConfigControl, "config-databases", MapList, Built, "ConfigControlDatabase.ReadsOneDatabase", "", Scope::OtherDatabase},
+    {Scope::ConfigControl, "use-lease-database", Boolean, Built, "ConfigControlDatabase.CanBeTheLeaseDatabase"},
+    {Scope::ConfigControl, "config-fetch-wait-time", Integer, Built, "ConfigControlDatabase.ReadsOneDatabase", "", Scope::Free, 0, 65535},
     {kServer, "statistic-default-sample-count", Integer, NoEffect, kOneSample, "20"},
     {kServer, "statistic-default-sample-age", Integer, NoEffect, kOneSample, "0"},
     {kServer, "control-sockets", MapList, Built, "ConfigControl.ReadsEveryKindOfSocket", "", Scope::ControlSocket},

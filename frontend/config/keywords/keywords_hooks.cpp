@@ -154,8 +154,8 @@ constexpr auto kRefused = "it changes which clients are served, or with what";
 
 constexpr HookLibrary kLibraries[] = {
     {"bootp", Built, "bootp.talk"},
-    {"cb_cmds", NoEffect, kCommands},
-    {"class_cmds", NoEffect, kCommands},
+    {"cb_cmds", Built, "ConfigHooks.AcceptsLibrariesThatKeaShips"},
+    {"class_cmds", Built, "ConfigHooks.AcceptsLibrariesThatKeaShips"},
     {"ddns_tuning", Built, "talks/dns/tuning_expression.talk"},
     {"flex_id", Built, "reserved_by_flex_id.talk"},
     {"flex_option", Built, "flex_option.talk"},
@@ -168,16 +168,16 @@ constexpr HookLibrary kLibraries[] = {
     {"legal_log", NoEffect, "there is no legal log yet: nothing is written for it"},
     {"limits", Built, "talks/limits/line.talk"},
     {"mysql", Built, "ConfigHooks.AcceptsLibrariesThatKeaShips"},
-    {"mysql_cb", NoEffect, "configuration in the database is not built yet"},
+    {"mysql_cb", Built, "ConfigHooks.AcceptsLibrariesThatKeaShips"},
     {"perfmon", NoEffect, kCommands},
     {"pgsql", Built, "ConfigHooks.AcceptsLibrariesThatKeaShips"},
-    {"pgsql_cb", NoEffect, "configuration in the database is not built yet"},
+    {"pgsql_cb", Built, "ConfigHooks.AcceptsLibrariesThatKeaShips"},
     {"ping_check", Built, "ping_check.talk"},
     {"radius", NotYet, kRefused},
     {"rbac", NoEffect, "what users may do is said by their 'role'"},
     {"run_script", NoEffect, "scripts are not run yet: the routes or records that yours make are missing"},
     {"stat_cmds", Built, "transcripts/lease_counts.json"},
-    {"subnet_cmds", NoEffect, kCommands},
+    {"subnet_cmds", Built, "ConfigHooks.AcceptsLibrariesThatKeaShips"},
     {"user_chk", NotYet, kRefused},
 };
 
