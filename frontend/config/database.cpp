@@ -9,16 +9,14 @@
 namespace leasehold {
 namespace {
 
-bool is_of_hosts(const Section& section) {
-    return section.path().find("hosts-database") != std::string::npos;
-}
+bool is_of_leases(const Section& section) { return section.path().ends_with("lease-database"); }
 
 std::string read_password(const Section& section, const ReadFile& read_file,
                           const Environment& environment) {
-    // The environment's password is for the lease database, and for a hosts database that has none.
+    // The environment's password is for the lease database, and for any other that has none.
     const bool own = section.has("password") || section.has("password-file");
     const auto outer = [&](const char* name) {
-        return own && is_of_hosts(section) ? std::nullopt : environment(name);
+        return own && !is_of_leases(section) ? std::nullopt : environment(name);
     };
     if (const auto password = outer("LEASEHOLD_DB_PASSWORD")) return *password;
     const auto from_file = [&](const std::string& path, std::string_view key,
@@ -185,21 +183,13 @@ void read_patience(const Section& section, DatabaseConfig& database) {
 
 DatabaseConfig read_hosts_database(const Section& section, const ReadFile& read_file,
                                    const Environment& environment, const HostFacts& host) {
-    DatabaseConfig database;
-    const std::string type = section.text("type").value_or("");
     if (!section.has("type")) section.error("", "a hosts database needs 'type'");
-    if (!read_any_server(section, type, read_file, environment, database)) {
-        if (equal_ignoring_case(type, "memfile")) {
-            section.error("type",
-                          "memfile has no reservations: they stand in this file, as "
-                          "'reservations', or in a database (sqlite, postgresql, mysql)");
-        }
-        if (!section.has("name")) section.error("", "a sqlite database needs 'name', its file");
-        note_what_needs_a_server(section);
-        database.name = read_hosts_file(section, environment, host);
+    if (equal_ignoring_case(section.text("type").value_or(""), "memfile")) {
+        section.error("type",
+                      "memfile has no reservations: they stand in this file, as "
+                      "'reservations', or in a database (sqlite, postgresql, mysql)");
     }
-    database.readonly = section.boolean("readonly").value_or(false);
-    read_patience(section, database);
+    DatabaseConfig database = read_other_database(section, read_file, environment, host);
     if (database.on_fail == OnFail::StopRetryExit) {
         section.note("on-fail", "while it is away those are served who are not looked for there");
     }
@@ -207,6 +197,20 @@ DatabaseConfig read_hosts_database(const Section& section, const ReadFile& read_
 }
 
 }  // namespace
+
+DatabaseConfig read_other_database(const Section& section, const ReadFile& read_file,
+                                   const Environment& environment, const HostFacts& host) {
+    DatabaseConfig database;
+    const std::string type = section.text("type").value_or("");
+    if (!read_any_server(section, type, read_file, environment, database)) {
+        if (!section.has("name")) section.error("", "a sqlite database needs 'name', its file");
+        note_what_needs_a_server(section);
+        database.name = read_hosts_file(section, environment, host);
+    }
+    database.readonly = section.boolean("readonly").value_or(false);
+    read_patience(section, database);
+    return database;
+}
 
 DatabaseConfig read_database(const Section& dhcp, const ReadFile& read_file,
                              const Environment& environment, const HostFacts& host) {

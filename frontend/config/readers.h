@@ -155,6 +155,14 @@ std::vector<DatabaseConfig> read_hosts_databases(const Section& dhcp, const Read
                                                  const Environment& environment,
                                                  const HostFacts& host);
 
+/// An entry of hosts-databases or config-databases.
+DatabaseConfig read_other_database(const Section& section, const ReadFile& read_file,
+                                   const Environment& environment, const HostFacts& host);
+/// config-control and server-tag. nullopt: this section takes nothing from a database.
+std::optional<ConfigControl> read_config_control(const Section& dhcp, const LoadContext& context,
+                                                 const DatabaseConfig& lease_database,
+                                                 Config& config);
+
 /// The full name of the SQLite file of a lease-database, or of a hosts database. `memfile`: the
 /// section has Kea's type memfile.
 std::string read_lease_file(const Section& section, bool memfile, const Environment& environment,

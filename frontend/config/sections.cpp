@@ -98,6 +98,7 @@ class SectionCompiler {
         const std::string name = context_.environment("LEASEHOLD_NAME").value_or("");
         if (!name.empty()) process.server_name = name;
         process.dns = std::move(dns);
+        if (!process.config_control) process.config_control = parts_.back().process.config_control;
         add_sockets(process.control_sockets);
         place_files(process.control_sockets);
         if (parts_.size() == 2) process.unused_loggers = parts_.back().process.loggers;
@@ -129,6 +130,8 @@ class SectionCompiler {
         process.lease_database =
             read_database(setter(part, "lease-database"), read_file, environment, host);
         read_lease_checks(dhcp, process.lease_database, config);
+        process.config_control =
+            read_config_control(dhcp, context_, process.lease_database, config);
         const Section& hosts = setter(part, "hosts-databases", "hosts-database");
         process.hosts_databases = read_hosts_databases(hosts, read_file, environment, host);
         // A family looks for reservations there only if its own section names the databases.
@@ -149,12 +152,16 @@ class SectionCompiler {
             };
             const std::string_view here = named_in(second.dhcp), there = named_in(first.dhcp);
             if (same || !second.dhcp.has(here) || !first.dhcp.has(there)) return;
-            second.dhcp.error(here, "is not what stands in " + first.dhcp.path() + " at " +
-                                        first.dhcp.problems().place(first.dhcp.origin(there)) +
-                                        ": one server serves both, so keep one of them");
+            second.dhcp.error(
+                here, "is not what stands in " + first.dhcp.path() + " at " +
+                          first.dhcp.problems().place(first.dhcp.origin(there)) +
+                          ": one server serves both, so " +
+                          (key == "config-control" ? "make them equal" : "keep one of them"));
         };
         agree("lease-database", one.lease_database == other.lease_database);
         agree("hosts-databases", one.hosts_databases == other.hosts_databases);
+        agree("config-control", !one.config_control || !other.config_control ||
+                                    one.config_control == other.config_control);
         agree("cluster", one.cluster == other.cluster);
         agree("multi-threading", one.workers == other.workers && one.lane_size == other.lane_size);
         agree("lease-history", one.lease_history == other.lease_history);

@@ -54,6 +54,9 @@ void undo_tool_view(ConfigNode& root, ConfigProblems& problems) {
     for (const std::string_view name : {"Dhcp4", "Dhcp6"}) {
         ConfigNode* const dhcp = root.find(name);
         if (dhcp == nullptr) continue;
+        if (ConfigNode* const control = dhcp->find("config-control")) {
+            remove_added(*control, "config-databases", problems);
+        }
         remove_added(*dhcp, "hooks-libraries", problems);
         for (ConfigNode& hook : dhcp->items("hooks-libraries")) {
             ConfigNode* const parameters = hook.find("parameters");

@@ -9,15 +9,15 @@
 
 namespace leasehold {
 
-/// A key in the user-context of a hook library or a peer. Its value is kAddedForTools, or the role
-/// that a peer has in the configuration while it is shown as a backup.
+/// A key in the user-context of a hook library, a database or a peer. Its value is kAddedForTools,
+/// or the role that a peer has in the configuration while it is shown as a backup.
 inline constexpr std::string_view kToolViewKey = "shown-for-tools";
 inline constexpr std::string_view kAddedForTools = "added";
 /// Precedes the url of a peer that is shown as a backup. A loader that does not know the mark, or a
 /// copy that has lost it, then fails instead of demoting that peer.
 inline constexpr std::string_view kToolViewScheme = "gossip+";
 
-/// Removes the libraries and peers that were added, and gives peers their roles and urls back.
+/// Removes the entries that were added, and gives peers their roles and urls back.
 void undo_tool_view(ConfigNode& root, ConfigProblems& problems);
 
 }  // namespace leasehold

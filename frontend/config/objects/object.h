@@ -13,6 +13,7 @@
 #include "base/result.h"
 #include "base/time.h"
 #include "codec/family.h"
+#include "config/document/server_tag.h"
 
 namespace leasehold {
 
@@ -34,17 +35,12 @@ enum class ObjectKind : std::uint8_t {
     Reservation = 9,
 };
 
-/// The server tag that every frontend matches.
-inline constexpr std::string_view kAllServers = "all";
 /// The most bytes in an object's name, and in its body.
 inline constexpr std::size_t kObjectNameMax = 1020, kObjectBodyMax = std::size_t{4} << 20U;
 
 /// Server tags in lower case, ascending. No frontend uses an object without tags.
 using Tags = std::vector<std::string>;
 inline Tags all_servers() { return {std::string(kAllServers)}; }
-/// The tag as it is stored: trimmed and in lower case, as in Kea. Fails if it is empty, longer than
-/// 256 bytes, or has a comma or a control character.
-Result<std::string> server_tag_of(std::string_view text);
 
 struct ObjectKey {
     Family family = Family::V4;
