@@ -76,6 +76,13 @@ class FrontendRegistry {
     /// row is gone, or another instance wrote it last; call beat() and retry.
     virtual Result<void> configure(const FrontendRow& own,
                                    std::span<const ConfiguredPool> pools) = 0;
+    /// The same, if the frontend's rows are `stored`. It may skip the subnets whose pools are
+    /// unchanged.
+    virtual Result<void> reconfigure(const FrontendRow& own,
+                                     std::span<const ConfiguredPool> /*stored*/,
+                                     std::span<const ConfiguredPool> pools) {
+        return configure(own, pools);
+    }
     /// Returns the keys that authenticate gossip, newest first. db-init and db-upgrade create one.
     /// If there is none, the error names the command to run.
     virtual Result<std::vector<Bytes>> gossip_keys() = 0;

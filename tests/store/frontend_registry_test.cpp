@@ -254,6 +254,26 @@ TEST_P(Registry, PoolsReplaceThoseOfTheSameFrontendOnly) {
     EXPECT_EQ(bed_.pools(), (Pools{pool(3)}));
 }
 
+TEST_P(Registry, PoolsCanBeReplacedByDifference) {
+    beat(frontend("a", 1));
+    Pools stored;
+    for (std::uint32_t id = 1; id <= 40; ++id) stored.push_back(pool(id));
+    ASSERT_TRUE(registry_->configure(frontend("a", 1), stored));
+    Pools few = stored;
+    few[9] = pool(10, 7);
+    few[10] = pool(11, 7);
+    few.erase(few.begin() + 20);
+    few.erase(few.begin());
+    few.push_back(pool(4294967295));
+    Pools scattered = few;
+    for (std::size_t i = 0; i < scattered.size(); i += 2) scattered[i].addresses = 3;
+    for (const Pools& wanted : {few, scattered, Pools{}}) {
+        ASSERT_TRUE(registry_->reconfigure(frontend("a", 1), stored, wanted));
+        EXPECT_EQ(bed_.pools(), wanted);
+        stored = wanted;
+    }
+}
+
 TEST_P(Registry, PoolsOfEveryKindFit) {
     beat(frontend("a", 1));
     ConfiguredPool huge = pool(1), delegated = pool(2);

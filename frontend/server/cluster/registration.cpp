@@ -73,7 +73,10 @@ Result<ClusterNews> Registration::beat() {
     }
     news.identifiers = remember(*table);
     // The row was recreated, so the stored pools are missing or belong to another instance.
-    if (beaten_ && news.started_at != started_at_) pools_due_ = !pools_.empty();
+    if (beaten_ && news.started_at != started_at_) {
+        pools_due_ = !pools_.empty();
+        stored_pools_.reset();
+    }
     started_at_ = news.started_at;
     if (table->replaced && beaten_) tell_conflict(*table->replaced);
     if (table->replaced && !beaten_ && is_held(*table->replaced, table->now)) {
@@ -150,7 +153,9 @@ std::optional<ClusterNews> Registration::tick(bool serving) {
 }
 
 void Registration::write_pools() {
-    const auto written = registry_->configure(own_, pools_);
+    const auto written = stored_pools_ ? registry_->reconfigure(own_, *stored_pools_, pools_)
+                                       : registry_->configure(own_, pools_);
+    stored_pools_.reset();  // a failure may have changed some rows
     pools_due_ = !written;
     const std::string error = written ? "" : written.error().message;
     if (std::exchange(pools_error_, error) == error || written) return;
@@ -227,7 +232,12 @@ void Registration::replace_identifiers(std::vector<Ip> identifiers) {
     hurry();
 }
 
-void Registration::replace_pools(std::vector<ConfiguredPool> pools) {
+void Registration::replace_pools(std::vector<ConfiguredPool> pools, bool by_difference) {
+    if (!by_difference) {
+        stored_pools_.reset();
+    } else if (!pools_due_) {
+        stored_pools_ = std::move(pools_);
+    }
     pools_ = std::move(pools);
     pools_due_ = true;
     hurry();

@@ -67,8 +67,8 @@ class Registration {
     /// Makes the next tick write these identifiers, and read the keys again.
     void replace_identifiers(std::vector<Ip> identifiers);
     /// Makes the next tick write these pools, which reports use. Every heartbeat retries until that
-    /// succeeds.
-    void replace_pools(std::vector<ConfiguredPool> pools);
+    /// succeeds. With `by_difference` it skips the subnets whose pools it has written already.
+    void replace_pools(std::vector<ConfiguredPool> pools, bool by_difference = false);
     /// Marks the row as Left. If that fails, the others still notice the departure.
     void leave();
 
@@ -106,6 +106,8 @@ class Registration {
     MonotonicTime beat_due_, keys_due_;
     std::vector<ConfiguredPool> pools_;
     bool pools_due_ = false;
+    /// The pools in the database while others are due. nullopt: all must be written.
+    std::optional<std::vector<ConfiguredPool>> stored_pools_;
     std::string pools_error_;   ///< empty if the last write succeeded
     DatabaseTime started_at_;   ///< from this frontend's row
     bool beaten_ = false;       ///< this instance has written its row

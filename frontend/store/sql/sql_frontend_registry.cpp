@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <utility>
 
 #include "dbschema/schema_version.h"
 #include "store/frontend_row.h"
@@ -20,6 +21,22 @@ constexpr std::int64_t kRowsMax = 4096;
 constexpr std::size_t kPoolsAtOnce = 500;
 constexpr std::int64_t kSubnetIdMax = 0xffffffff;
 constexpr Duration kPoolsOrphaned = seconds(3600);
+/// Each range of changed subnets costs a transaction. With more, replacing all pools is faster.
+constexpr std::size_t kPoolRangesMax = 16;
+
+std::vector<ConfiguredPool> sorted_by_subnet(std::span<const ConfiguredPool> pools) {
+    std::vector<ConfiguredPool> sorted(pools.begin(), pools.end());
+    std::ranges::stable_sort(sorted, {}, &ConfiguredPool::subnet_id);
+    return sorted;
+}
+
+/// Removes the pools of this subnet from the start of `rest`, and returns them.
+std::span<const ConfiguredPool> take_pools_of(std::span<const ConfiguredPool>& rest,
+                                              std::int64_t subnet_id) {
+    std::size_t count = 0;
+    while (count < rest.size() && rest[count].subnet_id == subnet_id) ++count;
+    return std::exchange(rest, rest.subspan(count)).first(count);
+}
 
 Error error_of(const SessionError& error) {
     if (error.kind != Kind::Unusable) return {error.message};
@@ -153,18 +170,50 @@ Result<void> SqlFrontendRegistry::leave(const FrontendRow& own) {
 
 Result<void> SqlFrontendRegistry::configure(const FrontendRow& own,
                                             std::span<const ConfiguredPool> pools) {
+    return write_range(own, {sorted_by_subnet(pools), 0, kSubnetIdMax});
+}
+
+/// Replaces whole subnets, because the views take a subnet's pools from the rows with its latest
+/// `configured_at`.
+Result<void> SqlFrontendRegistry::reconfigure(const FrontendRow& own,
+                                              std::span<const ConfiguredPool> stored,
+                                              std::span<const ConfiguredPool> pools) {
+    const std::vector<ConfiguredPool> before = sorted_by_subnet(stored),
+                                      after = sorted_by_subnet(pools);
+    std::vector<PoolPart> ranges;
+    bool continues = false;
+    std::span<const ConfiguredPool> old_rest = before, rest = after;
+    while (!old_rest.empty() || !rest.empty()) {
+        const std::int64_t id = std::min(old_rest.empty() ? kSubnetIdMax : old_rest[0].subnet_id,
+                                         rest.empty() ? kSubnetIdMax : rest[0].subnet_id);
+        const std::span<const ConfiguredPool> wanted = take_pools_of(rest, id);
+        const bool has_changed = !std::ranges::equal(take_pools_of(old_rest, id), wanted);
+        if (has_changed && continues) {
+            PoolPart& last = ranges.back();
+            last = {{last.pools.data(), last.pools.size() + wanted.size()}, last.first_id, id};
+        } else if (has_changed) {
+            ranges.push_back({wanted, id, id});
+        }
+        continues = has_changed;
+    }
+    if (ranges.size() > kPoolRangesMax) ranges = {{after, 0, kSubnetIdMax}};
+    for (const PoolPart& range : ranges) {
+        if (auto done = write_range(own, range); !done) return done;
+    }
+    return {};
+}
+
+Result<void> SqlFrontendRegistry::write_range(const FrontendRow& own, const PoolPart& all) {
     if (auto fits = check_frontend_row(own); !fits) return fits;
     // While SQLite writes pools it commits no lease, so it gets them in short transactions. Each
     // has whole subnets, so a report sees either the old or the new pools of a subnet.
     const std::size_t part_size =
-        session_->dialect() == Dialect::Sqlite ? kPoolsAtOnce : pools.size();
-    std::vector<ConfiguredPool> sorted(pools.begin(), pools.end());
-    std::ranges::stable_sort(sorted, {}, &ConfiguredPool::subnet_id);
-    std::span<const ConfiguredPool> rest = sorted;
+        session_->dialect() == Dialect::Sqlite ? kPoolsAtOnce : all.pools.size();
+    std::span<const ConfiguredPool> rest = all.pools;
     std::optional<DatabaseTime> configured_at;
-    for (std::int64_t first_id = 0; first_id <= kSubnetIdMax;) {
+    for (std::int64_t first_id = all.first_id; first_id <= all.last_id;) {
         const std::int64_t last_id =
-            rest.size() <= part_size ? kSubnetIdMax : rest[part_size - 1].subnet_id;
+            rest.size() <= part_size ? all.last_id : rest[part_size - 1].subnet_id;
         const auto end = std::ranges::upper_bound(rest, last_id, {}, &ConfiguredPool::subnet_id);
         const PoolPart part{{rest.begin(), end}, first_id, last_id};
         auto done = call(
@@ -187,8 +236,8 @@ SessionResult<void> SqlFrontendRegistry::write_pools(const FrontendRow& own, con
     if (!row || row->instance != own.instance) {
         return tl::unexpected(SessionError{Kind::Refused, not_registered(own)});
     }
+    if (!configured_at) configured_at = DatabaseTime{number_of(locked->rows.front().front())};
     if (part.first_id == 0) {
-        configured_at = DatabaseTime{number_of(locked->rows.front().front())};
         if (auto done = forget_pools(); !done) return done;
     }
     const std::span<const ConfiguredPool> pools = part.pools;

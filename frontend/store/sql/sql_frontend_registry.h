@@ -18,6 +18,8 @@ class SqlFrontendRegistry final : public FrontendRegistry {
     Result<Registered> read() override;
     Result<void> leave(const FrontendRow& own) override;
     Result<void> configure(const FrontendRow& own, std::span<const ConfiguredPool> pools) override;
+    Result<void> reconfigure(const FrontendRow& own, std::span<const ConfiguredPool> stored,
+                             std::span<const ConfiguredPool> pools) override;
     Result<std::vector<Bytes>> gossip_keys() override;
     Result<std::vector<Bytes>> server_duids() override;
 
@@ -37,6 +39,8 @@ class SqlFrontendRegistry final : public FrontendRegistry {
         std::span<const ConfiguredPool> pools;
         std::int64_t first_id, last_id;
     };
+    /// Writes `all`, which is ascending by subnet, in as many parts as the database needs.
+    Result<void> write_range(const FrontendRow& own, const PoolPart& all);
     /// The first part sets `configured_at` for all.
     SessionResult<void> write_pools(const FrontendRow& own, const PoolPart& part,
                                     std::optional<DatabaseTime>& configured_at);
