@@ -3,6 +3,7 @@
 // asks.
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -12,11 +13,20 @@
 
 namespace leasehold {
 
+/// The revision that a frontend with config-control serves.
+struct ServedRevision {
+    std::uint64_t number = 0;
+    std::map<Family, std::string> tags = {};  ///< of the families that follow the database
+    std::uint64_t refused = 0;                ///< a newer revision that it cannot load; 0: none
+    std::string error = {};                   ///< why it does not serve the newest revision
+};
+
 struct MemberStatus {
     Member member;
     /// Since it was known to live; for ourselves 0.
     Duration age;
     bool configured_differently = false;  ///< than this frontend (SubnetLists::differs())
+    std::optional<ServedRevision> revision = std::nullopt;
 };
 
 /// One server of a relationship.

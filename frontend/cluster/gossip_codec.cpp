@@ -8,8 +8,8 @@ namespace {
 
 constexpr std::uint8_t kVersion = 1;
 constexpr std::uint8_t kServing = 1, kDatabase = 1, kDhcp6Alone = 2;
+constexpr std::size_t kPartSize = 4 + 4 + 1 + 4, kRevisionSize = 4 + 8;
 // "LHG", version, type, stamp, count and mac.
-constexpr std::size_t kPartSize = 4 + 4 + 1 + 4;
 constexpr std::size_t kFixedSize = 3 + 1 + 1 + 8 + 1 + kGossipMacSize;
 
 bool is_name(ByteView bytes) {
@@ -60,7 +60,8 @@ void write_update(Writer& out, const Member& update) {
 }
 
 std::size_t size_of(const MemberReport& report) {
-    return 1 + 1 + 2 + 8 + 4 + 4 + 1 + report.version.size() + 1 + report.parts.size() * kPartSize;
+    return 1 + 1 + 2 + 8 + 4 + 4 + 1 + report.version.size() + 1 + report.parts.size() * kPartSize +
+           (report.revision ? kRevisionSize : 0);
 }
 
 void write_report(Writer& out, const MemberReport& report) {
@@ -82,6 +83,9 @@ void write_report(Writer& out, const MemberReport& report) {
         out.u8(static_cast<std::uint8_t>(part.state));
         out.u32(part.maintains);
     }
+    if (!report.revision) return;
+    out.u32(report.revision->tags);
+    out.u64(report.revision->number);
 }
 
 void write_trace(Writer& out, const ClientTrace& trace) {
@@ -250,6 +254,9 @@ class Decoder {
             part.state =
                 state >= 1 && state <= kHaStates ? static_cast<HaState>(state) : HaState::Waiting;
             out.parts.push_back(part);
+        }
+        if (in.ok() && in.remaining() >= kRevisionSize) {
+            out.revision = MemberRevision{in.u32(), in.u64()};
         }
         return out;
     }

@@ -14,6 +14,7 @@
 //              flags:u8 (1: database, 2: serves DHCPv6 alone) weight:u16 configuration:u64
 //              clock-offset-ms:i32 load:u32 length:u8 version count:u8
 //              count*( relationship:u32 name:u32 state:u8 maintains:u32 )
+//              and with config-control tags:u32 revision:u64
 //   traces   = count:u8 count*( identifier-type:u8 length:u8 identifier order:u64 seconds-left:u16
 //              ended:u8 ), or nothing if no extra follows
 //   extra    = 1:u8 length:u16 *( message:u64 age-ms:u16 is-answer:u8 )     (sightings)

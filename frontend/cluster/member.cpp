@@ -20,4 +20,15 @@ std::string Endpoint::text() const {
     return host + ":" + std::to_string(port);
 }
 
+bool revisions_differ(const Member& one, const Member& other) {
+    const auto &its = one.report.revision, &others = other.report.revision;
+    return its && others && its->number != others->number;
+}
+
+bool is_alone(const Member& self, std::span<const Member> members) {
+    return std::ranges::none_of(members, [&](const Member& member) {
+        return member.state == MemberState::Alive && member.name != self.name;
+    });
+}
+
 }  // namespace leasehold

@@ -4,6 +4,8 @@
 // frontend outranks what was said of it before (SWIM, section 4.2).
 
 #include <cstdint>
+#include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -44,6 +46,13 @@ struct MemberPart {
 
 inline constexpr std::size_t kMemberPartsMax = 8, kMemberVersionMax = 24;
 
+/// The part of a report that only frontends with config-control send.
+struct MemberRevision {
+    std::uint32_t tags = 0;  ///< a hash of the server tags of both families; 0: there is no tag
+    std::uint64_t number = 0;
+    bool operator==(const MemberRevision&) const = default;
+};
+
 /// What a frontend says of itself besides that it lives and serves: for people, tools, and the
 /// states of high availability. Frontends of an earlier release say nothing of it.
 struct MemberReport {
@@ -55,6 +64,7 @@ struct MemberReport {
     std::string version;               ///< at most kMemberVersionMax octets
     std::vector<MemberPart> parts;     ///< at most kMemberPartsMax
     bool dhcp6_alone = false;          ///< it serves no DHCPv4: its configuration is another one
+    std::optional<MemberRevision> revision = std::nullopt;
     bool operator==(const MemberReport&) const = default;
 
     /// nullptr: it has no part in it.
@@ -73,6 +83,11 @@ struct Member {
 };
 
 inline constexpr std::size_t kMemberNameMax = 255;
+
+/// True if both follow the configuration database, and serve different revisions.
+bool revisions_differ(const Member& one, const Member& other);
+/// True if no member but `self` is alive.
+bool is_alone(const Member& self, std::span<const Member> members);
 
 /// What changed in the view of one frontend: for its log, its counters, and its election.
 struct MemberEvent {

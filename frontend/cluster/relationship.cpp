@@ -41,7 +41,7 @@ Relationship::Relationship(HaRelationship config, std::string self, MonotonicTim
 }
 
 std::uint32_t Relationship::id() const {
-    const std::uint32_t id = has_peers() ? name_hash(config_.peers.front().name) : 0;
+    const std::uint32_t id = has_peers() ? name_hash(config_.peers.front().name) : tag_id_;
     return family_ == Family::V4 ? id : id ^ kDhcp6;
 }
 

@@ -63,13 +63,17 @@ class Relationship {
         elected_from_.clear();
     }
 
+    /// A relationship without peers has only the frontends with this server tag, which may be
+    /// empty.
+    void set_tag(const std::string& tag) { tag_id_ = tag.empty() ? 0 : name_hash("tag " + tag); }
+
     const HaRelationship& config() const { return config_; }
     HaState state() const { return state_; }
     MonotonicTime since() const { return since_; }
     const std::string& reason() const { return reason_; }
     bool paused() const { return paused_; }
-    /// Who is whom to others: name_hash() of the primary; 0 without peers. Those of DHCPv6 are
-    /// others: who serves one family alone has no part in the other, as every release sees it.
+    /// Identifies the relationship in gossip: a hash of its primary, else of the server tag, else
+    /// 0. DHCPv6 has other ids, so that a frontend of one family has no part in the other.
     std::uint32_t id() const;
     /// What gossip is to tell of this frontend.
     MemberPart part() const;
@@ -139,6 +143,7 @@ class Relationship {
     HaRelationship config_;
     std::string self_;
     Family family_;
+    std::uint32_t tag_id_ = 0;
     HaState state_ = HaState::Waiting;
     MonotonicTime since_;
     std::string reason_ = "has just started";

@@ -41,6 +41,10 @@ void Relationships::replace(std::vector<HaRelationship> configs, MonotonicTime n
     all_ = std::move(all);
 }
 
+void Relationships::set_tag(const std::string& tag) {
+    for (Relationship& each : all_) each.set_tag(tag);
+}
+
 void Relationships::look(std::span<const Member> members, const UnansweredCounts& unanswered,
                          bool settled, MonotonicTime now) {
     for (Relationship& each : all_) each.look(members, unanswered, settled, now);

@@ -28,6 +28,9 @@ class Relationships {
     /// A new configuration. Those that have the same peers stay in their state.
     void replace(std::vector<HaRelationship> configs, MonotonicTime now);
 
+    /// Relationship::set_tag() for each. Call it again after replace().
+    void set_tag(const std::string& tag);
+
     /// Relationship::look() for each.
     void look(std::span<const Member> members, const UnansweredCounts& unanswered, bool settled,
               MonotonicTime now);

@@ -143,7 +143,24 @@ std::vector<GossipToMember> SubnetLists::tick(std::span<const Member> members,
         return !std::ranges::binary_search(members, entry.first, {}, &Member::name);
     });
     if (std::exchange(changed_, false)) compare();
+    watch_lags(members, self, now);
     return questions;
+}
+
+void SubnetLists::watch_lags(std::span<const Member> members, const std::string& self,
+                             MonotonicTime now) {
+    const std::map<std::string, Lag> before = std::exchange(lags_, {});
+    const auto own = std::ranges::find(members, self, &Member::name);
+    if (own == members.end()) return;
+    for (const Member& member : members) {
+        if (!revisions_differ(member, *own)) continue;
+        const std::uint64_t older =
+            std::min(member.report.revision.value().number, own->report.revision.value().number);
+        const auto known = before.find(member.name);
+        const bool stands_still = known != before.end() && known->second.older == older;
+        const MonotonicTime since = stands_still ? known->second.since : now;
+        lags_[member.name] = {older, since, now - since >= kCatchUpMax};
+    }
 }
 
 void SubnetLists::compare() {
@@ -170,10 +187,17 @@ const SubnetLists::List* SubnetLists::with_other_hash(const Member& member,
     if (found == lists_.end() || member.state != MemberState::Alive) return nullptr;
     // kea-dhcp4 and kea-dhcp6 each have a file of their own.
     if (member.report.dhcp6_alone != self.report.dhcp6_alone) return nullptr;
+    const auto tags_of = [](const Member& one) {
+        return one.report.revision.value_or(MemberRevision{}).tags;
+    };
+    if (tags_of(member) != tags_of(self)) return nullptr;
     return found->second.configuration == configuration_ ? nullptr : &found->second;
 }
 
 bool SubnetLists::differs(const Member& member, const Member& self) const {
+    if (const auto lag = lags_.find(member.name); lag != lags_.end() && !lag->second.is_overdue) {
+        return false;
+    }
     const List* list = with_other_hash(member, self);
     return list != nullptr && list->answers && list->is_current;
 }

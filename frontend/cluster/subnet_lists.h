@@ -33,6 +33,9 @@ class SubnetLists {
     /// A longer list is not taken; its member is treated like one that does not answer.
     static constexpr std::size_t kSubnetsMax = 1 << 20;
 
+    /// How long a frontend may stay on an older revision before its other hash counts.
+    static constexpr Duration kCatchUpMax = seconds(10);
+
     /// `configuration`: as in this frontend's MemberReport.
     void set_own(std::uint64_t configuration, std::vector<SubnetKey> subnets);
     /// Returns the reply to the sender, if the message needs one.
@@ -46,7 +49,8 @@ class SubnetLists {
     /// nullptr: no member lacks a subnet. A change makes a new object.
     std::shared_ptr<const SubnetsByMember> lacking(Family family) const;
     /// Is the member known to be configured differently? Only the hash of a member that tells its
-    /// subnets counts: earlier releases, which do not, hash equal files differently.
+    /// subnets counts: earlier releases, which do not, hash equal files differently. Members with
+    /// other server tags are not compared, and one on another revision gets time to catch up.
     bool differs(const Member& member, const Member& self) const;
     /// Has the member another hash, and left every question about its subnets unanswered?
     bool cannot_compare(const Member& member, const Member& self) const;
@@ -65,16 +69,25 @@ class SubnetLists {
         Duration wait;
     };
 
+    /// A member and this frontend serve different revisions.
+    struct Lag {
+        std::uint64_t older = 0;  ///< the lower of the two revisions
+        MonotonicTime since;
+        bool is_overdue = false;
+    };
+
+    void watch_lags(std::span<const Member> members, const std::string& self, MonotonicTime now);
     static GossipMessage question(List& list, const std::string& self, MonotonicTime now);
     void follow(List& list, std::uint64_t configuration, MonotonicTime now);
     void compare();
-    /// The member's list if it lives, serves the same families and has another hash; else nullptr.
+    /// The member's list if it lives, has the same families and tags, and another hash; or nullptr.
     const List* with_other_hash(const Member& member, const Member& self) const;
 
     std::uint64_t configuration_ = 0;
     std::vector<SubnetKey> own_;  ///< ascending by id in each family
     std::shared_ptr<const Keys> own_keys_ = std::make_shared<const Keys>();
     std::map<std::string, List> lists_;
+    std::map<std::string, Lag> lags_;
     bool changed_ = false;
     std::map<Family, std::shared_ptr<SubnetsByMember>> lacking_;
 };

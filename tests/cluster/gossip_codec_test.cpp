@@ -51,6 +51,14 @@ TEST(GossipCodec, AMessageSurvivesTheWire) {
     }
 }
 
+TEST(GossipCodec, CarriesTheRevisionOfAFrontendWithConfigControl) {
+    GossipMessage message = ping_request();
+    message.updates[0].report.revision = {0xfedcba98, 1ULL << 40};
+    const Bytes wire = encode_gossip(message, DatabaseTime{1});
+    EXPECT_EQ(decode_gossip(wire).value().message, message);
+    EXPECT_EQ(room_for_updates(message), kGossipDatagramMax - kGossipMacSize - wire.size());
+}
+
 TEST(GossipCodec, TellsWhichClientsAreTraced) {
     const Bytes wire = encode_gossip(tracing(), DatabaseTime{1});
     EXPECT_EQ(decode_gossip(wire).value().message, tracing());

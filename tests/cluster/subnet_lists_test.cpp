@@ -46,6 +46,25 @@ class SubnetListsTest : public testing::Test {
     MonotonicTime now_;
 };
 
+TEST_F(SubnetListsTest, ComparesOnlyWithinATagAndAfterTimeToCatchUp) {
+    configure(0, 1, 1);
+    configure(1, 2, 2);
+    members_[0].report.revision = {7, 1};
+    members_[1].report.revision = {8, 1};
+    gossip();
+    EXPECT_FALSE(differs());
+    EXPECT_EQ(lacking(1), (SubnetsByMember{{"a", {2}}}));
+    members_[1].report.revision = {7, 1};
+    EXPECT_TRUE(differs());
+    members_[1].report.revision = {7, 2};
+    gossip();
+    EXPECT_FALSE(differs());
+    now_ = now_ + SubnetLists::kCatchUpMax;
+    members_[1].report.revision = {7, 3};
+    gossip();
+    EXPECT_TRUE(differs());
+}
+
 TEST_F(SubnetListsTest, FollowsARollout) {
     configure(0, 1, 1000);
     configure(1, 1, 1000);

@@ -38,6 +38,7 @@ Result<ConfigNode> tree_of_body(const std::string& body, Origin origin = 0);
 struct MergedFrom {
     std::shared_ptr<const ConfigTree> file;
     std::shared_ptr<const ConfigState> state;
+    bool file_is_edited = false;  ///< a command has changed `file` since it was read
 };
 
 }  // namespace leasehold

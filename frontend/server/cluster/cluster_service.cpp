@@ -6,6 +6,7 @@
 
 #include "base/check.h"
 #include "base/text.h"
+#include "config/objects/tags_in_use.h"
 #include "control/configuration/config_hash.h"
 #include "domain/settings/process_settings.h"
 #include "server/runtime/clock.h"
@@ -28,6 +29,23 @@ std::vector<Endpoint> seeds_of(const ClusterConfig& config) {
     return seeds;
 }
 
+std::optional<MemberRevision> member_revision_of(const Configs& configs) {
+    if (configs.merged_from == nullptr) return std::nullopt;
+    std::string tags;
+    for (const auto& [family, tag] : tags_in_use(configs)) {
+        if (!tag.empty()) tags += (family == Family::V4 ? "4" : "6") + tag + ",";
+    }
+    return MemberRevision{tags.empty() ? 0 : name_hash(tags),
+                          configs.merged_from->state->revision.number};
+}
+
+/// False after a reload or a restore, which may have left other pools in the database.
+bool is_later_revision(const Configs& wanted, const Configs& in_use) {
+    return wanted.merged_from != nullptr && in_use.merged_from != nullptr &&
+           wanted.process == in_use.process &&
+           wanted.merged_from->state->revision.number > in_use.merged_from->state->revision.number;
+}
+
 }  // namespace
 
 GossipConfig gossip_config_of(const Configs& configs) {
@@ -42,6 +60,8 @@ GossipConfig gossip_config_of(const Configs& configs) {
     gossip.weight = static_cast<std::uint16_t>(cluster.weight);
     gossip.hash = std::stoull(config_hash(configs).substr(0, 16), nullptr, 16);
     gossip.subnets = subnet_keys(configs);
+    gossip.tags = tags_in_use(configs);
+    gossip.revision = member_revision_of(configs);
     return gossip;
 }
 
@@ -102,6 +122,10 @@ Result<void> ClusterService::open(Counters& counters) {
     neighbours.serving = [this] { return serving() == Answering::Everybody; };
     neighbours.has_database = [this] { return registration_->answered_lately(); };
     neighbours.joined = [this] { hurry(); };
+    neighbours.other_revision = [this] {
+        const std::lock_guard lock(mutex_);
+        if (other_revision_) other_revision_();
+    };
     auto gossip = GossipLoop::open(listen, std::move(neighbours), config_.every_address);
     if (!gossip) return tl::unexpected(gossip.error());
     auto registry = make_registry(setup_.database);
@@ -167,6 +191,12 @@ Result<void> ClusterService::introduce() {
     return {};
 }
 
+void ClusterService::start_with(const Configs& configs) {
+    if (!registration_) return;
+    setup_.gossip = gossip_config_of(configs);
+    registration_->replace_pools(configured_pools(configs));
+}
+
 void ClusterService::join() {
     if (!registration_) return;
     check(introduced_.has_value(), "introduced before it joins");
@@ -203,6 +233,16 @@ void ClusterService::serve_while(std::function<Answering()> answering) {
     answering_ = std::move(answering);
 }
 
+void ClusterService::on_other_revision(std::function<void()> look) {
+    const std::lock_guard lock(mutex_);
+    other_revision_ = std::move(look);
+}
+
+void ClusterService::set_revisions(std::map<std::string, ServedRevision> revisions) {
+    const std::lock_guard lock(mutex_);
+    revisions_ = std::move(revisions);
+}
+
 Answering ClusterService::serving() const {
     const std::lock_guard lock(mutex_);
     if (!answering_ || !registration_->answered_lately()) return Answering::Nobody;
@@ -221,13 +261,15 @@ void ClusterService::hurry() {
 Duration ClusterService::keep_registered() {
     std::optional<std::vector<Ip>> addresses;
     std::optional<std::vector<ConfiguredPool>> pools;
+    bool rewrites = false;
     {
         const std::lock_guard lock(mutex_);
         addresses = std::exchange(new_addresses_, std::nullopt);
         pools = std::exchange(new_pools_, std::nullopt);
+        rewrites = std::exchange(rewrites_pools_, false);
     }
     if (addresses) registration_->replace_identifiers(std::move(*addresses));
-    if (pools) registration_->replace_pools(std::move(*pools));
+    if (pools) registration_->replace_pools(std::move(*pools), !rewrites);
     if (const auto news = registration_->tick(serving() != Answering::Nobody)) spread(*news);
     return registration_->wait();
 }
@@ -264,15 +306,24 @@ void ClusterService::serve_by(ServerIdentifiers identifiers) {
     hurry();
 }
 
-Result<Switch> ClusterService::prepare(const Configs& wanted, const Configs&) {
+Result<Switch> ClusterService::prepare(const Configs& wanted, const Configs& in_use) {
     if (!gossip_) return Switch{};
-    return Switch{[this, config = wanted.process->cluster, gossip = gossip_config_of(wanted),
-                   pools = configured_pools(wanted)]() mutable {
-        gossip_->reconfigure(std::move(gossip));
+    const bool is_later = is_later_revision(wanted, in_use);
+    if (is_later && wanted.written == in_use.written) {
+        return Switch{[this, revision = member_revision_of(wanted)] {
+            setup_.gossip.revision = revision;
+            gossip_->reconfigure(setup_.gossip);
+        }};
+    }
+    return Switch{[this, is_later, config = wanted.process->cluster,
+                   gossip = gossip_config_of(wanted), pools = configured_pools(wanted)]() mutable {
+        setup_.gossip = std::move(gossip);
+        gossip_->reconfigure(setup_.gossip);
         {
             const std::lock_guard lock(mutex_);
             config_ = std::move(config);
             new_pools_ = std::move(pools);
+            rewrites_pools_ = rewrites_pools_ || !is_later;
         }
         hurry();
     }};
@@ -297,7 +348,19 @@ tl::unexpected<Error> alone() {
 
 Result<ClusterStatus> ClusterService::status() {
     if (!gossip_) return alone();
-    return gossip_->status();
+    auto status = gossip_->status();
+    if (!status) return status;
+    const std::lock_guard lock(mutex_);
+    for (MemberStatus& each : status->members) {
+        const std::optional<MemberRevision>& told = each.member.report.revision;
+        if (!told) continue;
+        const auto row = revisions_.find(each.member.name);
+        ServedRevision served = row == revisions_.end() ? ServedRevision{} : row->second;
+        // Gossip is faster than the table, whose refusal may be out of date.
+        if (served.number != told->number) served = {told->number, served.tags};
+        each.revision = std::move(served);
+    }
+    return status;
 }
 
 Result<HaAnswer> ClusterService::order(const std::string& server_name,

@@ -4,6 +4,7 @@
 // alone, and there are no threads.
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -55,10 +56,17 @@ class ClusterService final : public Service {
     Result<void> introduce();
     /// introduce() failed because a running frontend has the same name. Retrying will not help.
     bool name_is_taken() const { return name_taken_; }
+    /// Replaces the setup's gossip settings and pools with those of the first revision. Call it
+    /// before join().
+    void start_with(const Configs& configs);
     /// Starts the threads, and waits up to kJoinWait for an answer if others are known.
     void join();
     /// From now on several threads call `answering` to learn which clients this frontend answers.
     void serve_while(std::function<Answering()> answering);
+    /// From now on the gossip thread calls `look` when a member reports another revision.
+    void on_other_revision(std::function<void()> look);
+    /// Gives status() the tags and refusals of the frontends, by their names. Thread-safe.
+    void set_revisions(std::map<std::string, ServedRevision> revisions);
 
     const ClusterHolder& view(Family family = Family::V4) const { return views_.of(family); }
     /// The clients that all frontends trace in their logs.
@@ -121,6 +129,9 @@ class ClusterService final : public Service {
     std::function<Answering()> answering_;
     std::optional<std::vector<Ip>> new_addresses_;  ///< waiting for the registration's thread
     std::optional<std::vector<ConfiguredPool>> new_pools_;  ///< likewise
+    bool rewrites_pools_ = false;                           ///< `new_pools_` must be written whole
+    std::function<void()> other_revision_;
+    std::map<std::string, ServedRevision> revisions_;
 
     RareLine no_keys_;
     /// The frontend with our name that ask_holder() has probed last.

@@ -33,6 +33,14 @@ void ClusterViews::replace(const FamilyRelationships& configs, MonotonicTime now
     note_change();
 }
 
+void ClusterViews::set_tags(const std::map<Family, std::string>& tags) {
+    for (Part& part : parts_) {
+        const auto found = tags.find(part.family);
+        part.relationships.set_tag(found == tags.end() ? "" : found->second);
+    }
+    note_change();
+}
+
 void ClusterViews::look(std::span<const Member> members, const UnansweredCounts& unanswered,
                         bool settled, MonotonicTime now) {
     for (Part& part : parts_) part.relationships.look(members, unanswered, settled, now);

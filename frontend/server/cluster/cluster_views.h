@@ -29,6 +29,8 @@ class ClusterViews {
                  ClusterHolders& holders);
     /// Applies a new configuration, which has the same families.
     void replace(const FamilyRelationships& configs, MonotonicTime now);
+    /// Relationships::set_tag() for each family. A family that `tags` lacks has no tag.
+    void set_tags(const std::map<Family, std::string>& tags);
 
     // These call the functions of Relationships and ViewWatch for every family.
     void look(std::span<const Member> members, const UnansweredCounts& unanswered, bool settled,

@@ -109,6 +109,7 @@ class GossipLoop::Loop {
         subnets_.set_own(config.hash, config.subnets);
         membership_->set_options(config.timing);
         views_->replace(config.relationships, monotonic_now());
+        views_->set_tags(config.tags);
     }
     void note(const Unanswered& client) { unanswered_.note(client); }
     void note(const RelayedMessage& relayed, MonotonicTime arrived) {
@@ -168,7 +169,6 @@ class GossipLoop::Loop {
     /// Learns which relays reach the other members, and which subnets they have.
     void compare_notes(MonotonicTime now);
     void publish();
-    bool alone() const;
 
     GossipNeighbours neighbours_;
     GossipLog log_;
@@ -262,6 +262,7 @@ void GossipLoop::Loop::start(GossipStart start) {
     own_report_ = OwnReport(now);
     subnets_.set_own(config_.hash, config_.subnets);
     views_.emplace(config_.relationships, start.self.name, now, neighbours_.views);
+    views_->set_tags(config_.tags);
     version_ = std::move(start.version);
     membership_.emplace(std::move(start.self), config_.timing, start.random);
     keys_ = std::move(start.keys);
@@ -353,13 +354,15 @@ void GossipLoop::Loop::after_work() {
     for (const MemberEvent& event : membership_->take_events()) {
         log_.tell(event, membership_->self());
         somebody_new = somebody_new || event.kind == MemberEvent::Kind::Joined;
+        if (revisions_differ(event.member, membership_->self())) neighbours_.other_revision();
     }
     if (somebody_new) neighbours_.joined();
     publish();
     {
         const std::lock_guard lock(mutex_);
         joined_ = membership_->joined();
-        leave_heard_ = leaving_ && (membership_->leave_heard() || alone());
+        leave_heard_ = leaving_ && (membership_->leave_heard() ||
+                                    is_alone(membership_->self(), membership_->members()));
         ++works_done_;
     }
     condition_.notify_all();
@@ -397,6 +400,7 @@ MemberReport GossipLoop::Loop::report(MonotonicTime now) {
     report.database = neighbours_.has_database();
     report.weight = config_.weight;
     report.configuration = config_.hash;
+    report.revision = config_.revision;
     report.version = version_.substr(0, kMemberVersionMax);
     report.parts = views_->parts();
     report.dhcp6_alone = !config_.relationships.contains(Family::V4);
@@ -423,12 +427,6 @@ void GossipLoop::Loop::publish() {
     const auto members = membership_->members();
     if (leaving_ || !views_->is_due(members)) return;
     views_->publish(merge_identifiers(identifiers_, own_), members);
-}
-
-bool GossipLoop::Loop::alone() const {
-    return std::ranges::none_of(membership_->members(), [&](const Member& member) {
-        return member.state == MemberState::Alive && member.name != membership_->self().name;
-    });
 }
 
 GossipLoop::GossipLoop(std::unique_ptr<Loop> loop) : loop_(std::move(loop)) {}

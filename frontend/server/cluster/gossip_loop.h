@@ -30,6 +30,8 @@ struct GossipConfig {
     std::uint16_t weight = 100;
     std::uint64_t hash = 0;  ///< of the whole configuration, for comparing with other members
     std::vector<SubnetKey> subnets;
+    std::map<Family, std::string> tags;      ///< of the families that follow the database
+    std::optional<MemberRevision> revision;  ///< nullopt without config-control
 };
 
 /// The loop's initial state. `self.endpoint` is replaced by the endpoint that it listens on.
@@ -53,6 +55,8 @@ struct GossipNeighbours {
     std::function<bool()> serving = [] { return true; };
     std::function<bool()> has_database = [] { return true; };
     std::function<void()> joined = [] {};  ///< called when a new member joins
+    /// Called when a member reports another revision than this frontend's.
+    std::function<void()> other_revision = [] {};
 };
 
 class GossipLoop {
