@@ -59,7 +59,7 @@ constexpr CommandRow kInterfaceCommands[] = {
     {"interface-redetect", "looks for new interfaces at once, and lists all", interface_redetect,
      CommandFamily::Any, Role::Admin},
     {"interface-add", "serves `interfaces` too, until the file is read again", interface_add,
-     CommandFamily::ByService, Role::Admin, RunsOn::CommandThread, takes("interfaces")},
+     CommandFamily::ByService, Role::Admin, RunsOn::ConfigThread, takes("interfaces")},
 };
 
 }  // namespace

@@ -150,12 +150,25 @@ std::optional<HttpAnswer> parse_http(ControlRequest& request) {
     return std::nullopt;
 }
 
-/// A large request waits as text, and is parsed again later. Its values could take a hundred times
-/// the memory of the text, which is all that the connections' budget counts.
-std::nullopt_t wait_for_store(ControlRequest& request) {
-    constexpr std::size_t kParsedSizeMax = 4096;
+/// A larger request waits for another thread as text, and is parsed there. Its values could take a
+/// hundred times the memory of the text, which is all that the connections' budget counts.
+constexpr std::size_t kParsedSizeMax = 4096;
+
+std::nullopt_t wait_for_thread(ControlRequest& request) {
     if (request.body.size() > kParsedSizeMax) request.command.reset();
     return std::nullopt;
+}
+
+/// Sets ControlRequest::needs_config_thread, and returns it. A large request is only scanned, so
+/// that the command thread does not parse a whole configuration.
+bool moves_to_config_thread(ControlRequest& request) {
+    if (!request.may_change_thread) return false;
+    JsonScan scan;
+    if (!request.command && request.body.size() > kParsedSizeMax) scan.add(request.body);
+    const CommandRow* row = find_command(request.command ? request.command->name : scan.command());
+    request.needs_config_thread =
+        row != nullptr && row->thread == RunsOn::ConfigThread && !refusal(row, request.caller);
+    return request.needs_config_thread;
 }
 
 }  // namespace
@@ -168,9 +181,11 @@ std::size_t request_size_max(const Caller& caller) {
 
 std::optional<HttpAnswer> answer_unix(ControlRequest& request, ControlledFrontend& frontend,
                                       StoreAccess* access) {
+    if (moves_to_config_thread(request)) return wait_for_thread(request);
     if (auto refused = request.command ? std::nullopt : parse_unix(request)) return refused;
+    if (moves_to_config_thread(request)) return wait_for_thread(request);
     auto answer = run_command(*request.command, request.caller, frontend, access);
-    if (!answer) return wait_for_store(request);
+    if (!answer) return wait_for_thread(request);
     AnswerWriter writer(request.caller.role);
     writer.add(std::move(*answer));
     writer.add_text("\n");
@@ -179,9 +194,11 @@ std::optional<HttpAnswer> answer_unix(ControlRequest& request, ControlledFronten
 
 std::optional<HttpAnswer> answer_http(ControlRequest& request, ControlledFrontend& frontend,
                                       StoreAccess* access) {
+    if (moves_to_config_thread(request)) return wait_for_thread(request);
     if (auto refused = request.command ? std::nullopt : parse_http(request)) return refused;
+    if (moves_to_config_thread(request)) return wait_for_thread(request);
     auto answers = answer_services(*request.command, request.caller, frontend, access);
-    if (!answers) return wait_for_store(request);
+    if (!answers) return wait_for_thread(request);
     return HttpAnswer{200, std::move(*answers)};
 }
 

@@ -37,10 +37,15 @@ struct ControlRequest {
     std::string target = {};  ///< the path and query of an HTTP request
     /// The parsed body, so that the store thread need not parse it again.
     std::optional<Command> command = {};
+    /// Set by a server that has a config thread, until it moves the request there.
+    bool may_change_thread = false;
+    /// Set by a handler that returns nothing because the command belongs on the config thread.
+    bool needs_config_thread = false;
 };
 
 /// First called with `access` as nullptr. If it returns nothing, it is called again on the store
-/// thread. It returns only the start of a long list, and sets StoreAccess::rest for the remainder.
+/// thread or the config thread. It returns only the start of a long list, and sets
+/// StoreAccess::rest for the remainder.
 /// Throws std::bad_alloc if memory is short.
 using RequestHandler = std::optional<HttpAnswer> (*)(ControlRequest& request,
                                                      ControlledFrontend& frontend,

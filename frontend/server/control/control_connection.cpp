@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/asio/post.hpp>
 
+#include "control/command.h"
 #include "server/control/control_socket.h"
 
 namespace leasehold {
@@ -26,7 +27,7 @@ void RefusedCallers::log_refusal(RareLine& line, const std::string& address,
               address + " " + what + " " + text_of(socket) + more);
 }
 
-/// Carries a request through the command and store threads. It holds only weak pointers, so their
+/// Carries a request through the threads that run commands. It holds only weak pointers, so their
 /// queues neither keep the request of a closed connection nor destroy a connection.
 class ControlConnection::RequestJob {
   public:
@@ -35,12 +36,18 @@ class ControlConnection::RequestJob {
           pending_(from.pending_),
           rest_(from.rest_),
           frontend_(from.context_->frontend),
+          changes_(from.context_->changes),
           loop_(from.timer_.get_executor()) {}
 
     /// Runs on the command thread.
     void begin() const {
         guarded([&] {
-            if (run_handler(nullptr)) return;
+            const std::optional<RunsOn> next = run_handler(nullptr);
+            if (!next) return;
+            if (next == RunsOn::ConfigThread) {
+                return boost::asio::post(changes_,
+                                         [*this] { guarded([&] { run_handler(nullptr); }); });
+            }
             boost::asio::post(loop_, [known = connection_] {
                 if (const auto connection = known.lock()) connection->close_after(kStoreMax);
             });
@@ -68,17 +75,18 @@ class ControlConnection::RequestJob {
     }
 
   private:
-    /// Runs the handler. Returns false if it must run again on the store thread.
-    bool run_handler(StoreAccess* access) const {
+    /// Runs the handler. Returns the thread on which it must run again, if any.
+    std::optional<RunsOn> run_handler(StoreAccess* access) const {
         const auto pending = pending_.lock();
-        if (pending == nullptr) return true;
-        // Moved out, so that this thread frees the parsed request unless it must wait for the
-        // store.
+        if (pending == nullptr) return std::nullopt;
+        // Moved out, so that this thread frees the parsed request unless another one needs it.
         ControlRequest request = std::move(pending->request);
         auto result = pending->handler(request, frontend_, access);
         if (!result) {
+            const bool configures = request.needs_config_thread;
+            request.may_change_thread = false;
             pending->request = std::move(request);
-            return false;
+            return configures ? RunsOn::ConfigThread : RunsOn::StoreThread;
         }
         std::shared_ptr<const Rest> rest;
         if (access != nullptr && access->rest)
@@ -88,7 +96,7 @@ class ControlConnection::RequestJob {
                 connection.rest_ = std::move(rest);
                 connection.send_answer(std::move(answer));
             });
-        return true;
+        return std::nullopt;
     }
 
     void refuse(const char* why) const {
@@ -115,11 +123,13 @@ class ControlConnection::RequestJob {
     std::weak_ptr<Pending> pending_;
     std::weak_ptr<const Rest> rest_;
     ControlledFrontend& frontend_;
+    boost::asio::thread_pool& changes_;
     boost::asio::steady_timer::executor_type loop_;
 };
 
 void ControlConnection::answer(RequestHandler handler, ControlRequest request) {
     answering_ = true;
+    request.may_change_thread = true;
     pending_ = std::make_shared<Pending>(Pending{handler, std::move(request)});
     // The timer keeps the connection alive meanwhile.
     close_after(kCommandMax);

@@ -34,7 +34,7 @@ constexpr Duration time_for(std::uint64_t size) {
 inline constexpr Duration kIdleMax = seconds(75);
 /// The time that a command may take on the store thread, including its wait in the queue.
 inline constexpr Duration kStoreMax = seconds(60);
-/// The same for the command thread, where loading a large configuration is slow.
+/// The same for the command and config threads, where loading a large configuration is slow.
 inline constexpr Duration kCommandMax = seconds(600);
 /// How long input from a refused caller is read and discarded. Closing a socket with unread data
 /// can destroy the answer.
@@ -70,6 +70,7 @@ struct SocketContext {
     std::size_t& memory_used;            ///< shared by all connections
     RefusedCallers& refused;             ///< likewise
     boost::asio::thread_pool& commands;  ///< the command thread
+    boost::asio::thread_pool& changes;   ///< the config thread
 };
 
 class ControlConnection : public std::enable_shared_from_this<ControlConnection> {
@@ -93,8 +94,8 @@ class ControlConnection : public std::enable_shared_from_this<ControlConnection>
     }
 
   protected:
-    /// Runs the handler on the command thread, and on the store thread if it needs that, and then
-    /// sends its answer. The handler does not run if the connection closes before its turn.
+    /// Runs the handler on the command thread, then on another if it needs that, and sends its
+    /// answer. The handler does not run if the connection closes before its turn.
     void answer(RequestHandler handler, ControlRequest request);
     /// Sends the answer, or its first piece.
     virtual void send_answer(HttpAnswer answer) = 0;

@@ -105,6 +105,7 @@ class ControlServer::Loop {
 
     Result<std::shared_ptr<Opened>> open(const std::vector<ControlSocketConfig>& endpoints);
     void use(const std::shared_ptr<Opened>& opened);
+    void post_change(std::function<void()> change) { asio::post(changes_, std::move(change)); }
 
   private:
     void run();
@@ -132,6 +133,7 @@ class ControlServer::Loop {
     };
     /// Oldest first. Only the connection thread uses it.
     std::list<TrackedConnection> connections_;
+    asio::thread_pool changes_{1};
     asio::thread_pool commands_{1};
     std::thread thread_;
 };
@@ -140,6 +142,8 @@ ControlServer::Loop::~Loop() {
     use(std::make_shared<Opened>());
     // The answers of commands that are under way, such as shutdown, are posted before the stop.
     commands_.join();
+    changes_.stop();  // each queued change might wait for a dead database
+    changes_.join();
     asio::post(io_, [this] {
         for (const auto& known : connections_) {
             const auto connection = known.lock();
@@ -177,7 +181,7 @@ Result<std::shared_ptr<ControlServer::Opened>> ControlServer::Loop::open(
             {std::move(*listener),
              std::make_shared<const SocketContext>(SocketContext{
                  endpoint, Credentials(endpoint.clients, endpoint.role), std::move(tls), frontend_,
-                 own_name_, memory_used_, refused_, commands_})});
+                 own_name_, memory_used_, refused_, commands_, changes_})});
     }
     return opened;
 }
@@ -300,5 +304,9 @@ Result<std::shared_ptr<ControlServer::Opened>> ControlServer::open(
 }
 
 void ControlServer::use(const std::shared_ptr<Opened>& opened) { loop_->use(opened); }
+
+void ControlServer::post_change(std::function<void()> change) {
+    loop_->post_change(std::move(change));
+}
 
 }  // namespace leasehold

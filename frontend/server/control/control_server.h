@@ -1,8 +1,10 @@
 #pragma once
-// Takes commands over unix sockets, HTTP and HTTPS. One thread serves the connections, and another
-// runs the commands one after the other, so a slow command never delays /healthz. The number of
-// connections, their memory and their time are bounded: a flood delays commands, but not DHCP.
+// Takes commands over unix sockets, HTTP and HTTPS. One thread serves the connections, so a slow
+// command never delays /healthz. The config thread runs the commands that change the configuration,
+// and the command thread the others, each one after the other. The number of connections, their
+// memory and their time are bounded: a flood delays commands, but not DHCP.
 
+#include <functional>
 #include <memory>
 #include <vector>
 
@@ -26,6 +28,8 @@ class ControlServer {
     Result<std::shared_ptr<Opened>> open(const std::vector<ControlSocketConfig>& endpoints);
     /// Switches to exactly these endpoints. A socket that was already open stays open.
     void use(const std::shared_ptr<Opened>& opened);
+    /// Queues `change` for the config thread. open() must have succeeded once.
+    void post_change(std::function<void()> change);
 
   private:
     class Loop;

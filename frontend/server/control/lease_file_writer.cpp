@@ -51,6 +51,7 @@ Result<std::filesystem::path> lease_file_path(const std::string& name,
 bool belongs_to_database(const std::filesystem::path& path, const ProcessSettings& process) {
     std::vector<DatabaseConfig> databases = process.hosts_databases;
     databases.push_back(process.lease_database);
+    if (process.config_control) databases.push_back(process.config_control->database);
     for (const DatabaseConfig& database : databases) {
         if (database.type != DatabaseType::Sqlite) continue;
         // SQLite keeps its other files beside the target of a link.
