@@ -58,9 +58,12 @@ struct FrontendStatus {
     bool sockets_retried = false;  ///< the failed sockets will be retried
     /// The frontend answers at least some of the clients that reach it.
     bool answers = true;
-    std::string trouble;  ///< why it does not answer all of them
+    std::string trouble;                                    ///< why it does not answer all of them
     /// For each family whose packet-hook is failing, the last reason.
     std::map<Family, std::string> hook_errors = {};
+    std::optional<ServedRevision> revision = std::nullopt;  ///< nullopt without config-control
+    std::uint64_t revisions_refused = 0;                    ///< since the start
+    std::string config_database_error = {};                 ///< why no revision can be read now
     /// For each family with DNS updates, the cluster's backlog as it was read a few seconds ago.
     std::map<Family, DnsBacklog> dns = {};
     /// For each family whose keeper here cannot use the database, the last error.
@@ -114,7 +117,9 @@ class ConfigurationTopic : public virtual FrontendBasics {
   public:
     /// Reads the configuration file again. After an error nothing has changed.
     virtual Result<void> reload() = 0;
-    /// Uses this configuration until the next reload. After an error nothing has changed.
+    /// Uses this configuration until the next reload. After an error nothing has changed. Under
+    /// config-control, `tree` replaces MergedFrom::file, and the database's objects are laid over
+    /// it.
     virtual Result<void> use(ConfigTree tree) = 0;
     /// Validates a configuration. Returns why it needs a restart, or an empty string if it does
     /// not.
@@ -123,7 +128,7 @@ class ConfigurationTopic : public virtual FrontendBasics {
     virtual RevisionTopic* revisions() { return nullptr; }
     /// The folders of data, logs and sockets, which Kea's variables may move. Each ends in "/".
     virtual std::vector<std::string> own_folders() const = 0;
-    /// The file that reload() reads.
+    /// The file that reload() reads; empty with --database.
     virtual std::string config_file() const = 0;
     virtual Result<std::string> read_file(const std::string& path) const = 0;
     /// Fails if config-write may not replace this file. The caller must then not read it either.

@@ -260,6 +260,20 @@ void add_dns(Exposition& page, const FrontendStatus& status, const Configs& conf
     page.add({}, status.dns_errors.empty() ? 0 : 1);
 }
 
+/// A frontend without config-control shows zeros.
+void add_revision(Exposition& page, const FrontendStatus& status) {
+    const ServedRevision served = status.revision.value_or(ServedRevision{});
+    page.begin("leasehold_config_revision", "The revision that this frontend serves.",
+               MetricType::Gauge);
+    page.add({}, static_cast<double>(served.number));
+    page.begin("leasehold_config_refused_revision",
+               "A newer revision that this frontend cannot load, or 0.", MetricType::Gauge);
+    page.add({}, static_cast<double>(served.refused));
+    page.begin("leasehold_config_refusals_total", "Revisions that this frontend could not load.",
+               MetricType::Counter);
+    page.add({}, static_cast<double>(status.revisions_refused));
+}
+
 /// Adds a line for each level, with the value 1 for the current one.
 void add_health(Exposition& page, const Health& health) {
     for (const HealthLevel level :
@@ -308,6 +322,7 @@ std::string metrics_page(ControlledFrontend& frontend) {
     add_counters(page, frontend);
     add_pools(page, pool_levels(frontend));
     const FrontendStatus status = frontend.status();
+    add_revision(page, status);
     add_dns(page, status, frontend.configs());
     const Health health = health_of(status);
     page.begin("leasehold_health", "How this frontend does.", MetricType::Gauge);

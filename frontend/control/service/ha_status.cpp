@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <ctime>
 
+#include "config/document/section.h"
+
 namespace leasehold {
 namespace {
 
@@ -73,19 +75,27 @@ Json member_json(const MemberStatus& status, const Health& health) {
     char configuration[17];
     std::snprintf(configuration, sizeof configuration, "%016llx",
                   static_cast<unsigned long long>(report.configuration));
-    return {{"name", member.name},
-            {"address", member.endpoint.text()},
-            {"state", kMemberStates[static_cast<std::size_t>(member.state)]},
-            {"age", whole_seconds(status.age)},
-            {"serving", member.serving},
-            {"database", report.database},
-            {"configuration", configuration},
-            {"version", report.version},
-            {"clock-offset-ms", report.clock_offset_ms},
-            {"answers-per-second", report.load},
-            {"weight", report.weight},
-            {"health", name_of(health.level)},
-            {"health-reason", health.why}};
+    Json json{{"name", member.name},
+              {"address", member.endpoint.text()},
+              {"state", kMemberStates[static_cast<std::size_t>(member.state)]},
+              {"age", whole_seconds(status.age)},
+              {"serving", member.serving},
+              {"database", report.database},
+              {"configuration", configuration},
+              {"version", report.version},
+              {"clock-offset-ms", report.clock_offset_ms},
+              {"answers-per-second", report.load},
+              {"weight", report.weight},
+              {"health", name_of(health.level)},
+              {"health-reason", health.why}};
+    if (!status.revision) return json;
+    json["revision"] = status.revision->number;
+    for (const auto& [family, tag] : status.revision->tags) {
+        json["server-tags"][numbered("dhcp", family)] = tag;
+    }
+    if (status.revision->refused != 0) json["refused-revision"] = status.revision->refused;
+    if (!status.revision->error.empty()) json["refusal"] = status.revision->error;
+    return json;
 }
 
 Json server_json(const HaServerStatus& server) {
@@ -162,7 +172,7 @@ Json to_json(const ClusterStatus& cluster, const Health& own) {
     Json members = Json::array(), relationships = Json::array();
     for (const MemberStatus& each : cluster.members) {
         const bool use_own_health = each.member.name == cluster.self && own != Health{};
-        members.push_back(member_json(each, use_own_health ? own : health_of(each.member)));
+        members.push_back(member_json(each, use_own_health ? own : health_of(each)));
     }
     for (const RelationshipStatus& each : cluster.relationships) {
         Json servers = Json::array({server_json(each.own)});

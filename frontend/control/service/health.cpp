@@ -45,6 +45,16 @@ std::string dns_trouble(Family family, const DnsBacklog& backlog) {
            (backlog.error.empty() ? "" : ": " + backlog.error);
 }
 
+/// Empty if the frontend serves the newest revision that it knows.
+std::string revision_trouble(const std::optional<ServedRevision>& revision) {
+    if (!revision || revision->error.empty()) return "";
+    return "it keeps revision " + std::to_string(revision->number) +
+           (revision->refused == 0
+                ? ""
+                : ", because it cannot load revision " + std::to_string(revision->refused)) +
+           ": " + revision->error;
+}
+
 /// A member that left was stopped on purpose. It counts as missing only if `peers` lists it.
 bool is_expected(const Member& member, const ClusterStatus& cluster) {
     if (member.state != MemberState::Left) return true;
@@ -104,6 +114,12 @@ Health health_of(const FrontendStatus& status) {
                                        ? "it has not all of its database sessions"
                                        : status.trouble};
     }
+    if (std::string trouble = revision_trouble(status.revision); !trouble.empty()) {
+        why.add(std::move(trouble));
+    }
+    if (!status.config_database_error.empty()) {
+        why.add("it cannot read the configuration database: " + status.config_database_error);
+    }
     if (!status.trouble.empty()) why.add(status.trouble);
     for (const auto& [family, error] : status.hook_errors) {
         why.add(numbered("packet-hook of Dhcp", family) + " fails: " + error);
@@ -141,11 +157,18 @@ Health health_of(const Member& member) {
     return {};
 }
 
+Health health_of(const MemberStatus& status) {
+    Health health = health_of(status.member);
+    std::string trouble = revision_trouble(status.revision);
+    if (health.level != HealthLevel::Ok || trouble.empty()) return health;
+    return {HealthLevel::Impaired, std::move(trouble)};
+}
+
 Health health_of(const ClusterStatus& cluster, const Health& own) {
     Reasons why;
     for (const MemberStatus& each : cluster.members) {
         const bool is_self = each.member.name == cluster.self;
-        const Health health = is_self ? own : health_of(each.member);
+        const Health health = is_self ? own : health_of(each);
         if (each.configured_differently) {
             why.add(each.member.name + ": its configuration differs from that of " + cluster.self);
         }

@@ -34,6 +34,8 @@ Duration age_of(const DnsBacklog& backlog);
 Health health_of(const FrontendStatus& status);
 /// The health of a member, according to gossip.
 Health health_of(const Member& member);
+/// The same, with the revision that it refuses.
+Health health_of(const MemberStatus& status);
 /// The health of the whole cluster. `own` is that of this frontend.
 Health health_of(const ClusterStatus& cluster, const Health& own);
 

@@ -1,6 +1,7 @@
 // The version and state of this frontend: version-get, build-report, status-get, server-tag-get.
 #include <algorithm>
 
+#include "config/document/server_tag.h"
 #include "control/command.h"
 #include "control/service/ha_status.h"
 #include "control/service_switch.h"
@@ -68,11 +69,19 @@ CommandAnswer status_get(const CommandContext& context) {
 }
 
 CommandAnswer server_tag_get(const CommandContext& context) {
+    const Configs& asked = context.asked.configs;
+    for (const Family family : asked.families()) {
+        const Config& config = *asked.of(family);
+        if (!config.follows_database) continue;
+        const std::string tag(config.server_tag.empty() ? kAllServers : config.server_tag);
+        return {CommandResult::Done, "", {{"server-tag", tag}}};
+    }
     return {CommandResult::Done, "", {{"server-tag", context.frontend().status().name}}};
 }
 
 constexpr CommandRow kStatusCommands[] = {
-    {"server-tag-get", "shows this frontend's name, which is its server tag too", server_tag_get},
+    {"server-tag-get", "shows this frontend's server tag, or without config-control its name",
+     server_tag_get, CommandFamily::ByService},
     {"version-get", "shows the version of Kea whose interface this is, and Leasehold's own",
      version_get, CommandFamily::Any, Role::ReadOnly, RunsOn::CommandThread, takes(""),
      kForPartners},
