@@ -214,7 +214,7 @@ class Completion {
     void complete_network(Json& network, Json& dhcp) {
         fill_lifetime(dhcp, Json::object());
         network_defaults_(network);
-        fill_lifetime(network, dhcp);
+        if (!config_.follows_database) fill_lifetime(network, dhcp);
         options(network);
         for (Json& subnet : network[numbered("subnet", family_)]) complete_subnet(subnet);
     }
@@ -224,7 +224,7 @@ class Completion {
         subnet_defaults_(json);
         const Subnet* subnet = config_.subnet(json["id"].get<std::uint32_t>());
         if (subnet != nullptr) {
-            fill(json, values_of(*subnet));
+            if (!config_.follows_database) fill(json, values_of(*subnet));
             json["subnet"] = subnet->text();
         }
         options(json);
@@ -261,9 +261,13 @@ class Completion {
 
   private:
     /// Stork and pykeadhcp decide by the libraries which commands they may send.
-    static void add_libraries(Json& libraries) {
-        for (const std::string name :
-             {"libdhcp_lease_cmds.so", "libdhcp_host_cmds.so", "libdhcp_stat_cmds.so"}) {
+    void add_libraries(Json& libraries) const {
+        std::vector<std::string> names = {"libdhcp_lease_cmds.so", "libdhcp_host_cmds.so",
+                                          "libdhcp_stat_cmds.so"};
+        if (config_.follows_database) {
+            names.insert(names.end(), {"libdhcp_cb_cmds.so", "libdhcp_subnet_cmds.so"});
+        }
+        for (const std::string& name : names) {
             const bool is_there = std::ranges::any_of(libraries, [&](const Json& library) {
                 return library.value("library", std::string()).ends_with(name);
             });
@@ -367,6 +371,21 @@ Json effective_document(const Configs& configs) {
         require_memory(30 * text_size_of(written) + 6000 * config.subnets.size());
         Json& dhcp = document[numbered("Dhcp", family)] = json_of(written);
         Completion(config).run(dhcp, *configs.process, uses_key(written, "reservation-mode"));
+    }
+    return document;
+}
+
+Json effective_document(const Configs& configs, std::span<const std::string_view> skipped) {
+    Json document = Json::object();
+    for (const Family family : configs.families()) {
+        const ConfigNode& written = *configs.written->section(family).node;
+        Json& dhcp = document[numbered("Dhcp", family)] = Json::object();
+        for (std::size_t i = 0; i < written.keys.size(); ++i) {
+            if (std::ranges::count(skipped, written.keys[i]) > 0) continue;
+            dhcp[written.keys[i]] = json_of(written.children[i]);
+        }
+        Completion(*configs.of(family))
+            .run(dhcp, *configs.process, uses_key(written, "reservation-mode"));
     }
     return document;
 }

@@ -2,6 +2,8 @@
 // Shows a configuration as clients of Kea's control API expect it: the written settings, plus the
 // effective values of those that were left out.
 
+#include <span>
+#include <string_view>
 #include <vector>
 
 #include "control/envelope.h"
@@ -12,8 +14,11 @@ namespace leasehold {
 
 /// {"Dhcp4": …, "Dhcp6": …} for the families in `configs`, with the defaults that Kea shows for the
 /// server, shared networks, subnets, pools, options, classes and hosts. Loading it gives the same
-/// configuration again.
+/// configuration again. Under config-control, subnets and networks show no inherited values, so
+/// that they still inherit after config-set has sent them back.
 Json effective_document(const Configs& configs);
+/// The same, as if these lists of Dhcp4 and Dhcp6 were empty. It takes no time for their items.
+Json effective_document(const Configs& configs, std::span<const std::string_view> skipped);
 /// The same for {"Control-agent": …}; an empty map if there is no such section.
 Json effective_agent(const Configs& configs);
 /// {"DhcpDdns": …} as it was written; an empty map if the section is missing, empty, or in a

@@ -4,6 +4,7 @@
 #include "control/configuration/config_hash.h"
 #include "control/configuration/edits.h"
 #include "control/configuration/named_files.h"
+#include "control/configuration/shared_config_set.h"
 #include "control/configuration/shown_for_tools.h"
 #include "control/effective_document.h"
 #include "domain/settings/process_settings.h"
@@ -11,10 +12,12 @@
 namespace leasehold {
 namespace {
 
-CommandAnswer config_get(const CommandContext& context) {
-    const Configs& configs = context.asked.configs;
+/// The arguments of config-get's answer to this recipient.
+Json shown_document(const CommandContext& context, const Asked& asked) {
+    const Configs& configs = asked.configs;
     Json document = effective_document(configs);
-    const std::string hash = document_hash(document, configs);
+    const std::string hash =
+        configs.merged_from ? config_hash(configs) : document_hash(document, configs);
     const std::string name = context.frontend().status().name;
     const auto cluster = context.frontend().cluster();
     for (const Family family : configs.families()) {
@@ -25,11 +28,15 @@ CommandAnswer config_get(const CommandContext& context) {
                        is_main && cluster ? &*cluster : nullptr);
     }
     // Tools for Kea's control agent look for the services in this section.
-    if (context.asked.is_agent) document.update(effective_agent(configs));
+    if (asked.is_agent) document.update(effective_agent(configs));
     // Stork would take a DHCP service that shows this section for kea-dhcp-ddns.
-    if (!context.asked.is_one_service) document.update(effective_ddns(configs));
+    if (!asked.is_one_service) document.update(effective_ddns(configs));
     document["hash"] = hash;
-    return {CommandResult::Done, "", std::move(document)};
+    return document;
+}
+
+CommandAnswer config_get(const CommandContext& context) {
+    return {CommandResult::Done, "", shown_document(context, context.asked)};
 }
 
 CommandAnswer config_hash_get(const CommandContext& context) {
@@ -66,14 +73,33 @@ AllowedFiles allowed_files(const CommandContext& context) {
     return {in_use, context.frontend().own_folders()};
 }
 
+/// False while the frontend still waits for its first revision.
+bool follows_revisions(const CommandContext& context) {
+    return context.served.merged_from != nullptr && context.frontend().revisions() != nullptr;
+}
+
+CommandAnswer set_shared(const CommandContext& context, ConfigTree tree, bool dry_run) {
+    const Json shown = shown_document(context, {context.served, /*is_agent=*/true});
+    return set_shared_config(context, std::move(tree), shown, dry_run);
+}
+
 CommandAnswer config_set(const CommandContext& context) {
     auto tree = replaced_by(context.arguments, context.served, context.asked.configs);
     if (!tree) return failed(tree.error().message);
     const AllowedFiles files = allowed_files(context);
     tree->may_read = files.for_loader();
-    const auto done =
-        files.check(tree->root).and_then([&] { return context.frontend().use(std::move(*tree)); });
-    return done ? configured(context) : failed(done.error().message);
+    if (const auto allowed = files.check(tree->root); !allowed) {
+        return failed(allowed.error().message);
+    }
+    if (!follows_revisions(context)) {
+        const auto done = context.frontend().use(std::move(*tree));
+        return done ? configured(context) : failed(done.error().message);
+    }
+    CommandAnswer set = set_shared(context, std::move(*tree), /*dry_run=*/false);
+    if (set.result != CommandResult::Done) return set;
+    CommandAnswer answer = configured(context);
+    answer.arguments["revision"] = set.arguments["revision"];
+    return answer;
 }
 
 /// Scripts test a file before they reload it, so a valid one passes even if config-set refuses it.
@@ -84,10 +110,15 @@ CommandAnswer config_test(const CommandContext& context) {
     tree->may_read = files.for_loader();
     const auto allowed = files.check(tree->root);
     if (!allowed) files.avoid_refused(tree->root);
+    const bool is_shared = follows_revisions(context);
+    std::optional<ConfigTree> copy = is_shared ? std::optional(*tree) : std::nullopt;
     const auto sane = context.frontend().check(std::move(*tree));
     if (!sane) return failed(sane.error().message);
-    const std::string objection =
+    std::string objection =
         allowed ? *sane : allowed.error().message + ". Such files were not checked.";
+    if (copy && objection.empty()) {
+        objection = set_shared(context, std::move(*copy), /*dry_run=*/true).text;
+    }
     return {CommandResult::Done,
             "Configuration seems sane. Control-socket, hook-libraries, and D2 configuration were "
             "sanity checked, but not applied." +
@@ -107,11 +138,12 @@ constexpr CommandRow kConfigCommands[] = {
      "shows only the hash, which is the same on frontends that are configured alike",
      config_hash_get, CommandFamily::ByService},
     {"config-test", "checks a configuration, and does not use it", config_test,
-     CommandFamily::ByService, Role::Admin, RunsOn::CommandThread, takes(""), kTakesConfiguration},
-    {"config-set", "uses a configuration until the next reload", config_set,
-     CommandFamily::ByService, Role::Admin, RunsOn::CommandThread, takes(""), kTakesConfiguration},
+     CommandFamily::ByService, Role::Admin, RunsOn::ConfigThread, takes(""), kTakesConfiguration},
+    {"config-set", "uses a configuration until the next reload, or makes a revision of it",
+     config_set, CommandFamily::ByService, Role::Admin, RunsOn::ConfigThread, takes(""),
+     kTakesConfiguration},
     {"config-reload", "reads the configuration file again, as SIGHUP does", config_reload,
-     CommandFamily::ByService, Role::Admin},
+     CommandFamily::ByService, Role::Admin, RunsOn::ConfigThread},
 };
 
 }  // namespace

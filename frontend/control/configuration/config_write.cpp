@@ -3,8 +3,10 @@
 
 #include "config/document/tree.h"
 #include "config/document/tree_json.h"
+#include "config/objects/merge.h"
 #include "config/written.h"
 #include "control/command.h"
+#include "store/revisions/history.h"
 
 namespace leasehold {
 namespace {
@@ -51,11 +53,24 @@ CommandAnswer config_write(const CommandContext& context) {
     ControlledFrontend& frontend = context.frontend();
     const auto path = path_in(arguments, frontend.config_file());
     if (!path) return failed(path.error().message);
+    const MergedFrom* const from = context.served.merged_from.get();
+    // Stork sends config-write after each change, and the file may be read-only.
+    if (from != nullptr && !from->file_is_edited && *path == frontend.config_file()) {
+        return {CommandResult::Done,
+                "Nothing to write: all changes are in the configuration database.",
+                {{"size", 0}, {"filename", *path}}};
+    }
+    if (frontend.config_file().empty()) {
+        return failed(
+            "this frontend was started with --database, and has no file for its own settings: to "
+            "keep them, start it with -c FILE");
+    }
     if (const auto free = frontend.may_write_configuration(*path); !free) {
         return failed("not allowed to write config: " + free.error().message +
                       ": name another file by 'filename'");
     }
-    const Json document = json_of(frontend.configs().written->root());
+    const Json document =
+        json_of(from != nullptr ? from->file->root : context.served.written->root());
     const ReadFile read_file = [&](const std::string& name) { return frontend.read_file(name); };
     if (const auto old = read_file(*path)) {
         const std::string others = others_in(*old, *path, read_file, document);
@@ -72,15 +87,27 @@ CommandAnswer config_write(const CommandContext& context) {
             {{"size", text.size()}, {"filename", *path}}};
 }
 
-CommandAnswer backend_pull(const CommandContext&) {
-    return {CommandResult::Empty, "No config backend.", nullptr};
+CommandAnswer backend_pull(const CommandContext& context) {
+    if (!context.served.process->config_control) {
+        return {CommandResult::Empty, "No config backend.", nullptr};
+    }
+    const std::string failure = "On demand configuration update failed: ";
+    RevisionTopic* const revisions = context.frontend().revisions();
+    if (revisions == nullptr || context.served.merged_from == nullptr) {
+        return failed(failure + "this frontend still waits for its first revision");
+    }
+    const auto followed =
+        read_state(revisions->store(), context.served.merged_from->state)
+            .and_then([&](const StatePtr& newest) { return revisions->follow(newest); });
+    if (!followed) return failed(failure + followed.error().message);
+    return {CommandResult::Done, "On demand configuration update successful.", nullptr};
 }
 
 constexpr CommandRow kConfigWrite[] = {
-    {"config-backend-pull", "has no effect: configurations are not kept in the database yet",
-     backend_pull},
+    {"config-backend-pull", "switches to the newest revision in the configuration database",
+     backend_pull, CommandFamily::Any, Role::ReadOnly, RunsOn::ConfigThread},
     {"config-write", "saves the configuration in use to its file, or to `filename` beside it",
-     config_write, CommandFamily::Any, Role::Admin, RunsOn::CommandThread, takes("filename")},
+     config_write, CommandFamily::Any, Role::Admin, RunsOn::ConfigThread, takes("filename")},
 };
 
 }  // namespace

@@ -4,6 +4,7 @@
 
 #include "config/document/section.h"
 #include "config/document/tree_json.h"
+#include "config/objects/merge.h"
 #include "config/written.h"
 #include "control/configuration/left_out.h"
 
@@ -31,7 +32,11 @@ Result<ConfigTree> replaced_by(const Json& arguments, const Configs& served, con
         const auto section = arguments.find(name);
         if (section == arguments.end()) continue;
         if (!section->is_object()) return fail("'" + name + "' parameter expected to be a map.");
-        keep_ids(root.set(name, tree_of(*section, origin)), *asked.of(family));
+        ConfigNode& dhcp = root.set(name, tree_of(*section, origin));
+        keep_ids(dhcp, *asked.of(family));
+        if (asked.of(family)->follows_database) {
+            keep_config_control(dhcp, *served.written->section(family).node);
+        }
     }
     if (const auto agent = arguments.find("Control-agent"); agent != arguments.end()) {
         root.set(agent.key(), tree_of(*agent, origin));
@@ -52,7 +57,7 @@ Result<ConfigTree> replaced_by(const Json& arguments, const Configs& served, con
 }
 
 ConfigTree with_interfaces(const Json& names, const Configs& asked) {
-    ConfigTree tree = asked.written->tree();
+    ConfigTree tree = asked.merged_from ? *asked.merged_from->file : asked.written->tree();
     const Origin origin = tree.origins.add(kFromCommand);
     for (const Family family : asked.families()) {
         ConfigNode& dhcp = *tree.root.find(numbered("Dhcp", family));

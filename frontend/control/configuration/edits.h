@@ -12,7 +12,8 @@ namespace leasehold {
 /// describes. `asked` has the families that the command may replace.
 Result<ConfigTree> replaced_by(const Json& arguments, const Configs& served, const Configs& asked);
 
-/// The tree in use, with the list `names` added to the interfaces of each family in `asked`.
+/// The tree in use without the database's objects, and with the list `names` added to the
+/// interfaces of each family in `asked`.
 ConfigTree with_interfaces(const Json& names, const Configs& asked);
 
 }  // namespace leasehold

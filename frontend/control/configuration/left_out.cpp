@@ -131,6 +131,12 @@ void keep_settings(ConfigNode& sent, const ConfigNode& in_use) {
     if (agent != nullptr) sent.set("Control-agent", *agent);
 }
 
+void keep_config_control(ConfigNode& sent, const ConfigNode& in_use) {
+    for (const std::string_view key : {"config-control", "server-tag"}) {
+        if (!sent.has(key) && in_use.has(key)) sent.set(key, *in_use.find(key));
+    }
+}
+
 void keep_ids(ConfigNode& dhcp, const Config& in_use) {
     std::map<std::string, std::int64_t> known;
     std::set<std::int64_t> taken;

@@ -11,6 +11,9 @@ namespace leasehold {
 /// Both are roots of trees. The Dhcp sections of `sent` are maps, and `in_use` has them too.
 void keep_settings(ConfigNode& sent, const ConfigNode& in_use);
 
+/// Adds config-control and server-tag to the section `sent` if it lacks them.
+void keep_config_control(ConfigNode& sent, const ConfigNode& in_use);
+
 /// Gives each subnet without an `id` the id that its prefix has in the configuration in use, since
 /// leases and reservations refer to it by that id. A new subnet gets a free id. If no subnet has an
 /// id or is known, the loader numbers them as in a file. `dhcp` is the section of one family.

@@ -17,7 +17,8 @@ constexpr std::string_view kWritten[] = {
 /// The folders for certificates and password files.
 constexpr std::string_view kRead[] = {"/etc/kea/", "/etc/leasehold/", "/etc/ssl/"};
 
-constexpr std::string_view kDatabases[] = {"lease-database", "hosts-database", "hosts-databases"};
+constexpr std::string_view kDatabases[] = {"lease-database", "hosts-database", "hosts-databases",
+                                           "config-databases"};
 
 bool is_in(auto& folders, std::string_view path) {
     return std::ranges::any_of(folders,

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "config/document/section.h"
+#include "config/document/server_tag.h"
 #include "config/document/tool_view.h"
 #include "control/configuration/config_relationships.h"
 #include "control/service/ha_status.h"
@@ -35,6 +36,18 @@ Json peer_for_tools(const std::string& name, std::string_view role, const HaServ
 }
 
 Json added_mark() { return {{kToolViewKey, kAddedForTools}}; }
+
+/// Stork sends its remote- commands once for each database in config-databases, with the tags that
+/// it finds in server-tag. It would send an empty tag as it is.
+void show_config_control(Json& dhcp, const Config& config) {
+    if (config.server_tag.empty()) dhcp["server-tag"] = kAllServers;
+    if (!dhcp["config-control"].value("use-lease-database", false)) return;
+    Json database{{"user-context", added_mark()}};
+    for (const char* key : {"type", "name", "host", "port", "user"}) {
+        if (dhcp["lease-database"].contains(key)) database[key] = dhcp["lease-database"][key];
+    }
+    dhcp["config-control"]["config-databases"] = Json::array({std::move(database)});
+}
 
 /// For a cluster without `high-availability`.
 Json library_for_tools(const RelationshipStatus& status) {
@@ -83,6 +96,7 @@ void show_for_tools(Json& document, const Config& config, const std::vector<Logg
                     const std::string& name, const ClusterStatus* cluster) {
     Json& dhcp = document[numbered("Dhcp", config.family)];
     show_log_paths(dhcp, loggers);
+    if (config.follows_database) show_config_control(dhcp, config);
     const auto status_at = [&](std::size_t place) {
         const bool is_known = cluster != nullptr && place < cluster->relationships.size();
         return is_known ? &cluster->relationships[place] : nullptr;

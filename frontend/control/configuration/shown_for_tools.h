@@ -13,8 +13,9 @@
 namespace leasehold {
 
 /// Changes the section of `config` in an effective document. Logs get their full names from
-/// `loggers`. The frontends appear as one pair and its backups, as in status-get, which the loader
-/// undoes (config/document/tool_view.h). `name` is this frontend's; `cluster` may be nullptr.
+/// `loggers`. The frontends appear as one pair and its backups, as in status-get, and
+/// use-lease-database as an entry of config-databases. The loader undoes both
+/// (config/document/tool_view.h). `name` is this frontend's; `cluster` may be nullptr.
 void show_for_tools(Json& document, const Config& config, const std::vector<LoggerConfig>& loggers,
                     const std::string& name, const ClusterStatus* cluster);
 
