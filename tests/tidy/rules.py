@@ -37,7 +37,7 @@ ROOMS = (
     "server/runtime", "server/observer", "server/programs",
     "server/sockets", "server/database", "server/packets", "server/queries",
     "server/dns", "server/hooks", "server/receivers", "server/scripts", "server/events",
-    "server/control", "server/cluster", "server",
+    "server/control", "server/cluster", "server/revisions", "server",
     "admin/command", "admin/migrate", "admin/import", "admin/import/isc", "admin/import/kea",
     "admin/import/lists", "admin/kea_views", "admin/config", "admin",
 )
