@@ -16,6 +16,7 @@
 #include "admin/migrate/migrator.h"
 #include "dbschema/schema_version.h"
 #include "domain/settings/process_settings.h"
+#include "server/built_in_config.h"
 #include "server/database/database_wait.h"
 #include "server/folders.h"
 #include "server/fresh_start.h"
@@ -41,13 +42,29 @@ struct Arguments {
     bool health = false, unrestricted = false;
     std::optional<Family> as_kea;  ///< set if run as kea-dhcp4 or kea-dhcp6
     std::optional<std::uint16_t> server_port, client_port;
-    char** all = nullptr;  ///< argv
+    BuiltInOptions built_in;
+    bool serves4 = false, serves6 = false;  ///< -4 and -6
+    bool lacks_ipv6 = false;  ///< --database would serve both families, but DHCPv6 cannot start
+    char** all = nullptr;     ///< argv
 
     ConfigSource source(const std::string& file) const {
         const OtherSections others = !as_kea                ? OtherSections::Check
                                      : as_kea == Family::V4 ? OtherSections::Skip
                                                             : OtherSections::SkipBesideDhcp6;
         return {file, others, name, as_kea == Family::V6};
+    }
+    /// The source that -c or --database names.
+    Result<ConfigSource> served_source() const {
+        if (!config_file.empty()) return source(config_file);
+        BuiltInOptions options = built_in;
+        if (serves4 != serves6) options.families = {serves4 ? Family::V4 : Family::V6};
+        if (lacks_ipv6) options.families = {Family::V4};
+        if (as_kea) options.families = {*as_kea};
+        return built_in_config(options).map([&](ConfigTree tree) {
+            ConfigSource made = source(kBuiltInName);
+            made.built_in = std::make_shared<const ConfigTree>(std::move(tree));
+            return made;
+        });
     }
 };
 
@@ -60,22 +77,27 @@ Random system_random() {
     return Random((std::uint64_t{dice()} << 32) | dice());
 }
 
-/// Checks the lease database, and registers this frontend in it. ensure_schema() initializes an
-/// SQLite file, so the default needs no set-up. A newer schema or foreign tables are fatal, and an
-/// unreachable database is retried.
-DatabaseState look_at(const DatabaseConfig& database, const std::string& config_file,
-                      ClusterService& cluster, const Log& log) {
+/// ensure_schema() initializes an SQLite file, so the default needs no set-up. A newer schema or
+/// foreign tables are fatal, and an unreachable database is retried. `advice_for_kea` explains a
+/// database that is Kea's.
+DatabaseState look_at_schema(const DatabaseConfig& database,
+                             const std::function<std::optional<std::string>()>& advice_for_kea,
+                             const Log& log) {
     const auto ready = ensure_schema(database, [&](const std::string& line) {
         log.info(LogTopic::Database, "LEASEHOLD_DB_INIT", line);
     });
-    if (!ready) {
-        if (const auto why = lease_file_problem(database)) {
-            return {DatabaseState::Kind::Unfit, *why};
-        }
-        if (!is_unfit(database)) return {DatabaseState::Kind::Unreachable, ready.error().message};
-        return {DatabaseState::Kind::Unfit,
-                advice_if_keas(database, config_file).value_or(ready.error().message)};
-    }
+    if (ready) return {};
+    if (const auto why = lease_file_problem(database)) return {DatabaseState::Kind::Unfit, *why};
+    if (!is_unfit(database)) return {DatabaseState::Kind::Unreachable, ready.error().message};
+    return {DatabaseState::Kind::Unfit, advice_for_kea().value_or(ready.error().message)};
+}
+
+/// Checks the lease database, and registers this frontend in it.
+DatabaseState look_at(const DatabaseConfig& database, const std::string& config_file,
+                      ClusterService& cluster, const Log& log) {
+    DatabaseState state =
+        look_at_schema(database, [&] { return advice_if_keas(database, config_file); }, log);
+    if (state.kind != DatabaseState::Kind::Ready) return state;
     const auto introduced = cluster.introduce();
     if (introduced) return {};
     if (cluster.name_is_taken()) return {DatabaseState::Kind::Unfit, introduced.error().message};
@@ -104,6 +126,44 @@ WaitEnd wait_for_databases(const Configs& configs, const std::string& file, Clus
     return waited;
 }
 
+std::optional<std::string> advice_for_config_database(const DatabaseConfig& database,
+                                                      const std::string& file) {
+    if (!advice_if_keas(database, file)) return std::nullopt;
+    return "the database \"" + database.name +
+           "\" is Kea's own, and stays as it is. Copy its configuration to Leasehold's database "
+           "with `leasehold-admin config import` (docs/leasehold-admin.md). Then replace "
+           "'config-databases' in " +
+           file + " with 'use-lease-database: true'";
+}
+
+/// Sets `configs` to those of the first revision.
+DatabaseState look_at_revisions(const DatabaseConfig& database, const std::string& file,
+                                RevisionService& revisions, Configs& configs, const Log& log) {
+    DatabaseState state =
+        look_at_schema(database, [&] { return advice_for_config_database(database, file); }, log);
+    if (state.kind == DatabaseState::Kind::Ready) {
+        auto first = revisions.load_first();
+        if (first) {
+            configs = std::move(*first);
+            return state;
+        }
+        state = {DatabaseState::Kind::Unreachable, first.error().message};
+    }
+    // Some messages assume that it is the lease database.
+    constexpr std::string_view kUsual = "lease-database: ";
+    if (state.message.starts_with(kUsual)) state.message.erase(0, kUsual.size());
+    return {state.kind, "config-control: " + state.message};
+}
+
+WaitEnd wait_for_revision(Configs& configs, const std::string& file, RevisionService& revisions,
+                          const StopAsked& stop_asked, const Log& log) {
+    // Every revision shares these settings, so the reference stays valid.
+    const DatabaseConfig& database = configs.process->config_control.value().database;
+    return wait_for_database(
+        [&] { return look_at_revisions(database, file, revisions, configs, log); }, database,
+        stop_asked, log);
+}
+
 /// Reports the Kea version that Leasehold is compatible with, because tools depend on it: below
 /// 3.0, Stork looks for a control agent.
 ProgramVersion program_version() {
@@ -118,9 +178,37 @@ ExitCode failed(const std::string& message) {
     return ExitCode::Failed;
 }
 
-ExitCode serve(const Arguments& arguments) {
-    const ConfigSource source = arguments.source(arguments.config_file);
+LoadedConfig load_first(const Arguments& arguments, const ConfigSource& source) {
     LoadedConfig loaded = load_and_report(source);
+    if (arguments.lacks_ipv6) {
+        loaded.notes.push_back({source.file, 0, "",
+                                "no interface has an IPv6 address, so this frontend serves only "
+                                "DHCPv4: confirm that with -4, or require both with -4 -6",
+                                /*is_warning=*/true});
+    }
+    return loaded;
+}
+
+/// nullptr without config-control.
+Result<std::unique_ptr<RevisionService>> make_revisions(const LoadedConfig& loaded,
+                                                        const ConfigSource& source,
+                                                        const std::string& name,
+                                                        ClusterService& cluster, const Log& log) {
+    if (!loaded.configs.process->config_control) return nullptr;
+    return RevisionService::make({name, loaded, compiler_for(source, loaded.configs)},
+                                 system_random(), cluster, log);
+}
+
+/// The exit code of a frontend that has not got its databases.
+ExitCode code_of(WaitEnd end, std::unique_ptr<StartupControl> control) {
+    const int asked = control->exit_value();
+    control.reset();
+    if (end == WaitEnd::StoppedUnanswered) _exit(asked);
+    return end == WaitEnd::GivenUp ? ExitCode::Failed : static_cast<ExitCode>(asked);
+}
+
+ExitCode serve(const Arguments& arguments, const ConfigSource& source) {
+    LoadedConfig loaded = load_first(arguments, source);
     const Configs& configs = loaded.configs;
     if (configs.empty()) return ExitCode::Failed;
     const ProcessSettings& process = *configs.process;
@@ -149,7 +237,7 @@ ExitCode serve(const Arguments& arguments) {
     if (!wait_for_named_addresses(configs, read_interfaces, signalled, *log)) return ExitCode::Done;
     auto addresses =
         wait_for_addresses([&] { return gossip_interfaces_of(configs); }, configs, signalled, *log);
-    if (!addresses) return gave_up(arguments.config_file + ": " + addresses.error().message);
+    if (!addresses) return gave_up(source.file + ": " + addresses.error().message);
     if (!*addresses) return ExitCode::Done;
     Random random = system_random();
     Counters counters(configs.families());
@@ -161,6 +249,8 @@ ExitCode serve(const Arguments& arguments) {
             counters, *log);
     });
     if (!cluster) return gave_up(cluster.error().message);
+    const auto revisions = make_revisions(loaded, source, name, **cluster, *log);
+    if (!revisions) return gave_up(revisions.error().message);
     auto control = std::make_unique<StartupControl>(program_version(), source, configs, name,
                                                     **cluster, counters, *log);
     if (const auto opened = control->open(); !opened) return gave_up(opened.error().message);
@@ -168,21 +258,18 @@ ExitCode serve(const Arguments& arguments) {
         manager.starts("waits for its database, the log says why", monotonic_now());
         return control->stop_asked(*signals, std::min(patience, seconds(1)), hung_up);
     };
-    const auto code_of = [&](WaitEnd end) {
-        const int asked = control->exit_value();
-        if (end == WaitEnd::StoppedUnanswered) {
-            control.reset();
-            _exit(asked);
-        }
-        return end == WaitEnd::GivenUp ? ExitCode::Failed : static_cast<ExitCode>(asked);
-    };
-    const WaitEnd waited = wait_for_databases(configs, source.file, **cluster, stop_asked, *log);
-    if (waited != WaitEnd::Ready) return code_of(waited);
+    WaitEnd waited = wait_for_databases(configs, source.file, **cluster, stop_asked, *log);
+    if (waited == WaitEnd::Ready && *revisions != nullptr) {
+        control->report_missing_revision();
+        waited = wait_for_revision(loaded.configs, source.file, **revisions, stop_asked, *log);
+        if (waited == WaitEnd::Ready) (*cluster)->start_with(configs);
+    }
+    if (waited != WaitEnd::Ready) return code_of(waited, std::move(control));
     // Join before opening the sockets, or a new frontend would answer every client.
     (*cluster)->join();
     const auto frontend =
         Frontend::make({source, arguments.server_port, arguments.client_port, name, kVersion,
-                        std::move(control), random.split(), manager},
+                        std::move(control), random.split(), manager, revisions->get()},
                        configs, **cluster, counters, *log);
     if (!frontend) return gave_up(frontend.error().message);
     loaded = {};  // so that a reload frees the first configuration
@@ -197,9 +284,34 @@ void print_version(const Arguments& arguments) {
     if (arguments.build_report) std::cout << version.build << "\n";
 }
 
+void add_database_options(CLI::App& app, Arguments& arguments) {
+    BuiltInOptions& options = arguments.built_in;
+    CLI::Option* const database =
+        app.add_option("--database", options.url,
+                       "serve without a file, by the configuration in this database: "
+                       "postgresql://USER@HOST/NAME, mysql://USER@HOST/NAME or sqlite:FILE")
+            ->type_name("URL")
+            ->excludes("-c");
+    app.add_option("--interface", options.interfaces, "serve only this interface; repeat for more")
+        ->type_name("NAME")
+        ->needs(database);
+    app.add_option("--socket-type", options.socket_type, "for DHCPv4: raw, or udp for relays only")
+        ->type_name("TYPE")
+        ->needs(database);
+    app.add_option("--server-tag", options.server_tag, "also use the objects with this tag")
+        ->type_name("TAG")
+        ->needs(database);
+    if (arguments.as_kea) return;
+    app.add_flag("-4", arguments.serves4,
+                 "serve DHCPv4; without -4 and -6, DHCPv6 too if the host has IPv6")
+        ->needs(database);
+    app.add_flag("-6", arguments.serves6, "serve DHCPv6")->needs(database);
+}
+
 void add_options(CLI::App& app, Arguments& arguments) {
     app.add_option("-c", arguments.config_file, "serve by this configuration (YAML or Kea's JSON)")
         ->type_name("FILE");
+    add_database_options(app, arguments);
     app.add_option("-t", arguments.check_file, "check this configuration: every error on stderr")
         ->type_name("FILE");
     app.add_option("-T", arguments.test_file, "the same, and that the interfaces exist here")
@@ -214,8 +326,9 @@ void add_options(CLI::App& app, Arguments& arguments) {
     app.add_flag("-v", arguments.version, "print the version");
     app.add_flag("-V", arguments.version_long, "print the versions of program, schema, Kea");
     app.add_flag("-W", arguments.build_report, "print how this program was built");
-    app.add_flag("--health", arguments.health,
-                 "with -c: ask the database whether this frontend serves; 0 if it does");
+    app.add_flag(
+        "--health", arguments.health,
+        "with -c or --database: ask the database whether this frontend serves; 0 if it does");
     if (arguments.as_kea) {
         app.add_flag("-X", arguments.unrestricted, "Kea's: accepted, nothing to lift here");
     }
@@ -249,13 +362,17 @@ int run(int argc, char** argv) {
     if (!arguments.test_file.empty()) {
         return static_cast<int>(check_configuration(arguments.source(arguments.test_file), true));
     }
-    if (arguments.health && !arguments.config_file.empty()) {
-        const ConfigSource source = arguments.source(arguments.config_file);
-        return static_cast<int>(check_health(source, arguments.name));
+    if (arguments.config_file.empty() && arguments.built_in.url.empty()) {
+        return static_cast<int>(failed(
+            "nothing to do: give a configuration with -c FILE or --database URL (see --help)"));
     }
-    if (!arguments.config_file.empty()) return static_cast<int>(serve(arguments));
-    std::cerr << "nothing to do: give a configuration with -c FILE (see --help)\n";
-    return static_cast<int>(ExitCode::Failed);
+    arguments.lacks_ipv6 = arguments.config_file.empty() && !arguments.as_kea &&
+                           !arguments.serves4 && !arguments.serves6 &&
+                           !can_serve_dhcp6(arguments.built_in.interfaces);
+    const auto source = arguments.served_source();
+    if (!source) return static_cast<int>(failed(source.error().message));
+    return static_cast<int>(arguments.health ? check_health(*source, arguments.name)
+                                             : serve(arguments, *source));
 }
 
 }  // namespace

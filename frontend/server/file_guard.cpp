@@ -121,6 +121,9 @@ class UsedFiles {
     void add_databases(const Configs& configs) {
         std::vector<DatabaseConfig> databases = configs.process->hosts_databases;
         databases.push_back(configs.process->lease_database);
+        if (const auto& control = configs.process->config_control) {
+            databases.push_back(control->database);
+        }
         for (const DatabaseConfig& database : databases) {
             if (database.type != DatabaseType::Sqlite) continue;
             add({database.name, Purpose::Database, "a database of this frontend"});

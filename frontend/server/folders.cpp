@@ -46,6 +46,9 @@ std::vector<Need> all_needs(const ProcessSettings& process) {
     if (process.lease_database.type == DatabaseType::Sqlite) {
         needs.push_back({process.lease_database.name, kLeases});
     }
+    if (process.config_control && process.config_control->database.type == DatabaseType::Sqlite) {
+        needs.push_back({process.config_control->database.name, "config-databases"});
+    }
     for (const ControlSocketConfig& socket : process.control_sockets) {
         if (socket.type == ControlSocketConfig::Type::Unix) {
             needs.push_back({socket.path, "control-sockets"});

@@ -113,10 +113,14 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, StoreMaker maker
           [this](std::span<const Outgoing> all) { send(all); }, counters, log),
       commands_(std::move(setup_.control)) {
     const auto use = [this](ConfigTree tree) {
-        return reconfigure([&](const Configs& in_use) {
+        const auto load = [&](const Configs& in_use) {
             return read_sent_tree(std::move(tree), setup_.source, in_use, setup_.source.name, log_);
-        });
+        };
+        return reconfigure(load, /*is_edit=*/true);
     };
+    if (setup_.revisions != nullptr) {
+        setup_.revisions->switch_by([this](const Configs& wanted) { return switch_to(wanted); });
+    }
     control_ = &commands_->hand_over(
         {.configs = [this] { return families_.configs(); },
          .actions = {
@@ -124,15 +128,22 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, StoreMaker maker
              .use = use,
              .status = [this](FrontendStatus& status) { report(status); },
              .interfaces = [this](bool look_again) { return interfaces(look_again); },
-             .clear_hook_cache = [this](Family of) { return hooks_.broker(of).clear_cache(); }},
+             .clear_hook_cache = [this](Family of) { return hooks_.broker(of).clear_cache(); },
+             .revisions = [this] { return setup_.revisions; }},
          .open_store = open_store()});
     add_services();
+}
+
+Frontend::~Frontend() {
+    // If the main loop never ran, a command may still wait for it.
+    if (setup_.revisions != nullptr) (void)setup_.revisions->stop({});
 }
 
 /// Services stop in the reverse order: first the reader, then the workers, and then the frontend
 /// leaves the cluster. `families_` comes late, because undoing it interrupts clients, and because
 /// the others must be ready for the rules that it publishes.
 void Frontend::add_services() {
+    if (setup_.revisions != nullptr) services_.add(*setup_.revisions);
     services_.add(queries_);
     services_.add_running(*control_);
     services_.add(housekeeping_);
@@ -149,7 +160,8 @@ void Frontend::add_services() {
     services_.add(families_);
     // Preparing the log creates its files, so it comes after everything else that can fail.
     services_.add([this](const Configs& wanted, const Configs& in_use) -> Result<Switch> {
-        if (in_use.empty()) return Switch{};  // main() has opened the log
+        // main() has opened the log, and a revision does not change it.
+        if (in_use.empty() || wanted.process == in_use.process) return Switch{};
         return log_.prepare(wanted.process->loggers).map([](auto apply) { return Switch{apply}; });
     });
     services_.add(std::make_unique<PacketReader>(
@@ -298,11 +310,15 @@ void Frontend::notify_manager() {
 }
 
 bool Frontend::turn(const Signals& signals, Duration patience) {
-    std::array<pollfd, 3> waiting{{{signals.descriptor(), POLLIN, 0},
-                                   {control_->descriptor(), POLLIN, 0},
-                                   {families_.listeners().descriptor(), POLLIN, 0}}};
+    RevisionService* const revisions = setup_.revisions;
+    std::array<pollfd, 4> waiting{
+        {{signals.descriptor(), POLLIN, 0},
+         {control_->descriptor(), POLLIN, 0},
+         {families_.listeners().descriptor(), POLLIN, 0},
+         {revisions == nullptr ? -1 : revisions->descriptor(), POLLIN, 0}}};
     poll(waiting.data(), waiting.size(), static_cast<int>((patience.us + 999) / 1000));
     if (waiting[2].revents != 0) families_.listeners().clear();
+    if (revisions != nullptr && waiting[3].revents != 0) revisions->serve();
     if (waiting[1].revents != 0) control_->serve();
     follow_interfaces();
     notify_manager();
@@ -312,7 +328,7 @@ bool Frontend::turn(const Signals& signals, Duration patience) {
     if (cluster_.outdated()) gave_up_ = true;
     const std::optional<int> signal = signals.wait({});
     if (signal && asks_to_stop(*signal)) return false;
-    if (signal) (void)reload();  // it logs its errors
+    if (signal) control_->reload_soon();
     return !gave_up_ && !control_->stop_asked();
 }
 
@@ -321,18 +337,33 @@ Result<void> Frontend::reload() {
     if (const auto reopened = log_.reopen(families_.configs().process->loggers); !reopened) {
         log_.error(LogTopic::Server, "DHCP4_CONFIG_LOAD_FAIL", reopened.error().message);
     }
-    return reconfigure([&](const Configs& in_use) {
+    const auto load = [&](const Configs& in_use) {
         return read_again(setup_.source, in_use, setup_.source.name, log_);
-    });
+    };
+    return reconfigure(load, /*is_edit=*/false);
 }
 
-Result<void> Frontend::reconfigure(const std::function<Result<Configs>(const Configs&)>& load) {
+Result<void> Frontend::switch_to(const Configs& wanted) {
+    const Configs in_use = families_.configs();
+    if (wanted.written != in_use.written) return services_.switch_to(wanted, in_use);
+    // Only the number of the revision is new, which concerns no other service.
+    Services concerned;
+    concerned.add(cluster_);
+    concerned.add(families_);
+    return concerned.switch_to(wanted, in_use);
+}
+
+Result<void> Frontend::reconfigure(const std::function<Result<Configs>(const Configs&)>& load,
+                                   bool is_edit) {
     const Configs in_use = families_.configs();
     bool logged = false;
     const auto done = within_memory([&] {
         const auto wanted = load(in_use);
         logged = !wanted;
-        return wanted.and_then([&](const Configs& it) { return services_.switch_to(it, in_use); });
+        return wanted.and_then([&](const Configs& file) {
+            return setup_.revisions == nullptr ? switch_to(file)
+                                               : setup_.revisions->replace_file(file, is_edit);
+        });
     });
     if (done) {
         log_started("DHCP4_DYNAMIC_RECONFIGURATION_SUCCESS");

@@ -18,6 +18,7 @@
 #include "server/packets/observer_packets.h"
 #include "server/packets/worker.h"
 #include "server/queries/lease_queries.h"
+#include "server/revisions/revision_service.h"
 #include "server/runtime/service_manager.h"
 #include "server/runtime/signals.h"
 #include "server/served_families.h"
@@ -40,6 +41,8 @@ struct FrontendSetup {
     std::unique_ptr<StartupControl> control;  ///< its sockets are open
     Random random{0};
     ServiceManager& manager;
+    /// Has loaded its first revision, and outlives the frontend. nullptr without config-control.
+    RevisionService* revisions = nullptr;
 };
 
 class Frontend {
@@ -48,6 +51,7 @@ class Frontend {
     static Result<std::unique_ptr<Frontend>> make(FrontendSetup setup, const Configs& configs,
                                                   ClusterService& cluster, Counters& counters,
                                                   Log& log);
+    ~Frontend();
     /// Serves until it is told to stop. Then it answers the messages that it has already received,
     /// and returns within 5 s.
     ExitCode run(const Signals& signals);
@@ -79,9 +83,8 @@ class Frontend {
     void announce_identifiers(const Configs& configs);
     /// At most once a second. A frontend that is stuck sends no keep-alive, so systemd restarts it.
     void notify_manager();
-    Result<void> reload();
-    /// Switches all services to the configuration that `load` returns. `load` logs its own errors.
-    Result<void> reconfigure(const std::function<Result<Configs>(const Configs& in_use)>& load);
+    /// Switches all services, or none of them.
+    Result<void> switch_to(const Configs& wanted);
     void report(FrontendStatus& status);
     /// The names of the interfaces that are served.
     std::vector<std::string> interfaces(bool look_again);
@@ -90,6 +93,12 @@ class Frontend {
     /// Announces the departure, and keeps serving until another frontend has heard of it.
     void hand_over(const Signals& signals);
     ExitCode leave(const Signals& signals);
+
+    // The main loop, or under config-control the config thread.
+    Result<void> reload();
+    /// Switches to the file that `load` returns. `load` logs its own errors.
+    Result<void> reconfigure(const std::function<Result<Configs>(const Configs& in_use)>& load,
+                             bool is_edit);
 
     FrontendSetup setup_;
     ClusterService& cluster_;

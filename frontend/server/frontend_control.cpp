@@ -78,7 +78,9 @@ Result<std::shared_ptr<ControlServer::Opened>> FrontendControl::open(
     return server_->open(names_.resolved(process.control_sockets));
 }
 
-Result<Switch> FrontendControl::prepare(const Configs& wanted, const Configs&) {
+Result<Switch> FrontendControl::prepare(const Configs& wanted, const Configs& in_use) {
+    // A revision changes no socket, and must not close HTTPS connections.
+    if (wanted.process == in_use.process) return Switch{[this] { configured_ = monotonic_now(); }};
     return open(*wanted.process).map([this](const auto& opened) {
         return Switch{[this, opened] {
             server_->use(opened);
@@ -157,17 +159,26 @@ void FrontendControl::tick(MonotonicTime now) {
 
 WallTime FrontendControl::host_time() const { return wall_now(); }
 
-Result<void> FrontendControl::reload() {
+Result<void> FrontendControl::reconfigure(const std::function<Result<void>()>& action) {
+    if (configs_().process->config_control) return action();
     Result<void> done = fail("this frontend is leaving");
-    calls_.call([&] { done = actions_.reload(); });
+    calls_.call([&] { done = action(); });
     return done;
+}
+
+Result<void> FrontendControl::reload() { return reconfigure(actions_.reload); }
+
+void FrontendControl::reload_soon() {
+    if (reload_is_queued_.exchange(true)) return;
+    server_->post_change([this] {
+        reload_is_queued_ = false;
+        (void)has_memory_for([this] { (void)reload(); });  // it logs its errors
+    });
 }
 
 Result<void> FrontendControl::use(ConfigTree tree) {
     if (auto safe = check_files_to_read(tree.root, configs_()); !safe) return safe;
-    Result<void> done = fail("this frontend is leaving");
-    calls_.call([&] { done = actions_.use(std::move(tree)); });
-    return done;
+    return reconfigure([&] { return actions_.use(std::move(tree)); });
 }
 
 Result<std::string> FrontendControl::check(ConfigTree tree) const {

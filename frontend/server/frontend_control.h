@@ -1,7 +1,8 @@
 #pragma once
 // Implements the topics that commands use, and owns the control server. Changes to the running
-// frontend are handed to the main loop, which makes them one at a time.
+// frontend come from the config thread, and the main loop makes them one at a time.
 
+#include <atomic>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -24,6 +25,8 @@ namespace leasehold {
 
 /// The actions that the main loop performs for commands.
 struct LoopActions {
+    /// Under config-control the config thread calls these two itself, because they wait for the
+    /// follower.
     std::function<Result<void>()> reload;
     std::function<Result<void>(ConfigTree tree)> use;
     /// Fills in the fields that only the main loop knows.
@@ -33,6 +36,8 @@ struct LoopActions {
         return std::vector<std::string>();
     };
     std::function<std::size_t(Family)> clear_hook_cache = [](Family) { return std::size_t{0}; };
+    /// Any thread calls it.
+    std::function<RevisionTopic*()> revisions = [] { return nullptr; };
 };
 
 class FrontendControl final : public Service, private ControlledFrontend {
@@ -50,6 +55,8 @@ class FrontendControl final : public Service, private ControlledFrontend {
     void serve() { calls_.serve(); }
     /// Samples the counters periodically, and opens sockets whose names have been resolved.
     void tick(MonotonicTime now);
+    /// Has the config thread reload the file, after the changes that are queued there.
+    void reload_soon();
     /// The exit code that a shutdown command has asked for.
     std::optional<int> stop_asked() const { return stop_; }
     /// Opens the new control sockets. They accept commands after the switch.
@@ -64,6 +71,8 @@ class FrontendControl final : public Service, private ControlledFrontend {
     /// The store thread posts its answers to the server, so it must end first.
     void end_work();
     Result<std::shared_ptr<ControlServer::Opened>> open(const ProcessSettings& process);
+    /// Calls LoopActions::reload or use on the right thread.
+    Result<void> reconfigure(const std::function<Result<void>()>& action);
     /// Opens the socket at this server's own url once its DNS name is resolved.
     void open_named_sockets(MonotonicTime now);
 
@@ -80,8 +89,9 @@ class FrontendControl final : public Service, private ControlledFrontend {
     Result<void> reload() override;
     Result<void> use(ConfigTree tree) override;
     Result<std::string> check(ConfigTree tree) const override;
+    RevisionTopic* revisions() override { return actions_.revisions(); }
     std::vector<std::string> own_folders() const override;
-    std::string config_file() const override { return source_.file; }
+    std::string config_file() const override { return source_.built_in ? "" : source_.file; }
     Result<std::string> read_file(const std::string& path) const override;
     Result<void> may_write_configuration(const std::string& path) const override;
     Result<void> write_file(const std::string& path, const std::string& text) override;
@@ -112,6 +122,8 @@ class FrontendControl final : public Service, private ControlledFrontend {
     const MonotonicTime started_;
     MonotonicTime configured_;  ///< main loop only
     std::optional<int> stop_;   ///< main loop only
+
+    std::atomic<bool> reload_is_queued_ = false;
 
     mutable std::mutex service_mutex_;
     ServiceSwitch service_;

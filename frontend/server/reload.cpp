@@ -73,7 +73,12 @@ std::vector<std::string> needs_restart(const Configs& running, const Configs& wa
     };
     for (const Family family : {Family::V4, Family::V6}) {
         const bool was = running.of(family) != nullptr, is = wanted.of(family) != nullptr;
-        if (was != is) keywords.push_back(section_of(family));
+        if (was != is) {
+            keywords.push_back(section_of(family));
+        } else if (is &&
+                   running.of(family)->follows_database != wanted.of(family)->follows_database) {
+            keywords.push_back(section_of(family) + "/config-control");
+        }
     }
     if (!keywords.empty()) return keywords;
     const ProcessSettings &before = *running.process, &after = *wanted.process;
@@ -81,6 +86,11 @@ std::vector<std::string> needs_restart(const Configs& running, const Configs& wa
         if (was != is) keywords.push_back(section_of(wanted.main_family()) + "/" + keyword);
     };
     compare(before.lease_database, after.lease_database, "lease-database");
+    // With use-lease-database, one change would otherwise be named twice.
+    if (before.config_control && after.config_control && keywords.empty()) {
+        compare(before.config_control->database, after.config_control->database,
+                "config-control/config-databases");
+    }
     compare(before.hosts_databases, after.hosts_databases, "hosts-databases");
     compare(before.lease_history.enabled, after.lease_history.enabled, "lease-history/enabled");
     compare(before.cluster.address, after.cluster.address, "cluster/address");

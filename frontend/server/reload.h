@@ -1,6 +1,6 @@
 #pragma once
 // Replaces the configuration of a running frontend, after SIGHUP or a command. Either all of the
-// new configuration takes effect, or none of it and the log says why. Runs on the main thread.
+// new configuration takes effect, or none of it and the log says why.
 
 #include <string>
 #include <vector>

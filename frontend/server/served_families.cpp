@@ -24,6 +24,10 @@ ServedFamilies::ServedFamilies(const Configs& configs, std::optional<std::uint16
 }
 
 Result<Switch> ServedFamilies::prepare(const Configs& wanted, const Configs& in_use) {
+    const auto apply = [this, wanted] {
+        if (publish(wanted)) view_was_reset_();
+    };
+    if (wanted.process == in_use.process) return Switch{apply};  // a revision names no interfaces
     const auto undo = [this, in_use] {
         if (!in_use.empty()) (void)listen(in_use);
     };
@@ -31,10 +35,7 @@ Result<Switch> ServedFamilies::prepare(const Configs& wanted, const Configs& in_
         undo();
         return tl::unexpected(opened.error());
     }
-    return Switch{[this, wanted] {
-                      if (publish(wanted)) view_was_reset_();
-                  },
-                  undo};
+    return Switch{apply, undo};
 }
 
 Result<void> ServedFamilies::listen(const Configs& configs) {

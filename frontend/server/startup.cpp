@@ -17,6 +17,7 @@
 
 #include "base/text.h"
 #include "config/document/text.h"
+#include "config/document/tree.h"
 #include "domain/settings/process_settings.h"
 #include "server/control/control_keys.h"
 #include "server/database/reconnecting_store.h"
@@ -76,9 +77,10 @@ std::optional<std::string> environment(const std::string& name) {
 }
 
 LoadedConfig load(const ConfigSource& source) {
-    LoadedConfig loaded = placed(
-        load_config(source.file, {read_file, environment_of(source), source.others, host_facts()}),
-        source);
+    const LoadContext context{read_file, environment_of(source), source.others, host_facts()};
+    LoadedConfig loaded = placed(source.built_in ? compile_config(*source.built_in, context)
+                                                 : load_config(source.file, context),
+                                 source);
     if (loaded.configs.empty()) return loaded;
     auto fit = check_own_files(loaded.configs, source.file);
     if (fit) fit = check_control_keys(*loaded.configs.process);
@@ -90,6 +92,16 @@ LoadedConfig load_tree(ConfigTree tree, const ConfigSource& source, const Config
     const LoadContext context{reader_for_command(running), environment_of(source), source.others,
                               facts_for_command(host_facts(), running)};
     return placed(compile_config(std::move(tree), context), source);
+}
+
+CompileTree compiler_for(const ConfigSource& source, const Configs& running) {
+    // Keep only the process settings, so that a reload frees the rest.
+    return [source, settings = Configs{nullptr, nullptr, running.process}](ConfigTree tree) {
+        if (const auto safe = check_files_to_read(tree.root, settings); !safe) {
+            return LoadedConfig{{}, {{source.file, 0, "", safe.error().message}}};
+        }
+        return load_tree(std::move(tree), source, settings);
+    };
 }
 
 LoadedConfig load_and_report(const ConfigSource& source) {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "config/load.h"
+#include "config/objects/check_change.h"
 #include "domain/configs.h"
 #include "domain/settings/database_settings.h"
 #include "server/observer/observer_log.h"
@@ -28,11 +29,15 @@ struct ConfigSource {
     /// Set when run as kea-dhcp6, whose Kea configuration has the same name and ports as the host's
     /// kea-dhcp4. The frontend then gossips one port higher, and appends "-v6" to its name.
     bool beside_dhcp4 = false;
+    /// The configuration of --database. `file` is then only its name in messages.
+    std::shared_ptr<const ConfigTree> built_in = nullptr;
 };
 
 LoadedConfig load(const ConfigSource& source);
 /// The same for a tree from a command.
 LoadedConfig load_tree(ConfigTree tree, const ConfigSource& source, const Configs& running);
+/// load_tree() for the revisions of a frontend that has started with `running`. Thread-safe.
+CompileTree compiler_for(const ConfigSource& source, const Configs& running);
 /// As load(); every error is a line on stderr.
 LoadedConfig load_and_report(const ConfigSource& source);
 

@@ -42,14 +42,25 @@ StartupControl::StartupControl(ProgramVersion version, ConfigSource source, Conf
               [this](ConfigTree tree) { return target_.current()->actions.use(std::move(tree)); },
               [this](FrontendStatus& status) { target_.current()->actions.status(status); },
               [this](bool look_again) { return target_.current()->actions.interfaces(look_again); },
-              [this](Family family) {
-                  return target_.current()->actions.clear_hook_cache(family);
-              }},
+              [this](Family family) { return target_.current()->actions.clear_hook_cache(family); },
+              [this] { return target_.current()->actions.revisions(); }},
           [this] { return target_.current()->open_store(); }, *lease_counts_) {}
 
 FrontendControl& StartupControl::hand_over(Target target) {
     target_.publish(std::make_shared<const Target>(std::move(target)));
     return control_;
+}
+
+void StartupControl::report_missing_revision() {
+    Target target = *target_.current();
+    FrontendStatus before;
+    target.actions.status(before);
+    target.actions.status = [name = before.name](FrontendStatus& status) {
+        status.name = name;
+        status.answers = false;
+        status.trouble = "it has no revision of the configuration yet, and its log says why";
+    };
+    hand_over(std::move(target));
 }
 
 Result<void> StartupControl::open() {

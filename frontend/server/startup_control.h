@@ -31,6 +31,8 @@ class StartupControl {
     /// calls `hung_up`.
     bool stop_asked(const Signals& signals, Duration patience,
                     const std::function<void()>& hung_up);
+    /// From now on the health says that a revision is missing, and no longer blames the database.
+    void report_missing_revision();
     /// The exit value that the shutdown command gave; 0 after a signal.
     int exit_value() const { return control_.stop_asked().value_or(0); }
     /// From now on commands go to `target`, which outlives this object. The caller's loop serves

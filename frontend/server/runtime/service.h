@@ -28,7 +28,8 @@ class Service {
     virtual ~Service() = default;
 
     /// Does everything that can fail or take long, such as opening sockets. After an error the
-    /// service is as it was. `in_use` is empty for the first configuration.
+    /// service is as it was. `in_use` is empty for the first configuration. If only the revision
+    /// has changed, both have the same Configs::process.
     virtual Result<Switch> prepare(const Configs& /*wanted*/, const Configs& /*in_use*/) {
         return Switch{};
     }

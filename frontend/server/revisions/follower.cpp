@@ -1,0 +1,264 @@
+#include "server/revisions/follower.h"
+
+#include <algorithm>
+#include <tuple>
+#include <utility>
+
+#include "base/text.h"
+#include "config/objects/tags_in_use.h"
+#include "domain/settings/process_settings.h"
+#include "server/runtime/within_memory.h"
+
+namespace leasehold {
+namespace {
+
+constexpr Duration kReadRetry = seconds(1), kForgettingPause = seconds(3600);
+/// The most revisions that one tick deletes, so that a new revision does not wait for long.
+constexpr unsigned kForgottenAtOnce = 10;
+
+std::string described(const Revision& revision) {
+    if (revision.number == 0) return "revision 0, because the configuration database is empty";
+    return "revision " + std::to_string(revision.number) + " by " + json_text(revision.author) +
+           (revision.comment.empty() ? "" : " (" + json_text(revision.comment) + ")");
+}
+
+bool is_same_use(const ConfigUse& one, const ConfigUse& other) {
+    return std::tie(one.frontend, one.tag4, one.tag6, one.revision, one.refused, one.error) ==
+           std::tie(other.frontend, other.tag4, other.tag6, other.revision, other.refused,
+                    other.error);
+}
+
+ServedRevision served_by(const ConfigUse& use) {
+    ServedRevision served{use.revision, {}, use.refused, use.error};
+    if (!use.tag4.empty()) served.tags[Family::V4] = use.tag4;
+    if (!use.tag6.empty()) served.tags[Family::V6] = use.tag6;
+    return served;
+}
+
+}  // namespace
+
+RevisionFollower::RevisionFollower(ConfigStore& store, FollowerSetup setup, const Log& log)
+    : store_(store),
+      name_(std::move(setup.name)),
+      compile_(std::move(setup.compile)),
+      switch_to_(std::move(setup.switch_to)),
+      log_(log),
+      configs_(without_revision(setup.file.configs, /*file_is_edited=*/false)) {
+    for (const ConfigProblem& note : setup.file.notes) notes_.insert(text_of_merged(note));
+}
+
+Result<void> RevisionFollower::start() {
+    const auto head = read_state(store_, newest_);
+    if (!head) return tl::unexpected(head.error());
+    if (*head != newest_) {
+        consider(*head);
+        if (started_) return {};
+        const auto last = read_last_served();
+        if (!last) {
+            newest_ = nullptr;  // so that the next call tries again
+            return tl::unexpected(last.error());
+        }
+        if (*last != nullptr && adopt(configs_, *last)) return {};
+    }
+    return fail("revision " + std::to_string(newest_->revision.number) +
+                " does not load, and this frontend has no earlier one: " + refusal_ +
+                "; correct the file and send SIGHUP, or see `leasehold-admin config revert`");
+}
+
+Result<StatePtr> RevisionFollower::read_last_served() {
+    const auto uses = store_.uses();
+    if (!uses) return tl::unexpected(uses.error());
+    const auto own = std::ranges::find(*uses, name_, &ConfigUse::frontend);
+    // Revision 0 is the bare file, with which an authoritative server would refuse valid leases.
+    if (own == uses->end() || own->revision == 0 || own->revision >= newest_->revision.number) {
+        return nullptr;
+    }
+    return read_state(store_, nullptr, own->revision);
+}
+
+std::uint32_t RevisionFollower::fetch_wait_s() const {
+    return configs_.process->config_control.value().fetch_wait_s;
+}
+
+Duration RevisionFollower::tick(MonotonicTime now) {
+    if (look_due_ <= now) {
+        if (!look()) return kReadRetry;
+        look_due_ = fetch_wait_s() == 0 ? MonotonicTime::never() : now + seconds(fetch_wait_s());
+    }
+    if (uses_due_ <= now) {
+        uses_due_ = now + kUsesRead;
+        const auto done = update_uses(now).and_then([&] { return forget_old_revisions(now); });
+        const std::string error = done ? "" : done.error().message;
+        if (std::exchange(uses_error_, error) != error && !done) {
+            log_.warn(LogTopic::Database, "LEASEHOLD_CONFIG_USE_FAILED",
+                      "cannot maintain config_use or delete old revisions: " + error +
+                          "; cluster-status may be out of date until a retry succeeds");
+        }
+    }
+    return std::min(look_due_, uses_due_) - now;
+}
+
+void RevisionFollower::hear_of_change() {
+    if (fetch_wait_s() != 0) look_due_ = {};
+}
+
+Result<void> RevisionFollower::look() {
+    const auto head = within_memory([&] { return read_state(store_, newest_); });
+    const std::string error = head ? "" : head.error().message;
+    if (std::exchange(read_error_, error) != error) {
+        if (head) {
+            log_.info(LogTopic::Database, "LEASEHOLD_CONFIG_DB_RESUMED",
+                      "the configuration database answers again");
+        } else {
+            log_.warn(LogTopic::Database, "LEASEHOLD_CONFIG_DB_FAILED",
+                      "cannot read the configuration database: " + error +
+                          "; this frontend keeps revision " + std::to_string(revision().number) +
+                          ", and retries");
+        }
+    }
+    if (!head) {
+        look_due_ = {};
+        return tl::unexpected(head.error());
+    }
+    if (*head != newest_) consider(*head);
+    return {};
+}
+
+Result<void> RevisionFollower::follow(const StatePtr& state) {
+    if (state->revision.number > newest_->revision.number) {
+        consider(state);
+    } else if (!state->revision.is_same(newest_->revision)) {
+        // Either a later revision came first, or the database was restored.
+        if (auto looked = look(); !looked) return looked;
+    }
+    return refusal_.empty() ? Result<void>() : fail(refusal_);
+}
+
+void RevisionFollower::consider(const StatePtr& state) {
+    newest_ = state;
+    refusal_.clear();
+    uses_due_ = {};
+    // The tables are empty for a moment during some restores. All subnets would vanish meanwhile.
+    if (state->revision.number == 0 && revision().number != 0) {
+        return refuse(
+            {"the database has lost all its revisions: import the configuration again "
+             "with `leasehold-admin config import`"});
+    }
+    if (const auto adopted = adopt(configs_, state); !adopted) refuse(adopted.error());
+}
+
+void RevisionFollower::refuse(const Error& error) {
+    refusal_ = storable_remark(error.message, kRemarkMax);
+    if (refusal_ == kFrontendLeaves) return;
+    ++refusals_;
+    log_.error(LogTopic::Server, "LEASEHOLD_CONFIG_REVISION_REFUSED",
+               "cannot load " + described(newest_->revision) + ": " + refusal_ +
+                   (started_ ? "; this frontend keeps revision " + std::to_string(revision().number)
+                             : ""));
+}
+
+Result<void> RevisionFollower::adopt(const Configs& base, const StatePtr& state) {
+    const auto loaded = within_memory([&] { return with_revision(base, state, compile_); });
+    if (!loaded) return tl::unexpected(loaded.error());
+    if (started_) {
+        auto switched = within_memory([&] { return switch_to_(loaded->configs); });
+        if (!switched) return switched;
+    }
+    const bool is_compiled = loaded->configs.written != base.written;
+    const bool has_effect = !started_ || loaded->configs.written != configs_.written;
+    const bool is_other = !started_ || !state->revision.is_same(revision());
+    const MergedFrom& from = *loaded->configs.merged_from;
+    const bool has_new_file =
+        !started_ || (from.file != configs_.merged_from->file && !from.file_is_edited);
+    configs_ = loaded->configs;
+    started_ = true;
+    if (is_compiled) log_new_notes(loaded->notes);
+    if (has_new_file) (void)has_memory_for([this] { log_overridden_settings(); });
+    if (is_other) {
+        log_.info(LogTopic::Server, "LEASEHOLD_CONFIG_REVISION",
+                  "serves " + described(state->revision) +
+                      (has_effect ? "" : ", which changes nothing for this frontend"));
+    }
+    return {};
+}
+
+void RevisionFollower::log_new_notes(const std::vector<ConfigProblem>& notes) {
+    const std::set<std::string> before = std::exchange(notes_, {});
+    for (const ConfigProblem& note : notes) {
+        const std::string& text = *notes_.insert(text_of_merged(note)).first;
+        if (before.contains(text)) continue;
+        log_.write(LogTopic::Server, note.is_warning ? LogSeverity::Warn : LogSeverity::Info,
+                   "DHCP4_CONFIG_NOTE", text);
+    }
+}
+
+void RevisionFollower::log_overridden_settings() const {
+    const std::vector<ObjectKey> keys = overridden_in_file(configs_);
+    if (keys.empty()) return;
+    log_.warn(LogTopic::Server, "DHCP4_CONFIG_NOTE",
+              "the configuration database overrides " + counted(keys.size(), "setting") +
+                  " of the file, such as " + keys.front().text() +
+                  ": make such changes in the database, and remove them from the file");
+}
+
+Result<void> RevisionFollower::replace_file(const Configs& file, bool file_is_edited) {
+    const Configs base = without_revision(file, file_is_edited);
+    const StatePtr in_use = configs_.merged_from->state;
+    const bool retries = !refusal_.empty() && newest_->revision.number != 0;
+    const auto with_newest = retries ? adopt(base, newest_) : Result<void>();
+    if (retries && with_newest) {
+        refusal_.clear();
+    } else if (const auto with_old = adopt(base, in_use); !with_old) {
+        return fail("with revision " + std::to_string(in_use->revision.number) + ": " +
+                    with_old.error().message);
+    } else if (retries) {
+        refuse(with_newest.error());
+    }
+    // The tags or the fetch time may have changed. As in Kea, a reload also reads the database.
+    look_due_ = uses_due_ = {};
+    return {};
+}
+
+ConfigUse RevisionFollower::own_use() const {
+    ConfigUse use{name_};
+    for (const auto& [family, tag] : tags_in_use(configs_)) {
+        (family == Family::V4 ? use.tag4 : use.tag6) = tag.empty() ? kAllServers : tag;
+    }
+    use.revision = revision().number;
+    if (!refusal_.empty() && refusal_ != kFrontendLeaves) {
+        use.refused = newest_->revision.number;
+        use.error = refusal_;
+    }
+    return use;
+}
+
+ServedRevision RevisionFollower::served() const { return served_by(own_use()); }
+
+std::map<std::string, ServedRevision> RevisionFollower::cluster() const {
+    std::map<std::string, ServedRevision> all = {{name_, served()}};
+    for (const ConfigUse& use : uses_) all.emplace(use.frontend, served_by(use));
+    return all;
+}
+
+/// Compares with the stored row instead of the last write, which a restore may have undone.
+Result<void> RevisionFollower::update_uses(MonotonicTime now) {
+    auto uses = store_.uses();
+    if (!uses) return tl::unexpected(uses.error());
+    uses_ = std::move(*uses);
+    const ConfigUse own = own_use();
+    const bool is_stored =
+        std::ranges::any_of(uses_, [&](const ConfigUse& use) { return is_same_use(use, own); });
+    if (is_stored && now < renewal_due_) return {};
+    return store_.report(own).map([&] { renewal_due_ = now + kUseRenewed; });
+}
+
+Result<void> RevisionFollower::forget_old_revisions(MonotonicTime now) {
+    for (unsigned i = 0; i < kForgottenAtOnce && forgetting_due_ <= now; ++i) {
+        const auto forgotten = store_.forget_oldest(kRevisionKept);
+        if (!forgotten) return tl::unexpected(forgotten.error());
+        if (!*forgotten) forgetting_due_ = now + kForgettingPause;
+    }
+    return {};
+}
+
+}  // namespace leasehold

@@ -1,0 +1,1 @@
+"""Cases about the configuration in the database (docs/cluster-configuration.md)."""
