@@ -110,6 +110,18 @@ def test_a_router_in_a_network_of_ipv6_keeps_its_address_and_its_prefix():
         expect(rows == "2", f"lease6 has {rows} leases")
 
 
+@case(seconds=1200, suite="soak")
+def test_one_command_gives_a_subnet_to_frontends_without_a_file() -> None:
+    with Composition("docker/compose-database.yml") as composition:
+        composition.up("--build", *THREE, seconds=900)
+        composition.healthy("frontend", 3)
+        composition.compose("run", "--rm", "config")
+        until(lambda: composition.query("SELECT count(*) FROM leasehold.config_use WHERE revision = 1") == "3", 60,
+              "all frontends to serve revision 1", pause=1)
+        _, address, _, _ = given(composition)
+        expire(composition, address)
+
+
 @case(seconds=3600, suite="image")
 def test_the_image_is_compiled_from_source_on_debian_12():
     compiles_and_serves("bookworm")

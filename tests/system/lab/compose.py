@@ -63,9 +63,11 @@ class Composition:
         arguments = {"args": {"BASE": images.debian(self.compiled_on)}}
         ours = {"context": ROOT if self.compiled_on else images.context_of_this_build(self.folder), **arguments}
         demo = {"context": os.path.join(ROOT, "docker", "demo"), **arguments}
-        demos = ["relay", "client", *(["client6"] if len(self.files) > 1 else [])]
+        demos = ["relay", "client", *(["client6"] if "docker/compose-ipv6.yml" in self.files else [])]
+        tools = ["config"] if "docker/compose-database.yml" in self.files else []
         services = {"db": {"image": images.postgres()},
                     **{name: {"image": PROJECT, "build": ours} for name in ("db-init", "frontend")},
+                    **{name: {"image": PROJECT} for name in tools},
                     **{name: {"image": f"{PROJECT}-demo", "build": demo} for name in demos}}
         path = os.path.join(self.folder, "overrides.yml")
         with open(path, "w", encoding="utf-8") as file:
