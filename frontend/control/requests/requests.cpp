@@ -161,11 +161,12 @@ std::nullopt_t wait_for_thread(ControlRequest& request) {
 
 /// Sets ControlRequest::needs_config_thread, and returns it. A large request is only scanned, so
 /// that the command thread does not parse a whole configuration.
-bool moves_to_config_thread(ControlRequest& request) {
+bool moves_to_config_thread(ControlRequest& request, const FrontendBasics& frontend) {
     if (!request.may_change_thread) return false;
     JsonScan scan;
     if (!request.command && request.body.size() > kParsedSizeMax) scan.add(request.body);
-    const CommandRow* row = find_command(request.command ? request.command->name : scan.command());
+    const CommandRow* row = request.command ? row_for(*request.command, frontend.configs())
+                                            : find_command(scan.command());
     request.needs_config_thread =
         row != nullptr && row->thread == RunsOn::ConfigThread && !refusal(row, request.caller);
     return request.needs_config_thread;
@@ -181,9 +182,9 @@ std::size_t request_size_max(const Caller& caller) {
 
 std::optional<HttpAnswer> answer_unix(ControlRequest& request, ControlledFrontend& frontend,
                                       StoreAccess* access) {
-    if (moves_to_config_thread(request)) return wait_for_thread(request);
+    if (moves_to_config_thread(request, frontend)) return wait_for_thread(request);
     if (auto refused = request.command ? std::nullopt : parse_unix(request)) return refused;
-    if (moves_to_config_thread(request)) return wait_for_thread(request);
+    if (moves_to_config_thread(request, frontend)) return wait_for_thread(request);
     auto answer = run_command(*request.command, request.caller, frontend, access);
     if (!answer) return wait_for_thread(request);
     AnswerWriter writer(request.caller.role);
@@ -194,9 +195,9 @@ std::optional<HttpAnswer> answer_unix(ControlRequest& request, ControlledFronten
 
 std::optional<HttpAnswer> answer_http(ControlRequest& request, ControlledFrontend& frontend,
                                       StoreAccess* access) {
-    if (moves_to_config_thread(request)) return wait_for_thread(request);
+    if (moves_to_config_thread(request, frontend)) return wait_for_thread(request);
     if (auto refused = request.command ? std::nullopt : parse_http(request)) return refused;
-    if (moves_to_config_thread(request)) return wait_for_thread(request);
+    if (moves_to_config_thread(request, frontend)) return wait_for_thread(request);
     auto answers = answer_services(*request.command, request.caller, frontend, access);
     if (!answers) return wait_for_thread(request);
     return HttpAnswer{200, std::move(*answers)};
