@@ -15,6 +15,15 @@ std::string time_as(const std::string& name, Dialect dialect) {
            "))::bigint END";
 }
 
+std::string record_column(const std::string& table, const std::string& name, Dialect dialect,
+                          const ColumnTypes& types) {
+    const bool is_binary =
+        name == "interface_id" || (name == "value" && table.ends_with("options"));
+    const std::string column =
+        kea_column(name, is_binary ? As::Octets : As::Text, dialect, types, "t.");
+    return is_binary || dialect == Dialect::Postgres ? column : "CAST(" + column + " AS CHAR)";
+}
+
 }  // namespace
 
 Result<void> only_read_kea(Session& session) {
@@ -63,6 +72,51 @@ std::string text_of(const Cell& cell) {
     if (const auto* number = std::get_if<std::int64_t>(&cell)) return std::to_string(*number);
     const auto* text = std::get_if<std::string>(&cell);
     return text == nullptr ? std::string() : *text;
+}
+
+Result<void> begin_kea_snapshot(Session& session) {
+    const auto run = [&](const char* sql) {
+        return kea_rows(session, sql).map([](const auto&) {});
+    };
+    if (auto set = only_read_kea(session); !set) return set;
+    if (session.dialect() == Dialect::Postgres) return run("BEGIN ISOLATION LEVEL REPEATABLE READ");
+    return run("SET SESSION TRANSACTION ISOLATION LEVEL REPEATABLE READ").and_then([&] {
+        return run("START TRANSACTION WITH CONSISTENT SNAPSHOT");
+    });
+}
+
+Result<std::vector<KeaRecord>> kea_records(Session& session, const std::string& table,
+                                           const std::string& clauses) {
+    const auto types = kea_columns(session, table);
+    if (!types) return tl::unexpected(types.error());
+    std::vector<std::string> names;
+    std::string select;
+    for (const auto& [name, type] : *types) {
+        // All of Kea's names are plain, and only such names may go into the query unquoted.
+        if (name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789_") != name.npos) continue;
+        names.push_back(name);
+        select += (select.empty() ? "SELECT " : ", ") +
+                  record_column(table, name, session.dialect(), *types);
+    }
+    if (names.empty()) {
+        return fail(
+            "Kea's database has no table " + table +
+            ", or --from-user may not read it. Expected a schema of Kea 2.0 or later: check "
+            "--from-name, or run kea-admin db-upgrade");
+    }
+    const auto rows = kea_rows(session, select + " FROM " + table + " t " + clauses);
+    if (!rows) return tl::unexpected(rows.error());
+    std::vector<KeaRecord> records;
+    records.reserve(rows->size());
+    for (const Row& row : *rows) {
+        KeaRecord& record = records.emplace_back();
+        for (std::size_t i = 0; i < names.size(); ++i) {
+            if (std::holds_alternative<std::monostate>(row.at(i))) continue;
+            const auto* octets = std::get_if<Bytes>(&row[i]);
+            record.emplace(names[i], octets != nullptr ? to_string(*octets) : text_of(row[i]));
+        }
+    }
+    return records;
 }
 
 }  // namespace leasehold

@@ -34,4 +34,14 @@ std::string kea_column(const std::string& name, As as, Dialect dialect, const Co
 /// "" for NULL.
 std::string text_of(const Cell& cell);
 
+/// The columns of a row that are not NULL, by name. Binary columns have their octets, and all
+/// others their text.
+using KeaRecord = std::map<std::string, std::string, std::less<>>;
+
+/// Like only_read_kea(), and all later queries see the database as of one moment.
+Result<void> begin_kea_snapshot(Session& session);
+/// Every column of a table. `clauses` follows FROM. Fails if the table is missing.
+Result<std::vector<KeaRecord>> kea_records(Session& session, const std::string& table,
+                                           const std::string& clauses);
+
 }  // namespace leasehold
