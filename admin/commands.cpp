@@ -5,6 +5,7 @@
 #include <array>
 
 #include "admin/check.h"
+#include "admin/config/config_commands.h"
 #include "admin/db_commands.h"
 #include "admin/duid_add.h"
 #include "admin/import/after_restore.h"
@@ -40,6 +41,27 @@ constexpr std::array kCommands = {
         "Is the database fit for frontends, and this user? A table of what is ok and what\n"
         "is not, with the remedy. Changes nothing. Run it as the frontends' user.",
         check_database},
+    AdminCommand{"config import",
+                 "Makes the configuration in the database equal to a file, or to Kea's database:\n"
+                 "config import BACKEND FILE|-|--from-type TYPE [--tag TAG] [--dry-run]",
+                 config_import, true, 1,
+                 "--tag --comment --author --base --prune --protect-leases"},
+    AdminCommand{"config export",
+                 "Writes the configuration in the database as a file:\n"
+                 "config export BACKEND [REVISION] [--tag TAG|--all-tags] [-o FILE]",
+                 config_export, false, 1, "--tag --merged --all-tags --format"},
+    AdminCommand{"config diff",
+                 "Shows what an import would change, or how two revisions differ:\n"
+                 "config diff BACKEND [REVISION] FILE, or config diff BACKEND REVISION [REVISION]",
+                 config_diff, false, 2, "--tag --prune --protect-leases --exit-code"},
+    AdminCommand{"config log",
+                 "Lists the revisions and the frontends that serve them, or shows one revision:\n"
+                 "config log BACKEND [REVISION]",
+                 config_log, false, 1, "--count"},
+    AdminCommand{"config revert",
+                 "Restores the configuration of an earlier revision, as a new revision:\n"
+                 "config revert BACKEND REVISION [--dry-run]",
+                 config_revert, true, 1, "--comment --author --base --protect-leases"},
     AdminCommand{
         "duid-add",
         "Makes the DUID of another DHCPv6 server one of the cluster's, so that its clients "

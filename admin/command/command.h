@@ -16,6 +16,9 @@ struct AdminCommand {
     std::string_view help;  ///< lines for --help, without the name
     int (*run)(const AdminOptions& options, std::ostream& out, std::ostream& error);
     bool dry_run = false;  ///< takes --dry-run; the others refuse it, rather than do something
+    std::size_t operands_max = 0;  ///< how many words may follow the backend
+    /// The options of the group `config` that it takes, separated by blanks. It refuses the others.
+    std::string_view config_options = {};
 };
 
 /// All of them: the table in commands.cpp.

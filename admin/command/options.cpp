@@ -3,6 +3,7 @@
 #include <CLI/App.hpp>
 #include <CLI/Config.hpp>
 #include <CLI/Formatter.hpp>
+#include <limits>
 #include <map>
 
 #include "admin/command/command.h"
@@ -29,6 +30,8 @@ until this program has wiped it out; a shell's history keeps it.
 Better: -p without a value asks for it; KEA_ADMIN_DB_PASSWORD or LEASEHOLD_DB_PASSWORD give it;
 LEASEHOLD_DB_PASSWORD_FILE names a file whose first line it is. For the source of an import:
 --from-password without a value, LEASEHOLD_FROM_PASSWORD, LEASEHOLD_FROM_PASSWORD_FILE.)";
+
+constexpr char kConfigGroup[] = "Options of config";
 
 /// How far the explanation of a command is set in.
 constexpr std::size_t kHelpColumn = 21;
@@ -67,6 +70,9 @@ struct Arguments {
     std::string password_file, ssl_mode;
     DatabaseTls tls;
     std::uint32_t connect_timeout = 5;
+    ConfigOptions of_config;
+    std::string tag;
+    std::int64_t base = -1;
 };
 
 /// The words of lease-database that concern the way to the server.
@@ -86,7 +92,7 @@ void declare_connection(CLI::App& app, Arguments& into) {
 void declare(CLI::App& app, Arguments& into) {
     app.set_help_flag("--help", "Print this and quit");
     app.footer(kFooter);
-    app.add_option("COMMAND", into.words, "COMMAND BACKEND, or import SOURCE BACKEND")
+    app.add_option("COMMAND", into.words, "COMMAND BACKEND, and for config its files and revisions")
         ->type_name("");
     app.add_option("-h,--host", into.host,
                    "The database server's host (localhost); of several, db1,db2:5433, the first "
@@ -108,10 +114,12 @@ void declare(CLI::App& app, Arguments& into) {
     app.add_option("--duid", into.duid, "duid-add: the DUID in hexadecimal");
     app.add_option("--schema", into.schema,
                    "kea-views: their schema (pgsql: kea) or database (mysql: NAME_kea)");
-    app.add_option("-o,--output", into.output, "The file to write: lease-dump");
-    CLI::Option* v4 = app.add_flag("-4", into.v4, "IPv4 leases: lease-dump, lease-upload, import");
-    app.add_flag("-6", into.v6, "IPv6 leases")->excludes(v4);
-    app.add_flag("-y,--yes", into.yes, "Overwrite the file of lease-dump without asking");
+    app.add_option("-o,--output", into.output, "The file to write: lease-dump, config export");
+    CLI::Option* v4 =
+        app.add_flag("-4", into.v4, "Only IPv4: lease-dump, lease-upload, import, config");
+    app.add_flag("-6", into.v6, "Only IPv6")->excludes(v4);
+    app.add_flag("-y,--yes", into.yes,
+                 "Overwrite the file of lease-dump without asking; confirm a config import");
     app.add_flag("--dry-run", into.dry_run, "Print what would be done, change nothing");
 }
 
@@ -119,8 +127,10 @@ void declare_source(CLI::App& app, Arguments& into) {
     app.add_option(
         "--config", into.config,
         "A configuration, Leasehold's or Kea's: which subnets, pools and lifetimes there "
-        "are, for import, after-restore and check");
-    app.add_option("--from-type", into.from_type, "import kea-db: pgsql or mysql");
+        "are, for import, after-restore and check. For config: a frontend's file, which the "
+        "database's objects may rely on");
+    app.add_option("--from-type", into.from_type,
+                   "Kea's database, for import kea-db and config: pgsql or mysql");
     app.add_option("--from-host", into.from_host, "Its host (localhost)");
     app.add_option("--from-port", into.from_port, "Its TCP port (the server's default)");
     app.add_option("--from-user", into.from_user, "A user who may read Kea's tables (kea)");
@@ -134,6 +144,34 @@ void declare_source(CLI::App& app, Arguments& into) {
                    "different time zones");
     app.add_option("--from-utc-offset", into.from_utc_offset,
                    "import windows-leases: the time zone of the file's times, such as +01:00");
+}
+
+void declare_config(CLI::App& app, Arguments& into) {
+    ConfigOptions& config = into.of_config;
+    const auto option = [&](const char* name, auto& value, const char* help) {
+        return app.add_option(name, value, help)->group(kConfigGroup);
+    };
+    const auto flag = [&](const char* name, bool& value, const char* help) {
+        return app.add_flag(name, value, help)->group(kConfigGroup);
+    };
+    CLI::Option* tag = option("--tag", into.tag, "The server tag that the file is for (all)");
+    CLI::Option* merged =
+        flag("--merged", config.merged, "export: add the objects for all to those of the tag");
+    flag("--all-tags", config.all_tags, "export: list every object with its tags")
+        ->excludes(tag, merged);
+    option("--format", config.format, "export: the format (json, or as the name after -o ends)")
+        ->check(CLI::IsMember({"json", "yaml"}));
+    option("--comment", config.comment, "import, revert: why the revision is made");
+    option("--author", config.author, "import, revert: who makes it (the login name)");
+    option("--base", into.base, "import, revert: refuse unless this is the newest revision")
+        ->check(
+            CLI::Range(std::int64_t{0}, std::numeric_limits<std::int64_t>::max()).description(""));
+    flag("--prune", config.prune, "import, diff: also delete reservations that commands added");
+    flag("--protect-leases", config.protect_leases,
+         "import, revert, diff: fail if live leases would lose their addresses");
+    flag("--exit-code", config.exit_code, "diff: exit with 1 if anything differs");
+    option("--count", config.count, "log: how many revisions to list (20)")
+        ->check(CLI::Range(1, 1'000'000).description(""));
 }
 
 AdminAnswer refuse(const std::string& message) {
@@ -202,7 +240,8 @@ Result<void> take_source(const Arguments& arguments, const ReadFile& read_file,
     return {};
 }
 
-/// "import SOURCE" is one command in two words. Error: no such command, or a word too many.
+/// "import SOURCE" and "config VERB" are commands of two words. Error: there is no such command, or
+/// a word too many.
 Result<void> sort_words(Arguments& arguments) {
     const std::vector<std::string>& words = arguments.words;
     if (words.empty()) return fail("missing command");
@@ -211,11 +250,37 @@ Result<void> sort_words(Arguments& arguments) {
     if (arguments.command == "import") {
         if (words.size() < 2) return fail("import needs a source, such as: import kea-csv");
         arguments.command += " " + words[next++];
+    } else if (arguments.command == "config") {
+        if (words.size() < 2) return fail("config needs one of: import, export, diff, log, revert");
+        arguments.command += " " + words[next++];
     }
-    if (find_admin_command(arguments.command) == nullptr)
-        return fail("invalid command: " + arguments.command);
+    const AdminCommand* command = find_admin_command(arguments.command);
+    if (command == nullptr) return fail("invalid command: " + arguments.command);
     if (words.size() > next) arguments.backend = words[next++];
+    std::vector<std::string>& operands = arguments.of_config.operands;
+    while (next < words.size() && operands.size() < command->operands_max) {
+        operands.push_back(words[next++]);
+    }
     if (words.size() > next) return fail("a word too many: " + words[next]);
+    return {};
+}
+
+/// Error: the command does not take one of the given options.
+Result<void> take_config_options(const CLI::App& app, const Environment& environment,
+                                 Arguments& arguments) {
+    const std::string taken =
+        std::string(find_admin_command(arguments.command)->config_options) + " ";
+    for (const CLI::Option* option : app.get_options()) {
+        if (option->count() == 0 || option->get_group() != kConfigGroup) continue;
+        if (taken.find(option->get_name() + " ") != std::string::npos) continue;
+        return fail(arguments.command + " does not take " + option->get_name());
+    }
+    ConfigOptions& config = arguments.of_config;
+    if (app.count("--tag") > 0) config.tag = arguments.tag;
+    if (arguments.base >= 0) config.base = static_cast<std::uint64_t>(arguments.base);
+    for (const char* variable : {"SUDO_USER", "LOGNAME", "USER"}) {
+        if (config.author.empty()) config.author = environment(variable).value_or("");
+    }
     return {};
 }
 
@@ -240,6 +305,7 @@ void take_files(const Arguments& arguments, AdminOptions& options) {
     options.duid = arguments.duid;
     options.schema = arguments.schema;
     options.config_file = arguments.config;
+    options.config = arguments.of_config;
     options.yes = arguments.yes;
     options.dry_run = arguments.dry_run;
     if (arguments.v4) options.family = LeaseFamily::V4;
@@ -294,6 +360,7 @@ std::variant<AdminOptions, AdminAnswer> parse_admin_options(
     Arguments into;
     declare(app, into);
     declare_source(app, into);
+    declare_config(app, into);
     try {
         app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
     } catch (const CLI::CallForHelp&) {
@@ -303,6 +370,8 @@ std::variant<AdminOptions, AdminAnswer> parse_admin_options(
     }
     if (into.version) return AdminAnswer{version + "\n", 0};
     if (const auto sorted = sort_words(into); !sorted) return refuse(sorted.error().message);
+    if (const auto taken = take_config_options(app, environment, into); !taken)
+        return refuse(taken.error().message);
     into.password_passed = app.count("--password") > 0;
     into.from_password_passed = app.count("--from-password") > 0;
     return make_options(into, read_file, environment);

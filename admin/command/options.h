@@ -3,6 +3,7 @@
 // Reads arguments, environment and password files; opens nothing else, prints nothing.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <variant>
 #include <vector>
@@ -23,8 +24,20 @@ struct SourceOptions {
     std::string utc_offset;               ///< --from-utc-offset as typed; empty: not given
 };
 
+/// The arguments of the `config` commands.
+struct ConfigOptions {
+    std::vector<std::string> operands;  ///< the files and revisions after the backend
+    std::optional<std::string> tag;
+    std::string comment;
+    std::string author;  ///< --author, or the login name in the environment; empty: neither is set
+    std::optional<std::uint64_t> base;
+    std::string format;        ///< "json" or "yaml"; empty: not given
+    std::uint32_t count = 20;  ///< of revisions that `log` lists
+    bool all_tags = false, merged = false, prune = false, protect_leases = false, exit_code = false;
+};
+
 struct AdminOptions {
-    std::string command;  ///< db-init, db-version …; an import with its source: "import kea-csv"
+    std::string command;  ///< one word or two: "db-init", "import kea-csv", "config diff"
     DatabaseConfig database;
     std::string input;        ///< -i; empty: not given
     std::string output_file;  ///< -o; empty: not given
@@ -32,6 +45,7 @@ struct AdminOptions {
     std::string config_file;  ///< --config; empty: not given
     std::string schema;       ///< --schema; empty: not given
     SourceOptions source;     ///< --from-…
+    ConfigOptions config;
     LeaseFamily family = LeaseFamily::Unsaid;
     bool yes = false;                     ///< -y: what would be asked is answered with yes
     bool dry_run = false;                 ///< print what would be done, change nothing

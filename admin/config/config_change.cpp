@@ -1,0 +1,346 @@
+// config import, diff and revert. Each proposes a change, and reports it in the same way.
+
+#include <pwd.h>
+#include <unistd.h>
+
+#include <sstream>
+
+#include "admin/config/change_report.h"
+#include "admin/config/config_arguments.h"
+#include "admin/config/config_commands.h"
+#include "admin/config/import_marks.h"
+#include "admin/config/lease_impact.h"
+#include "admin/config/reconcile.h"
+#include "admin/import/import_command.h"
+#include "base/text.h"
+#include "config/objects/merge.h"
+#include "store/sql/session_factory.h"
+
+namespace leasehold {
+namespace {
+
+/// Edits a draft of `before`.
+using ProposeChange = std::function<Result<ImportRemarks>(Draft&, const ConfigObjects& before)>;
+
+struct ImportSource {
+    WantedObjects wanted;
+    ConfigFile frontend_file;
+};
+
+/// The loader gets no files or host facts. Its errors about the frontend's own settings therefore
+/// occur before the change too, and check_change() ignores them.
+LoadedConfig compile_anywhere(ConfigTree tree) { return compile_config(std::move(tree)); }
+
+/// An empty `path` stands for Kea's database.
+Result<ImportSource> read_import_source(const AdminOptions& options, const std::string& path) {
+    auto frontend_file = read_frontend_file(options);
+    if (!frontend_file) return tl::unexpected(frontend_file.error());
+    ImportSource source{{}, std::move(*frontend_file)};
+    if (path.empty()) {
+        auto wanted = read_from_kea(options, source.frontend_file);
+        if (!wanted) return tl::unexpected(wanted.error());
+        source.wanted = std::move(*wanted);
+    } else {
+        auto file = read_config_file(path);
+        if (!file) return tl::unexpected(file.error());
+        source.wanted = std::move(file->shared);
+        if (options.config_file.empty()) {
+            // Its hook libraries give some of the shared settings their meaning.
+            source.frontend_file.whole = std::move(file->whole);
+            source.frontend_file.whole.root =
+                without_objects(std::move(source.frontend_file.whole.root));
+        }
+    }
+    if (source.wanted.has_tags && options.config.tag) {
+        return fail("these objects have their own server tags: leave out --tag");
+    }
+    std::erase_if(source.wanted.families,
+                  [&](Family family) { return !is_chosen(options, family); });
+    if (source.wanted.families.empty()) {
+        return fail("there is nothing to import for the family that -4 or -6 selects");
+    }
+    return source;
+}
+
+/// The one file among the operands and -i; empty if Kea's database is the source instead.
+Result<std::string> source_path(const AdminOptions& options, std::vector<std::string> files) {
+    if (!options.input.empty()) files.push_back(options.input);
+    if (files.empty() && reads_from_kea(options)) return "";
+    if (files.size() == 1 && !files.front().empty() && !reads_from_kea(options))
+        return files.front();
+    return fail(options.command +
+                " needs one source: a file, '-' for the standard input, or --from-type for Kea's "
+                "database. A word right after -p counts as the password");
+}
+
+/// `source` and `store` must outlive the result.
+ProposeChange propose_import(const AdminOptions& options, const ImportSource& source,
+                             ConfigStore& store) {
+    return [&](Draft& draft, const ConfigObjects& before) -> Result<ImportRemarks> {
+        const auto tag = chosen_tag(options);
+        if (!tag) return tl::unexpected(tag.error());
+        // Kea's configuration tables have no reservations, and no settings from Kea's file.
+        const bool from_kea = reads_from_kea(options);
+        ImportMarks marks(store);
+        const ImportRules rules{
+            *tag, options.config.prune, options.yes, from_kea,
+            [&](std::uint64_t one) { return !from_kea && marks.is_import(one); }};
+        auto remarks = reconcile(draft, before, source.wanted, rules);
+        if (marks.error()) return tl::unexpected(*marks.error());
+        return remarks;
+    };
+}
+
+Result<LeaseImpact> read_lease_impact(const AdminOptions& options, const ConfigFile& frontend_file,
+                                      const ConfigObjects& before, const ConfigObjects& after) {
+    const auto make_store = store_maker(options.database, {.deadline = seconds(60)});
+    if (!make_store) return tl::unexpected(make_store.error());
+    const auto leases = (*make_store)(Random(0));  // it only reads
+    return find_lease_impact(*leases, frontend_file.shared.objects, before, after);
+}
+
+/// All that the user is told about one proposed change.
+struct ChangeReview {
+    std::string listing;  ///< for stdout
+    std::string summary;
+    std::vector<std::string> warnings = {}, objections = {};
+    bool fails_lease_protection = false;
+
+    void print(std::ostream& out, std::ostream& error) const {
+        out << listing << std::flush;
+        for (const std::string& warning : warnings) print_warning(error, warning);
+    }
+};
+
+constexpr char kLeasesUnprotected[] =
+    "--protect-leases: live leases would lose their addresses, or could not be checked";
+
+ChangeReview review_change(const AdminOptions& options, const ConfigFile& frontend_file,
+                           const ConfigObjects& before, const Draft& draft, ImportRemarks remarks,
+                           ChangeDetail detail) {
+    std::ostringstream listing;
+    print_changes(before, draft.changes(), detail, listing);
+    for (const std::string& note : remarks.notes) listing << safe_line(note) << "\n";
+    ChangeReview review{listing.str(), summary_of_changes(before, draft.changes())};
+    review.objections = std::move(remarks.objections);
+    const auto impact = read_lease_impact(options, frontend_file, before, draft.objects());
+    if (!impact) {
+        review.warnings = {"the leases could not be checked: " + impact.error().message};
+    } else if (impact->has_no_leases) {
+        review.listing +=
+            "This database has no leases. If the frontends keep theirs elsewhere, this change was "
+            "not checked against them.\n";
+    } else {
+        review.warnings = impact->warnings;
+    }
+    review.fails_lease_protection = options.config.protect_leases && !review.warnings.empty();
+    return review;
+}
+
+void print_source_remarks(const WantedObjects& wanted, std::ostream& out, std::ostream& error) {
+    for (const std::string& warning : wanted.warnings) print_warning(error, warning);
+    if (wanted.local_settings.empty()) return;
+    out << "These settings belong in each frontend's file, and are not imported:\n";
+    for (const std::string& name : wanted.local_settings) out << "    " << safe_line(name) << "\n";
+}
+
+std::string author_of_change(const AdminOptions& options) {
+    if (!options.config.author.empty()) return options.config.author;
+    const passwd* user = getpwuid(getuid());
+    return user != nullptr ? user->pw_name : "uid " + std::to_string(getuid());
+}
+
+Result<ChangeRequest> change_request(const AdminOptions& options,
+                                     const std::string& usual_comment) {
+    auto dice = system_dice();
+    if (!dice) return tl::unexpected(dice.error());
+    const std::string& comment = options.config.comment;
+    ChangeRequest request{author_of_change(options), comment.empty() ? usual_comment : comment,
+                          dice->next(), options.config.base, options.dry_run};
+    if (request.author.size() > kAuthorMax || comment.size() > kRemarkMax) {
+        return fail("expected at most " + std::to_string(kAuthorMax) + " bytes for --author and " +
+                    std::to_string(kRemarkMax) + " for --comment");
+    }
+    return request;
+}
+
+Result<void> print_outcome(const ChangeResult& result, const ChangeRequest& request,
+                           const std::string& summary, std::ostream& out) {
+    const std::string newest = std::to_string(result.after->revision.number);
+    switch (result.kind) {
+        case ChangeResult::Kind::Written:
+            out << "Wrote revision " << newest << ": " << summary << ".\n";
+            break;
+        case ChangeResult::Kind::Checked:
+            out << "Would change revision " << newest << ": " << summary
+                << ". Nothing was written (--dry-run).\n";
+            break;
+        case ChangeResult::Kind::Unchanged:
+            out << "Nothing to change: the newest revision is still " << newest << ".\n";
+            break;
+        case ChangeResult::Kind::Outdated:
+            return fail("the newest revision is " + newest + ", not " +
+                        std::to_string(request.base.value_or(0)) +
+                        " (--base), so nothing was written. `leasehold-admin config log` shows "
+                        "what has changed");
+    }
+    return {};
+}
+
+Result<void> write_proposed(const AdminOptions& options, ConfigStore& store,
+                            const ChangeRequest& request, const ConfigFile& frontend_file,
+                            const ProposeChange& propose, std::ostream& out, std::ostream& error) {
+    ChangeReview review;
+    const auto edit = [&](Draft& draft, const ConfigState& base) -> Result<void> {
+        review = {};
+        auto remarks = propose(draft, base.objects);
+        if (!remarks) return tl::unexpected(remarks.error());
+        review = review_change(options, frontend_file, base.objects, draft, std::move(*remarks),
+                               ChangeDetail::Brief);
+        if (review.fails_lease_protection) review.objections.emplace_back(kLeasesUnprotected);
+        if (review.objections.empty()) return {};
+        std::string text = "nothing was written";
+        for (const std::string& objection : review.objections)
+            text += "\n  " + safe_line(objection);
+        return fail(text);
+    };
+    const auto result =
+        write_change(store, nullptr, request, edit, frontend_file.whole, compile_anywhere);
+    const bool is_valid = result && result->kind != ChangeResult::Kind::Outdated;
+    if (is_valid || !review.objections.empty()) review.print(out, error);
+    if (!result) return tl::unexpected(result.error());
+    for (const std::string& note : result->notes) print_warning(error, note);
+    return print_outcome(*result, request, review.summary, out);
+}
+
+Result<void> import_config(const AdminOptions& options, std::ostream& out, std::ostream& error) {
+    const auto path = source_path(options, options.config.operands);
+    if (!path) return tl::unexpected(path.error());
+    const auto source = read_import_source(options, *path);
+    if (!source) return tl::unexpected(source.error());
+    const auto store = open_config_store(options);
+    if (!store) return tl::unexpected(store.error());
+    const std::string name = path->empty() ? "Kea's database" : *path == "-" ? "stdin" : *path;
+    auto request = change_request(options, "import of " + name);
+    if (!request) return tl::unexpected(request.error());
+    request->write_id = marked_as_import(request->write_id);
+    print_source_remarks(source->wanted, out, error);
+    return write_proposed(options, **store, *request, source->frontend_file,
+                          propose_import(options, *source, **store), out, error);
+}
+
+/// Makes the chosen families of a draft equal to `target`.
+void restore_objects(const AdminOptions& options, Draft& draft, const ConfigObjects& target) {
+    for (const auto& [key, object] :
+         of_chosen_families(options, changes_between(draft.objects(), target))) {
+        draft.put(key, object);
+    }
+}
+
+Result<void> revert_config(const AdminOptions& options, std::ostream& out, std::ostream& error) {
+    const auto number = revision_operand(options);
+    if (!number) return tl::unexpected(number.error());
+    if (number->value_or(0) == 0) {
+        return fail(
+            "config revert needs the revision to return to, from 1 on: `leasehold-admin "
+            "config log` lists them");
+    }
+    const auto frontend_file = read_frontend_file(options);
+    if (!frontend_file) return tl::unexpected(frontend_file.error());
+    const auto store = open_config_store(options);
+    if (!store) return tl::unexpected(store.error());
+    const auto target = read_state(**store, nullptr, *number);
+    if (!target) return tl::unexpected(target.error());
+    const auto request = change_request(options, "revert to revision " + std::to_string(**number));
+    if (!request) return tl::unexpected(request.error());
+    const auto propose = [&](Draft& draft, const ConfigObjects&) -> Result<ImportRemarks> {
+        restore_objects(options, draft, (*target)->objects);
+        return ImportRemarks{};
+    };
+    return write_proposed(options, **store, *request, *frontend_file, propose, out, error);
+}
+
+Result<void> print_diff(const AdminOptions& options, const ChangeReview& review, bool differs,
+                        std::ostream& out, std::ostream& error) {
+    review.print(out, error);
+    for (const std::string& objection : review.objections) {
+        print_warning(error, "an import would stop: " + objection);
+    }
+    out << (differs ? review.summary : "No differences") << ".\n";
+    if (review.fails_lease_protection) return fail(kLeasesUnprotected);
+    if (differs && options.config.exit_code) return fail("--exit-code: there are differences");
+    return {};
+}
+
+Result<void> diff_revisions(const AdminOptions& options, ConfigStore& store, const StatePtr& from,
+                            std::optional<std::uint64_t> to, std::ostream& out,
+                            std::ostream& error) {
+    if (options.config.tag || options.config.prune) {
+        return fail("--tag and --prune apply to a file. Two revisions are compared for all tags");
+    }
+    const auto frontend_file = read_frontend_file(options);
+    if (!frontend_file) return tl::unexpected(frontend_file.error());
+    const auto target = read_state(store, from, to);
+    if (!target) return tl::unexpected(target.error());
+    Draft draft(from->objects);
+    restore_objects(options, draft, (*target)->objects);
+    const ChangeReview review =
+        review_change(options, *frontend_file, from->objects, draft, {}, ChangeDetail::Full);
+    return print_diff(options, review, !draft.changes().empty(), out, error);
+}
+
+Result<void> diff_source(const AdminOptions& options, ConfigStore& store, const ConfigObjects& from,
+                         const std::string& path, std::ostream& out, std::ostream& error) {
+    const auto source = read_import_source(options, path);
+    if (!source) return tl::unexpected(source.error());
+    Draft draft(from);
+    auto remarks = propose_import(options, *source, store)(draft, from);
+    if (!remarks) return tl::unexpected(remarks.error());
+    const auto notes = check_change(source->frontend_file.whole, from, draft, compile_anywhere);
+    if (!notes) return tl::unexpected(notes.error());
+    for (const auto* warnings : {&source->wanted.warnings, &*notes}) {
+        for (const std::string& warning : *warnings) print_warning(error, warning);
+    }
+    const ChangeReview review = review_change(options, source->frontend_file, from, draft,
+                                              std::move(*remarks), ChangeDetail::Full);
+    return print_diff(options, review, !draft.changes().empty(), out, error);
+}
+
+Result<void> diff_config(const AdminOptions& options, std::ostream& out, std::ostream& error) {
+    std::vector<std::string> rest = options.config.operands;
+    const auto take_revision = [&] {
+        const auto number = rest.empty() ? std::nullopt : revision_number(rest.front());
+        if (number) rest.erase(rest.begin());
+        return number;
+    };
+    const auto from_number = take_revision();
+    const auto to_number = take_revision();
+    const bool has_source = !rest.empty() || !options.input.empty() || reads_from_kea(options);
+    if (has_source ? to_number.has_value() : !from_number.has_value()) {
+        return fail("config diff needs a file, a revision and a file, or one or two revisions");
+    }
+    const auto path = has_source ? source_path(options, rest) : "";
+    if (!path) return tl::unexpected(path.error());
+    const auto store = open_config_store(options);
+    if (!store) return tl::unexpected(store.error());
+    const auto from = read_state(**store, nullptr, from_number);
+    if (!from) return tl::unexpected(from.error());
+    if (has_source) return diff_source(options, **store, (*from)->objects, *path, out, error);
+    return diff_revisions(options, **store, *from, to_number, out, error);
+}
+
+}  // namespace
+
+int config_import(const AdminOptions& options, std::ostream& out, std::ostream& error) {
+    return exit_code_of(import_config(options, out, error), out, error);
+}
+
+int config_diff(const AdminOptions& options, std::ostream& out, std::ostream& error) {
+    return exit_code_of(diff_config(options, out, error), out, error);
+}
+
+int config_revert(const AdminOptions& options, std::ostream& out, std::ostream& error) {
+    return exit_code_of(revert_config(options, out, error), out, error);
+}
+
+}  // namespace leasehold
