@@ -16,12 +16,12 @@ ACK = "05"
 
 
 class Conversation4(Conversation):
-    """`host` has the address `own`, the relay's."""
+    """`host` has the address `own`, the relay's. The relay also takes answers at the addresses in `others`."""
 
-    def __init__(self, host: Any, own: str, server: str, pools: Sequence[str]) -> None:
+    def __init__(self, host: Any, own: str, server: str, pools: Sequence[str], others: Sequence[str] = ()) -> None:
         self.own, self.host = own, str(ipaddress.IPv4Address(own) + 200)
         host.address("eth0", f"{self.host}/32")
-        super().__init__(host, [(own, 67), (own, 68), (self.host, 68)], server, pools)
+        super().__init__(host, [(own, 67), (own, 68), (self.host, 68), *((other, 67) for other in others)], server, pools)
 
     def datagram(self, line: str) -> str:
         return self.with_xid(line, 0x60000000 + self.count)
