@@ -22,7 +22,11 @@ _leasehold_admin() {
             [[ " ${words[*]} " != *" sqlite "* ]] || _filedir
             return
             ;;
-        -h | --host | -P | --port | -u | --user) return ;;
+        -h | --host | -P | --port | -u | --user | --tag | --comment | --author | --base | --count) return ;;
+        --format)
+            mapfile -t COMPREPLY < <(compgen -W 'json yaml' -- "$cur")
+            return
+            ;;
         --from-type)
             mapfile -t COMPREPLY < <(compgen -W 'pgsql mysql' -- "$cur")
             return
@@ -36,9 +40,17 @@ _leasehold_admin() {
     if [[ $cur == -* ]]; then
         choices=$(_parse_help "$1")
     elif ((cword == 1)); then
-        choices='db-init db-version db-upgrade after-restore check import lease-dump lease-upload'
+        choices='db-init db-version db-upgrade after-restore check config duid-add import kea-views lease-dump lease-upload'
+        choices+=' stats-recount'
+    elif [[ ${words[1]} == config ]] && ((cword == 2)); then
+        choices='import export diff log revert'
+    elif [[ ${words[1]} == config ]]; then
+        if [[ " ${words[*]:3:cword-3} " =~ \ (pgsql|postgresql|mysql|sqlite)\  ]]; then
+            _filedir
+            return
+        fi
     elif [[ $prev == import ]]; then
-        choices='kea-db kea-csv isc-leases'
+        choices='kea-db kea-csv isc-leases dnsmasq-leases windows-leases'
     fi
     mapfile -t COMPREPLY < <(compgen -W "$choices" -- "$cur")
 } && complete -F _leasehold_admin leasehold-admin
