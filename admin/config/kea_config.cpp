@@ -62,7 +62,7 @@ class KeaFamilyReader {
     bool is_v4() const { return family_ == Family::V4; }
     std::string all_of_family() const { return numbered("DHCPv", family_); }
 
-    KeaRecords rows(const std::string& table, const std::string& clauses = "ORDER BY id") {
+    KeaRecords rows(const std::string& table, const std::string& clauses = "ORDER BY t.id") {
         if (error_) return {};
         auto read = kea_records(session_, numbered("dhcp", family_) + "_" + table, clauses);
         if (!read) error_ = read.error();
@@ -170,7 +170,7 @@ class KeaFamilyReader {
     void read_options() {
         TagsById tags = tags_in("options", "option_id");
         // The scope 3 is that of host reservations, which `import kea-db` copies.
-        for (KeaRecord& row : rows("options", "WHERE scope_id <> 3 ORDER BY option_id")) {
+        for (KeaRecord& row : rows("options", "WHERE scope_id <> 3 ORDER BY t.option_id")) {
             const std::string scope_id = take_column(row, "scope_id");
             std::string owner;
             for (const KeaOptionScope& scope : {kOfServer, is_v4() ? kOfSubnet4 : kOfSubnet6,
@@ -218,7 +218,7 @@ class KeaFamilyReader {
             names[row["id"]] = key.name;
         }
         nlohmann::json order = nlohmann::json::array();
-        for (KeaRecord& place : rows("client_class_order", "ORDER BY order_index, class_id")) {
+        for (KeaRecord& place : rows("client_class_order", "ORDER BY t.order_index, t.class_id")) {
             const auto name = names.find(place["class_id"]);
             if (name != names.end()) order.push_back(name->second);
         }
@@ -272,7 +272,7 @@ class KeaFamilyReader {
     void read_subnets() {
         TagsById tags = tags_in("subnet", "subnet_id");
         auto pools = read_pools(false), pd_pools = read_pools(true);
-        for (KeaRecord& row : rows("subnet", "ORDER BY subnet_id")) {
+        for (KeaRecord& row : rows("subnet", "ORDER BY t.subnet_id")) {
             const ObjectKey key{family_, ObjectKind::Subnet, row["subnet_id"]};
             const std::string network = take_column(row, "shared_network_name");
             nlohmann::json body =

@@ -40,7 +40,8 @@ using KeaRecord = std::map<std::string, std::string, std::less<>>;
 
 /// Like only_read_kea(), and all later queries see the database as of one moment.
 Result<void> begin_kea_snapshot(Session& session);
-/// Every column of a table. `clauses` follows FROM. Fails if the table is missing.
+/// Every column of a table. Fails if the table is missing. `clauses` follows FROM, and must sort by
+/// `t.column`: PostgreSQL would take a bare name for the column as text, where 10 precedes 9.
 Result<std::vector<KeaRecord>> kea_records(Session& session, const std::string& table,
                                            const std::string& clauses);
 
