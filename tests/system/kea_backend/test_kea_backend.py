@@ -72,14 +72,6 @@ def config(lab: Lab, verb: str, *arguments: str) -> str:
         env={**os.environ, "LEASEHOLD_DB_PASSWORD": ours["password"], "LEASEHOLD_FROM_PASSWORD": PASSWORD}))
 
 
-def imported_settings(lab: Lab, family: int, tag: str) -> Settings:
-    """What a frontend's file needs in order to serve the imported objects of this tag."""
-    path = os.path.join(lab.directory, "export.json")
-    config(lab, "export", f"-{family}", "--tag", tag, "--merged", "-o", path)
-    with open(path, encoding="utf-8") as file:
-        return dict(json.load(file)[f"Dhcp{family}"])
-
-
 def file_settings(lab: Lab, family: int) -> Settings:
     """Both servers' files. They have lifetimes that the database overrides, and no subnets."""
     settings = (lab.configuration() if family == 4 else configuration6(lab.database, ["clients0"]))[f"Dhcp{family}"]
@@ -115,7 +107,7 @@ def compare(lab: Lab, theirs: KeaDatabase, family: int, tag: str) -> tuple[list[
                "hooks-libraries": [{"library": kea_install.hook(theirs.backend)}]}
     if family == 6:
         for_kea["interfaces-config"] = {"interfaces": ["clients0", f"clients0/{SERVER}"]}
-    frontend = lab.frontend({section: {**settings, **imported_settings(lab, family, tag)}})
+    frontend = lab.frontend({section: {**settings, "server-tag": tag, "config-control": {"use-lease-database": True}}})
     number = 30 + len(lab.frontends)
     kea = lab.own(Kea(lab.host(f"kea{number}", number), f"198.51.100.{number}", {section: for_kea}, IN_MEMORY))
     talks = [relay_to(lab, server) if family == 4 else lab.own(Conversation6(speaker(lab, server.host), tables.POOLS6))
