@@ -1,7 +1,7 @@
 #pragma once
-// A write_id tells one write of a row from every other: never 0 (nothing was seen), and without the
-// sign bit, so that SQL's bigint shows the same number. Those of open offers and of declines have
-// a mark (lease.h).
+// A write_id identifies one write of a row. It is never 0, and has no sign bit, so that SQL's
+// bigint shows the same number. The ids of written offers and of declines begin with a mark
+// (lease.h).
 
 #include <algorithm>
 #include <cstdint>
@@ -13,8 +13,23 @@
 
 namespace leasehold {
 
+/// The first 31 bits of the write_id of an offer that was written for a numeric offer-lifetime. Its
+/// row is otherwise a lease like any other, but it must make no events.
+inline constexpr std::uint64_t kFixedOfferMark = 0x3f1ced0f;
+inline constexpr unsigned kFixedOfferShift = 32;
+
+inline bool is_fixed_offer(const Lease& row) {
+    return row.state == LeaseState::Assigned && row.write_id >> kFixedOfferShift == kFixedOfferMark;
+}
+
+/// DHCPv6 sets Claim::offers for real leases too, and writes no offers.
+inline bool writes_offer(const Claim& claim) {
+    return claim.offers && claim.lease.kind == LeaseKind::V4;
+}
+
 inline std::uint64_t new_write_id(Random& random) {
     const std::uint64_t id = random.next() >> 1;
+    if (id >> kFixedOfferShift == kFixedOfferMark) return id >> 1;
     if (id >> kOpenOfferShift == kOpenOfferMark)
         return id - (kOpenOfferMark << kOpenOfferShift) + 1;
     return id == 0 ? 1 : id;
@@ -40,14 +55,21 @@ inline std::vector<std::uint64_t> new_write_ids(Random& random, std::span<const 
             ids.push_back(std::uint64_t{writes.decliner} << kDeclinerShift | (id & kRandomBits));
             continue;
         }
-        constexpr std::uint64_t kRest = (std::uint64_t{1} << kOpenOfferShift) - 1;
-        const auto holds_slots = [](const Claim& claim) { return !claim.slots.empty(); };
+        const auto marked = [id](std::uint64_t mark, unsigned shift) {
+            return mark << shift | (id & ((std::uint64_t{1} << shift) - 1));
+        const auto holds_slots = [](const Claim& claim) { return !claim.slots.empty(); }
+        };
         if (std::ranges::any_of(writes.claims, holds_slots)) {
             ids.push_back(kSlotMark << kOpenOfferShift | (id & kRest));
             continue;
         }
-        const bool open = std::ranges::any_of(writes.claims, &Claim::open);
-        ids.push_back(open ? kOpenOfferMark << kOpenOfferShift | (id & kRest) : id);
+        const bool open = std::ranges::any_of(writes.claims, &Claim::open)) {
+            ids.push_back(marked(kOpenOfferMark, kOpenOfferShift));
+        } else if (std::ranges::any_of(writes.claims, writes_offer)) {
+            ids.push_back(marked(kFixedOfferMark, kFixedOfferShift));
+        } else {
+            ids.push_back(id);
+        }
     }
     return ids;
 }

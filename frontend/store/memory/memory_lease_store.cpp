@@ -6,6 +6,7 @@
 
 #include "base/check.h"
 #include "domain/overlap.h"
+#include "store/events/change_events.h"
 #include "store/reclaim_rule.h"
 #include "store/screening.h"
 #include "store/write_id.h"
@@ -212,15 +213,20 @@ std::vector<Outcome> MemoryDatabase::apply(std::span<const Writes> batch,
                                            std::span<const std::uint64_t> write_ids) {
     check(batch.size() == write_ids.size(), "a batch has one write_id per exchange");
     std::vector<Outcome> outcomes = screen(batch);
-    const std::lock_guard lock(mutex_);
+    std::unique_lock lock(mutex_);
     slots_.screen(batch, write_ids, outcomes);
     // As in SQL: an exchange that gets only a part of its writes is taken out, and the rest is
     // written again as if it had not been there.
     while (!write_all(batch, write_ids, outcomes)) roll_back();
     slots_.write(batch, write_ids, outcomes);
     // Of a row that was written twice the first entry has it as it was.
-    const std::map<Ip, std::optional<Lease>> written(undo_.begin(), undo_.end());
+    RowsBefore written(undo_.begin(), undo_.end());
     for (const auto& [address, before] : written) count(address, before);
+    const DatabaseTime now = clock_();
+    const Audience audience = audience_at(now);
+    if (std::ranges::any_of(batch, [&](const Writes& writes) { return audience.wants(writes); })) {
+        publish(lock, audience, events_of(batch, outcomes, std::move(written), now));
+    }
     return outcomes;
 }
 
@@ -271,6 +277,7 @@ bool MemoryDatabase::write_all(std::span<const Writes> batch,
                 lost[i] = claim.lease.address;
                 continue;
             }
+            reclaim_overlapped(claim, now, write_ids[i]);
             outcomes[i].claimed.push_back(take(claim.lease, now, write_ids[i]));
             ++done[i];
         }
@@ -334,8 +341,9 @@ Changes MemoryDatabase::changed_since(const Mark& mark) const {
     return changes;
 }
 
-std::size_t MemoryDatabase::move_leases(std::span<const LeaseMove> moves) {
-    const std::lock_guard lock(mutex_);
+std::size_t MemoryDatabase::move_leases(std::span<const LeaseMove> moves, std::uint64_t event_id) {
+    std::unique_lock lock(mutex_);
+    std::vector<LeaseEvent> events;
     std::size_t moved = 0;
     for (const LeaseMove& move : moves) {
         const auto found = rows_.find(move.address);
@@ -347,34 +355,37 @@ std::size_t MemoryDatabase::move_leases(std::span<const LeaseMove> moves) {
         row.subnet_id = move.subnet_id;
         row.owner = move.owner;
         row.changed_at = clock_();
+        if (auto event = move_event(before, row, event_id)) events.push_back(std::move(*event));
         put(std::move(row));
         count(move.address, before);
         ++moved;
     }
+    publish(lock, audience_at(clock_()), std::move(events));
     return moved;
 }
 
 std::size_t MemoryDatabase::reclaim(Share share, std::size_t max, std::uint32_t hold_seconds,
                                     std::uint64_t write_id) {
-    const std::lock_guard lock(mutex_);
+    std::unique_lock lock(mutex_);
     const DatabaseTime now = clock_();
+    std::vector<LeaseEvent> events;
     std::size_t touched = 0;
     for (auto next = rows_.begin(); next != rows_.end() && touched < max;) {
         Lease& row = (next++)->second;
         if (!in_share(row.address, share)) continue;
         const Reclaim what = reclaim_rule(row, now, hold_seconds, options_.skew_margin);
-        if (what == Reclaim::Nothing) continue;
+        if (what == Reclaim::Nothing || is_locked(row.address)) continue;
         const Lease before = row;
         if (what == Reclaim::Mark) {
-            row.state = LeaseState::ExpiredReclaimed;
-            row.changed_at = now;
-            row.write_id = write_id;
+            row = reclaimed_row(before, now, write_id);
+            if (auto event = reclaim_event(before, row)) events.push_back(std::move(*event));
         } else {
             erase(before.address);
         }
         count(before.address, before);
         ++touched;
     }
+    publish(lock, audience_at(now), std::move(events));
     return touched;
 }
 
@@ -400,7 +411,7 @@ Result<Changes> MemoryLeaseStore::changed_since(const Mark& mark) {
 }
 
 Result<std::size_t> MemoryLeaseStore::move_leases(std::span<const LeaseMove> moves) {
-    return database_->move_leases(moves);
+    return database_->move_leases(moves, new_write_id(random_));
 }
 
 Result<bool> MemoryLeaseStore::count_leases(LeaseCounts& counts, const Configs& configs,

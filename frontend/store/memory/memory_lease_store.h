@@ -16,6 +16,7 @@
 #include "store/lease_store.h"
 #include "store/memory/memory_dns_store.h"
 #include "store/memory/memory_slots.h"
+#include "store/memory/memory_event_store.h"
 #include "store/store_options.h"
 
 namespace leasehold {
@@ -32,7 +33,8 @@ class MemoryDatabase {
                                std::span<const std::uint64_t> write_ids);
     Page<Lease> list(const LeaseFilter& filter, const Cursor& cursor) const;
     Changes changed_since(const Mark& mark) const;
-    std::size_t move_leases(std::span<const LeaseMove> moves);
+    /// `event_id` becomes the write_id of the moves' events.
+    std::size_t move_leases(std::span<const LeaseMove> moves, std::uint64_t event_id);
     std::size_t reclaim(Share share, std::size_t max, std::uint32_t hold_seconds,
                         std::uint64_t write_id);
 
@@ -45,13 +47,22 @@ class MemoryDatabase {
     std::vector<Lease> rows() const;
     std::vector<Lease> rows_at(std::span<const Ip> addresses) const;
     DnsStore& dns() { return dns_; }
+    EventStore& events() { return events_; }
+    EventNeeds event_needs(Family family) const;
     DatabaseTime now() const;
     /// Stores the rows as they are, like a restore: for the simulator. Each owner must be left with
     /// one row (checked).
     void overwrite(std::span<const Lease> rows);
     void clear();
+    /// For the simulator: passes on the events of rows that overwrite() has stored.
+    void publish(std::vector<LeaseEvent> events);
+    /// For the simulator: reclaiming skips these rows, as SQL skips those that others have locked.
+    void set_locked_rows(std::function<bool(const Ip&)> locked) { locked_ = std::move(locked); }
 
   private:
+    /// The rows that a transaction has written, as they were before it. nullopt: there was no row.
+    using RowsBefore = std::map<Ip, std::optional<Lease>>;
+
     bool write_all(std::span<const Writes> batch, std::span<const std::uint64_t> write_ids,
                    std::vector<Outcome>& outcomes);
     bool change(const Change& change, DatabaseTime now, std::uint64_t write_id);
@@ -65,6 +76,17 @@ class MemoryDatabase {
     /// What became of a row as it was; nothing: it is new.
     void count(const Ip& address, const std::optional<Lease>& before);
 
+    // Events (memory_lease_events.cpp)
+    Audience audience_at(DatabaseTime now) const;
+    bool is_locked(const Ip& address) const { return locked_ && locked_(address); }
+    void reclaim_overlapped(const Claim& claim, DatabaseTime now, std::uint64_t write_id);
+    std::vector<LeaseEvent> events_of(std::span<const Writes> batch,
+                                      std::span<const Outcome> outcomes, RowsBefore written,
+                                      DatabaseTime now);
+    /// Adds the events to the outbox, releases the lock, and tells the listener.
+    void publish(std::unique_lock<std::mutex>& lock, const Audience& audience,
+                 std::vector<LeaseEvent> events);
+
     const std::function<DatabaseTime()> clock_;
     const StoreOptions options_;
     mutable std::mutex mutex_;
@@ -75,6 +97,8 @@ class MemoryDatabase {
     std::vector<std::pair<Ip, std::optional<Lease>>> undo_;
     LeaseCounts counts_;
     MemoryDnsStore dns_{*this};
+    MemoryEventStore events_{*this};
+    std::function<bool(const Ip&)> locked_;
 };
 
 class MemoryLeaseStore final : public LeaseStore {
@@ -92,6 +116,10 @@ class MemoryLeaseStore final : public LeaseStore {
     Result<bool> count_leases(LeaseCounts& counts, const Configs& configs,
                               Duration patience) override;
     DnsStore* dns() override { return &database_->dns(); }
+    EventStore* events() override { return &database_->events(); }
+    Result<EventNeeds> event_needs(Family family) override {
+        return database_->event_needs(family);
+    }
 
   private:
     std::shared_ptr<MemoryDatabase> database_;

@@ -1,0 +1,166 @@
+#include "store/events/change_events.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "store/write_id.h"
+
+namespace leasehold {
+namespace {
+
+bool claims_address(const Writes& writes, const Ip& address) {
+    return std::ranges::any_of(writes.claims,
+                               [&](const Claim& claim) { return claim.lease.address == address; });
+}
+
+/// The same client and association, in any subnet.
+bool has_same_holder(const Lease& one, const Lease& other) {
+    if (one.owner.size() < kOwnerKeyHeader || other.owner.size() < kOwnerKeyHeader) {
+        return one.owner == other.owner;
+    }
+    return owner_key_in_subnet(one.owner, 0) == owner_key_in_subnet(other.owner, 0);
+}
+
+bool belongs_to_decliner(const Lease& row, std::uint32_t decliner) {
+    if (decliner == 0 || row.owner.size() <= kOwnerKeyHeader) return false;
+    ClientId client;
+    client.value = to_bytes(ByteView(row.owner).subspan(kOwnerKeyHeader));
+    return decliner_of(client) == decliner;
+}
+
+/// A declined row names nobody, but its event names the client that had the address.
+Lease with_client_of(Lease declined, const Lease& before) {
+    declined.owner = before.owner;
+    declined.hwaddr = before.hwaddr;
+    declined.client_id = before.client_id;
+    declined.hostname = before.hostname;
+    return declined;
+}
+
+DatabaseTime time_of_write(const Lease& after, bool is_claim, DatabaseTime now) {
+    if (!is_claim) return after.changed_at;
+    if (after.expires_at == DatabaseTime::never()) return std::max(now, after.changed_at);
+    return begun_at(after);
+}
+
+/// The event that ends the lease in `before`.
+LeaseEvent end_event(Lease before, bool is_released, DatabaseTime at, std::uint64_t write_id) {
+    LeaseEventKind kind = is_released ? LeaseEventKind::Released : LeaseEventKind::Expired;
+    if (before.state == LeaseState::Declined) kind = LeaseEventKind::Recovered;
+    before.state = is_released ? LeaseState::Released : LeaseState::ExpiredReclaimed;
+    before.expires_at = std::min(before.expires_at, at);
+    before.changed_at = at;
+    before.write_id = write_id;
+    return {kind, at, write_id, {}, std::move(before)};
+}
+
+}  // namespace
+
+bool is_reported(const Lease& row) {
+    if (row.state == LeaseState::Declined) return true;
+    if (row.state != LeaseState::Assigned && row.state != LeaseState::Registered) return false;
+    return !row.owner.empty() && !is_open_offer(row) && !is_fixed_offer(row);
+}
+
+LeaseEventKinds possible_kinds(const Writes& writes) {
+    constexpr LeaseEventKinds kGiven =
+        bit_of(LeaseEventKind::Assigned) | bit_of(LeaseEventKind::Renewed);
+    const auto kinds_for = [](LeaseState state) -> LeaseEventKinds {
+        if (state == LeaseState::Declined) return bit_of(LeaseEventKind::Declined);
+        if (state == LeaseState::Assigned || state == LeaseState::Registered) return kGiven;
+        return 0;
+    };
+    if (writes.empty()) return 0;
+    LeaseEventKinds kinds = kLapseKinds | bit_of(LeaseEventKind::Released);
+    for (const Change& change : writes.changes) kinds |= kinds_for(change.state);
+    for (const Claim& claim : writes.claims) {
+        if (!writes_offer(claim)) kinds |= kinds_for(claim.lease.state);
+    }
+    return kinds;
+}
+
+std::vector<Ip> written_addresses(const Writes& writes) {
+    std::vector<Ip> addresses;
+    addresses.reserve(writes.changes.size() + writes.claims.size());
+    for (const Change& change : writes.changes) {
+        if (!claims_address(writes, change.address)) addresses.push_back(change.address);
+    }
+    for (const Claim& claim : writes.claims) addresses.push_back(claim.lease.address);
+    return addresses;
+}
+
+bool is_repeat(const Lease& before, const Lease& after) {
+    return before.write_id == after.write_id && before.subnet_id == after.subnet_id;
+}
+
+bool prolongs_probation(const Lease& before, const Lease& after) {
+    return is_repeat(before, after) && after.state == LeaseState::Declined &&
+           before.expires_at != after.expires_at;
+}
+
+void add_write_events(const Writes& writes, const Lease* before, const Lease& after,
+                      DatabaseTime now, std::vector<LeaseEvent>& events) {
+    const DatabaseTime at = time_of_write(after, claims_address(writes, after.address), now);
+    const auto add = [&](LeaseEventKind kind, Lease lease) {
+        events.push_back({kind, at, after.write_id, {}, std::move(lease), writes.cause});
+    };
+    const bool is_declined = after.state == LeaseState::Declined;
+    if (before != nullptr && is_repeat(*before, after)) {
+        if (is_reported(after) && !is_declined && before->expires_at != after.expires_at) {
+            add(LeaseEventKind::Renewed, after);
+        }
+        return;
+    }
+    const bool was_reported = before != nullptr && is_reported(*before);
+    const bool was_live = was_reported && before->expires_at > at;
+    if (was_live && is_reported(after) && !is_declined && before->state == after.state &&
+        before->prefix_length == after.prefix_length && has_same_holder(*before, after)) {
+        return add(LeaseEventKind::Renewed, after);
+    }
+    if (was_reported && !(was_live && is_declined)) {
+        // An expired lease counts as released only if releasing it is the exchange's purpose.
+        const bool is_released = after.state != LeaseState::ExpiredReclaimed && !is_declined &&
+                                 (was_live || writes.claims.empty());
+        LeaseEvent end = end_event(*before, is_released, at, after.write_id);
+        // The packet that displaces an expired lease usually comes from another client.
+        const bool by_command = writes.cause != nullptr && !writes.cause->command.empty();
+        if (end.kind == LeaseEventKind::Released || by_command) end.cause = writes.cause;
+        events.push_back(std::move(end));
+    }
+    if (is_declined) {
+        const bool names_client = before != nullptr && !before->owner.empty() &&
+                                  after.hwaddr.empty() && after.client_id.empty() &&
+                                  (was_live || belongs_to_decliner(*before, writes.decliner));
+        add(LeaseEventKind::Declined, names_client ? with_client_of(after, *before) : after);
+    } else if (is_reported(after)) {
+        add(LeaseEventKind::Assigned, after);
+    }
+}
+
+Lease reclaimed_row(Lease before, DatabaseTime now, std::uint64_t write_id) {
+    before.state = LeaseState::ExpiredReclaimed;
+    before.changed_at = now;
+    before.write_id = write_id;
+    return before;
+}
+
+std::optional<LeaseEvent> reclaim_event(const Lease& before, const Lease& after) {
+    if (!is_reported(before)) return std::nullopt;
+    return end_event(before, /*is_released=*/false, after.changed_at, after.write_id);
+}
+
+std::optional<LeaseEvent> move_event(const Lease& before, const Lease& after,
+                                     std::uint64_t event_id) {
+    const bool has_moved = before.subnet_id != after.subnet_id || before.owner != after.owner;
+    if (!has_moved || !is_reported(after) || after.expires_at <= after.changed_at) {
+        return std::nullopt;
+    }
+    const bool is_declined = after.state == LeaseState::Declined;
+    return LeaseEvent{is_declined ? LeaseEventKind::Declined : LeaseEventKind::Renewed,
+                      after.changed_at,
+                      event_id,
+                      {},
+                      after};
+}
+
+}  // namespace leasehold

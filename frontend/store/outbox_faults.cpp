@@ -1,0 +1,63 @@
+#include "store/outbox_faults.h"
+
+#include <utility>
+
+#include "base/text.h"
+
+namespace leasehold {
+
+void OutboxFaults::log_to(LogFault log) {
+    const std::lock_guard lock(mutex_);
+    log_ = std::move(log);
+}
+
+void OutboxFaults::report(OutboxFault fault, std::uint64_t events, const std::string& detail) {
+    const MonotonicTime now = clock_();
+    const std::lock_guard lock(mutex_);
+    Record& record = records_.at(static_cast<std::size_t>(fault));
+    record.total += events;
+    record.detail = detail;
+    record.reported_at = now;
+    if (!log_ || (record.logged_at && now - *record.logged_at < kRemembered)) return;
+    record.logged_at = now;
+    log_(fault, text_of(fault));
+}
+
+std::uint64_t OutboxFaults::total(OutboxFault fault) const {
+    const std::lock_guard lock(mutex_);
+    return records_.at(static_cast<std::size_t>(fault)).total;
+}
+
+std::string OutboxFaults::trouble() const {
+    const MonotonicTime now = clock_();
+    const std::lock_guard lock(mutex_);
+    for (const OutboxFault fault : {OutboxFault::EventsLost, OutboxFault::ListUnreadable}) {
+        const auto& reported_at = records_.at(static_cast<std::size_t>(fault)).reported_at;
+        if (reported_at && now - *reported_at < kRemembered) return text_of(fault);
+    }
+    return "";
+}
+
+std::string OutboxFaults::text_of(OutboxFault fault) const {
+    const Record& record = records_.at(static_cast<std::size_t>(fault));
+    const std::string events = counted(record.total, "lease event");
+    const std::string advice = ": " + record.detail + "; run leasehold-admin check";
+    switch (fault) {
+        case OutboxFault::ListUnreadable:
+            return "this frontend cannot read the table subscriber, so subscribers may miss the "
+                   "events of its leases" +
+                   advice;
+        case OutboxFault::EventsLost:
+            return "this frontend commits leases without their events, and has lost " + events +
+                   " since its start, because it cannot write the table lease_event" + advice;
+        case OutboxFault::EventUnreadable:
+            return "this frontend has deleted " + events +
+                   " that it could not decode since its start, the last one " + record.detail;
+        case OutboxFault::CauseShortened:
+            return "this frontend has left oversized packets out of " + events +
+                   " since its start, the last one " + record.detail;
+    }
+    return "";
+}
+
+}  // namespace leasehold
