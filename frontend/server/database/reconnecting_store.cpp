@@ -249,4 +249,70 @@ Result<std::vector<DnsRequest>> ReconnectingStore::Dns::requests(Family family, 
     return forward(Call::Read, [&](DnsStore& store) { return store.requests(family, limit); });
 }
 
+Result<EventNeeds> ReconnectingStore::event_needs(Family family) {
+    if (!session_) return fail(why_none_);
+    Result<EventNeeds> needs = session_->event_needs(family);
+    // An answer usually comes from memory, and so proves nothing about the session.
+    return needs ? needs : checked(Call::Read, needs);
+}
+
+EventStore* ReconnectingStore::events() {
+    events_.owner = this;  // not in the constructor, because the store may have been moved since
+    return &events_;
+}
+
+Result<EventStore*> ReconnectingStore::Events::current() const {
+    if (!owner->session_) return fail(owner->why_none_);
+    EventStore* store = owner->session_->events();
+    if (store == nullptr) return fail("this lease database has no tables for lease events");
+    return store;
+}
+
+template <class Work>
+auto ReconnectingStore::Events::forward(Call call, Work work) {
+    return current().and_then(
+        [&](EventStore* store) { return owner->checked(call, work(*store)); });
+}
+
+Result<void> ReconnectingStore::Events::subscribe(const Subscription& subscription) {
+    return forward(Call::Write, [&](EventStore& store) { return store.subscribe(subscription); });
+}
+
+Result<void> ReconnectingStore::Events::unsubscribe(const SubscriberId& id) {
+    return forward(Call::Write, [&](EventStore& store) { return store.unsubscribe(id); });
+}
+
+Result<std::vector<Subscription>> ReconnectingStore::Events::subscriptions() {
+    return forward(Call::Read, [&](EventStore& store) { return store.subscriptions(); });
+}
+
+Result<std::vector<StoredEvent>> ReconnectingStore::Events::read(const SubscriberId& id,
+                                                                 std::size_t limit,
+                                                                 std::uint64_t after) {
+    return forward(Call::Read, [&](EventStore& store) { return store.read(id, limit, after); });
+}
+
+Result<void> ReconnectingStore::Events::erase(const SubscriberId& id,
+                                              std::span<const std::uint64_t> event_ids,
+                                              bool as_dropped) {
+    return forward(event_ids.empty() ? Call::Read : Call::Write,
+                   [&](EventStore& store) { return store.erase(id, event_ids, as_dropped); });
+}
+
+Result<std::size_t> ReconnectingStore::Events::drop(const SubscriberId& id, DatabaseTime before,
+                                                    std::uint64_t keep) {
+    return current().and_then([&](EventStore* store) {
+        const Result<std::size_t> dropped = store->drop(id, before, keep);
+        return owner->checked(dropped && *dropped == 0 ? Call::Read : Call::Write, dropped);
+    });
+}
+
+Result<EventBacklog> ReconnectingStore::Events::backlog(const SubscriberId& id) {
+    return forward(Call::Read, [&](EventStore& store) { return store.backlog(id); });
+}
+
+Result<void> ReconnectingStore::Events::add(const SubscriberId& id, const LeaseEvent& event) {
+    return forward(Call::Write, [&](EventStore& store) { return store.add(id, event); });
+}
+
 }  // namespace leasehold

@@ -16,6 +16,7 @@
 #include "server/database/reconnect_schedule.h"
 #include "server/observer/observer_log.h"
 #include "store/dns_store.h"
+#include "store/event_store.h"
 #include "store/lease_store.h"
 
 namespace leasehold {
@@ -72,6 +73,9 @@ class ReconnectingStore : public LeaseStore {
                               Duration patience) override;
     /// Never nullptr. It stays valid across sessions, until this store is moved or destroyed.
     DnsStore* dns() override;
+    /// The same holds for this one.
+    EventStore* events() override;
+    Result<EventNeeds> event_needs(Family family) override;
 
   private:
     enum class Call : std::uint8_t { Read, Write };
@@ -100,6 +104,29 @@ class ReconnectingStore : public LeaseStore {
         auto forward(Call call, Work work);
     };
 
+    /// Forwards each call to the EventStore of the current session.
+    class Events final : public EventStore {
+      public:
+        ReconnectingStore* owner = nullptr;
+
+        Result<void> subscribe(const Subscription& subscription) override;
+        Result<void> unsubscribe(const SubscriberId& id) override;
+        Result<std::vector<Subscription>> subscriptions() override;
+        Result<std::vector<StoredEvent>> read(const SubscriberId& id, std::size_t limit,
+                                              std::uint64_t after) override;
+        Result<void> erase(const SubscriberId& id, std::span<const std::uint64_t> event_ids,
+                           bool as_dropped) override;
+        Result<std::size_t> drop(const SubscriberId& id, DatabaseTime before,
+                                 std::uint64_t keep) override;
+        Result<EventBacklog> backlog(const SubscriberId& id) override;
+        Result<void> add(const SubscriberId& id, const LeaseEvent& event) override;
+
+      private:
+        Result<EventStore*> current() const;
+        template <class Work>
+        auto forward(Call call, Work work);
+    };
+
     template <class Answer>
     Result<Answer> checked(Call call, Result<Answer> answer);
     bool used_up() const {
@@ -117,6 +144,7 @@ class ReconnectingStore : public LeaseStore {
     ReconnectSlot slot_;
     std::unique_ptr<LeaseStore> session_;
     Dns dns_;
+    Events events_;
     std::string why_none_ = "no session with the database yet";
     MonotonicTime next_try_;
     Duration wait_;
