@@ -25,7 +25,7 @@ FLOORS = {
 ROOMS = (
     "domain/dns", "domain", "domain/settings", "domain/events", "domain/hooks",
     "domain/expression", "domain/pools", "domain/limits", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
-    "config/keywords", "config/document", "config/dns", "config", "config/objects",
+    "config/keywords", "config/document", "config/dns", "config/subscribers", "config", "config/objects",
     "store", "store/events", "store/statements", "store/slots",
     "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/sql",
     "store/revisions",
@@ -55,10 +55,12 @@ THIRD_PARTY = {
     r"spdlog/": r"frontend/server/(observer|packets)/observer\w*\.(h|cpp)",
     r"CLI/": r"(frontend|admin)/main\.cpp|admin/command/options\.cpp",
     # And the simulator's fibers.
-    r"boost/": r"frontend/server/(cluster/gossip_loop\.cpp|(control/control|queries/bulk)_\w+\.(h|cpp))",
+    r"boost/": r"frontend/server/(cluster/gossip_loop\.cpp|(control/control|queries/bulk)_\w+\.(h|cpp)"
+               r"|receivers/http_client\.cpp)",
     r"prometheus/": r"frontend/control/monitoring/exposition\.(h|cpp)",
     r"openssl/": r"frontend/domain/limits/limits\.cpp|"
-                 r"frontend/(cluster/gossip_seal|control/configuration/config_hash|dns/dhcid|dns/wire/\w+)\.cpp",
+                 r"frontend/(cluster/gossip_seal|control/configuration/config_hash|dns/dhcid|dns/wire/\w+"
+                 r"|events/webhook_request)\.cpp",
     r"ldns/": r"frontend/dns/wire/\w+\.(h|cpp)",
     r"(gtest|gmock|benchmark)/": r"(?!)",
 }
