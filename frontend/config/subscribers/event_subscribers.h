@@ -1,0 +1,18 @@
+#pragma once
+// Reads event-subscribers: the webhooks and programs that get one family's lease events. No message
+// repeats a secret, a header's value or a URL.
+
+#include <memory>
+#include <vector>
+
+#include "config/document/section.h"
+
+namespace leasehold {
+
+struct SubscriberSettings;  // domain/events/subscriber_settings.h
+
+/// Appends them to `subscribers`. `dhcp` is the section Dhcp4 or Dhcp6.
+void read_event_subscribers(const Section& dhcp, const ReadFile& read_file,
+                            std::vector<std::shared_ptr<const SubscriberSettings>>& subscribers);
+
+}  // namespace leasehold
