@@ -5,6 +5,7 @@
 #include "config/document/value.h"
 #include "config/packet_hook.h"
 #include "config/readers.h"
+#include "config/subscribers/event_subscribers.h"
 #include "domain/settings/process_settings.h"
 
 namespace leasehold {
@@ -125,6 +126,7 @@ class SectionCompiler {
         const auto& [read_file, environment, others, host] = context_;
         auto& [dhcp, config, process] = part;
         read_globals(dhcp, config);
+        read_event_subscribers(dhcp, read_file, config.subscribers);
         process.loggers = read_loggers(dhcp);
         read_threads(setter(part, "multi-threading"), process);
         process.lease_database =

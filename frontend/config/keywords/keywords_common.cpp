@@ -66,6 +66,23 @@ constexpr Keyword kCommonKeywords[] = {
     {Scope::DecidingHook, "stale-time", Integer, Built, "server/hooks/hook_broker_test.cpp"},
     {Scope::DecidingHook, "cache-size", Integer, Built, "server/hooks/hook_broker_test.cpp", "", Scope::Free, 0, 4095},
 
+    // Leasehold's own: the receivers of lease events
+    {Scope::Dhcp4 | Scope::Dhcp6, "event-subscribers", MapList, Built, "events/subscriptions_config_test.cpp", "", Scope::Subscriber},
+    {Scope::Subscriber, "name", Text, Built, "events/subscriptions_config_test.cpp"},
+    {Scope::Subscriber, "url", Text, Built, "events/subscriptions_config_test.cpp"},
+    {Scope::Subscriber, "secret", Text, Built, "events/subscriptions_config_test.cpp"},
+    {Scope::Subscriber, "secret-file", Text, Built, "events/subscriptions_config_test.cpp"},
+    {Scope::Subscriber, "trust-anchor", Text, Built, "events/subscriptions_config_test.cpp"},
+    {Scope::Subscriber, "http-headers", MapList, Built, "events/subscriptions_config_test.cpp", "", Scope::HttpHeader},
+    {Scope::Subscriber, "program", Text, Built, "events/subscriptions_config_test.cpp"},
+    {Scope::Subscriber, "arguments", TextList, Built, "events/subscriptions_config_test.cpp"},
+    {Scope::Subscriber, "events", TextList, Built, "events/subscriptions_config_test.cpp"},
+    {Scope::Subscriber, "delivery", Word, Built, "events/subscriptions_config_test.cpp", "", Scope::Free, 0, 0, "once|everywhere"},
+    {Scope::Subscriber, "timeout", Integer, Built, "events/subscriptions_config_test.cpp", "", Scope::Free, 1, 300000},
+    {Scope::Subscriber, "max-batch", Integer, Built, "events/subscriptions_config_test.cpp", "", Scope::Free, 1, 5000},
+    {Scope::Subscriber, "max-backlog", Integer, Built, "events/subscriptions_config_test.cpp", "", Scope::Free, 1},
+    {Scope::Subscriber, "max-age", Integer, Built, "events/subscriptions_config_test.cpp", "", Scope::Free, 1},
+
     // Leasehold's own: how frontends hear of each other
     {Scope::Dhcp4 | Scope::Dhcp6, "cluster", Map, Built, "ConfigCluster.ReadsEveryKeyword", "", Scope::Cluster},
     {Scope::Cluster, "address", Text, Built, "ConfigCluster.ReadsEveryKeyword"},
