@@ -21,8 +21,10 @@ struct Delivery {
         Rejected,  ///< it works, but refuses at least one of the remaining events
     };
     Kind kind = Kind::Done;
-    std::size_t taken = 0;   ///< the first so many events have arrived, whatever the kind
-    std::string error = {};  ///< for the log: what failed, and what to do
+    std::size_t taken = 0;      ///< the first so many events have arrived, whatever the kind
+    std::string error = {};     ///< for the log: what failed, and what to do
+    bool is_exact = false;      ///< with Rejected: it refuses the first of the remaining events
+    Duration retry_after = {};  ///< with Away: the pause that the receiver asks for
 };
 
 class Receiver {
@@ -31,6 +33,8 @@ class Receiver {
     /// `events` is not empty. A call should return within a few seconds, with Done and a part of
     /// the events if necessary, unless it waits for the receiver's configured timeout.
     virtual Delivery deliver(std::span<const LeaseEvent> events) = 0;
+    /// Called a few times a second between deliveries. It must not block.
+    virtual void idle() {}
     /// Makes the current call and all later ones return soon. Any thread may call it.
     virtual void interrupt() {}
 };

@@ -11,19 +11,6 @@ namespace {
 
 constexpr std::uint64_t kExpireMax = std::numeric_limits<std::int64_t>::max();
 
-/// A released lease is shown with a lifetime of 0.
-std::uint32_t lifetime_of(const Lease& lease) {
-    return lease.state == LeaseState::Released ? 0 : lease.valid_lifetime;
-}
-
-/// Kea's "client last transmission time": when the lease began, was extended last, or released.
-std::int64_t cltt_of(const Lease& lease) {
-    const DatabaseTime extended = lease.expires_at == DatabaseTime::never()
-                                      ? lease.changed_at
-                                      : lease.expires_at - seconds(lifetime_of(lease));
-    return extended.us / 1'000'000;
-}
-
 /// Reports a conflict and returns nullptr if the lease fits no subnet.
 const Subnet* subnet_for(Arguments& arguments, const Config& config, const Lease& lease) {
     const std::uint32_t id = arguments.number("subnet-id", 0);
@@ -125,31 +112,11 @@ LeaseKey client_key(Arguments& arguments, const std::string& argument, Family fa
 }
 
 Json lease_to_json(const Lease& lease) {
-    Json json{{"ip-address", lease.address.text()},
-              {"subnet-id", lease.subnet_id},
-              {"cltt", cltt_of(lease)},
-              {"valid-lft", lifetime_of(lease)},
-              {"hostname", lease.hostname},
-              {"fqdn-fwd", lease.fqdn_forward},
-              {"fqdn-rev", lease.fqdn_reverse},
-              {"state", static_cast<int>(lease.state)}};
-    if (lease.pool_id != 0) json["pool-id"] = lease.pool_id;
-    const std::string client = to_hex(lease.client_id, ':');
-    const bool v4 = lease.kind == LeaseKind::V4;
-    if (v4 || !lease.hwaddr.empty()) json["hw-address"] = to_hex(lease.hwaddr, ':');
+    Json json = lease_fields(lease);
     if (!lease.user_context.empty()) {
         Json context = stored_json(lease.user_context);
         if (context.is_object()) json["user-context"] = std::move(context);
     }
-    if (v4) {
-        if (!client.empty()) json["client-id"] = client;
-        return json;
-    }
-    json["duid"] = client.empty() ? kDuidOfNobody : client;
-    json["iaid"] = lease.iaid;
-    json["preferred-lft"] = lease.preferred_lifetime;
-    json["type"] = lease.kind == LeaseKind::Pd ? "IA_PD" : "IA_NA";
-    if (lease.kind == LeaseKind::Pd) json["prefix-len"] = lease.prefix_length;
     return json;
 }
 

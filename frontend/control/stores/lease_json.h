@@ -3,12 +3,10 @@
 
 #include "control/arguments.h"
 #include "domain/config.h"
+#include "events/lease_fields.h"
 #include "store/lease_store.h"
 
 namespace leasehold {
-
-/// The DUID that Kea shows for a declined address.
-inline constexpr const char* kDuidOfNobody = "00:00:00";
 
 Json lease_to_json(const Lease& lease);
 /// Reads a client identifier or DUID, and complains if no client could send one of that length.

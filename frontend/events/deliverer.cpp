@@ -1,0 +1,209 @@
+#include "events/deliverer.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "events/event_json.h"
+
+namespace leasehold {
+namespace {
+
+constexpr Duration kDutyRenewal = seconds(2), kDutyAttempt = seconds(1);
+/// No delivery starts later than this after a renewal, so that it rarely overlaps with a successor.
+constexpr Duration kDeliversFor = seconds(6);
+/// The backlog is read often for a while after an event, and less often otherwise.
+constexpr Duration kBusyPoll = milliseconds(50), kIdlePoll = milliseconds(250);
+constexpr Duration kBusyFor = seconds(5);
+/// A command or a limit may delete events, so the queue is read again when it is this old.
+constexpr Duration kQueueLasts = seconds(1);
+constexpr Duration kBackOffMin = milliseconds(250), kBackOffMax = seconds(10);
+constexpr Duration kRetryAfterMax = seconds(300);
+/// If no frontend reaches the receiver, stepping down does not help, so each waits longer next
+/// time.
+constexpr Duration kHolderPatienceMin = seconds(30), kHolderPatienceMax = seconds(960);
+constexpr Duration kStandsBackFor = seconds(3);
+
+}  // namespace
+
+Deliverer::Deliverer(DurableSubscriber subscriber, Receiver& receiver, DutyClaim claim,
+                     std::function<MonotonicTime()> clock, DeliveryNotes notes)
+    : subscriber_(std::move(subscriber)),
+      receiver_(&receiver),
+      claim_(std::move(claim)),
+      clock_(std::move(clock)),
+      notes_(std::move(notes)),
+      queue_(subscriber_.settings->batch_max),
+      patience_(kHolderPatienceMin) {}
+
+void Deliverer::configure(DurableSubscriber subscriber, Receiver& receiver) {
+    subscriber_ = std::move(subscriber);
+    receiver_ = &receiver;
+    patience_ = kHolderPatienceMin;
+    start_afresh();
+}
+
+void Deliverer::start_afresh() {
+    queue_ = SendQueue(subscriber_.settings->batch_max);
+    read_due_ = send_due_ = {};
+    pause_ = {};
+    failing_since_.reset();
+}
+
+MonotonicTime Deliverer::tick(LeaseStore& store) {
+    if (clock_() < store_due_) return store_due_;
+    if (const auto done = work(store); !done) {
+        note_failure(DeliveryNote::StoreFailed, done.error().message);
+        store_due_ = clock_() + kDutyAttempt;
+    }
+    if (should_step_down()) {
+        say(DeliveryNote::DutyLost, "nothing gets through, so this frontend lets another one try");
+        resign(store);
+        store_due_ = clock_() + kStandsBackFor;
+    }
+    if (clock_() < store_due_) return store_due_;
+    if (!subscriber_.has_duty()) return send_due_;
+    return holds_duty_ ? std::min(send_due_, duty_due_) : duty_due_;
+}
+
+Result<void> Deliverer::work(LeaseStore& store) {
+    EventStore* const events = store.events();
+    if (events == nullptr || store.dns() == nullptr) return fail(kNoEventTables);
+    if (auto erased = erase_settled(*events); !erased) return erased;
+    if (subscriber_.has_duty()) {
+        // The caller learns of a new duty before the first, possibly long, call of the receiver.
+        const bool held = holds_duty_;
+        if (auto kept = keep_duty(*store.dns()); !kept || !held || !holds_duty_) return kept;
+    }
+    if (clock_() < send_due_) return {};
+    if (auto filled = read(*events); !filled) return filled;
+    if (subscriber_.has_duty() && clock_() >= sends_until_) return {};
+    if (const auto attempt = queue_.next(clock_())) {
+        send(*attempt);
+        return erase_settled(*events);
+    }
+    send_due_ = read_due_;
+    return {};
+}
+
+Result<void> Deliverer::keep_duty(DnsStore& store) {
+    const MonotonicTime asked = clock_();
+    if (asked < duty_due_) return {};
+    const auto state = store.take_duty(claim_, kDeliveryDutyLength);
+    if (!state) return tl::unexpected(state.error());
+    duty_due_ = asked + (state->held ? kDutyRenewal : kDutyAttempt);
+    if (std::exchange(holds_duty_, state->held) != state->held) {
+        say(state->held ? DeliveryNote::DutyTaken : DeliveryNote::DutyLost,
+            state->held ? "this frontend now delivers its events"
+                        : "another frontend has taken over, because this one could not renew its "
+                          "duty in the database");
+    }
+    if (!state->held) {
+        failing_since_.reset();
+        tally_.is_failing = false;
+        return {};
+    }
+    sends_until_ = asked + kDeliversFor;
+    // Another frontend has delivered meanwhile, so the queue is out of date.
+    if (std::exchange(term_, state->term) != state->term) start_afresh();
+    return {};
+}
+
+Result<void> Deliverer::read(EventStore& store) {
+    if (clock_() < read_due_) return {};
+    const std::size_t limit = queue_.read_limit();
+    auto events = store.read(subscriber_.id, limit, 0);
+    if (!events) return tl::unexpected(events.error());
+    read_at_ = clock_();
+    read_was_full_ = events->size() == limit;
+    if (events->empty()) {
+        failing_since_.reset();
+        tally_.is_failing = false;
+    }
+    // The command that makes a test event does not know its frontend's name.
+    for (StoredEvent& stored : *events) {
+        if (stored.event.kind == LeaseEventKind::Test) stored.event.frontend = claim_.frontend;
+    }
+    queue_.refill(std::move(*events));
+    const Duration poll = read_at_ < busy_at_ + kBusyFor ? kBusyPoll : kIdlePoll;
+    read_due_ = read_at_ + (queue_.has_fresh() ? kQueueLasts : poll);
+    return {};
+}
+
+void Deliverer::send(const SendQueue::Attempt& attempt) {
+    const MonotonicTime begun = clock_();
+    const Delivery delivery = receiver_->deliver(attempt.events);
+    SendQueue::Settled settled = queue_.settle(attempt, delivery, begun, clock_());
+    delivered_ = std::move(settled.delivered);
+    tally_.delivered += delivered_.size();
+    if (delivery.taken > 0) {
+        busy_at_ = clock_();
+        pause_ = {};
+        patience_ = kHolderPatienceMin;
+        failing_since_.reset();
+        if (!settled.failed && std::exchange(tally_.is_failing, false)) {
+            say(DeliveryNote::Recovered, "events are delivered again");
+        }
+    }
+    if (settled.failed) note_failure(DeliveryNote::Failed, delivery.error);
+    if (settled.dropped) {
+        dropped_ = {settled.dropped->id};
+        say(DeliveryNote::Rejected, "dropped an event that the receiver always rejects (" +
+                                        delivery.error +
+                                        "): " + event_json(settled.dropped->event));
+    }
+    if (settled.should_pause) back_off(std::min(delivery.retry_after, kRetryAfterMax));
+    if (attempt.purpose == SendQueue::Attempt::Purpose::Batch && !queue_.has_fresh()) {
+        // A short wait lets the next batch grow.
+        read_due_ = read_was_full_ ? read_at_ : read_at_ + kBusyPoll;
+    }
+}
+
+Result<void> Deliverer::erase_settled(EventStore& store) {
+    for (std::vector<std::uint64_t>* ids : {&delivered_, &dropped_}) {
+        if (ids->empty()) continue;
+        if (auto erased = store.erase(subscriber_.id, *ids, ids == &dropped_); !erased) {
+            return erased;
+        }
+        ids->clear();
+    }
+    return {};
+}
+
+void Deliverer::note_failure(DeliveryNote note, const std::string& error) {
+    tally_.error = error;
+    tally_.failed_at = clock_();
+    tally_.is_failing = true;
+    if (note == DeliveryNote::Failed) ++tally_.failures;
+    if (!failing_since_) failing_since_ = tally_.failed_at;
+    say(note, error);
+}
+
+void Deliverer::back_off(Duration at_least) {
+    pause_ = std::clamp(pause_ + pause_, kBackOffMin, kBackOffMax);
+    send_due_ = clock_() + std::max(pause_, at_least);
+}
+
+bool Deliverer::should_step_down() {
+    // The receiver may have asked for a long pause, which a successor would not know of.
+    if (!holds_duty_ || !failing_since_ || tally_.failed_at - *failing_since_ < patience_ ||
+        send_due_ > clock_() + kBackOffMax) {
+        return false;
+    }
+    patience_ = std::min(patience_ + patience_, kHolderPatienceMax);
+    failing_since_.reset();
+    return true;
+}
+
+void Deliverer::resign(LeaseStore& store) {
+    // If these fail, the duty ends by itself, and the events are delivered again.
+    if (store.events() != nullptr) (void)erase_settled(*store.events());
+    if (!std::exchange(holds_duty_, false)) return;
+    duty_due_ = {};
+    (void)store.dns()->release_duty(claim_);
+}
+
+void Deliverer::say(DeliveryNote note, const std::string& text) const {
+    notes_(note, text_of(subscriber_.id) + ": " + text);
+}
+
+}  // namespace leasehold

@@ -1,0 +1,73 @@
+#pragma once
+// Carries the events of one subscriber from the database to its receiver (promise P10). It deletes
+// an event only after the receiver has accepted it, so any frontend can take over at any time. One
+// thread uses a deliverer. It has no sockets or clock of its own, so the simulator can run it.
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include "events/send_queue.h"
+#include "events/status.h"
+#include "events/subscriptions.h"
+#include "store/dns_store.h"
+#include "store/lease_store.h"
+
+namespace leasehold {
+
+/// Another frontend takes over this long after the holder's last renewal.
+inline constexpr Duration kDeliveryDutyLength = seconds(10);
+
+class Deliverer {
+  public:
+    /// `claim.duty` is duty_of(subscriber.id). `receiver` must outlive the deliverer, or be
+    /// replaced by configure().
+    Deliverer(DurableSubscriber subscriber, Receiver& receiver, DutyClaim claim,
+              std::function<MonotonicTime()> clock, DeliveryNotes notes);
+
+    /// Switches to new settings for the same backlog, and keeps the duty.
+    void configure(DurableSubscriber subscriber, Receiver& receiver);
+    /// Does the work that is due, with at most one call of the receiver. Returns the time of the
+    /// next tick. If that call outlasts the duty, another thread should renew it meanwhile.
+    MonotonicTime tick(LeaseStore& store);
+    /// Deletes the delivered events and gives up the duty, so that another frontend goes on at
+    /// once.
+    void resign(LeaseStore& store);
+
+    /// Always false for delivery everywhere, which needs none.
+    bool holds_duty() const { return holds_duty_; }
+    const DeliveryTally& tally() const { return tally_; }
+
+  private:
+    Result<void> work(LeaseStore& store);
+    Result<void> keep_duty(DnsStore& store);
+    Result<void> read(EventStore& store);
+    void send(const SendQueue::Attempt& attempt);
+    Result<void> erase_settled(EventStore& store);
+    void note_failure(DeliveryNote note, const std::string& error);
+    void back_off(Duration at_least);
+    bool should_step_down();
+    void start_afresh();
+    void say(DeliveryNote note, const std::string& text) const;
+
+    DurableSubscriber subscriber_;
+    Receiver* receiver_;
+    const DutyClaim claim_;
+    const std::function<MonotonicTime()> clock_;
+    const DeliveryNotes notes_;
+
+    SendQueue queue_;
+    std::vector<std::uint64_t> delivered_, dropped_;  ///< still to be deleted
+    bool read_was_full_ = false;
+    MonotonicTime read_at_, read_due_, busy_at_, send_due_, store_due_;
+    Duration pause_;  ///< after the last failure
+    std::optional<MonotonicTime> failing_since_;
+    DeliveryTally tally_;
+
+    bool holds_duty_ = false;
+    std::uint64_t term_ = 0;
+    MonotonicTime duty_due_, sends_until_;
+    Duration patience_;  ///< how long everything may fail before this frontend steps down
+};
+
+}  // namespace leasehold
