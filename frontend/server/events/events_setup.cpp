@@ -1,0 +1,25 @@
+#include "server/events/events_setup.h"
+
+#include <utility>
+
+#include "base/check.h"
+#include "server/receivers/program_receiver.h"
+#include "server/receivers/webhook_receiver.h"
+
+namespace leasehold {
+
+std::unique_ptr<Receiver> make_receiver(const SubscriberSettings& settings,
+                                        const RulesInUse& /*rules*/, const Log& log) {
+    if (settings.program) return make_program_receiver(*settings.program, log);
+    check(settings.webhook != nullptr, "every kind of subscriber has a receiver");
+    return make_webhook_receiver(*settings.webhook);
+}
+
+ReconnectingStore EventsSetup::store_for(std::string owner) const {
+    ReconnectPlan plan;
+    plan.wait_max = seconds(5);
+    plan.may_exit = plan.takes_turns = false;
+    return {open_store, plan, std::move(owner), log};
+}
+
+}  // namespace leasehold

@@ -1,0 +1,35 @@
+#pragma once
+// The collaborators of the threads that deliver events and watch the backlogs.
+
+#include <functional>
+#include <memory>
+#include <string>
+
+#include "domain/events/subscriber_settings.h"
+#include "events/receiver.h"
+#include "server/database/reconnecting_store.h"
+
+namespace leasehold {
+
+/// Returns the configuration in use for one family. Thread-safe.
+using RulesInUse = std::function<std::shared_ptr<const Config>()>;
+
+/// Chooses the receiver by the settings. It runs on the subscriber's thread, and cannot fail: a
+/// receiver reports its problems when it gets events.
+std::unique_ptr<Receiver> make_receiver(const SubscriberSettings& settings, const RulesInUse& rules,
+                                        const Log& log);
+
+/// The log must outlive every thread.
+struct EventsSetup {
+    std::string frontend;
+    OpenStore open_store;
+    const Log& log;
+    std::function<std::shared_ptr<const Config>(Family)> rules_of;
+    std::function<decltype(make_receiver)> receiver_for = make_receiver;
+
+    /// A store that reconnects for ever. DHCP works without it, so it ignores max-reconnect-tries
+    /// and on-fail.
+    ReconnectingStore store_for(std::string owner) const;
+};
+
+}  // namespace leasehold

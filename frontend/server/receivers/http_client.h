@@ -1,0 +1,37 @@
+#pragma once
+// Posts requests to one URL over a connection that it keeps open. It verifies the server's
+// certificate and name, follows no redirect, uses no proxy, and bounds time and memory. One thread
+// uses a client; any thread may call interrupt().
+
+#include <memory>
+#include <string>
+
+#include "base/result.h"
+#include "domain/events/receiver_settings.h"
+
+namespace leasehold {
+
+struct HttpReply {
+    /// 0: the server read the request, and closed the connection without an answer.
+    unsigned status = 0;
+    std::string retry_after = {};
+    std::string body = {};  ///< possibly only its start
+};
+
+class HttpClient {
+  public:
+    /// `authorities`: see WebhookSettings.
+    HttpClient(HttpUrl url, std::string authorities);
+    ~HttpClient();
+
+    /// The error says which step failed, without naming the URL.
+    Result<HttpReply> post(const HttpHeaders& headers, const std::string& body, Duration timeout);
+    /// Makes the current request and all later ones fail soon.
+    void interrupt();
+
+  private:
+    class Connection;
+    std::unique_ptr<Connection> connection_;
+};
+
+}  // namespace leasehold
