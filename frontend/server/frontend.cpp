@@ -12,6 +12,7 @@
 #include "base/text.h"
 #include "domain/settings/process_settings.h"
 #include "server/dns/dns_service.h"
+#include "server/events/events_service.h"
 #include "server/observer/log_ids.h"
 #include "server/own_identifiers.h"
 #include "server/reload.h"
@@ -146,6 +147,9 @@ void Frontend::add_services() {
     if (setup_.revisions != nullptr) services_.add(*setup_.revisions);
     services_.add(queries_);
     services_.add_running(*control_);
+    services_.add(std::make_unique<EventsService>(
+        EventsSetup{setup_.name, open_store(), log_,
+                    [this](Family family) { return families_.of(family).config.current(); }}));
     services_.add(housekeeping_);
     services_.add_running(cluster_);
     services_.add(
