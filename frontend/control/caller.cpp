@@ -36,6 +36,19 @@ Within behind(const std::string& key, Within outer) {
     return outer == Within::Log && is_section ? Within::LoggedSection : outer;
 }
 
+/// A webhook's headers, and the query of its URL, often carry a token.
+void hide_in_subscribers(Json& json) {
+    for (const auto& [key, value] : json.items()) {
+        if (value.is_structured()) {
+            hide_in_subscribers(value);
+        } else if (key == "value") {
+            value = kHiddenSecret;
+        } else if (key == "url" && value.is_string()) {
+            hide_within_text(value.get_ref<std::string&>());
+        }
+    }
+}
+
 void hide(Json& json, Within where) {
     if (json.is_string() && where != Within::Answer) {
         hide_within_text(json.get_ref<std::string&>());
@@ -43,6 +56,7 @@ void hide(Json& json, Within where) {
         for (Json& item : json) hide(item, where);
     } else if (json.is_object()) {
         for (auto& [key, value] : json.get_ref<Json::object_t&>()) {
+            if (key == "event-subscribers") hide_in_subscribers(value);
             const bool is_unknown = where == Within::LoggedSection && !is_any_keyword(key);
             if (can_be_secret(value) && (is_unknown || names_secret(key))) {
                 value = kHiddenSecret;

@@ -147,10 +147,12 @@ class UsedFiles {
         }
     }
 
-    /// Keys, certificates and password files.
+    /// Keys, certificates, password files and programs.
     void add_inputs(const Configs& configs) {
         for (const NamedFile& file : named_files(configs.written->root())) {
-            if (file.use != NamedFile::Use::Read || file.keyword == "directory") continue;
+            const bool is_input =
+                file.use == NamedFile::Use::Read || file.use == NamedFile::Use::Program;
+            if (!is_input || file.keyword == "directory") continue;
             add({file.path(), Purpose::Input, "a '" + file.keyword + "' of the configuration"});
         }
         for (const std::string& path : configs.written->dns_files()) {

@@ -6,6 +6,8 @@
 #include <string_view>
 #include <utility>
 
+#include "control/configuration/named_programs.h"
+
 namespace leasehold {
 namespace {
 
@@ -35,12 +37,13 @@ bool is_outside(const NamedFile& file, const std::vector<std::string>& own_folde
     return !is_in(kWritten, path) && (writes || !is_in(kRead, path));
 }
 
-/// `parent` is the keyword of the map that contains `keyword`.
-std::optional<NamedFile::Use> use_of(std::string_view keyword, std::string_view parent) {
+std::optional<NamedFile::Use> use_of(const MapPlace& place, std::string_view keyword) {
+    if (names_program(place, keyword)) return NamedFile::Use::Program;
     if (keyword == "output" || keyword == "socket-name") return NamedFile::Use::Output;
-    if (keyword == "name" && std::ranges::count(kDatabases, parent) > 0) {
+    if (keyword == "name" && std::ranges::count(kDatabases, place.keyword) > 0) {
         return NamedFile::Use::Database;
     }
+    if (place.library == "legal_log" && keyword == "path") return NamedFile::Use::Output;
     if (keyword.ends_with("-file") || keyword == "trust-anchor" || keyword == "directory") {
         return NamedFile::Use::Read;
     }
@@ -49,24 +52,28 @@ std::optional<NamedFile::Use> use_of(std::string_view keyword, std::string_view 
 
 /// Calls visit(map, file) for each file. `visit` may change that map.
 template <class Node, class Visit>
-void visit_files(Node& node, std::string_view parent, const std::string& directory,
+void visit_files(Node& node, const MapPlace& place, const std::string& directory,
                  const Visit& visit) {
     if (node.kind == NodeKind::List) {
-        for (Node& item : node.children) visit_files(item, parent, directory, visit);
+        for (Node& item : node.children) visit_files(item, place, directory, visit);
     }
     std::vector<NamedFile> files;
     for (std::size_t i = 0; i < node.keys.size(); ++i) {
         const std::string& keyword = node.keys[i];
         Node& value = node.children[i];
         // The logs, sockets and libraries in this section are for kea-dhcp-ddns.
-        if (parent == "DhcpDdns" && keyword != "tsig-keys") continue;
+        if (place.keyword == "DhcpDdns" && keyword != "tsig-keys") continue;
         if (!value.children.empty() && keyword != "user-context") {
             const bool inside = keyword == "clients" && node.has("directory");
-            visit_files(value, keyword, inside ? std::string(node.text_at("directory")) : directory,
-                        visit);
+            visit_files(value, place_within(node, place, keyword),
+                        inside ? std::string(node.text_at("directory")) : directory, visit);
         }
-        const auto use = value.kind == NodeKind::Quoted ? use_of(keyword, parent) : std::nullopt;
-        if (use && !value.text.empty()) files.push_back({keyword, value.text, *use, directory});
+        if (value.kind != NodeKind::Quoted || value.text.empty()) continue;
+        const auto use = use_of(place, keyword);
+        if (!use) continue;
+        files.push_back({keyword, value.text, *use, directory,
+                         fixed_use_of(node, place, keyword).value_or(""),
+                         place.keyword == "event-subscribers"});
     }
     for (const NamedFile& file : files) visit(node, file);
 }
@@ -78,10 +85,16 @@ std::pair<std::string, bool> path_and_access(const NamedFile& file) {
 void avoid_file(ConfigNode& map, const NamedFile& file) {
     const ConfigNode stand_in{NodeKind::Quoted, map.origin, "not-opened"};
     const std::string& keyword = file.keyword;
-    if (keyword == "config-file") return map.erase(keyword);
+    if (keyword == "config-file" || (keyword == "trust-anchor" && file.is_of_subscriber)) {
+        return map.erase(keyword);
+    }
+    if (file.use == NamedFile::Use::Program) {
+        map.set(keyword, {NodeKind::Quoted, map.origin, "/bin/false"});
+        return;
+    }
     if (keyword == "secret-file") {
         map.erase(keyword);
-        map.set("secret", {NodeKind::Quoted, map.origin, "AAAA"});  // any valid base64
+        map.set("secret", {NodeKind::Quoted, map.origin, std::string(32, 'A')});  // valid base64
         return;
     }
     const bool of_password = keyword.ends_with("password-file");
@@ -103,11 +116,18 @@ std::string refusal_of(const std::string& path) {
            "send config-reload";
 }
 
+std::string refusal_of_fixed(const NamedFile& file) {
+    return (file.use == NamedFile::Use::Program
+                ? "a command may not add or change a program, its arguments or its socket ('"
+                : "a command may not send the secret of a file to a new destination ('") +
+           file.name + "'): write this into the configuration's file, and send config-reload";
+}
+
 }  // namespace
 
 std::vector<NamedFile> named_files(const ConfigNode& root) {
     std::vector<NamedFile> files;
-    visit_files(root, "", "",
+    visit_files(root, {}, "",
                 [&](const ConfigNode&, const NamedFile& file) { files.push_back(file); });
     return files;
 }
@@ -115,17 +135,28 @@ std::vector<NamedFile> named_files(const ConfigNode& root) {
 AllowedFiles::AllowedFiles(const std::vector<NamedFile>& in_use,
                            std::vector<std::string> own_folders)
     : own_folders_(std::move(own_folders)) {
-    for (const NamedFile& file : in_use) in_use_.insert(path_and_access(file));
+    for (const NamedFile& file : in_use) {
+        if (!file.fixed_use.empty()) fixed_uses_.insert(file.fixed_use);
+        if (file.use != NamedFile::Use::Program) in_use_.insert(path_and_access(file));
+    }
 }
 
 bool AllowedFiles::allows(const NamedFile& file) const {
+    if (!file.fixed_use.empty()) return fixed_uses_.contains(file.fixed_use);
     if (file.path() != file.name && !allows({"directory", file.directory})) return false;
     return !is_outside(file, own_folders_) || in_use_.contains(path_and_access(file));
 }
 
 Result<void> AllowedFiles::check(const ConfigNode& root) const {
+    // A second entry with the same program would run it twice.
+    std::multiset<std::string> unused = fixed_uses_;
     for (const NamedFile& file : named_files(root)) {
-        if (!allows(file)) return fail("'" + file.keyword + "': " + refusal_of(file.path()));
+        const std::string where = "'" + file.keyword + "': ";
+        if (file.fixed_use.empty()) {
+            if (!allows(file)) return fail(where + refusal_of(file.path()));
+        } else if (!unused.extract(file.fixed_use)) {
+            return fail(where + refusal_of_fixed(file));
+        }
     }
     return {};
 }
@@ -138,7 +169,7 @@ FileCheck AllowedFiles::for_loader() const {
 }
 
 void AllowedFiles::avoid_refused(ConfigNode& root) const {
-    visit_files(root, "", "", [&](ConfigNode& map, const NamedFile& file) {
+    visit_files(root, {}, "", [&](ConfigNode& map, const NamedFile& file) {
         if (file.use != NamedFile::Use::Output && !allows(file)) avoid_file(map, file);
     });
 }

@@ -1,6 +1,7 @@
 #pragma once
 // The files that a configuration names. The sender of a command may be on another host, so a
-// configuration that comes by a command may name files only in a few folders.
+// configuration that comes by a command may name files only in a few folders. It may keep or remove
+// the programs in use, but not add or change one (named_programs.h).
 
 #include <cstdint>
 #include <set>
@@ -14,11 +15,13 @@
 namespace leasehold {
 
 struct NamedFile {
-    enum class Use : std::uint8_t { Read, Output, Database };
+    enum class Use : std::uint8_t { Read, Output, Database, Program };
 
     std::string keyword, name;
     Use use = Use::Read;
     std::string directory = {};  ///< from `authentication`: the folder for a relative name
+    std::string fixed_use = {};  ///< see fixed_use_of(); empty for most files
+    bool is_of_subscriber = false;
 
     std::string path() const {
         return directory.empty() || name.starts_with('/') ? name : directory + "/" + name;
@@ -48,6 +51,7 @@ class AllowedFiles {
 
     std::vector<std::string> own_folders_;
     std::set<std::pair<std::string, bool>> in_use_;  ///< a path, and whether it is only read
+    std::multiset<std::string> fixed_uses_;
 };
 
 }  // namespace leasehold

@@ -1,0 +1,31 @@
+#pragma once
+// The programs that a configuration names, and the other files whose use a command may keep but not
+// change: the socket of packet-hook, and secrets that are sent to another host.
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "config/document/tree.h"
+
+namespace leasehold {
+
+/// Where a map stands in a configuration.
+struct MapPlace {
+    std::string_view section = {};  ///< such as Dhcp4
+    std::string_view keyword = {};  ///< of the map, or of the list that contains it
+    std::string_view library = {};  ///< within an entry of hooks-libraries, such as "legal_log"
+};
+
+/// The place of the value under `keyword` in `map`.
+MapPlace place_within(const ConfigNode& map, const MapPlace& place, std::string_view keyword);
+
+/// Does `keyword` name a program, or the socket of one?
+bool names_program(const MapPlace& place, std::string_view keyword);
+
+/// For a program or a secret that leaves the host: a text with everything in `map` that decides how
+/// it is used, such as the arguments or the URL. Nothing for all other files.
+std::optional<std::string> fixed_use_of(const ConfigNode& map, const MapPlace& place,
+                                        std::string_view keyword);
+
+}  // namespace leasehold
