@@ -5,6 +5,8 @@
 
 #include "config/document/section.h"
 
+#include "cluster/member_version.h"
+
 namespace leasehold {
 namespace {
 
@@ -82,7 +84,7 @@ Json member_json(const MemberStatus& status, const Health& health) {
               {"serving", member.serving},
               {"database", report.database},
               {"configuration", configuration},
-              {"version", report.version},
+              {"version", release_in(report.version)},
               {"clock-offset-ms", report.clock_offset_ms},
               {"answers-per-second", report.load},
               {"weight", report.weight},

@@ -7,7 +7,9 @@
 #include "base/check.h"
 #include "base/text.h"
 #include "config/objects/tags_in_use.h"
+#include "cluster/member_version.h"
 #include "control/configuration/config_hash.h"
+#include "dbschema/schema_version.h"
 #include "domain/settings/process_settings.h"
 #include "server/runtime/clock.h"
 
@@ -203,7 +205,7 @@ void ClusterService::join() {
     GossipStart start;
     start.self.name = setup_.name;
     start.self.incarnation = static_cast<std::uint64_t>(introduced_->started_at.us);
-    start.version = setup_.version;
+    start.version = member_version(setup_.version, kSchemaVersion);
     start.config = setup_.gossip;
     start.clock = introduced_->clock;
     start.keys = keys_of(config_, introduced_->keys);
