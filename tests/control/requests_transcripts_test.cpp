@@ -9,6 +9,7 @@
 
 #include "control/requests/command_table.h"
 #include "control/requests/requests.h"
+#include "events/backlog_watch.h"
 #include "tests/control/small_frontend.h"
 #include "tests/store/bed.h"
 
@@ -55,6 +56,13 @@ HttpAnswer play(const Json& step, test::SmallFrontend& frontend, std::unique_ptr
     if (step.contains("dns")) {
         frontend.enable_dns(step["dns"] == "zones" ? std::optional(test::example_zones())
                                                    : std::nullopt);
+    }
+    if (step.contains("subscribed")) {
+        BacklogWatch watch("a", [&] { return frontend.now; }, [](auto, const auto&) {});
+        if (step["subscribed"] == true)
+            watch.configure(durable_subscribers(frontend.configs(), "a"));
+        watch.tick(frontend.leases);
+        frontend.events = watch.status();
     }
     if (step.contains("pair")) frontend.join_pair();
     if (step.contains("waiting")) frontend.partner_dies(step["waiting"].get<std::size_t>());

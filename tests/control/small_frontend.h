@@ -35,6 +35,7 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
         status.queue_size = 64;
         status.queue_averages = {1.5, 0.25, 0};
         status.disabled_by = service.origins(now);
+        status.events = events;
         status.socket_errors = socket_errors;
         status.sockets_retried = sockets_retried;
         status.dns = dns_backlogs;
@@ -241,6 +242,7 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
     StatisticHistory history;
     std::vector<std::string> socket_errors;
     bool sockets_retried = false;
+    EventsStatus events;
     std::vector<Member> members;
     std::vector<Relationship> relationships;
     UnansweredCounts unanswered;
