@@ -121,6 +121,7 @@ std::span<const CommandRow> ha_command_rows();
 std::span<const CommandRow> subnet_command_rows();
 std::span<const CommandRow> lease_search_rows();
 std::span<const CommandRow> lease_change_rows();
+std::span<const CommandRow> event_command_rows();
 std::span<const CommandRow> reservation_command_rows();
 std::span<const CommandRow> dns_command_rows();
 

@@ -22,6 +22,7 @@
 #include "config/document/tree.h"
 #include "domain/config.h"
 #include "domain/configs.h"
+#include "events/status.h"
 #include "store/dns_store.h"
 #include "store/lease_store.h"
 #include "store/sql/host_table.h"
@@ -66,6 +67,7 @@ struct FrontendStatus {
     std::string config_database_error = {};                 ///< why no revision can be read now
     /// For each family with DNS updates, the cluster's backlog as it was read a few seconds ago.
     std::map<Family, DnsBacklog> dns = {};
+    EventsStatus events = {};
     /// For each family whose keeper here cannot use the database, the last error.
     std::map<Family, std::string> dns_errors = {};
 };

@@ -5,6 +5,7 @@
 #include <cstdio>
 #include <optional>
 
+#include "control/monitoring/event_metrics.h"
 #include "control/monitoring/exposition.h"
 #include "control/monitoring/pool_levels.h"
 #include "control/service/health.h"
@@ -323,6 +324,7 @@ std::string metrics_page(ControlledFrontend& frontend) {
     add_pools(page, pool_levels(frontend));
     const FrontendStatus status = frontend.status();
     add_revision(page, status);
+    add_event_metrics(page, status.events, frontend.configs());
     add_dns(page, status, frontend.configs());
     const Health health = health_of(status);
     page.begin("leasehold_health", "How this frontend does.", MetricType::Gauge);

@@ -48,6 +48,7 @@ std::vector<CommandRow> all_rows() {
         {"Leases", lease_search_rows()},
         {"Leases", lease_change_rows()},
         {"DNS", dns_command_rows()},
+        {"Events", event_command_rows()},
         {"Reservations", reservation_command_rows()},
         {"Statistics", statistic_command_rows()},
         {"Statistics", sample_command_rows()},

@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "config/document/section.h"
 #include "control/service_switch.h"
+#include "events/trouble.h"
 
 namespace leasehold {
 namespace {
@@ -127,6 +128,7 @@ Health health_of(const FrontendStatus& status) {
     for (const auto& [family, error] : status.dns_errors) {
         why.add(numbered("it cannot send the DNS updates of DHCPv", family) + ": " + error);
     }
+    for (std::string& trouble : troubles_of(status.events)) why.add(std::move(trouble));
     for (const auto& [family, backlog] : status.dns) {
         if (std::string trouble = dns_trouble(family, backlog); !trouble.empty()) {
             why.add(std::move(trouble));
