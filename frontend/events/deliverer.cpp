@@ -181,12 +181,12 @@ void Deliverer::note_failure(DeliveryNote note, const std::string& error) {
 void Deliverer::back_off(Duration at_least) {
     pause_ = std::clamp(pause_ + pause_, kBackOffMin, kBackOffMax);
     send_due_ = clock_() + std::max(pause_, at_least);
+    // A receiver that asks for a pause is reachable, and a successor would not know of the pause.
+    if (at_least > Duration{}) failing_since_.reset();
 }
 
 bool Deliverer::should_step_down() {
-    // The receiver may have asked for a long pause, which a successor would not know of.
-    if (!holds_duty_ || !failing_since_ || tally_.failed_at - *failing_since_ < patience_ ||
-        send_due_ > clock_() + kBackOffMax) {
+    if (!holds_duty_ || !failing_since_ || tally_.failed_at - *failing_since_ < patience_) {
         return false;
     }
     patience_ = std::min(patience_ + patience_, kHolderPatienceMax);
