@@ -32,6 +32,17 @@ groups:
         for: 10m
         labels: { severity: page }
         annotations: { summary: "DHCP clients wait {{ $value | humanizeDuration }} for an answer" }
+      - alert: LeaseholdEventsDelayed
+        expr: |
+          max by (job, subscriber) (leasehold_events_backlog_age_seconds) > 60
+          or max by (job) (leasehold_events_database_failing) == 1
+        for: 5m
+        labels: { severity: page }
+        annotations: { summary: "Lease events are not delivered {{ $labels.subscriber }}" }
+      - alert: LeaseholdEventsDropped
+        expr: max by (job, subscriber) (increase(leasehold_events_dropped_total[15m])) > 0
+        labels: { severity: page }
+        annotations: { summary: "The subscriber {{ $labels.subscriber }} has missed lease events" }
       - alert: LeaseholdDnsUpdatesDelayed
         expr: max by (job, family) (leasehold_dns_backlog_age_seconds) > 60
         for: 5m

@@ -122,6 +122,9 @@ tests:
       - {{ series: 'leasehold_pool_leases{{job="serves",pool="",state="assigned"}}', values: 99x100 }}
       - {{ series: 'leasehold_dns_backlog_age_seconds{{job="serves",family="ipv4"}}', values: 30x100 }}
       - {{ series: 'leasehold_dns_backlog_age_seconds{{job="lags",family="ipv4"}}', values: 0+60x100 }}
+      - {{ series: 'leasehold_events_backlog_age_seconds{{job="lags",subscriber="a"}}', values: 0+60x100 }}
+      - {{ series: 'leasehold_events_dropped_total{{job="serves",subscriber="a"}}', values: 7x100 }}
+      - {{ series: 'leasehold_events_dropped_total{{job="refused",subscriber="a"}}', values: 0x20 1x80 }}
       - {{ series: 'leasehold_dns_refused_total{{job="serves"}}', values: 0+1x100 }}
       - {{ series: 'leasehold_dns_refused_total{{job="refused"}}', values: 0+40x100 }}
       - {{ series: 'leasehold_dns_database_failing{{job="denied"}}', values: 1x100 }}
@@ -133,6 +136,8 @@ tests:
         exp_samples:
           - {{ labels: '{{alertname="LeaseholdNobodyServes",job="dead"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdNobodyServes",job="down"}}', value: 1 }}
+          - {{ labels: '{{alertname="LeaseholdEventsDelayed",job="lags"}}', value: 1 }}
+          - {{ labels: '{{alertname="LeaseholdEventsDropped",job="refused"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdDnsUpdatesDelayed",job="lags"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdDnsUpdatesFail",job="refused"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdDnsUpdatesFail",job="denied"}}', value: 1 }}
