@@ -12,10 +12,12 @@ install(SCRIPT ${CMAKE_CURRENT_LIST_DIR}/install_service.cmake)
 if(EXISTS ${PROJECT_SOURCE_DIR}/docs)
     install(FILES ${PROJECT_SOURCE_DIR}/README.md DESTINATION share/doc/leasehold)
     install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION share/doc/leasehold
-            FILES_MATCHING PATTERN "*.md")
+            FILES_MATCHING PATTERN "*.md" PATTERN examples EXCLUDE)
     install(FILES ${PROJECT_SOURCE_DIR}/dbschema/README.md DESTINATION share/doc/leasehold/dbschema)
     file(GLOB examples ${PROJECT_SOURCE_DIR}/docs/example.*)
     install(FILES ${examples} DESTINATION share/doc/leasehold/examples)
+    install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs/examples DESTINATION share/doc/leasehold
+            USE_SOURCE_PERMISSIONS PATTERN __pycache__ EXCLUDE)
 endif()
 
 # The man pages are the text of --help, in another form.
