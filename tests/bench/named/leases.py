@@ -1,16 +1,22 @@
 """New leases: DISCOVER to ACK by clients that nobody has seen, a window of them at a time; of DHCPv6, SOLICIT to REPLY
 for an address."""
-from rig import table, trivial_hook
+from rig import table, trivial_hook webhook
 from rig.pairs import in_turn, middle, ratios, spreads
 
 HELP = "new leases a second, closed loop"
 MODE, UNIT = "new", "new leases/s"
 
 
-def options(parser):
+def load_options(parser):
     parser.add_argument("--family", type=int, choices=(4, 6), default=4, help="DHCPv4 or DHCPv6 (4)")
     trivial_hook.add_option(parser)
     parser.add_argument("--window", type=int, default=64, metavar="N", help="exchanges under way at a time (64)")
+
+
+def options(parser):
+    load_options(parser)
+    parser.add_argument("--webhook", action="store_true", help="ours also posts each lease to a signed webhook on its host")
+    parser.add_argument("--webhook-batch", type=int, default=500, metavar="N", help="its max-batch (500)")
 
 
 def clients(chosen):
@@ -25,7 +31,24 @@ def run(chosen, bench):
             counted = bench.measure(servers, chosen.seconds, mode=MODE, window=chosen.window, clients=clients(chosen))
         return {**counted, "told": servers[0].told}
 
-    return result(in_turn(chosen, bench, measure), UNIT)
+    def measure_with_webhook(who, kind):
+        if who != "ours":
+            return measure(who, kind)
+        bench.empty(kind)
+        subscribers = [{**webhook.SUBSCRIBER, "max-batch": chosen.webhook_batch}]
+        with webhook.receiving(bench.wire.servers[0]) as receiver:
+            with bench.serving(who, kind, event_subscribers=subscribers) as servers:
+                counted = bench.measure(servers, chosen.seconds, mode=MODE, window=chosen.window, clients=clients(chosen))
+                counted["webhook_behind_s"] = webhook.seconds_behind(receiver, counted["done"])
+        return {**counted, "told": servers[0].told}
+
+    found = in_turn(chosen, bench, measure_with_webhook if chosen.webhook else measure)
+    values, said = result(found, UNIT)
+    if chosen.webhook:
+        for kind, behind in middle({side: runs for side, runs in found.items() if side[0] == "ours"},
+                                   "webhook_behind_s")["ours"].items():
+            said += f"\non {kind} the webhook had all events {behind:.1f} s after a run and its checks"
+    return values, said
 
 
 def result(found, unit):

@@ -7,7 +7,7 @@ HELP = "renewals a second, closed loop"
 
 
 def options(parser):
-    leases.options(parser)
+    leases.load_options(parser)
     parser.add_argument("--leases", type=int, default=20_000, metavar="N", help="so many are renewed in turn (20000)")
 
 
