@@ -1,0 +1,1 @@
+"""Cases about durable lease events and their subscribers."""
