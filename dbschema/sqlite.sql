@@ -195,6 +195,13 @@ CREATE TABLE lease_count (
     PRIMARY KEY (kind, subnet_id, pool_id)
 ) STRICT, WITHOUT ROWID;
 
+CREATE TABLE lease_event (
+    event_id integer NOT NULL PRIMARY KEY AUTOINCREMENT,
+    subscriber_key integer NOT NULL,
+    made_at integer NOT NULL,
+    body blob NOT NULL
+) STRICT;
+
 CREATE TABLE lease_index (
     address blob NOT NULL,
     kind integer NOT NULL,
@@ -334,11 +341,19 @@ CREATE TABLE server_duid (
 ) STRICT, WITHOUT ROWID;
 
 CREATE TABLE subscriber (
+    subscriber_key integer NOT NULL,
     family integer NOT NULL,
     name text NOT NULL,
     kinds integer NOT NULL,
+    wants_reply integer NOT NULL,
+    kept_for integer NOT NULL,
     named_at integer NOT NULL,
-    PRIMARY KEY (family, name)
+    dropped integer NOT NULL,
+    floor_id integer NOT NULL,
+    next_floor_id integer NOT NULL,
+    next_floor_txid integer NOT NULL,
+    PRIMARY KEY (subscriber_key),
+    CONSTRAINT subscriber_row_check CHECK (family IN (4, 6) AND kinds BETWEEN 0 AND 4294967295 AND dropped >= 0)
 ) STRICT, WITHOUT ROWID;
 
 CREATE INDEX config_object_by_name ON config_object (name, kind, family, revision);
@@ -356,6 +371,8 @@ CREATE INDEX lease_change_client_id ON lease_change (client_id, changed_at);
 CREATE INDEX lease_change_hwaddr ON lease_change (hwaddr, changed_at);
 
 CREATE INDEX lease_changed_at ON lease (changed_at);
+
+CREATE INDEX lease_event_by_subscriber ON lease_event (subscriber_key, event_id);
 
 CREATE INDEX lease_index_client_id ON lease_index (client_id_hash);
 

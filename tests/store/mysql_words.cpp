@@ -82,7 +82,8 @@ constexpr std::string_view kFunctions =
 
 // Keywords besides those functions.
 constexpr std::string_view kKeywords =
-    "add all alter and as asc between binary both by case change character check collate column "
+    "add all alter and as asc auto_increment between binary both by case change character check "
+    "collate column "
     "constraint create cross day default delete desc distinct div do drop dual duplicate else "
     "end engine exists false for force from group having hour if ignore in index inner insert "
     "interval into is join key left like limit lock locked microsecond minute mod mode modify not "
@@ -93,8 +94,8 @@ constexpr std::string_view kKeywords =
 
 // Types that both have, as CREATE TABLE and CAST name them.
 constexpr std::string_view kTypes =
-    "bigint binary char date datetime decimal int integer mediumtext signed smallint text "
-    "tinyint unsigned varbinary varchar ";
+    "bigint binary char date datetime decimal int integer mediumblob mediumtext signed smallint "
+    "text tinyint unsigned varbinary varchar ";
 
 std::string_view reserved_in_mysql() { return kReservedInMySql; }
 std::string_view reserved_in_mariadb() { return kReservedInMariaDb; }

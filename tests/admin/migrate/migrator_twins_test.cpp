@@ -26,6 +26,7 @@ struct SharedType {
 };
 constexpr SharedType kTypes[] = {
     {"bytea", "varbinary", "blob"},
+    {"bytea", "mediumblob", "blob"},
     {"smallint", "smallint", "integer"},
     {"integer", "int", "integer"},
     {"bigint", "bigint", "integer"},
@@ -53,7 +54,8 @@ constexpr const char* columns_of(DatabaseType type) {
     return "SELECT m.name, c.name, lower(c.type), CASE c.\"notnull\" WHEN 1 THEN 'NO' ELSE 'YES' "
            "END "
            "FROM sqlite_master m JOIN pragma_table_info(m.name) c "
-           "WHERE m.type IN ('table', 'view') ORDER BY m.name, c.cid";
+           "WHERE m.type IN ('table', 'view') AND m.name <> 'sqlite_sequence' ORDER BY m.name, "
+           "c.cid";
 }
 
 constexpr const char* tables_of(DatabaseType type) {
@@ -63,7 +65,8 @@ constexpr const char* tables_of(DatabaseType type) {
     if (type == DatabaseType::MySql)
         return "SELECT TABLE_NAME FROM information_schema.TABLES "
                "WHERE TABLE_SCHEMA = DATABASE() AND TABLE_TYPE = 'BASE TABLE' ORDER BY 1";
-    return "SELECT name FROM sqlite_master WHERE type = 'table' ORDER BY 1";
+    return "SELECT name FROM sqlite_master WHERE type = 'table' AND name <> 'sqlite_sequence' "
+           "ORDER BY 1";
 }
 
 /// Table, "primary", "unique" or "", and the columns with commas.
