@@ -12,6 +12,16 @@ SessionResult<Answer> Session::begin_with(std::span<const BoundStatement> steps)
     return last;
 }
 
+SessionResult<void> Session::commit_with(std::span<const BoundStatement> steps) {
+    for (const BoundStatement& step : steps) {
+        if (const auto done = run(*step.statement, step.arguments); !done) {
+            rollback();
+            return tl::unexpected(done.error());
+        }
+    }
+    return commit();
+}
+
 SessionResult<Answer> Session::run_together(std::span<const BoundStatement> steps) {
     auto last = begin_with(steps);
     if (last) return commit().map([&] { return std::move(*last); });

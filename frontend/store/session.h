@@ -102,6 +102,9 @@ class Session {
     virtual SessionResult<void> begin() = 0;
     /// Returns after it is durable.
     virtual SessionResult<void> commit() = 0;
+    /// Runs the steps in the open transaction and commits it, where it can in one round trip. After
+    /// an error no transaction is open.
+    virtual SessionResult<void> commit_with(std::span<const BoundStatement> steps);
     /// Never fails: a connection that cannot roll back is dropped, and the database does it.
     virtual void rollback() = 0;
 };

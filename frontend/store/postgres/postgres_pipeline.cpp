@@ -19,6 +19,12 @@ void send(PGconn& connection, const PreparedCall& call) {
     }
 }
 
+void send_text(PGconn& connection, const char* sql) {
+    if (PQsendQueryParams(&connection, sql, 0, nullptr, nullptr, nullptr, nullptr, 0) == 0) {
+        throw pqxx::broken_connection(PQerrorMessage(&connection));
+    }
+}
+
 bool has_failed(const PGresult* result) {
     const ExecStatusType status = PQresultStatus(result);
     return status == PGRES_FATAL_ERROR || status == PGRES_BAD_RESPONSE;
@@ -27,15 +33,13 @@ bool has_failed(const PGresult* result) {
 }  // namespace
 
 PostgresResult run_pipeline(PGconn& connection, std::span<const PreparedCall> calls,
-                            bool stays_open) {
+                            PipelinePart part) {
     if (PQenterPipelineMode(&connection) == 0) {
         throw pqxx::broken_connection(PQerrorMessage(&connection));
     }
-    if (stays_open &&
-        PQsendQueryParams(&connection, "BEGIN", 0, nullptr, nullptr, nullptr, nullptr, 0) == 0) {
-        throw pqxx::broken_connection(PQerrorMessage(&connection));
-    }
+    if (part == PipelinePart::Start) send_text(connection, "BEGIN");
     for (const PreparedCall& call : calls) send(connection, call);
+    if (part == PipelinePart::End) send_text(connection, "COMMIT");
     if (PQpipelineSync(&connection) == 0) {
         throw pqxx::broken_connection(PQerrorMessage(&connection));
     }

@@ -5,6 +5,7 @@
 
 #include <libpq-fe.h>
 
+#include <cstdint>
 #include <memory>
 #include <span>
 #include <string>
@@ -19,9 +20,15 @@ struct PreparedCall {
 
 using PostgresResult = std::unique_ptr<PGresult, void (*)(PGresult*)>;
 
-/// The result of the last. `stays_open`: BEGIN comes first, so that the end of the pipeline commits
-/// nothing. Throws as libpqxx does.
+/// The part of a transaction that a pipeline is.
+enum class PipelinePart : std::uint8_t {
+    Whole,
+    Start,  ///< BEGIN comes first, so the end of the pipeline commits nothing
+    End,    ///< of an open transaction; COMMIT comes last
+};
+
+/// Returns the last statement's result. `calls` is not empty. Throws as libpqxx does.
 PostgresResult run_pipeline(PGconn& connection, std::span<const PreparedCall> calls,
-                            bool stays_open);
+                            PipelinePart part);
 
 }  // namespace leasehold

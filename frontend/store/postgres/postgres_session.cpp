@@ -150,14 +150,14 @@ class PostgresSession final : public Session {
 
     SessionResult<Answer> run_together(std::span<const BoundStatement> steps) override {
         return proven(true, [&](Connection& to) {
-            return run_pipeline(to.server.raw(), calls_of(to, steps), /*stays_open=*/false);
+            return run_pipeline(to.server.raw(), calls_of(to, steps), PipelinePart::Whole);
         });
     }
 
     SessionResult<Answer> begin_with(std::span<const BoundStatement> steps) override {
         in_transaction_ = connected();
         return proven(false, [&](Connection& to) {
-            return run_pipeline(to.server.raw(), calls_of(to, steps), /*stays_open=*/true);
+            return run_pipeline(to.server.raw(), calls_of(to, steps), PipelinePart::Start);
         });
     }
 
@@ -176,6 +176,16 @@ class PostgresSession final : public Session {
         in_transaction_ = false;
         return proven(true, [](Connection& to) { return to.server.run("COMMIT"); })
             .map([](const Answer&) {});
+    }
+
+    SessionResult<void> commit_with(std::span<const BoundStatement> steps) override {
+        if (steps.empty()) return commit();
+        in_transaction_ = false;
+        const auto done = proven(true, [&](Connection& to) {
+            return run_pipeline(to.server.raw(), calls_of(to, steps), PipelinePart::End);
+        });
+        if (!done) rollback();
+        return done.map([](const Answer&) {});
     }
 
     void rollback() override {

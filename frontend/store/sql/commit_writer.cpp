@@ -121,15 +121,21 @@ SessionResult<bool> check_new_leases(std::vector<Pending>& batch, OverlapGuard& 
 
 }  // namespace
 
-CommitWriter::CommitWriter(Session& session, const StoreOptions& options)
+CommitWriter::CommitWriter(Session& session, const StoreOptions& options, SqlOutbox& outbox)
     : session_(session),
       options_(options),
+      outbox_(outbox),
       skew_margin_(options.unsafe_claim_for_tests ? Duration{-(DatabaseTime::never().us / 2)}
                                                   : options.skew_margin) {}
 
 SessionResult<void> CommitWriter::write(std::vector<Pending>& batch) {
     using enum CommitStrategy;
-    const bool writes_other_rows = options_.recorded_as.has_value();
+    const auto is_wanted = [&](const Pending& each) {
+        return outbox_.audience().wants(*each.writes);
+    };
+    events_.reset();
+    if (std::ranges::any_of(batch, is_wanted)) events_.emplace(session_, outbox_);
+    const bool writes_other_rows = options_.recorded_as.has_value() || events_.has_value();
     const BatchShape shape = shape_of(batch, writes_other_rows);
     CommitStrategy strategy = choose_strategy(session_.dialect(), shape, allow_fast_path_);
 
@@ -264,20 +270,40 @@ SessionResult<void> CommitWriter::write_in_transaction(std::vector<Pending> batc
     // The guard needs a write_id of its own, or the rows that it reclaims would seem to have been
     // written by an exchange.
     const std::uint64_t guard_id = batch.front().write_id ^ 1U;
-    OverlapGuard guard(session_, skew_margin_, guard_id, options_.recorded_as);
+    OverlapGuard guard(session_, skew_margin_, guard_id, options_.recorded_as,
+                       events_ ? &outbox_ : nullptr);
     // The loop ends because each rollback removes an exchange or announces more leases.
     while (!batch.empty()) {
-        if (auto begun = guard.begin(claims_to_lock(batch, false)); !begun) return begun;
+        if (auto begun = begin(batch, guard); !begun) return begun;
         auto may_commit = run_statements(batch);
         if (may_commit.value_or(false)) may_commit = write_slots(session_, batch);
         if (check_overlaps && may_commit.value_or(false)) {
             may_commit = check_new_leases(batch, guard);
         }
-        if (may_commit.value_or(false)) return guard.commit();
+        if (may_commit.value_or(false)) return commit(batch, guard);
         session_.rollback();
         if (!may_commit) return tl::unexpected(may_commit.error());
     }
     return {};
+}
+
+SessionResult<void> CommitWriter::begin(std::span<const Pending> batch, OverlapGuard& guard) {
+    const std::vector<const Claim*> to_lock = claims_to_lock(batch, false);
+    if (!events_) return guard.begin(to_lock);
+    auto locked = guard.begin_with(to_lock, BatchEvents::lock_statement(batch));
+    if (!locked) return tl::unexpected(locked.error());
+    auto started = events_->start(std::move(*locked));
+    if (!started) session_.rollback();
+    return started;
+}
+
+SessionResult<void> CommitWriter::commit(std::span<const Pending> batch, OverlapGuard& guard) {
+    if (!events_) return guard.commit();
+    if (auto finished = events_->finish(batch); !finished) {
+        session_.rollback();
+        return finished;
+    }
+    return outbox_.commit([&](auto steps) { return guard.commit(steps); });
 }
 
 /// Runs one statement for each kind of write, and records the history. Returns false if the
@@ -294,8 +320,9 @@ SessionResult<bool> CommitWriter::run_statements(std::vector<Pending>& batch) {
     for (const WriteKind kind : {WriteKind::Claim, WriteKind::Offer}) {
         const auto rows = claim_rows(batch, kind);
         if (rows.empty()) continue;
-        auto answer = session_.run(statements::kClaim,
-                                   claim_arguments(rows, skew_margin_, kind == WriteKind::Offer));
+        const auto arguments = claim_arguments(rows, skew_margin_, kind == WriteKind::Offer);
+        auto answer =
+            events_ ? events_->claim(rows, arguments) : session_.run(statements::kClaim, arguments);
         if (!answer) return tl::unexpected(answer.error());
         claimed.add(std::move(*answer));
     }

@@ -2,20 +2,24 @@
 // Makes one attempt to write a batch, by the strategy that commit_strategy.h chooses. It returns
 // every error to SqlCommit, which decides how to recover. Belongs to the session's thread.
 
+#include <optional>
 #include <span>
 #include <vector>
 
 #include "store/session.h"
+#include "store/sql/batch_events.h"
 #include "store/sql/commit_strategy.h"
 #include "store/sql/lease_row.h"
 #include "store/store_options.h"
 
 namespace leasehold {
 
+class OverlapGuard;
+
 class CommitWriter {
   public:
-    /// The session and the options outlive this object.
-    CommitWriter(Session& session, const StoreOptions& options);
+    /// The arguments outlive this object.
+    CommitWriter(Session& session, const StoreOptions& options, SqlOutbox& outbox);
 
     /// Writes `batch`, which is not empty, and sets its outcomes. After an error, `batch` holds the
     /// exchanges that must be tried again: a fast path may have committed the others.
@@ -31,12 +35,16 @@ class CommitWriter {
 
     SessionResult<void> write_offers_with_owner_locks(std::vector<Pending>& batch);
     SessionResult<void> write_in_transaction(std::vector<Pending> batch, bool check_overlaps);
+    SessionResult<void> begin(std::span<const Pending> batch, OverlapGuard& guard);
+    SessionResult<void> commit(std::span<const Pending> batch, OverlapGuard& guard);
     SessionResult<bool> run_statements(std::vector<Pending>& batch);
     SessionResult<void> record_changes(std::span<const Pending> batch);
     SessionResult<void> record_claims(std::span<const Pending> batch);
 
     Session& session_;
     const StoreOptions& options_;
+    SqlOutbox& outbox_;
+    std::optional<BatchEvents> events_;  ///< set while the batch may make wanted events
     const Duration skew_margin_;
     bool allow_fast_path_ = true;  ///< until one fails
 };

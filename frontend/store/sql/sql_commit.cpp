@@ -25,9 +25,10 @@ void set_conflict(std::span<const Pending> batch, const std::string& why) {
 
 }  // namespace
 
-SqlCommit::SqlCommit(Session& session, const StoreOptions& options, Session::Deadline deadline)
+SqlCommit::SqlCommit(Session& session, const StoreOptions& options, SqlOutbox& outbox,
+                     Session::Deadline deadline)
     : session_(session),
-      writer_(session, options),
+      writer_(session, options, outbox),
       reconnector_(session, deadline),
       retry_deadline_(deadline - std::chrono::microseconds(options.deadline.us / 2)) {}
 

@@ -16,8 +16,9 @@ namespace leasehold {
 
 class SqlCommit {
   public:
-    /// The session and the options outlive this object. `deadline` is the session's deadline.
-    SqlCommit(Session& session, const StoreOptions& options, Session::Deadline deadline);
+    /// The references outlive this object. `deadline` is the session's deadline.
+    SqlCommit(Session& session, const StoreOptions& options, SqlOutbox& outbox,
+              Session::Deadline deadline);
 
     /// Sets every outcome. After an error, it is unknown which writes were committed.
     Result<void> commit(std::span<const Pending> batch) { return commit(batch, kTriesMax); }

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "base/check.h"
+#include "store/events/change_events.h"
 #include "store/reclaim_rule.h"
 #include "store/screening.h"
 #include "store/sql/lease_row.h"
@@ -153,14 +154,24 @@ Result<std::vector<Outcome>> SqlLeaseStore::commit(std::span<const Writes> batch
         if (outcomes[i].kind != Outcome::Kind::Applied || batch[i].empty()) continue;
         pending.push_back({&batch[i], write_ids[i], &outcomes[i], only_renews(batch[i])});
     }
-    SqlCommit sql_commit(*session_, options_, calls_.start());
+    const auto subscribers = events_.named_subscribers();
+    if (!subscribers) return tl::unexpected(subscribers.error());
+    SqlOutbox outbox(*session_, options_, *subscribers);
+    SqlCommit sql_commit(*session_, options_, outbox, calls_.start());
     // Slots need a transaction. They are committed apart, so that the others keep their fast paths.
     const auto limited = std::stable_partition(pending.begin(), pending.end(), has_no_slots);
     const auto done = sql_commit.commit({pending.begin(), limited}).and_then([&] {
         return sql_commit.commit({limited, pending.end()});
     });
     if (!done) return tl::unexpected(done.error());
+    outbox.tell_resolved();
     return outcomes;
+}
+
+Result<EventNeeds> SqlLeaseStore::event_needs(Family family) {
+    return events_.named_subscribers().map([&](const SubscriberList& subscribers) {
+        return Audience(options_, subscribers).needs(family);
+    });
 }
 
 bool SqlLeaseStore::only_renews(const Writes& writes) const {
@@ -306,7 +317,10 @@ Result<std::size_t> SqlLeaseStore::reclaim_pages(Share share, std::size_t max,
 Result<std::size_t> SqlLeaseStore::reclaim_rows(const std::vector<Ip>& addresses,
                                                 std::uint32_t hold_seconds) {
     if (addresses.empty()) return 0;
-    SqlReclaim reclaim(*session_, options_, addresses);
+    const auto subscribers = events_.named_subscribers();
+    if (!subscribers) return tl::unexpected(subscribers.error());
+    SqlOutbox outbox(*session_, options_, *subscribers);
+    SqlReclaim reclaim(*session_, options_, outbox, addresses);
     const std::uint64_t id = new_write_id(random_);
     return calls_.with_retries([&] { return reclaim.remove(hold_seconds, id); })
         .and_then([&](std::size_t removed) {
@@ -324,9 +338,20 @@ Result<std::size_t> SqlLeaseStore::move_leases(std::span<const LeaseMove> moves)
         arguments[3].values.emplace_back();
         if (!move.owner.empty()) arguments[3].values.back() = ByteView(move.owner);
     }
-    return calls_.run(statements::kMove, arguments).map([](const Answer& done) {
-        return done.affected;
-    });
+    const auto subscribers = events_.named_subscribers();
+    if (!subscribers) return tl::unexpected(subscribers.error());
+    SqlOutbox outbox(*session_, options_, *subscribers);
+    const auto is_wanted = [&](const LeaseMove& move) {
+        return outbox.audience().wants(family_of_lease(move.address), kMoveKinds);
+    };
+    if (std::ranges::none_of(moves, is_wanted)) {
+        return calls_.run(statements::kMove, arguments).map([](const Answer& done) {
+            return done.affected;
+        });
+    }
+    const std::uint64_t event_id = new_write_id(random_);
+    return calls_.with_retries(
+        [&] { return outbox.in_transaction([&] { return outbox.move(arguments, event_id); }); });
 }
 
 Result<std::size_t> SqlLeaseStore::forget_history(std::uint32_t retention_seconds) {

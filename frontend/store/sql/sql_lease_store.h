@@ -12,6 +12,7 @@
 #include "store/sql/sql_calls.h"
 #include "store/sql/sql_dns_store.h"
 #include "store/sql/sql_slots.h"
+#include "store/sql/sql_event_store.h"
 #include "store/store_options.h"
 
 namespace leasehold {
@@ -36,6 +37,8 @@ class SqlLeaseStore final : public LeaseStore {
     Result<bool> count_leases(LeaseCounts& counts, const Configs& configs,
                               Duration patience) override;
     DnsStore* dns() override { return &dns_; }
+    EventStore* events() override { return &events_; }
+    Result<EventNeeds> event_needs(Family family) override;
 
   private:
     SessionResult<Answer> run_look_up(std::span<const Question> questions,
@@ -52,6 +55,7 @@ class SqlLeaseStore final : public LeaseStore {
     SqlCalls calls_{*session_, options_.deadline};
     SqlSlots slots_{calls_, options_.skew_margin};
     SqlDnsStore dns_{calls_, random_};
+    SqlEventStore events_{calls_, options_.subscribers.get()};
     bool count_was_locked_ = false;  ///< a lock blocked the last count_leases()
     /// The IPv6 leases that the last look_up() found live and not about to end. The next commit
     /// treats claims of them as probable renewals.

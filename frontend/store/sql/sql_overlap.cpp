@@ -11,6 +11,7 @@
 #include "store/cells.h"
 #include "store/lease_store.h"
 #include "store/sql/records.h"
+#include "store/sql/sql_outbox.h"
 #include "store/statements/statements.h"
 
 namespace leasehold {
@@ -183,11 +184,12 @@ SessionResult<Answer> claim_offers(Session& session, std::vector<Argument> argum
 }
 
 OverlapGuard::OverlapGuard(Session& session, Duration skew_margin, std::uint64_t write_id,
-                           std::optional<std::string> recorded_as)
+                           std::optional<std::string> recorded_as, SqlOutbox* outbox)
     : session_(session),
       skew_margin_(skew_margin),
       write_id_(write_id),
-      recorded_as_(std::move(recorded_as)) {
+      recorded_as_(std::move(recorded_as)),
+      outbox_(outbox) {
     Writer octets;
     octets.u8(0);
     octets.u64(write_id);
@@ -199,16 +201,23 @@ OverlapGuard::~OverlapGuard() {
 }
 
 SessionResult<void> OverlapGuard::begin(std::span<const Claim* const> expected) {
-    if (auto announced = announce(); !announced) return announced;
+    return begin_with(expected, std::nullopt).map([](const Answer&) {});
+}
+
+SessionResult<Answer> OverlapGuard::begin_with(std::span<const Claim* const> expected,
+                                               std::optional<BoundStatement> first) {
+    if (auto announced = announce(); !announced) return tl::unexpected(announced.error());
     locked_.clear();
-    if (session_.dialect() != Dialect::Postgres || expected.empty()) return session_.begin();
-    const BoundStatement locks = lock_blocks_and_owners(expected);
-    if (auto begun = session_.begin_with({&locks, 1}); !begun) {
-        session_.rollback();
-        return tl::unexpected(std::move(begun.error()));
+    std::vector<BoundStatement> steps;
+    if (session_.dialect() == Dialect::Postgres && !expected.empty()) {
+        steps.push_back(lock_blocks_and_owners(expected));
+        for (const Claim* claim : expected) locked_.insert(claim->lease.address);
     }
-    for (const Claim* claim : expected) locked_.insert(claim->lease.address);
-    return {};
+    if (first) steps.push_back(std::move(*first));
+    if (steps.empty()) return session_.begin().map([] { return Answer(); });
+    auto answer = session_.begin_with(steps);
+    if (!answer) session_.rollback();
+    return answer;
 }
 
 bool OverlapGuard::is_announced(std::span<const Claim* const> claims) {
@@ -304,14 +313,18 @@ SessionResult<std::size_t> OverlapGuard::reclaim_expired(const std::set<Ip>& exp
     std::vector<Argument> arguments = {Argument::list({}), Argument::scalar(skew_margin_.us),
                                        Argument::scalar(std::bit_cast<std::int64_t>(write_id_))};
     for (const Ip& address : expired) arguments[0].values.emplace_back(address.bytes());
-    const auto marked = session_.run(statements::kReclaimMark, arguments);
-    if (!marked) return tl::unexpected(marked.error());
-    if (!recorded_as_ || marked->affected == 0) return marked->affected;
+    const auto marked =
+        outbox_ != nullptr
+            ? outbox_->reclaim(std::vector(expired.begin(), expired.end()), skew_margin_, write_id_)
+            : session_.run(statements::kReclaimMark, arguments).map([](const Answer& answer) {
+                  return answer.affected;
+              });
+    if (!marked || !recorded_as_ || *marked == 0) return marked;
     HistoryRecords records;
     for (const Ip& address : expired) records.add(address, write_id_);
     return session_
         .run(statements::kRecord, records.arguments(HistoryEvent::Expired, *recorded_as_))
-        .map([&](const Answer&) { return marked->affected; });
+        .map([&](const Answer&) { return *marked; });
 }
 
 SessionResult<void> OverlapGuard::announce() {
@@ -338,7 +351,7 @@ SessionResult<std::size_t> OverlapGuard::withdraw(ByteView key) {
     });
 }
 
-SessionResult<void> OverlapGuard::commit() {
+SessionResult<void> OverlapGuard::commit(std::span<const BoundStatement> last) {
     if (!announced_.empty()) {
         const auto withdrawn = withdraw(announcement_key_);
         if (!withdrawn) {
@@ -353,7 +366,7 @@ SessionResult<void> OverlapGuard::commit() {
                 SessionError::Kind::Retry, "another node has withdrawn this one's announcement"});
         }
     }
-    auto done = session_.commit();
+    auto done = session_.commit_with(last);
     if (done) announced_.clear();
     return done;
 }

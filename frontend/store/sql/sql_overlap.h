@@ -27,6 +27,8 @@
 
 namespace leasehold {
 
+class SqlOutbox;
+
 /// PostgreSQL: locks and claims in one round trip. Writes nothing if a stored lease might overlap
 /// any claim. The arguments and the answer are those of kClaim. With `leave_open`, the caller must
 /// end the transaction.
@@ -46,9 +48,11 @@ using AllowedOverlaps = std::set<std::pair<Ip, Ip>>;
 class OverlapGuard {
   public:
     /// `write_id` must be unique; it tags announcements and reclaimed rows. For `recorded_as`, see
-    /// StoreOptions. The session outlives this object.
+    /// StoreOptions. `outbox`, if given, gets the events of the reclaimed rows. It and the session
+    /// outlive this object.
     OverlapGuard(Session& session, Duration skew_margin, std::uint64_t write_id,
-                 std::optional<std::string> recorded_as = std::nullopt);
+                 std::optional<std::string> recorded_as = std::nullopt,
+                 SqlOutbox* outbox = nullptr);
     /// Withdraws any announcement whose leases were not committed.
     ~OverlapGuard();
     OverlapGuard(const OverlapGuard&) = delete;
@@ -58,6 +62,9 @@ class OverlapGuard {
     /// the claims that are probably new. PostgreSQL locks their address blocks before any row, so
     /// that writers do not deadlock. After an error no transaction is open.
     SessionResult<void> begin(std::span<const Claim* const> expected);
+    /// As begin(), and then runs `first`, where it can in the same round trip. Returns its answer.
+    SessionResult<Answer> begin_with(std::span<const Claim* const> expected,
+                                     std::optional<BoundStatement> first);
     /// Returns false if some claims have not been announced to the other Galera nodes, and queues
     /// them. The caller must then roll back and call begin() again. Always true without Galera.
     bool is_announced(std::span<const Claim* const> claims);
@@ -65,8 +72,8 @@ class OverlapGuard {
     /// with Retry if another node has announced an overlapping lease and is expected to yield.
     SessionResult<std::set<Ip>> find_overlapping(std::span<const Claim* const> claims,
                                                  const AllowedOverlaps& allowed = {});
-    /// Commits the transaction, and withdraws the announcement in it.
-    SessionResult<void> commit();
+    /// Withdraws the announcement, runs `last`, and commits the transaction.
+    SessionResult<void> commit(std::span<const BoundStatement> last = {});
 
   private:
     SessionResult<void> announce();
@@ -80,6 +87,7 @@ class OverlapGuard {
     const Duration skew_margin_;
     const std::uint64_t write_id_;
     const std::optional<std::string> recorded_as_;
+    SqlOutbox* const outbox_;
     Bytes announcement_key_;
     std::set<Ip> locked_;  ///< the claims whose blocks begin() has locked
     std::vector<Lease> to_announce_;

@@ -2,13 +2,16 @@
 
 #include <bit>
 
+#include "store/events/change_events.h"
 #include "store/lease_store.h"
 
 namespace leasehold {
 
-SqlReclaim::SqlReclaim(Session& session, const StoreOptions& options, std::span<const Ip> addresses)
+SqlReclaim::SqlReclaim(Session& session, const StoreOptions& options, SqlOutbox& outbox,
+                       std::span<const Ip> addresses)
     : session_(session),
       options_(options),
+      outbox_(outbox),
       addresses_(addresses.begin(), addresses.end()),
       address_list_(Argument::list({})) {
     for (const Ip& address : addresses_) address_list_.values.emplace_back(address.bytes());
@@ -19,20 +22,6 @@ SessionResult<std::size_t> SqlReclaim::run(const Statement& statement,
     return session_.run(statement, arguments).map([](const Answer& answer) {
         return answer.affected;
     });
-}
-
-template <class Work>
-SessionResult<std::size_t> SqlReclaim::in_transaction(Work work) {
-    if (auto begun = session_.begin(); !begun) return tl::unexpected(begun.error());
-    SessionResult<std::size_t> done = work();
-    if (!done) {
-        session_.rollback();
-        return done;
-    }
-    if (auto committed = session_.commit(); !committed) {
-        return tl::unexpected(committed.error());
-    }
-    return done;
 }
 
 SessionResult<void> SqlReclaim::record(HistoryEvent event, std::uint64_t write_id) {
@@ -51,7 +40,7 @@ SessionResult<std::size_t> SqlReclaim::remove(std::uint32_t hold_seconds, std::u
     // then delete them.
     const Argument id = Argument::scalar(std::bit_cast<std::int64_t>(write_id));
     arguments.push_back(id);
-    return in_transaction([&]() -> SessionResult<std::size_t> {
+    return outbox_.in_transaction([&]() -> SessionResult<std::size_t> {
         const auto chosen = run(statements::kReclaimChoose, arguments);
         if (!chosen || *chosen == 0) return chosen;
         return record(HistoryEvent::Removed, write_id).and_then([&] {
@@ -64,10 +53,13 @@ SessionResult<std::size_t> SqlReclaim::mark(std::uint64_t write_id) {
     const std::vector<Argument> arguments = {
         address_list_, Argument::scalar(options_.skew_margin.us),
         Argument::scalar(std::bit_cast<std::int64_t>(write_id))};
-    if (!options_.recorded_as) return run(statements::kReclaimMark, arguments);
-    return in_transaction([&]() -> SessionResult<std::size_t> {
-        const auto marked = run(statements::kReclaimMark, arguments);
-        if (!marked || *marked == 0) return marked;
+    const bool makes_events = outbox_.wants(kLapseKinds, addresses_);
+    if (!options_.recorded_as && !makes_events) return run(statements::kReclaimMark, arguments);
+    return outbox_.in_transaction([&]() -> SessionResult<std::size_t> {
+        const auto marked = makes_events
+                                ? outbox_.reclaim(addresses_, options_.skew_margin, write_id)
+                                : run(statements::kReclaimMark, arguments);
+        if (!marked || *marked == 0 || !options_.recorded_as) return marked;
         return record(HistoryEvent::Expired, write_id).map([&] { return *marked; });
     });
 }

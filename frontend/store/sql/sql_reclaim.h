@@ -1,5 +1,5 @@
 #pragma once
-// Applies reclaim_rule.h to a set of rows in an SQL database, and records the history if it is on.
+// Applies reclaim_rule.h to a set of rows in an SQL database, with the history and the events.
 // Every call is safe to repeat: it skips the rows that an earlier call handled.
 
 #include <span>
@@ -7,6 +7,7 @@
 
 #include "store/session.h"
 #include "store/sql/records.h"
+#include "store/sql/sql_outbox.h"
 #include "store/statements/statements.h"
 #include "store/store_options.h"
 
@@ -14,8 +15,9 @@ namespace leasehold {
 
 class SqlReclaim {
   public:
-    /// The session and the options outlive this object. `addresses` must be sorted.
-    SqlReclaim(Session& session, const StoreOptions& options, std::span<const Ip> addresses);
+    /// The references outlive this object. `addresses` must be sorted.
+    SqlReclaim(Session& session, const StoreOptions& options, SqlOutbox& outbox,
+               std::span<const Ip> addresses);
 
     /// Deletes the rows that have been kept long enough after their end. Returns how many.
     SessionResult<std::size_t> remove(std::uint32_t hold_seconds, std::uint64_t write_id);
@@ -23,13 +25,12 @@ class SqlReclaim {
     SessionResult<std::size_t> mark(std::uint64_t write_id);
 
   private:
-    template <class Work>
-    SessionResult<std::size_t> in_transaction(Work work);
     SessionResult<std::size_t> run(const Statement& statement, std::span<const Argument> arguments);
     SessionResult<void> record(HistoryEvent event, std::uint64_t write_id);
 
     Session& session_;
     const StoreOptions& options_;
+    SqlOutbox& outbox_;
     std::vector<Ip> addresses_;
     Argument address_list_;  ///< points into addresses_
 };

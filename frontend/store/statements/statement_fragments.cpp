@@ -3,7 +3,7 @@
 
 #include "base/check.h"
 #include "domain/lease.h"
-#include "store/statements/statements_slots.h"
+#include "store/statements/statements_slots.h" "store/statements/statements_events.h"
 
 namespace leasehold {
 namespace {
@@ -311,6 +311,7 @@ std::string fragment(std::string_view name, Dialect dialect) {
             return name_of(column) + " = v." + name_of(column);
         });
     }
+    if (name == "eventpage") return event_page_fragment(dialect);
     if (name == "bring") return bring(dialect);
     if (name == "arrays") return arrays();
     if (name == "host") return host_columns(kHostColumns, dialect);

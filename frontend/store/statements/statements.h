@@ -59,6 +59,11 @@ struct Statement {
     std::string text(Dialect dialect) const;
 };
 
+/// For a statement that needs no casts on PostgreSQL.
+constexpr Statement in_all_dialects(const char* name, bool writes, std::string_view text) {
+    return {name, writes, text, text, text};
+}
+
 /// Replaces the fragments of a text of the table.
 std::string fill_fragments(std::string_view text, Dialect dialect);
 

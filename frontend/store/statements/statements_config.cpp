@@ -2,14 +2,6 @@
 #include "store/statements/statements_config.h"
 
 namespace leasehold::statements {
-namespace {
-
-/// For a statement that needs no casts on PostgreSQL.
-constexpr Statement in_all_dialects(const char* name, bool writes, std::string_view text) {
-    return {name, writes, text, text, text};
-}
-
-}  // namespace
 
 const Statement kRevisions =
     in_all_dialects("config_revisions", false,
