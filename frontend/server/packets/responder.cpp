@@ -9,6 +9,7 @@
 #include "server/database/pool_refresh.h"
 #include "server/packets/client_usage.h"
 #include "server/packets/hook_step.h"
+#include "server/packets/event_causes.h"
 #include "server/packets/host_lookup.h"
 #include "server/packets/offer_holds.h"
 #include "server/packets/outage.h"
@@ -235,8 +236,11 @@ Result<void> ResponderBy<Rules>::commit(Open& open) {
         writes.push_back(exchange.writes);
     }
     if (writing.empty()) return {};
-    const auto outcomes =
-        context_.timed(DatabaseCall::Write, [&] { return context_.store.commit(writes); });
+    const auto outcomes = context_.timed(DatabaseCall::Write, [&] {
+        return add_event_causes<Rules>(context_.store, writing, writes).and_then([&] {
+            return context_.store.commit(writes);
+        });
+    });
     if (!outcomes) return tl::unexpected(outcomes.error());
     check(outcomes->size() == writing.size(), "commit answers every exchange");
     for (std::size_t i = 0; i < writing.size(); ++i) {
