@@ -230,6 +230,31 @@ TEST(LeaseCommands, AreLoggedWithWhoSentThem) {
                   R"(lease4-del {"ip-address":"10.0.0.1"} by ops: IPv4 lease not found.)"});
 }
 
+TEST(LeaseCommands, NameThemselvesAndTheirSenderInTheirEvents) {
+    using enum LeaseEventKind;
+    Desk desk;
+    EventStore& outbox = *desk.frontend.leases.events();
+    const auto expect_event = [&](const std::string& command, const Json& arguments,
+                                  LeaseEventKind kind) {
+        const SubscriberId id{command.starts_with("lease4") ? Family::V4 : Family::V6, command};
+        ASSERT_TRUE(outbox.subscribe({id, ~LeaseEventKinds{0}}));
+        desk.ask(command, arguments);
+        const auto events = outbox.read(id, 10, 0).value();
+        ASSERT_EQ(events.size(), 1U) << command;
+        EXPECT_EQ(events[0].event.kind, kind) << command;
+        ASSERT_NE(events[0].event.cause, nullptr) << command;
+        EXPECT_EQ(*events[0].event.cause, (EventCause{.command = command, .caller = "ops"}));
+    };
+    const Json lease4{{"ip-address", "10.0.0.1"}, {"hw-address", "02:00:00:00:00:01"}};
+    const Json lease6{
+        {"ip-address", "2001:db8::1"}, {"duid", "00:03:00:01:02:00:00:00:00:01"}, {"iaid", 1}};
+    expect_event("lease4-add", lease4, Assigned);
+    expect_event("lease4-update", lease4, Renewed);
+    expect_event("lease4-del", {{"ip-address", "10.0.0.1"}}, Released);
+    expect_event("lease6-bulk-apply", {{"leases", Json::array({lease6})}}, Assigned);
+    expect_event("lease6-wipe", {{"subnet-id", 1}}, Released);
+}
+
 TEST(LeaseCommands, WaitForTheStore) {
     test::SmallFrontend frontend;
     const std::string command = R"({"command": "lease4-get-all"})";

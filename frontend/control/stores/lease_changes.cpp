@@ -7,6 +7,7 @@
 #include "control/known_arguments.h"
 #include "control/stores/lease_search.h"
 #include "domain/clients/network.h"
+#include "domain/events/lease_event.h"
 
 namespace leasehold {
 namespace {
@@ -36,6 +37,27 @@ bool is_taken(const Lease& row, const Facts& facts) {
 Change release_of(const Lease& row) {
     return {row.address, row.write_id, LeaseState::Released, /*keep_owner=*/false, 0};
 }
+
+/// Commits the writes of one command, and names the command and its sender in their events.
+class CommandWriter {
+  public:
+    /// `verb` is the command's name without "lease4-" or "lease6-".
+    CommandWriter(const CommandContext& context, std::string_view verb)
+        : leases_(context.store().leases),
+          cause_(std::make_shared<const EventCause>(EventCause{
+              .command = numbered("lease", context.config.family) + "-" + std::string(verb),
+              .caller = context.caller.name})) {}
+
+    LeaseStore& leases() const { return leases_; }
+    Result<std::vector<Outcome>> commit(std::vector<Writes> batch) const {
+        for (Writes& writes : batch) writes.cause = cause_;
+        return leases_.commit(batch);
+    }
+
+  private:
+    LeaseStore& leases_;
+    std::shared_ptr<const EventCause> cause_;
+};
 
 enum class WriteMode : std::uint8_t { Add, Replace, AddOrReplace };
 
@@ -95,21 +117,22 @@ Result<void> expiry_to_lifetime(WantedLease& wanted, DatabaseTime now) {
 }
 
 /// Marks the lease that was just written, unless its client has renewed it meanwhile.
-Result<void> mark_ended(LeaseStore& leases, const WantedLease& wanted) {
+Result<void> mark_ended(const CommandWriter& writer, const WantedLease& wanted) {
     if (!wanted.ended_as) return {};
     Question question;
     question.candidates.push_back(wanted.lease.address);
-    const auto facts = leases.look_up({&question, 1});
+    const auto facts = writer.leases().look_up({&question, 1});
     if (!facts) return tl::unexpected(facts.error());
     const Lease* row = facts->front().at(wanted.lease.address);
     if (row == nullptr || row->owner != wanted.lease.owner || row->valid_lifetime != 0) return {};
     const Writes mark{{{row->address, row->write_id, *wanted.ended_as, /*keep_owner=*/true, 0}},
                       {}};
-    return leases.commit({&mark, 1}).map([](const auto&) {});
+    return writer.commit({mark}).map([](const auto&) {});
 }
 
 /// Writes the lease. On success the answer's text is "added" or "updated".
-CommandAnswer put(const CommandContext& context, WantedLease wanted, WriteMode mode) {
+CommandAnswer put(const CommandContext& context, const CommandWriter& writer, WantedLease wanted,
+                  WriteMode mode) {
     Question question{wanted.lease.kind, wanted.client, wanted.lease.iaid, {}, {}};
     question.candidates.push_back(wanted.lease.address);
     if (!wanted.client.empty()) {
@@ -122,11 +145,11 @@ CommandAnswer put(const CommandContext& context, WantedLease wanted, WriteMode m
     }
     const auto writes = plan(wanted, facts->front(), mode);
     if (!writes) return writes.error();
-    const auto outcomes = context.store().leases.commit({&*writes, 1});
+    const auto outcomes = writer.commit({*writes});
     if (!outcomes) return failed(outcomes.error().message);
     switch (outcomes->front().kind) {
         case Outcome::Kind::Applied: {
-            if (const auto marked = mark_ended(context.store().leases, wanted); !marked) {
+            if (const auto marked = mark_ended(writer, wanted); !marked) {
                 return failed(marked.error().message);
             }
             const Lease* existing = facts->front().at(wanted.lease.address);
@@ -144,13 +167,13 @@ CommandAnswer put(const CommandContext& context, WantedLease wanted, WriteMode m
 }
 
 /// Deletes the leases, except those whose owner has changed meanwhile. Returns how many it deleted.
-Result<std::size_t> remove(LeaseStore& leases, std::vector<Lease> rows) {
+Result<std::size_t> remove(const CommandWriter& writer, std::vector<Lease> rows) {
     std::size_t removed = 0;
     for (unsigned tries = 0; !rows.empty() && tries < kTriesMax; ++tries) {
         std::vector<Writes> batch;
         batch.reserve(rows.size());
         for (const Lease& row : rows) batch.push_back({{release_of(row)}, {}});
-        const auto outcomes = leases.commit(batch);
+        const auto outcomes = writer.commit(std::move(batch));
         if (!outcomes) return tl::unexpected(outcomes.error());
         Question left;
         for (std::size_t i = 0; i < rows.size(); ++i) {
@@ -160,7 +183,7 @@ Result<std::size_t> remove(LeaseStore& leases, std::vector<Lease> rows) {
         }
         removed += rows.size() - left.candidates.size();
         if (left.candidates.empty()) break;
-        const auto facts = leases.look_up({&left, 1});
+        const auto facts = writer.leases().look_up({&left, 1});
         if (!facts) return tl::unexpected(facts.error());
         std::vector<Lease> again = facts->front().at_candidates;
         std::erase_if(again, [&](const Lease& row) {
@@ -172,8 +195,8 @@ Result<std::size_t> remove(LeaseStore& leases, std::vector<Lease> rows) {
     return removed;
 }
 
-CommandAnswer delete_lease(LeaseStore& leases, const std::optional<Lease>& lease) {
-    const auto removed = remove(leases, lease ? std::vector{*lease} : std::vector<Lease>());
+CommandAnswer delete_lease(const CommandWriter& writer, const std::optional<Lease>& lease) {
+    const auto removed = remove(writer, lease ? std::vector{*lease} : std::vector<Lease>());
     if (!removed) return failed(removed.error().message);
     if (*removed == 0) return {CommandResult::Empty, "lease not found", nullptr};
     return {CommandResult::Done, "lease deleted", nullptr};
@@ -183,7 +206,7 @@ CommandAnswer add(const CommandContext& context) {
     Arguments arguments(context.arguments);
     const WantedLease wanted = wanted_lease(arguments, context.config);
     if (arguments.wrong()) return *arguments.wrong();
-    CommandAnswer answer = put(context, wanted, WriteMode::Add);
+    CommandAnswer answer = put(context, {context, "add"}, wanted, WriteMode::Add);
     if (answer.result == CommandResult::Done) {
         answer.text = "Lease for " + text_of(wanted.lease) + ", subnet-id " +
                       std::to_string(wanted.lease.subnet_id) + " added.";
@@ -214,8 +237,8 @@ CommandAnswer update(const CommandContext& context) {
             return failed(kept.error().message);
         }
     }
-    CommandAnswer answer =
-        put(context, wanted, wanted.create ? WriteMode::AddOrReplace : WriteMode::Replace);
+    CommandAnswer answer = put(context, {context, "update"}, wanted,
+                               wanted.create ? WriteMode::AddOrReplace : WriteMode::Replace);
     if (answer.result == CommandResult::Done) {
         answer.text = numbered("IPv", context.config.family) + " lease " + answer.text + ".";
     }
@@ -226,7 +249,7 @@ CommandAnswer del(const CommandContext& context) {
     Arguments arguments(context.arguments);
     const auto lease = find_lease(arguments, context);
     if (arguments.wrong()) return *arguments.wrong();
-    CommandAnswer answer = delete_lease(context.store().leases, lease);
+    CommandAnswer answer = delete_lease({context, "del"}, lease);
     if (answer.result != CommandResult::Error) {
         answer.text = numbered("IPv", context.config.family) + " " + answer.text +
                       (answer.result == CommandResult::Empty ? why_not_found(context) : ".");
@@ -258,7 +281,7 @@ CommandAnswer wipe(const CommandContext& context) {
     std::vector<Lease> rows;
     Result<void> done;
     const auto flush = [&] {
-        const auto removed = remove(context.store().leases, std::exchange(rows, {}));
+        const auto removed = remove({context, "wipe"}, std::exchange(rows, {}));
         if (removed) count += *removed;
         if (!removed) done = tl::unexpected(removed.error());
         return removed.has_value();
@@ -333,6 +356,7 @@ CommandAnswer bulk_apply(const CommandContext& context) {
     }
     std::size_t count = 0;
     Json failures = Json::object();
+    const CommandWriter writer(context, "bulk-apply");
     const auto note = [&](const Json& asked, const CommandAnswer& answer, const char* where) {
         if (answer.result == CommandResult::Done) {
             ++count;
@@ -341,11 +365,10 @@ CommandAnswer bulk_apply(const CommandContext& context) {
         }
     };
     for (std::size_t i = 0; i < unwanted.size(); ++i) {
-        note(deleted[i], delete_lease(context.store().leases, unwanted[i]),
-             "failed-deleted-leases");
+        note(deleted[i], delete_lease(writer, unwanted[i]), "failed-deleted-leases");
     }
     for (std::size_t i = 0; i < wanted.size(); ++i) {
-        note(leases[i], put(context, wanted[i], WriteMode::AddOrReplace), "failed-leases");
+        note(leases[i], put(context, writer, wanted[i], WriteMode::AddOrReplace), "failed-leases");
     }
     return {count == 0 ? CommandResult::Empty : CommandResult::Done,
             "Bulk apply of " + std::to_string(count) + " IPv6 leases completed.",
