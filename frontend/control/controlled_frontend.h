@@ -59,7 +59,7 @@ struct FrontendStatus {
     bool sockets_retried = false;  ///< the failed sockets will be retried
     /// The frontend answers at least some of the clients that reach it.
     bool answers = true;
-    std::string trouble;                                    ///< why it does not answer all of them
+    std::string trouble;  ///< why it does not answer all of them
     /// For each family whose packet-hook is failing, the last reason.
     std::map<Family, std::string> hook_errors = {};
     std::optional<ServedRevision> revision = std::nullopt;  ///< nullopt without config-control

@@ -57,13 +57,11 @@ inline std::vector<std::uint64_t> new_write_ids(Random& random, std::span<const 
         }
         const auto marked = [id](std::uint64_t mark, unsigned shift) {
             return mark << shift | (id & ((std::uint64_t{1} << shift) - 1));
-        const auto holds_slots = [](const Claim& claim) { return !claim.slots.empty(); }
         };
+        const auto holds_slots = [](const Claim& claim) { return !claim.slots.empty(); };
         if (std::ranges::any_of(writes.claims, holds_slots)) {
-            ids.push_back(kSlotMark << kOpenOfferShift | (id & kRest));
-            continue;
-        }
-        const bool open = std::ranges::any_of(writes.claims, &Claim::open)) {
+            ids.push_back(marked(kSlotMark, kOpenOfferShift));
+        } else if (std::ranges::any_of(writes.claims, &Claim::open)) {
             ids.push_back(marked(kOpenOfferMark, kOpenOfferShift));
         } else if (std::ranges::any_of(writes.claims, writes_offer)) {
             ids.push_back(marked(kFixedOfferMark, kFixedOfferShift));

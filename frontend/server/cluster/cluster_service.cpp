@@ -6,8 +6,8 @@
 
 #include "base/check.h"
 #include "base/text.h"
-#include "config/objects/tags_in_use.h"
 #include "cluster/member_version.h"
+#include "config/objects/tags_in_use.h"
 #include "control/configuration/config_hash.h"
 #include "dbschema/schema_version.h"
 #include "domain/settings/process_settings.h"

@@ -15,8 +15,8 @@
 #include "store/lease_index.h"
 #include "store/lease_store.h"
 #include "store/memory/memory_dns_store.h"
-#include "store/memory/memory_slots.h"
 #include "store/memory/memory_event_store.h"
+#include "store/memory/memory_slots.h"
 #include "store/store_options.h"
 
 namespace leasehold {

@@ -11,8 +11,8 @@
 #include "store/session.h"
 #include "store/sql/sql_calls.h"
 #include "store/sql/sql_dns_store.h"
-#include "store/sql/sql_slots.h"
 #include "store/sql/sql_event_store.h"
+#include "store/sql/sql_slots.h"
 #include "store/store_options.h"
 
 namespace leasehold {

@@ -3,7 +3,8 @@
 
 #include "base/check.h"
 #include "domain/lease.h"
-#include "store/statements/statements_slots.h" "store/statements/statements_events.h"
+#include "store/statements/statements_events.h"
+#include "store/statements/statements_slots.h"
 
 namespace leasehold {
 namespace {

@@ -147,12 +147,11 @@ TEST(Dialects, AreTwinsInEveryTable) {
     const Initialised sqlite(DatabaseType::Sqlite);
     const Initialised postgres(DatabaseType::Postgres);
     for (const char* table :
-         {"lease",        "frontend",    "gossip_key",        "server_duid",    "configured_pool"     "configured_pool",
-          "lease_change", "reservation", "reservation_ipv6",  "schema_version",  "schema_statement",
-          "lease_index",  "lease_count", "lease_index_state", "lease_slot",     "duty",
-          "dns_record",   "dns_request" "subscriber",      "lease_event",
-          "duty",         "dns_record",  "dns_request",       "config_revision", "config_revision",   "config_object",  "config_use"
-          "config_use"}) {
+         {"lease",         "frontend",    "gossip_key",        "server_duid",    "configured_pool",
+          "lease_change",  "reservation", "reservation_ipv6",  "schema_version", "schema_statement",
+          "lease_index",   "lease_count", "lease_index_state", "lease_slot",     "duty",
+          "dns_record",    "dns_request", "subscriber",        "lease_event",    "config_revision",
+          "config_object", "config_use"}) {
         const auto columns = columns_of(postgres.database, table);
         EXPECT_FALSE(columns.empty());
         EXPECT_EQ(columns, columns_of(sqlite.database, table));

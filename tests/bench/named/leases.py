@@ -1,6 +1,6 @@
 """New leases: DISCOVER to ACK by clients that nobody has seen, a window of them at a time; of DHCPv6, SOLICIT to REPLY
 for an address."""
-from rig import table, trivial_hook webhook
+from rig import table, trivial_hook, webhook
 from rig.pairs import in_turn, middle, ratios, spreads
 
 HELP = "new leases a second, closed loop"
