@@ -11,6 +11,7 @@
 
 #include "admin/migrate/migrator.h"
 #include "store/dns_store.h"
+#include "store/event_store.h"
 #include "store/frontend_registry.h"
 #include "store/sql/session_factory.h"
 #include "store/sql/sql_host_store.h"
@@ -137,7 +138,9 @@ constexpr const char* kTables[] = {
     "lease",       "frontend",         "configured_pool",   "lease_change",     "gossip_key",
     "reservation", "reservation_ipv6", "schema_version",    "schema_statement", "server_duid",
     "lease_index", "lease_count",      "lease_index_state", "lease_slot",       "duty",
-    "dns_record",  "dns_request",      "config_revision",   "config_object",    "config_use"};
+    "dns_record",  "dns_request",      "config_revision",   "config_object",    "config_use" "subscriber",       "lease_event",
+    "duty",        "dns_record",       "dns_request",       "config_revision",  "config_object",
+    "config_use"};
 constexpr char kDelete[] = "DELETE FROM leasehold.lease";
 constexpr char kRead[] = "SELECT * FROM leasehold.lease4";
 constexpr char kReadFrontends[] = "SELECT * FROM leasehold.frontend_status";
@@ -161,9 +164,11 @@ void expect_serves(const DatabaseConfig& database) {
     EXPECT_TRUE((*registry)->gossip_keys());
     EXPECT_TRUE((*registry)->server_duids());
     EXPECT_TRUE((*registry)->leave(own));
-    StoreOptions recorded;
+    StoreOptions recorded = store_options_of({}, "a");
     recorded.recorded_as = "a";
     const auto store = store_maker(database, recorded).value()(Random(7));
+    const SubscriberId subscriber{Family::V4, "a"};
+    EXPECT_TRUE(store->events()->subscribe({subscriber, ~LeaseEventKinds{0}}));
     Lease lease;
     lease.address = Ip::v4(0xc000020a);
     lease.owner = {1};
@@ -173,6 +178,8 @@ void expect_serves(const DatabaseConfig& database) {
     const auto outcomes = store->commit(std::vector<Writes>{writes});
     ASSERT_TRUE(outcomes) << outcomes.error().message;
     EXPECT_EQ(outcomes->at(0).kind, Outcome::Kind::Applied);
+    EXPECT_EQ(store->events()->drop(subscriber, {}, 0), 1U);
+    EXPECT_TRUE(store->events()->unsubscribe(subscriber));
     EXPECT_TRUE(store->look_up(std::vector<Question>(1)));
     EXPECT_TRUE(store->changed_since({}));
     EXPECT_TRUE(store->reclaim({}, 100, 0));

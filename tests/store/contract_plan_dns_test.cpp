@@ -1,14 +1,10 @@
 // Promise P7 for the DNS statements: among 50,000 records of one name, each statement reads only
 // the rows that it needs, with and without statistics.
 
-#include <sqlite3.h>
-
-#include <regex>
-
 #include "store/dns_store.h"
 #include "store/statements/statements_dns.h"
-#include "tests/store/plan_sample.h"
-#include "tests/support/mariadb_install.h"
+#include "tests/store/contract.h"
+#include "tests/store/statement_cost.h"
 
 namespace leasehold::test {
 namespace {
@@ -20,73 +16,7 @@ constexpr std::int64_t kCostMax = 100;
 class DnsPlan : public Contract {
   protected:
     std::int64_t cost_of(const Statement& statement, const std::vector<Argument>& arguments) {
-        if (GetParam() == BedKind::Sqlite) return sqlite_pages(statement, arguments);
-        const auto session = bed_->session();
-        EXPECT_TRUE(session->begin());
-        const std::int64_t cost = GetParam() == BedKind::Postgres
-                                      ? postgres_pages(*session, statement, arguments)
-                                      : mariadb_rows(*session, statement, arguments);
-        session->rollback();
-        return cost;
-    }
-
-  private:
-    static std::int64_t postgres_pages(Session& session, const Statement& statement,
-                                       const std::vector<Argument>& arguments) {
-        const Answer plan = session
-                                .run_raw(postgres_explained(statement, arguments, false,
-                                                            "EXPLAIN (ANALYZE, BUFFERS) "))
-                                .value();
-        const std::regex buffers("Buffers: shared(?: hit=([0-9]+))?(?: read=([0-9]+))?");
-        for (const Row& row : plan.rows) {
-            std::smatch found;
-            if (!std::regex_search(std::get<std::string>(row.at(0)), found, buffers)) continue;
-            return std::stoll("0" + found.str(1)) + std::stoll("0" + found.str(2));
-        }
-        return 0;
-    }
-
-    static std::int64_t mariadb_rows(Session& session, const Statement& statement,
-                                     const std::vector<Argument>& arguments) {
-        const auto read = [&] {
-            const auto answer = session.run_raw("SELECT CAST(SUM(variable_value) AS SIGNED) FROM " +
-                                                mariadb_table("SESSION_STATUS") +
-                                                " WHERE variable_name LIKE 'Handler_read%'");
-            return std::get<std::int64_t>(answer.value().rows.at(0).at(0));
-        };
-        // The question itself reads rows, too.
-        const std::int64_t first = read(), second = read();
-        EXPECT_TRUE(session.run(statement, arguments)) << statement.name;
-        return read() - second - (second - first);
-    }
-
-    /// A new connection has no page in its cache.
-    std::int64_t sqlite_pages(const Statement& statement, const std::vector<Argument>& arguments) {
-        const auto file = std::get<std::string>(bed_->sql("PRAGMA database_list").rows.at(0).at(2));
-        sqlite3* database = nullptr;
-        EXPECT_EQ(sqlite3_open(file.c_str(), &database), SQLITE_OK);
-        const Expanded expanded = expand(statement.text(Dialect::Sqlite), arguments);
-        std::string sql = "BEGIN; ";
-        auto place = expanded.places.begin();
-        for (const char c : expanded.sql) {
-            if (c != '?') {
-                sql += c;
-                continue;
-            }
-            const Scalar& value = arguments[place->argument].values[place->element];
-            ++place;
-            if (const auto* number = std::get_if<std::int64_t>(&value)) {
-                sql += std::to_string(*number);
-            } else {
-                const auto* bytes = std::get_if<ByteView>(&value);
-                sql += bytes != nullptr ? "x'" + to_hex(*bytes) + "'" : "''";
-            }
-        }
-        EXPECT_EQ(sqlite3_exec(database, sql.c_str(), nullptr, nullptr, nullptr), SQLITE_OK) << sql;
-        int pages = 0, highest = 0;
-        sqlite3_db_status(database, SQLITE_DBSTATUS_CACHE_MISS, &pages, &highest, 0);
-        sqlite3_close(database);
-        return pages;
+        return statement_cost(*bed_, GetParam(), statement, arguments);
     }
 };
 

@@ -12,5 +12,11 @@ TEST(StoreOptionsOf, RecordsAsThisFrontendWhereItIsAskedTo) {
     EXPECT_EQ(store_options_of(config, "alpha").recorded_as, "alpha");
 }
 
+TEST(StoreOptionsOf, NamesTheFrontendAndHasAListOfSubscribers) {
+    const StoreOptions options = store_options_of({}, "alpha");
+    EXPECT_EQ(options.frontend, "alpha");
+    EXPECT_NE(options.subscribers, nullptr);
+}
+
 }  // namespace
 }  // namespace leasehold

@@ -38,6 +38,7 @@ SessionResult<Answer> TroubledSession::run(const Statement& statement,
                                            std::span<const Argument> arguments) {
     if (!up_) return tl::unexpected(SessionError{SessionError::Kind::Lost, "no cable"});
     log_.statements.emplace_back(statement.name);
+    if (log_.before_statement) log_.before_statement(statement.name);
     if (!statement.writes || in_transaction_) return inner_->run(statement, arguments);
     const Trouble trouble = next_trouble();
     if (trouble == Trouble::BeforeCommit) return in_doubt();

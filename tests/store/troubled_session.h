@@ -25,6 +25,8 @@ struct SessionLog {
     unsigned times = 0;
     /// Called once, before the next COMMIT is sent.
     std::function<void()> before_commit = {};
+    /// Called before each statement of the table, with its name.
+    std::function<void(std::string_view)> before_statement = {};
 
     std::size_t count(const std::string& name) const;
 };

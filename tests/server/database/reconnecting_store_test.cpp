@@ -107,6 +107,32 @@ TEST(ReconnectingStore, LosesAFailedSessionAndOpensAnotherAtOnce) {
     EXPECT_EQ(sessions.opened, 2U);
 }
 
+TEST(ReconnectingStore, KeepsOneEventStoreAcrossSessions) {
+    const Log log = silent_log();
+    const test::ScratchFolder folder;
+    DatabaseConfig file;
+    file.type = DatabaseType::Sqlite;
+    file.name = folder.path() + "/missing.db";
+    Lab lab;
+    bool is_broken = true;
+    const auto open = [&]() -> std::unique_ptr<LeaseStore> {
+        if (!is_broken) return std::make_unique<MemoryLeaseStore>(lab.database, Random(1));
+        return std::make_unique<SqlLeaseStore>(*make_session(file), Random(1),
+                                               store_options_of({}, "a"));
+    };
+    ReconnectingStore store(open, {}, "subscriber", log);
+    EventStore& events = *store.events();
+    const Subscription all{{Family::V4, "all"}, ~LeaseEventKinds{0}};
+    EXPECT_FALSE(events.subscribe(all));
+    store.mend({});
+    EXPECT_FALSE(store.event_needs(Family::V4));
+    EXPECT_FALSE(store.connected());
+    is_broken = false;
+    store.mend(MonotonicTime{} + seconds(60));
+    EXPECT_TRUE(events.subscribe(all));
+    EXPECT_EQ(store.event_needs(Family::V4), EventNeeds::Query);
+}
+
 TEST(ReconnectingStore, KeepsOneDnsStoreAcrossSessions) {
     const Log log = silent_log();
     const test::ScratchFolder folder;
