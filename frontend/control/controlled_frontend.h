@@ -59,12 +59,13 @@ struct FrontendStatus {
     bool sockets_retried = false;  ///< the failed sockets will be retried
     /// The frontend answers at least some of the clients that reach it.
     bool answers = true;
-    std::string trouble;  ///< why it does not answer all of them
+    std::string trouble;              ///< why it does not answer all of them
     /// For each family whose packet-hook is failing, the last reason.
     std::map<Family, std::string> hook_errors = {};
     std::optional<ServedRevision> revision = std::nullopt;  ///< nullopt without config-control
     std::uint64_t revisions_refused = 0;                    ///< since the start
     std::string config_database_error = {};                 ///< why no revision can be read now
+    std::string outbox_trouble = {};  ///< why it commits leases without their events
     /// For each family with DNS updates, the cluster's backlog as it was read a few seconds ago.
     std::map<Family, DnsBacklog> dns = {};
     EventsStatus events = {};

@@ -11,6 +11,7 @@
 
 #include "base/text.h"
 #include "domain/settings/process_settings.h"
+#include "server/database/outbox_watch.h"
 #include "server/dns/dns_service.h"
 #include "server/events/events_service.h"
 #include "server/observer/log_ids.h"
@@ -71,11 +72,12 @@ unsigned worker_count(const ProcessSettings& process) {
 Result<std::unique_ptr<Frontend>> Frontend::make(FrontendSetup setup, const Configs& configs,
                                                  ClusterService& cluster, Counters& counters,
                                                  Log& log) {
-    auto maker = store_maker(configs.process->lease_database,
-                             store_options_of(configs.process->lease_history, setup.name));
+    const StoreOptions options = store_options_of(configs.process->lease_history, setup.name);
+    auto maker = store_maker(configs.process->lease_database, options);
     if (!maker) return tl::unexpected(maker.error());
     std::unique_ptr<Frontend> frontend(
         new Frontend(std::move(setup), configs, std::move(*maker), cluster, counters, log));
+    frontend->services_.add(std::make_unique<OutboxWatch>(options.subscribers, log));
     if (auto ready = frontend->services_.switch_to(configs, {}); !ready) {
         return tl::unexpected(ready.error());
     }

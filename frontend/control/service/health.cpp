@@ -125,6 +125,7 @@ Health health_of(const FrontendStatus& status) {
     for (const auto& [family, error] : status.hook_errors) {
         why.add(numbered("packet-hook of Dhcp", family) + " fails: " + error);
     }
+    if (!status.outbox_trouble.empty()) why.add(status.outbox_trouble);
     for (const auto& [family, error] : status.dns_errors) {
         why.add(numbered("it cannot send the DNS updates of DHCPv", family) + ": " + error);
     }
