@@ -34,6 +34,8 @@ struct OptionalTable {
 };
 constexpr OptionalTable kOptionalTables[] = {
     {"lease_slot", "frontends with address-limit or prefix-limit"},
+    {"subscriber", "event subscribers"},
+    {"lease_event", "event subscribers"},
     {"duty", "DNS updates"},
     {"dns_record", "DNS updates"},
     {"dns_request", "DNS updates"},
