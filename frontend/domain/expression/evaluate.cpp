@@ -11,6 +11,7 @@
 #include "domain/expression/options.h"
 #include "domain/expression/options6.h"
 #include "domain/expression/pattern.h"
+#include "domain/expression/text_parts.h"
 
 namespace leasehold {
 namespace {
@@ -29,6 +30,7 @@ class Evaluator {
 
     bool condition(const ExpressionNode& node);
     std::string_view text(const ExpressionNode& node, std::string& scratch);
+    void add_parts(const ExpressionNode& node, std::vector<TextPart>& parts);
     bool failed() const { return failed_; }
 
   private:
@@ -149,6 +151,18 @@ std::string_view Evaluator::text(const ExpressionNode& node, std::string& scratc
             return number_text(node, scratch);
         default:
             return field(node, scratch);
+    }
+}
+
+void Evaluator::add_parts(const ExpressionNode& node, std::vector<TextPart>& parts) {
+    if (node.op == ExpressionOp::IfElse) {
+        add_parts(child(node, condition(child(node, 0)) ? 1 : 2), parts);
+    } else if (node.op == ExpressionOp::Concat) {
+        for (const std::uint32_t index : node.children)
+            add_parts(expression_.nodes()[index], parts);
+    } else {
+        std::string scratch;
+        parts.push_back({std::string(text(node, scratch)), node.op == ExpressionOp::Literal});
     }
 }
 
@@ -361,6 +375,15 @@ std::optional<bool> evaluate_condition(const Expression& expression, const Expre
     Evaluator evaluator(expression, input);
     const bool holds = evaluator.condition(expression.root());
     return evaluator.failed() ? std::nullopt : std::optional(holds);
+}
+
+std::optional<std::vector<TextPart>> evaluate_parts(const Expression& expression,
+                                                    const ExpressionInput& input) {
+    // This finds every error, and limits the size of all parts together.
+    if (!evaluate_text(expression, input)) return std::nullopt;
+    std::vector<TextPart> parts;
+    Evaluator(expression, input).add_parts(expression.root(), parts);
+    return parts;
 }
 
 std::optional<std::string> evaluate_text(const Expression& expression,

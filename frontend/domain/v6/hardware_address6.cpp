@@ -1,4 +1,4 @@
-// Who says what hardware a DHCPv6 client has: Kea's mac-sources.
+#include "domain/v6/hardware_address6.h"
 
 #include "codec/duid.h"
 #include "codec/option_defs.h"
@@ -41,6 +41,8 @@ std::optional<Bytes> hwaddr_of_cable(const OptionMap& options, std::uint16_t sub
     return std::nullopt;
 }
 
+}  // namespace
+
 std::optional<Bytes> hwaddr_from(MacSource source, const Packet6& packet, const Arrival& arrival) {
     constexpr std::uint16_t kDeviceId = 36, kModemAddress = 1026;
     constexpr std::size_t kType = 2, kEnterprise = 4;
@@ -65,8 +67,6 @@ std::optional<Bytes> hwaddr_from(MacSource source, const Packet6& packet, const 
     }
     return std::nullopt;
 }
-
-}  // namespace
 
 Bytes hwaddr_of(const Request6& request) {
     constexpr std::size_t kSizeMax = 20;  // of a lease
