@@ -25,7 +25,7 @@ FLOORS = {
 ROOMS = (
     "domain/dns", "domain", "domain/settings", "domain/events", "domain/hooks",
     "domain/expression", "domain/pools", "domain/limits", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
-    "config/keywords", "config/document", "config/dns", "config/subscribers", "config", "config/objects",
+    "config/keywords", "config/document", "config/dns", "config/subscribers", "config", "config/libraries", "config/objects",
     "store", "store/events", "store/statements", "store/slots",
     "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/sql",
     "store/revisions",

@@ -26,6 +26,7 @@ constexpr std::string_view kScopeNames[] = {
     "a DNS direction", "a DNS domain", "a DNS server", "a TSIG key",
     "the parameters of high availability", "high-availability", "multi-threading",
     "state-machine", "a state", "a peer", "the parameters of a hook library",
+    "the parameters of run_script or legal_log",
     "an option", "a sub-option", "advanced", "cluster", "lease-history", "an entry of event-subscribers", "packet-hook",
     "a free map",
 };

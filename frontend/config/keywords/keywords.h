@@ -65,6 +65,7 @@ enum class Scope : std::uint8_t {
     HaState,
     HaPeer,
     HookParameters,  ///< of every other library
+    EventLibrary,    ///< further parameters of run_script and legal_log
     FlexOption,
     FlexSubOption,
     LeaseQueryAdvanced,
