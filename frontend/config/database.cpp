@@ -232,6 +232,15 @@ DatabaseConfig read_database(const Section& dhcp, const ReadFile& read_file,
     return database;
 }
 
+DatabaseConfig read_log_database(const Section& parameters, const ReadFile& read_file) {
+    // The lease database's password must not go to another server.
+    const Environment none = [](const std::string&) { return std::optional<std::string>(); };
+    DatabaseConfig database;
+    read_any_server(parameters, parameters.text("type").value_or(""), read_file, none, database);
+    read_patience(parameters, database);
+    return database;
+}
+
 std::vector<DatabaseConfig> read_hosts_databases(const Section& dhcp, const ReadFile& read_file,
                                                  const Environment& environment,
                                                  const HostFacts& host) {

@@ -79,6 +79,8 @@ void read_hooks(const Section& dhcp, bool json, const OptionSchema& schema,
         if (library->name == "ddns_tuning") read_ddns_tuning(hook, schema, config);
         const auto parameters = hook.map("parameters");
         if (!parameters) continue;
+        // read_event_libraries() checks theirs.
+        if (library->name == "run_script" || library->name == "legal_log") continue;
         const bool ha = library->name == "ha";
         check_hook_keywords(parameters->node(), ha ? Scope::HaParameters : Scope::HookParameters,
                             parameters->path(), library->status == KeywordStatus::NotYet, json,

@@ -223,6 +223,12 @@ std::optional<Expression> read_expression(const Section& section, std::string_vi
 /// The parameters of flex_option.
 std::vector<FlexibleOption> read_flexible_options(const Section& parameters,
                                                   const OptionSchema& schema);
+/// Checks the parameters of run_script and legal_log, and adds them to Config::subscribers. Call it
+/// after the subnets and event-subscribers are read.
+void read_event_libraries(const Section& dhcp, bool json, const LoadContext& context,
+                          Config& config);
+/// The database of legal_log, whose `type` is mysql or postgresql.
+DatabaseConfig read_log_database(const Section& parameters, const ReadFile& read_file);
 /// The parameters of lease_query.
 void read_lease_query_hook(const Section& hook, Config& config);
 /// The parameters of ping_check, and the overrides under ping-check in the user-context of subnets

@@ -206,6 +206,7 @@ class SectionCompiler {
         reservations.finish(dhcp, config);
         finish_classes(dhcp, config);
         finish_hooks(dhcp, json_, schema, config);
+        read_event_libraries(dhcp, json_, context_, config);
     }
 
     /// Adds the sockets of Control-agent, and this server's urls in high-availability.

@@ -31,9 +31,6 @@ TEST(ConfigHooks, AcceptsLibrariesThatKeaShips) {
               "'/usr/lib64/kea/hooks/libdhcp_perfmon.so' is accepted: its commands are not "
               "built yet\n");
     EXPECT_EQ(notes(hook("libdhcp_pgsql.so")), "");
-    EXPECT_EQ(notes(hook("libdhcp_run_script.so", "name: /bin/x, sync: false")),
-              "test.conf:4: Dhcp4/hooks-libraries[0]/library: 'libdhcp_run_script.so' is accepted: "
-              "scripts are not run yet: the routes or records that yours make are missing\n");
     loaded(hook("libdhcp_lease_query.so", "requesters: [ 192.0.2.1 ], prefix-lengths: [ 72, 64 ]"));
 }
 
