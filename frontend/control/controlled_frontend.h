@@ -23,6 +23,7 @@
 #include "domain/config.h"
 #include "domain/configs.h"
 #include "events/status.h"
+#include "events/kea/script_status.h"
 #include "store/dns_store.h"
 #include "store/lease_store.h"
 #include "store/sql/host_table.h"
@@ -65,7 +66,8 @@ struct FrontendStatus {
     std::optional<ServedRevision> revision = std::nullopt;  ///< nullopt without config-control
     std::uint64_t revisions_refused = 0;                    ///< since the start
     std::string config_database_error = {};                 ///< why no revision can be read now
-    std::string outbox_trouble = {};  ///< why it commits leases without their events
+    std::string outbox_trouble = {};  ///< why it commits leases without their events The entries of run_script and legal_log.
+    std::vector<ScriptStatus> scripts = {};
     /// For each family with DNS updates, the cluster's backlog as it was read a few seconds ago.
     std::map<Family, DnsBacklog> dns = {};
     EventsStatus events = {};

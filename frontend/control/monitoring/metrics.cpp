@@ -8,6 +8,7 @@
 #include "control/monitoring/event_metrics.h"
 #include "control/monitoring/exposition.h"
 #include "control/monitoring/pool_levels.h"
+#include "control/monitoring/script_metrics.h"
 #include "control/service/health.h"
 
 namespace leasehold {
@@ -325,6 +326,7 @@ std::string metrics_page(ControlledFrontend& frontend) {
     const FrontendStatus status = frontend.status();
     add_revision(page, status);
     add_event_metrics(page, status.events, frontend.configs());
+    add_script_metrics(page, status.scripts);
     add_dns(page, status, frontend.configs());
     const Health health = health_of(status);
     page.begin("leasehold_health", "How this frontend does.", MetricType::Gauge);

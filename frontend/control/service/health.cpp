@@ -126,6 +126,9 @@ Health health_of(const FrontendStatus& status) {
         why.add(numbered("packet-hook of Dhcp", family) + " fails: " + error);
     }
     if (!status.outbox_trouble.empty()) why.add(status.outbox_trouble);
+    for (const ScriptStatus& script : status.scripts) {
+        if (!script.trouble.empty()) why.add(script.trouble);
+    }
     for (const auto& [family, error] : status.dns_errors) {
         why.add(numbered("it cannot send the DNS updates of DHCPv", family) + ": " + error);
     }
