@@ -21,6 +21,8 @@ class Observer {
     /// The datagram is not a valid DHCP message; `error` says why.
     virtual void malformed(const Datagram& datagram, const Error& error) = 0;
     virtual void decided(const Request& request, const Event& event) = 0;
+    /// Every grant of the exchange is decided, and its writes are durable.
+    virtual void ended(const Request&, const Datagram&, std::span<const Grant>, const Writes&) {}
     /// `waited` is the time since the request arrived.
     virtual void sent(const Request& request, const Reply4& reply, Duration waited) = 0;
     virtual void sent(const Request& request, const Reply6& reply, Duration waited) = 0;

@@ -4,8 +4,10 @@
 // unless the topic is logged at DEBUG. A traced client's events are logged at any log level.
 // Thread-safe.
 
+#include <functional>
 #include <mutex>
 #include <optional>
+#include <utility>
 
 #include "cluster/client_traces.h"
 #include "server/observer/counters.h"
@@ -22,6 +24,15 @@ class PacketObserver : public Observer {
     /// `traces` may be nullptr.
     PacketObserver(const Log& log, Counters& counters, ClientTraces* traces = nullptr)
         : log_(log), counters_(counters), traces_(traces) {}
+
+    using Ended =
+        std::function<void(const Request&, const Datagram&, std::span<const Grant>, const Writes&)>;
+    /// Passes every call of ended() on. Call it before the workers start.
+    void on_ended(Ended listener) { on_ended_ = std::move(listener); }
+    void ended(const Request& request, const Datagram& datagram, std::span<const Grant> grants,
+               const Writes& writes) override {
+        if (on_ended_) on_ended_(request, datagram, grants, writes);
+    }
 
     void received(const Datagram& datagram) override;
     void malformed(const Datagram& datagram, const Error& error) override;
@@ -75,6 +86,7 @@ class PacketObserver : public Observer {
     const Log& log_;
     Counters& counters_;
     ClientTraces* traces_;
+    Ended on_ended_;
     std::mutex queue_full_mutex_;
     RareLine queue_full_;
     RepeatedLines repeated_;

@@ -30,6 +30,7 @@ class ReplyQueue {
             if (grant.event.kind != EventKind::PoolExhausted) all_pools_exhausted_ = false;
             observer_.decided(exchange.request, grant.event);
         }
+        observer_.ended(exchange.request, *exchange.datagram, exchange.grants, exchange.writes);
         if (!exchange.reply) return;
         queued_.push_back(Rules::outgoing(*exchange.reply));
         observer_.sent(exchange.request, *exchange.reply, now - exchange.datagram->received);
