@@ -40,7 +40,6 @@ bool is_outside(const NamedFile& file, const std::vector<std::string>& own_folde
 std::optional<NamedFile::Use> use_of(const MapPlace& place, std::string_view keyword) {
     if (names_program(place, keyword)) return NamedFile::Use::Program;
     if (keyword == "output" || keyword == "socket-name") return NamedFile::Use::Output;
-    if (keyword == "path" && parent == "parameters") return NamedFile::Use::Output;  // legal_log
     if (keyword == "name" && std::ranges::count(kDatabases, place.keyword) > 0) {
         return NamedFile::Use::Database;
     }
