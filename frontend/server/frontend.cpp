@@ -19,6 +19,7 @@
 #include "server/reload.h"
 #include "server/runtime/clock.h"
 #include "server/runtime/within_memory.h"
+#include "server/scripts/script_service.h"
 #include "server/sockets/packet_reader.h"
 
 namespace leasehold {
@@ -72,7 +73,8 @@ unsigned worker_count(const ProcessSettings& process) {
 Result<std::unique_ptr<Frontend>> Frontend::make(FrontendSetup setup, const Configs& configs,
                                                  ClusterService& cluster, Counters& counters,
                                                  Log& log) {
-    const StoreOptions options = store_options_of(configs.process->lease_history, setup.name);
+    const StoreOptions    StoreOptions options = store_options_of(configs.process->lease_history, setup.name);
+    options.listener = setup.scripts = std::make_shared<ScriptService>(log);
     auto maker = store_maker(configs.process->lease_database, options);
     if (!maker) return tl::unexpected(maker.error());
     std::unique_ptr<Frontend> frontend(
@@ -147,6 +149,8 @@ Frontend::~Frontend() {
 /// the others must be ready for the rules that it publishes.
 void Frontend::add_services() {
     if (setup_.revisions != nullptr) services_.add(*setup_.revisions);
+    services_.add(*setup_.scripts);
+    observer_.on_ended(std::bind_front(&ScriptService::ended, setup_.scripts.get()));
     services_.add(queries_);
     services_.add_running(*control_);
     services_.add(std::make_unique<EventsService>(

@@ -30,6 +30,8 @@
 
 namespace leasehold {
 
+class ScriptService;
+
 struct FrontendSetup {
     ConfigSource source;  ///< read again at SIGHUP
     /// -p: the port to listen on, for both families; nullopt: the standard ports.
@@ -43,6 +45,8 @@ struct FrontendSetup {
     ServiceManager& manager;
     /// Has loaded its first revision, and outlives the frontend. nullptr without config-control.
     RevisionService* revisions = nullptr;
+    /// Frontend::make() sets it. The stores share it as their listener.
+    std::shared_ptr<ScriptService> scripts = nullptr;
 };
 
 class Frontend {
