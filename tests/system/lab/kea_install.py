@@ -61,7 +61,9 @@ def make_directory(path: str) -> str:
 
 def environment(directory: str) -> dict[str, str]:
     """Keeps all files of a server in `directory`. Since 2.6.3, Kea refuses paths outside these folders."""
-    return {f"KEA_{name}_DIR": directory for name in ("PIDFILE", "LOCKFILE", "DHCP_DATA", "LOG_FILE", "CONTROL_SOCKET")}
+    names = ("PIDFILE_DIR", "LOCKFILE_DIR", "DHCP_DATA_DIR", "LOG_FILE_DIR", "LEGAL_LOG_DIR", "CONTROL_SOCKET_DIR",
+             "HOOK_SCRIPTS_PATH")
+    return {f"KEA_{name}": directory for name in names}
 
 
 def adapted(section: str, settings: dict[str, Any], directory: str) -> dict[str, Any]:

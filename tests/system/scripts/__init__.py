@@ -1,0 +1,1 @@
+"""The libraries run_script and legal_log."""
