@@ -47,7 +47,7 @@ class ScriptReceiver : public Receiver {
             const Result<ScriptEnd> end = run(call);
             if (!end) return {Delivery::Kind::Away, 0, end.error().message};
             if (end->kind == ScriptEnd::Kind::Succeeded) continue;
-            delivery = {Delivery::Kind::Rejected, 0, end->error};
+            delivery = {Delivery::Kind::Rejected, 0, end->error, /*is_exact=*/true};
         }
         return delivery;
     }
