@@ -22,8 +22,8 @@
 #include "config/document/tree.h"
 #include "domain/config.h"
 #include "domain/configs.h"
-#include "events/status.h"
 #include "events/kea/script_status.h"
+#include "events/status.h"
 #include "store/dns_store.h"
 #include "store/lease_store.h"
 #include "store/sql/host_table.h"
@@ -60,13 +60,14 @@ struct FrontendStatus {
     bool sockets_retried = false;  ///< the failed sockets will be retried
     /// The frontend answers at least some of the clients that reach it.
     bool answers = true;
-    std::string trouble;              ///< why it does not answer all of them
+    std::string trouble;  ///< why it does not answer all of them
     /// For each family whose packet-hook is failing, the last reason.
     std::map<Family, std::string> hook_errors = {};
     std::optional<ServedRevision> revision = std::nullopt;  ///< nullopt without config-control
     std::uint64_t revisions_refused = 0;                    ///< since the start
     std::string config_database_error = {};                 ///< why no revision can be read now
-    std::string outbox_trouble = {};  ///< why it commits leases without their events The entries of run_script and legal_log.
+    std::string outbox_trouble = {};  ///< why it commits leases without their events
+    /// The entries of run_script and legal_log.
     std::vector<ScriptStatus> scripts = {};
     /// For each family with DNS updates, the cluster's backlog as it was read a few seconds ago.
     std::map<Family, DnsBacklog> dns = {};

@@ -73,7 +73,7 @@ unsigned worker_count(const ProcessSettings& process) {
 Result<std::unique_ptr<Frontend>> Frontend::make(FrontendSetup setup, const Configs& configs,
                                                  ClusterService& cluster, Counters& counters,
                                                  Log& log) {
-    const StoreOptions    StoreOptions options = store_options_of(configs.process->lease_history, setup.name);
+    StoreOptions options = store_options_of(configs.process->lease_history, setup.name);
     options.listener = setup.scripts = std::make_shared<ScriptService>(log);
     auto maker = store_maker(configs.process->lease_database, options);
     if (!maker) return tl::unexpected(maker.error());

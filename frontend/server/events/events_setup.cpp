@@ -9,8 +9,8 @@
 
 namespace leasehold {
 
-std::unique_ptr<Receiver> make_receiver(const SubscriberSettings& settings,
-                                        const RulesInUse& rules, const Log& log) {
+std::unique_ptr<Receiver> make_receiver(const SubscriberSettings& settings, const RulesInUse& rules,
+                                        const Log& log) {
     if (settings.script) return make_script_receiver(settings, rules, log);
     if (settings.legal_log) return make_legal_log_receiver(settings, rules, log);
     if (settings.program) return make_program_receiver(*settings.program, log);

@@ -141,9 +141,9 @@ TEST_F(LegalLog, WritesToKeasTableInPostgres) {
     const auto& server = test::PrivatePostgres::server();
     server.run("postgres", "CREATE DATABASE legal_log");
     const auto create = [&] {
-        server.run(
-            "legal_log",
-            "CREATE TABLE public.logs (timestamp timestamptz, address varchar(43), log text NOT NULL)");
+        server.run("legal_log",
+                   "CREATE TABLE public.logs (timestamp timestamptz, address varchar(43), log text "
+                   "NOT NULL)");
     };
     expect_rows(server.superuser("legal_log"), create,
                 "SELECT 1 FROM public.logs WHERE timestamp = '2026-01-31 12:00:00.123456Z' "
