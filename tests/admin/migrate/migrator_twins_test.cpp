@@ -112,7 +112,10 @@ class Twins : public testing::Test {
         }
     }
     Rows ask(DatabaseType type, const char* (*question)(DatabaseType)) {
-        return databases_.at(type)->run(question(type));
+        // MariaDB's collation puts "_" after the letters, and the others put it before them.
+        Rows rows = databases_.at(type)->run(question(type));
+        std::ranges::stable_sort(rows, {}, [](const auto& row) { return row.at(0); });
+        return rows;
     }
     /// Of the tables, or of the views.
     Rows columns(DatabaseType type, bool of_tables) {
