@@ -126,6 +126,7 @@ def simulator(choice: Choice) -> Plan:
     if not choice.names:
         # The simulator must be able to fail: without the claim's condition, a seed must find a broken promise.
         jobs.append(simulate("simulate-break-claim", "--scenario", "all", "--break", "claim", "--seeds", "1..100", expected=1))
+        jobs.append(simulate("simulate-break-outbox", "--scenario", "everything", "--break", "outbox", expected=1))
         jobs.append(simulate("simulate-break-revocation", "--scenario", "stalled-commits", "--break", "revocation", expected=1))
     return Plan(["simulate"], dict(jobs))
 

@@ -72,6 +72,7 @@ Node::Node(const Surroundings& surroundings, Random random, NodeIdentity identit
         keepers_.push_back(std::make_unique<KeeperPart>(around_, *process_, random.split(), family,
                                                         "f" + std::to_string(identity_.number)));
     }
+    if (around_.subscriber != nullptr) reader_.emplace(around_, *process_);
     if (!identity_.gossips) return;
     cluster_ =
         std::make_unique<ClusterPart>(around_.cluster, *process_, views_, random.split(),
@@ -83,6 +84,7 @@ Node::~Node() {
     server_.reset();
     housekeeper_.reset();
     keepers_.clear();
+    reader_.reset();
     cluster_.reset();
     process_.reset();
 }

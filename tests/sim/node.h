@@ -9,6 +9,7 @@
 #include "cluster_part.h"
 #include "database/sim_store.h"
 #include "dns/keeper_part.h"
+#include "events/reader_part.h"
 #include "server/packets/lanes.h"
 #include "server/packets/responder.h"
 
@@ -47,7 +48,8 @@ struct Surroundings {
     /// As they are in the file now: DHCPv6's may change while frontends run.
     const ConfigHolder &config, &config6;
     ClusterPart::Surroundings cluster;
-    DnsWorld* dns = nullptr;  ///< nullptr: frontends run no keepers
+    DnsWorld* dns = nullptr;                ///< nullptr: frontends run no keepers
+    SubscriberWorld* subscriber = nullptr;  ///< nullptr: nobody reads events
 };
 
 /// Who a frontend is.
@@ -121,6 +123,7 @@ class Node {
     Responder responder_;
     Responder6 responder6_;
     std::vector<std::unique_ptr<KeeperPart>> keepers_;
+    std::optional<ReaderPart> reader_;
     std::optional<MonotonicTime> waiting_since_;
     DatabaseTime refreshed_;  ///< the free maps know the changes up to then
     bool mute_ = false, answers_ = true, watching_ = false;

@@ -33,8 +33,11 @@ World::World(const Scenario& scenario, std::uint64_t seed, const RunOptions& opt
       layout_(scenario, seed),
       options_(options),
       random_(hash64(as_bytes(scenario.name), HashSeed::Probe) + seed),
+      subscriber_(SubscriberWorld::for_run(seed, layout_.hardships.restores, options.break_outbox,
+                                           timeline_, oracle_, result_.counts)),
       database_{MemoryDatabase([this] { return timeline_.now() + database_.ahead; },
-                               StoreOptions{.unsafe_claim_for_tests = options.break_claim}),
+                               StoreOptions{.unsafe_claim_for_tests = options.break_claim,
+                                            .listener = subscriber_}),
                 StalledCommits(!options.break_revocation)},
       gossips_(scenario.always_gossips || seed % 4 != 0),
       shared_identifiers_(seed % 8 == 0),
@@ -67,6 +70,8 @@ World::World(const Scenario& scenario, std::uint64_t seed, const RunOptions& opt
             &dns_.emplace(timeline_, random_.split(), *layout_.dns_mode, result_.counts,
                           [this](const std::string& what) { tell(what); });
     }
+    surroundings_.subscriber = subscriber_.get();
+    if (subscriber_) subscriber_->subscribe(database_);
     nodes_.resize(scenario_.frontends);
     lives_.resize(scenario_.frontends);
     for (unsigned i = 0; i < scenario_.frontends; ++i) start_node(i);
@@ -288,6 +293,7 @@ RunResult World::run() {
         }
     }
     if (dns_ && !oracle_.verdict()) check_dns();
+    if (subscriber_) subscriber_->compare_with_table();
     if (oracle_.verdict()) {
         // Whatever gossip suffered, it must not break the others: that is P6.
         result_.broken = *oracle_.verdict() + (gossips_ ? ", with gossip (P6)" : "") + ", after " +

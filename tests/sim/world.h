@@ -18,6 +18,8 @@ struct RunOptions {
     bool break_claim = false;
     /// A new prefix ignores an expired lease in its way, even if its renewal has only stalled.
     bool break_revocation = false;
+    /// Events are not written in the transactions of their leases.
+    bool break_outbox = false;
     /// Prints every event to stdout.
     bool verbose = false;
 };

@@ -79,6 +79,7 @@ class World {
     LeaseBook leases_{scenario_, layout_, oracle_, result_.counts, result_.samples};
     GossipOracle gossip_oracle_{timeline_, result_.counts};
     StarvationWatch starvation_;
+    std::shared_ptr<SubscriberWorld> subscriber_;
     SimDatabase database_;
     ConfigHolder config_, config6_;
     /// One seed of four: each frontend is alone, as P6 allows; of those, every other time they

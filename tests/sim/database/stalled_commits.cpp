@@ -6,6 +6,26 @@
 #include "domain/overlap.h"
 
 namespace leasehold::sim {
+namespace {
+
+/// Keeps the events of a stalled transaction until it becomes visible.
+struct HeldEvents final : EventListener {
+    std::vector<LeaseEvent> all;
+
+    bool listens(Family /*family*/) const override { return true; }
+    void committed(std::span<const LeaseEvent> events) override {
+        all.assign(events.begin(), events.end());
+    }
+};
+
+}  // namespace
+
+bool StalledCommits::is_locked(const Ip& address) const {
+    return std::ranges::any_of(stalled_, [&](const std::vector<LockedRow>& transaction) {
+        return std::ranges::any_of(
+            transaction, [&](const LockedRow& row) { return row.written.address == address; });
+    });
+}
 
 bool StalledCommits::blocks(const LockedRow& row, const Writes& writes) {
     const Lease& written = row.written;
@@ -50,7 +70,11 @@ void StalledCommits::begin(MemoryDatabase& database, std::span<const Writes> bat
                            Duration length, std::function<void()> visible) {
     const DatabaseTime now = database.now();
     const std::vector<Lease> before = database.rows();
-    MemoryDatabase snapshot([now] { return now; });
+    const auto events = std::make_shared<HeldEvents>();
+    MemoryDatabase snapshot([now] { return now; }, {.listener = events});
+    for (MemoryDatabase* each : {&database, &snapshot}) {
+        each->set_locked_rows([this](const Ip& address) { return is_locked(address); });
+    }
     snapshot.overwrite(before);
     snapshot.apply(batch, write_ids);
     const auto transaction = stalled_.emplace(stalled_.end());
@@ -63,11 +87,12 @@ void StalledCommits::begin(MemoryDatabase& database, std::span<const Writes> bat
                              old.prefix_length == row.prefix_length;
         transaction->push_back({std::move(row), old.owner, lives && !goes_on, lives && goes_on});
     }
-    timeline.after(length, [this, &database, transaction, then = std::move(visible)] {
+    timeline.after(length, [this, &database, transaction, events, then = std::move(visible)] {
         std::vector<Lease> rows;
         for (const LockedRow& row : *transaction) rows.push_back(row.written);
         stalled_.erase(transaction);
         database.overwrite(rows);
+        database.publish(std::move(events->all));
         then();
     });
 }

@@ -24,7 +24,7 @@ class StalledCommits {
     bool block(std::span<const Writes> batch) const;
     /// The address of a claim that overlaps with a lease whose renewal has stalled, if any.
     std::optional<Ip> lost_to_renewal(const Writes& writes) const;
-    /// Decides the batch now. After `length` its rows appear in the database, and `visible` runs.
+    /// Decides the batch now. After `length` its rows and events appear, and `visible` runs.
     void begin(MemoryDatabase& database, std::span<const Writes> batch,
                std::span<const std::uint64_t> write_ids, Timeline& timeline, Duration length,
                std::function<void()> visible);
@@ -37,6 +37,7 @@ class StalledCommits {
     };
 
     static bool blocks(const LockedRow& row, const Writes& writes);
+    bool is_locked(const Ip& address) const;
 
     bool revokes_;
     std::list<std::vector<LockedRow>> stalled_;
