@@ -279,7 +279,7 @@ struct Writes {
     std::vector<Claim> claims;
     /// For a DECLINE: decliner_of() its client, which becomes part of the write_id. Otherwise 0.
     std::uint32_t decliner = 0;
-    /// For the events of these writes. nullptr unless LeaseStore::event_needs() asks for it.
+    /// For the events of these writes. A worker sets it if LeaseStore::event_needs() asks.
     std::shared_ptr<const EventCause> cause = nullptr;
 
     bool empty() const { return changes.empty() && claims.empty(); }

@@ -64,6 +64,7 @@ class EventStore {
     /// `keep`. One call deletes a bounded number, and returns it; 0 means that none is left.
     virtual Result<std::size_t> drop(const SubscriberId& id, DatabaseTime before,
                                      std::uint64_t keep) = 0;
+    /// An SQL store counts a large backlog once, and then only its changes (backlog_counter.h).
     virtual Result<EventBacklog> backlog(const SubscriberId& id) = 0;
     /// Adds an event that belongs to no write of a lease. The database sets its time.
     virtual Result<void> add(const SubscriberId& id, const LeaseEvent& event) = 0;

@@ -25,7 +25,7 @@ struct StoreOptions {
     std::optional<std::string> recorded_as = std::nullopt;
     std::string frontend = {};  ///< the name in this store's events
     std::shared_ptr<EventListener> listener = nullptr;
-    /// Shared by the stores of one process. nullptr: this store writes no events to the outbox.
+    /// Shared by the stores of one process. nullptr: an SQL store writes no events to the outbox.
     std::shared_ptr<KnownSubscribers> subscribers = nullptr;
     bool operator==(const StoreOptions&) const = default;
 };

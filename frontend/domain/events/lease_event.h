@@ -46,7 +46,8 @@ struct LeaseEvent {
     /// The lease after the change. If it has ended, it still has its last client's identifiers,
     /// name and lifetimes.
     Lease lease;
-    /// nullptr for Expired and Recovered, and for changes by housekeeping.
+    /// nullptr for changes by housekeeping, and for Expired and Recovered unless a lease command
+    /// caused them. The first events of a new subscriber may lack it too.
     std::shared_ptr<const EventCause> cause = nullptr;
 };
 
