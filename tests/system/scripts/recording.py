@@ -1,8 +1,10 @@
-"""A script that records its calls, and readers for those calls and for legal logs."""
+"""Plays exchanges, records the calls of a script, and reads legal logs."""
 import glob
 import os
+import time
 
-from lab.process import text_of
+from lab.differential import Conversation
+from lab.process import PATIENCE, text_of, until
 
 Call = dict[str, str]
 SCRIPT = """#!/bin/sh
@@ -10,6 +12,16 @@ SCRIPT = """#!/bin/sh
 """
 # The shell sets the first two, and the others come from the server's own environment.
 NOT_COMPARED = ("PWD", "_", "PATH", "LANG", "TZ")
+
+
+def exchange(talk: Conversation, line: str) -> None:
+    """A frontend ignores a release that may be older than the lease. On a busy machine it cannot tell for one that
+    follows the lease at once, so such a message waits a little."""
+    if line.startswith(("RELEASE", "DECLINE")):
+        old_enough = time.monotonic() + 0.5
+        until(lambda: time.monotonic() > old_enough, PATIENCE, "the lease to age")
+    talk.say(line)
+    talk.hear()
 
 
 def write_program(path: str, text: str) -> str:

@@ -8,22 +8,16 @@ from lab.claims import expect
 from lab.control import ask_unix
 from lab.conversation4 import Conversation4
 from lab.conversation6 import SERVER_DUID, Conversation6
-from lab.differential import ONE_THREAD, Conversation
+from lab.differential import ONE_THREAD
 from lab.lab6 import configuration6
 from lab.process import run
 from lab.programs import LEASEHOLD
 from lab.speaker import speaker
-from scripts.recording import Recorder, legal_lines, write_program
+from scripts.recording import Recorder, exchange, legal_lines, write_program
 
 
 def library(kind: str, **parameters: Any) -> dict[str, Any]:
     return {"library": f"libdhcp_{kind}.so", "parameters": parameters}
-
-
-def exchange(talk: Conversation, *lines: str) -> None:
-    for line in lines:
-        talk.say(line)
-        talk.hear()
 
 
 @case("sqlite", soak=("postgres", "mariadb"))
@@ -37,7 +31,8 @@ def test_a_prefix_reaches_local_and_durable_scripts_and_the_legal_log(database: 
         frontend = lab.frontend(settings)
         talk = lab.own(Conversation6(speaker(lab, frontend.host), ()))
         frontend.start()
-        exchange(talk, *(f"{kind} client=1 pd.1=2001:db8:100::/56 server=$server" for kind in ("REQUEST", "RENEW", "RELEASE")))
+        for kind in ("REQUEST", "RENEW", "RELEASE"):
+            exchange(talk, f"{kind} client=1 pd.1=2001:db8:100::/56 server=$server")
 
         # The renewal reuses the lease, and writes nothing.
         wanted = ["leases6_committed", "lease6_renew", "leases6_committed", "lease6_release", "leases6_committed"]

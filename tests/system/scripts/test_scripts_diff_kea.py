@@ -26,7 +26,7 @@ from lab.network import Namespace
 from lab.process import text_of
 from lab.speaker import speaker
 from scripts.exchanges import FORMATS, LAST, STEPS, subnets
-from scripts.recording import Call, Recorder, legal_lines
+from scripts.recording import Call, Recorder, exchange, legal_lines
 
 ACCEPTED = os.path.join(os.path.dirname(os.path.abspath(__file__)), "accepted.txt")
 ADDR_REG_INFORM = 36
@@ -66,8 +66,7 @@ class Side:
             answer = ask_unix(os.path.join(self.folder, "control"), command, arguments=json.loads(arguments))
             expect(answer["result"] == 0, f"{label}: {answer}")
             return
-        self.talk.say(line)
-        self.talk.hear()
+        exchange(self.talk, line)
         self.labels[self.talk.count] = label
 
     def wait_for(self, point: str, address: str) -> None:
