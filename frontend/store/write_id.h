@@ -10,17 +10,9 @@
 
 #include "base/random.h"
 #include "domain/exchange.h"
+#include "domain/fixed_offer.h"
 
 namespace leasehold {
-
-/// The first 31 bits of the write_id of an offer that was written for a numeric offer-lifetime. Its
-/// row is otherwise a lease like any other, but it must make no events.
-inline constexpr std::uint64_t kFixedOfferMark = 0x3f1ced0f;
-inline constexpr unsigned kFixedOfferShift = 32;
-
-inline bool is_fixed_offer(const Lease& row) {
-    return row.state == LeaseState::Assigned && row.write_id >> kFixedOfferShift == kFixedOfferMark;
-}
 
 /// DHCPv6 sets Claim::offers for real leases too, and writes no offers.
 inline bool writes_offer(const Claim& claim) {

@@ -50,6 +50,11 @@ bool is_for_hook(const Request& request, const std::optional<Event>& silence) {
     return is_in(request.classes, name) && may_leave_by_verdict(request, name);
 }
 
+bool lacks_verdict(const Request& request) {
+    const Verdict* verdict = request.verdict.get();
+    return verdict != nullptr && !verdict->failure.empty() && !verdict->is_stale;
+}
+
 bool is_dropped_by_hook(const Request& request) {
     return request.verdict != nullptr && request.verdict->drop;
 }

@@ -14,6 +14,8 @@ namespace leasehold {
 bool is_for_hook(const Request& request, const std::optional<Event>& silence);
 
 bool is_dropped_by_hook(const Request& request);
+/// True if the hook failed and no stale verdict stands in, so the client may lack its classes.
+bool lacks_verdict(const Request& request);
 /// The event for a message that is_dropped_by_hook().
 Event drop_by_hook(const Request& request, const Ip& address);
 

@@ -8,6 +8,7 @@
 #include "codec/option_value.h"
 #include "domain/clients/classify.h"
 #include "domain/clients/dns_name.h"
+#include "domain/fixed_offer.h"
 #include "domain/lease_context.h"
 #include "domain/lease_reuse.h"
 #include "domain/v4/engine4_rules.h"
@@ -106,6 +107,8 @@ std::optional<std::uint32_t> reusable_for(const Request4& request, const Lease& 
         is_written_offer(*own, request)) {
         return std::nullopt;
     }
+    // An offer that lasts as long as a lease becomes one only by a write, which makes its event.
+    if (is_fixed_offer(*own)) return std::nullopt;
     return seconds_left_if_young(*own, next, subnet_at(request, own->address).lease_cache,
                                  facts.now);
 }

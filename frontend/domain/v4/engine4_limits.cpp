@@ -1,7 +1,9 @@
 // address-limit in DHCPv4 (domain/limits/slot_choice.h).
 
 #include "domain/clients/classify.h"
+#include "domain/clients/hook_clients.h"
 #include "domain/clients/network.h"
+#include "domain/fixed_offer.h"
 #include "domain/limits/limits.h"
 #include "domain/v4/engine4_rules.h"
 #include "domain/v4/owner.h"
@@ -12,12 +14,7 @@ namespace {
 
 /// A written offer looks like a lease, but entitles its client to no slot.
 bool may_be_offer(const Lease& row, const Request4& request) {
-    if (is_open_offer(row) || is_written_offer(row, request)) return true;
-    // Where offers last as long as leases, only a client that extends the lease shows that it has
-    // got one.
-    const OfferLifetime& offers = offer_lifetime_of(request, subnet_at(request, row.address));
-    return !offers.automatic && row.valid_lifetime == offers.seconds &&
-           request.packet.ciaddr.is_unspecified();
+    return is_open_offer(row) || is_fixed_offer(row) || is_written_offer(row, request);
 }
 
 /// The client's lease that a lease of this address would continue or replace, or nullptr.
@@ -35,17 +32,24 @@ bool has_relay_information(const Request4& request) {
     return request.packet.options.contains(option4::kRelayAgentInformation);
 }
 
+/// The message was sent straight to this server, so no relay has said which line it came from.
+bool bypassed_relay(const Request4& request) {
+    const Ip& to = request.arrival.destination;
+    return request.packet.giaddr.is_unspecified() && !to.is_unspecified() && !to.is_broadcast();
+}
+
 }  // namespace
 
 SlotChoice slots_for(const Request4& request, const Ip& address, const Facts& facts) {
     if (is_unlimited(facts)) return {};
     const bool passed_relay =
         !request.packet.giaddr.is_unspecified() && has_relay_information(request);
+    const bool is_local = request.packet.ciaddr.is_unspecified() && !bypassed_relay(request);
     return choose_slots(
         {.address = address,
          .subnet_id = subnet_at(request, address).id,
          .live = continued_lease(request, address, facts),
-         .shows_all_classes = passed_relay || request.packet.ciaddr.is_unspecified()},
+         .shows_all_classes = (passed_relay || is_local) && !lacks_verdict(request)},
         facts);
 }
 
@@ -60,9 +64,7 @@ Decision4 refuse_at_limit(const Request4& request, const LimitedClass& reached) 
 bool would_evade_limits(const Request4& request, const Ip& address, const Facts& facts) {
     const Limits* limits = request.config->limits.get();
     if (limits == nullptr || !limits->has_class_address_limits) return false;
-    return request.type == MessageType4::Request &&
-           request_state(request) == RequestState4::Renewing &&
-           request.packet.giaddr.is_unspecified() && !has_relay_information(request) &&
+    return bypassed_relay(request) && !has_relay_information(request) &&
            continued_lease(request, address, facts) == nullptr;
 }
 

@@ -32,7 +32,10 @@ Decision4 acknowledge(const Request4& request, const Ip& address, const Facts& f
         return silence({EventKind::Outdated, address, "the client has got another lease since"});
     }
     if (would_evade_limits(request, address, facts)) {
-        return refuse(request, address, "the lease has ended");
+        if (request.type == MessageType4::Request) {
+            return refuse(request, address, "the lease has ended");
+        }
+        return silence({EventKind::ClassLimit, address, "a unicast message shows no class"});
     }
     const SlotChoice slots = slots_for(request, address, facts);
     if (slots.reached != nullptr) return refuse_at_limit(request, *slots.reached);

@@ -1,5 +1,6 @@
 // address-limit and prefix-limit in DHCPv6 (domain/limits/slot_choice.h).
 
+#include "domain/clients/hook_clients.h"
 #include "domain/v6/engine6_rules.h"
 
 namespace leasehold {
@@ -13,7 +14,8 @@ SlotChoice slots_for(const Request6& request, std::size_t index, const Facts& fa
         {.address = address,
          .subnet_id = subnet_id,
          .live = own != nullptr && is_live(*own, facts) ? own : nullptr,
-         .shows_all_classes = packet.type != MessageType6::Renew || !packet.relays.empty(),
+         .shows_all_classes = (packet.type != MessageType6::Renew || !packet.relays.empty()) &&
+                              !lacks_verdict(request),
          .earlier = earlier},
         facts);
 }

@@ -1,5 +1,8 @@
 #include "server/packets/outage.h"
 
+#include "domain/hooks/hook_settings.h"
+#include "domain/v4/hook4.h"
+#include "domain/v6/hook6.h"
 #include "server/packets/rules4.h"
 #include "server/packets/rules6.h"
 
@@ -13,6 +16,9 @@ void renew_known_leases(Exchanges<Rules>& open, const ClusterView& cluster, Batc
     for (Exchange<Rules>& exchange : open) {
         if (exchange.is_done()) continue;
         if (!exchange.request.config->renewals_in_outage) return;
+        const auto& hook = exchange.request.config->hook;
+        const bool is_strict = hook != nullptr && hook->on_failure == HookSettings::OnFailure::Drop;
+        if (is_strict && !exchange.request.verdict && needs_verdict(exchange.request)) continue;
         exchange.reply = context.view.with([&](PoolView& view) {
             return Rules::renew_in_outage(exchange.request, view.leases(), now, exchange.grants);
         });

@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include "domain/clients/hosts.h"
 #include "domain/limits/limits.h"
+#include "domain/v4/hook4.h"
+#include "domain/v6/hook6.h"
 #include "server/packets/rules4.h"
 #include "server/packets/rules6.h"
 
@@ -12,7 +15,20 @@ namespace {
 /// A message that gets no answer anyway does not use up the rate of other clients.
 std::vector<AppliedRate> counted_rates(const Request& request) {
     std::vector<AppliedRate> rates = rates_of(request);
-    if (!rates.empty() && (request.for_other_server || request.classes.contains("DROP"))) return {};
+    if (!rates.empty() && (request.for_other_server || is_dropped(request))) return {};
+    return rates;
+}
+
+/// The rates that apply whatever a hook or a hosts database will say about the client.
+std::vector<AppliedRate> early_rates(const Request& request) {
+    std::vector<AppliedRate> rates = counted_rates(request);
+    const Config& config = *request.config;
+    if (config.hook == nullptr && !config.asks_hosts_databases) return rates;
+    std::erase_if(rates, [&](const AppliedRate& rate) {
+        const ClientClass* found = config.client_class(rate.class_name);
+        return rate.subnet_id != 0 || rate.class_name == "UNKNOWN" ||
+               (found != nullptr && found->test && !found->test->classes().empty());
+    });
     return rates;
 }
 
@@ -30,7 +46,7 @@ bool exceeds_rate(const Request& request, std::span<const AppliedRate> rates,
 template <class Rules>
 bool RateCheck<Rules>::drops(const Datagram& datagram, const Request& request,
                              BatchContext& context) {
-    return datagram.first_seen && exceeds_rate(request, counted_rates(request), context);
+    return datagram.first_seen && exceeds_rate(request, early_rates(request), context);
 }
 
 template <class Rules>
@@ -39,7 +55,10 @@ void RateCheck<Rules>::drop_by_late_classes(Exchanges<Rules>& open,
                                             BatchContext& context) {
     for (Exchange<Rules>& exchange : open) {
         const Request& request = exchange.request;
-        const bool may_have_more = request.config->asks_hosts_databases || request.verdict;
+        const bool has_hook = request.config->hook != nullptr;
+        // The hook is asked about such a message only after its stashed option 82 has been read.
+        if (has_hook && !request.verdict && needs_verdict(exchange.request)) continue;
+        const bool may_have_more = request.config->asks_hosts_databases || has_hook;
         // A message that returns from a ping has been here before.
         if (!may_have_more || !exchange.datagram->pings.empty()) continue;
         std::vector<AppliedRate> rates = counted_rates(request);
@@ -48,7 +67,7 @@ void RateCheck<Rules>::drop_by_late_classes(Exchanges<Rules>& open,
         Datagram first = *exchange.datagram;
         if (!first.first_seen) first.verdict = nullptr;
         if (const auto early = Rules::read(first, *request.config, identifiers)) {
-            for (const AppliedRate& counted : counted_rates(*early)) {
+            for (const AppliedRate& counted : early_rates(*early)) {
                 std::erase_if(rates,
                               [&](const AppliedRate& each) { return each.key == counted.key; });
             }

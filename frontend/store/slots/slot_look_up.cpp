@@ -66,6 +66,16 @@ class SlotSearch {
         }
     }
 
+    /// Adds the taken slots at these addresses that `slots` lacks.
+    void add_taken_at(std::span<const Ip> addresses, std::vector<LeaseSlot>& slots) const {
+        for (const auto& [number, row] : rows_) {
+            if (row.is_taken && std::ranges::count(addresses, row.slot.address) > 0 &&
+                std::ranges::count(slots, row.slot) == 0) {
+                slots.push_back(row.slot);
+            }
+        }
+    }
+
   private:
     bool is_whole() const { return first_ == 0 && end_ == limit_; }
 
@@ -168,6 +178,17 @@ Result<void> read_ranges(SlotReader& reader, std::span<const SlotRange> ranges,
     });
 }
 
+/// Another frontend may have given this very client the last slot after its leases were read. The
+/// client must not be refused for that. If the lease is another client's, the claim conflicts.
+void add_slots_taken_meanwhile(const SlotSearches& searches, const Question& question,
+                               Facts& facts) {
+    for (const FreeSlots& each : facts.free_slots) {
+        const auto search = searches.find(each.limited.class_hash);
+        if (search == searches.end() || !each.free.empty()) continue;
+        search->second.add_taken_at(question.candidates, facts.slots);
+    }
+}
+
 }  // namespace
 
 Result<void> SlotLookUp::add_slots(SlotReader& reader, std::span<const Question> questions,
@@ -197,6 +218,9 @@ Result<void> SlotLookUp::add_slots(SlotReader& reader, std::span<const Question>
     }
 
     for (const auto& [hash, search] : searches) search.deal();
+    for (std::size_t i = 0; i < questions.size(); ++i) {
+        add_slots_taken_meanwhile(searches, questions[i], answers[i]);
+    }
     return {};
 }
 
