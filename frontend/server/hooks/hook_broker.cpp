@@ -239,7 +239,10 @@ bool HookBroker::take_answer(const HookAnswer& answer, MonotonicTime now) {
         if (late.empty()) return false;
         forget_silence();
         const auto& [subject, cache_epoch] = late.mapped();
-        if (!subject.empty()) remember(subject, cache_epoch, answer, now);
+        // A cached verdict is newer than this late answer.
+        if (!subject.empty() && cache_.find(subject, now) == nullptr) {
+            remember(subject, cache_epoch, answer, now);
+        }
         return true;
     }
     forget_silence();

@@ -53,6 +53,7 @@ void HookLink::stop() {
     program_->close_input();
     program_->wait(milliseconds(100));
     program_->stop(milliseconds(300));
+    program_->kill_group();
 }
 
 }  // namespace leasehold

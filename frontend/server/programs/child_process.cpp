@@ -178,6 +178,8 @@ std::optional<ChildProcess::End> ChildProcess::wait(Duration patience) {
     return end_;
 }
 
+void ChildProcess::kill_group() const { kill(-pid_, SIGKILL); }
+
 ChildProcess::End ChildProcess::stop(Duration patience) {
     if (end_) return *end_;
     kill(-pid_, SIGTERM);

@@ -50,6 +50,8 @@ class ChildProcess {
     std::optional<End> wait(Duration patience);
     /// Sends SIGTERM to the process group, and SIGKILL after `patience`.
     End stop(Duration patience);
+    /// Kills the processes that the program has left behind. Call it right after its end.
+    void kill_group() const;
 
   private:
     ChildProcess(pid_t pid, Descriptor input, Descriptor output, Descriptor errors);

@@ -20,7 +20,7 @@ from lab.process import PYTHON, runs, text_of
 from lab.programs import ROOT
 from lab.relay_sockets import RelaySocket, both_families
 
-EXAMPLE = os.path.join(ROOT, "examples", "inventory_hook.py")
+EXAMPLE = os.path.join(ROOT, "docs", "examples", "inventory_hook.py")
 FAULTY = {"program": PYTHON[0], "arguments": [*PYTHON[1:], faulty_hook.__file__]}
 # No question times out because the machine is busy.
 PATIENT = {"on-failure": "drop", "timeout": 60_000}
