@@ -83,8 +83,12 @@ ProposeChange propose_import(const AdminOptions& options, const ImportSource& so
         const bool from_kea = reads_from_kea(options);
         ImportMarks marks(store);
         const ImportRules rules{
-            *tag, options.config.prune, options.yes, from_kea,
-            [&](std::uint64_t one) { return !from_kea && marks.is_import(one); }};
+            *tag,
+            options.config.prune,
+            options.yes,
+            from_kea,
+            [&](std::uint64_t one) { return !from_kea && marks.is_import(one); },
+            &source.frontend_file.shared.objects};
         auto remarks = reconcile(draft, before, source.wanted, rules);
         if (marks.error()) return tl::unexpected(*marks.error());
         return remarks;

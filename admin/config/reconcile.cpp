@@ -32,9 +32,10 @@ Tags without_tag(Tags tags, const std::string& tag) {
 /// Gives a file's per-tag objects the keys that they have under `tag`. The file may name a global
 /// option whose code only a stored definition has.
 ConfigObjects keyed_for_tag(const ConfigObjects& file, const ConfigObjects& stored, Family family,
-                            const std::string& tag) {
+                            const ImportRules& rules) {
     OptionObjectNames names(family);
-    for (const ConfigObjects* source : {&stored, &file}) {
+    for (const ConfigObjects* source : {rules.frontend_file, &stored, &file}) {
+        if (source == nullptr) continue;
         for (const auto& [key, object] : objects_of(*source, family, ObjectKind::OptionDef)) {
             const auto definition = tree_of_body(object->body);
             if (definition && object->serves(kAllServers)) names.define(*definition);
@@ -52,7 +53,7 @@ ConfigObjects keyed_for_tag(const ConfigObjects& file, const ConfigObjects& stor
             const std::string coded = names.name_of(tree_of_body(object->body)->children.front());
             if (!file.contains(per_tag_key(family, key.kind, coded, kAllServers))) name = coded;
         }
-        keyed.emplace(per_tag_key(family, key.kind, name, tag), object);
+        keyed.emplace(per_tag_key(family, key.kind, name, rules.tag), object);
     }
     return keyed;
 }
@@ -84,7 +85,7 @@ class Reconciler {
 
     /// Replaces the objects of the tag in the rules.
     void replace_tag(const ConfigObjects& file, Family family) {
-        const ConfigObjects wanted = keyed_for_tag(file, before_, family, rules_.tag);
+        const ConfigObjects wanted = keyed_for_tag(file, before_, family, rules_);
         for (const auto& [key, object] : wanted) claim(key, *object);
         for (const auto& [key, old] : before_) {
             if (key.family == family && !wanted.contains(key)) release(key, *old, wanted);

@@ -18,6 +18,8 @@ struct ImportRules {
     bool confirms_deletions = false;             ///< every deletion needs --yes
     /// Did an import write this revision? Only then may an import delete its reservations.
     std::function<bool(std::uint64_t revision)> is_import = [](std::uint64_t) { return false; };
+    /// The objects of the frontends' own file, which may define options.
+    const ConfigObjects* frontend_file = nullptr;
 };
 
 struct ImportRemarks {

@@ -462,7 +462,8 @@ ExitCode Frontend::leave(const Signals& signals) {
     setup_.manager.tell_stopping();
     const MonotonicTime deadline = monotonic_now() + kLeaveMax;
     hand_over(signals);
-    const bool stopped = services_.stop(deadline);
+    const bool stopped =
+        services_.stop(deadline) && control_->end_changes(deadline - monotonic_now());
     observer_.tick(MonotonicTime::never());
     log_.info(LogTopic::Server, "LEASEHOLD_STATISTICS", counters_.text());
     // The command shutdown may ask for any exit code.

@@ -3,6 +3,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <future>
 #include <utility>
 
 #include "config/document/section.h"
@@ -92,6 +93,15 @@ Result<Switch> FrontendControl::prepare(const Configs& wanted, const Configs& in
 bool FrontendControl::service_on() const {
     const std::lock_guard lock(service_mutex_);
     return service_.on(monotonic_now());
+}
+
+bool FrontendControl::end_changes(Duration patience) {
+    calls_.end();
+    const auto idle = std::make_shared<std::promise<void>>();
+    const std::future<void> done = idle->get_future();
+    server_->post_change([idle] { idle->set_value(); });
+    const auto wait = std::chrono::microseconds(std::max(patience, milliseconds(100)).us);
+    return done.wait_for(wait) == std::future_status::ready;
 }
 
 void FrontendControl::end_work() {

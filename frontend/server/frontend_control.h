@@ -66,6 +66,9 @@ class FrontendControl final : public Service, private ControlledFrontend {
     bool service_on() const;
     /// Refuses further commands that need the store.
     bool stop(Duration patience) override { return stores_.stop(patience); }
+    /// For after the services have stopped. False: a change of the configuration is still waiting
+    /// for the database.
+    bool end_changes(Duration patience);
 
   private:
     /// The store thread posts its answers to the server, so it must end first.

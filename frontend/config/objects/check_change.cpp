@@ -32,7 +32,14 @@ std::set<std::string> affected_tags(Family family, const ConfigObjects& before,
     std::set<std::string> tags;
     const auto add = [&](const ObjectKey& key, const ObjectPtr& object) {
         if (object == nullptr || key.family != family || key.kind == ObjectKind::Server) return;
-        tags.insert(object->tags.begin(), object->tags.end());
+        // A reservation reaches only the frontends that have its subnet.
+        const bool follows = key.kind == ObjectKind::Reservation && object->serves(kAllServers);
+        const ObjectPtr subnet =
+            follows
+                ? draft.find({family, ObjectKind::Subnet, key.name.substr(0, key.name.find('/'))})
+                : nullptr;
+        const Tags& own = (subnet != nullptr ? subnet : object)->tags;
+        tags.insert(own.begin(), own.end());
     };
     for (const auto& [key, object] : draft.changes()) {
         add(key, object);

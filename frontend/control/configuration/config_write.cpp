@@ -91,6 +91,10 @@ CommandAnswer backend_pull(const CommandContext& context) {
     if (!context.served.process->config_control) {
         return {CommandResult::Empty, "No config backend.", nullptr};
     }
+    // The row cannot ask for this role, because the answer above is released for every user.
+    if (context.caller.role < Role::Operator) {
+        return failed("'config-backend-pull' needs the role operator, and you have read-only");
+    }
     const std::string failure = "On demand configuration update failed: ";
     RevisionTopic* const revisions = context.frontend().revisions();
     if (revisions == nullptr || context.served.merged_from == nullptr) {

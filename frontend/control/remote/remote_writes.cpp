@@ -127,12 +127,23 @@ CommandAnswer set_subnet(const RemoteCommand& command, Json sent) {
     if (!id) return failed(id.error().message);
     if (*id == 0) return failed("missing parameter 'id': a subnet in the database needs one");
     const ObjectKey key = subnet_key(command.family, *id);
-    if (workspace.find(key) == nullptr) {
+    ObjectPtr old = workspace.find(key);
+    if (old == nullptr) {
         const auto same_prefix = stored_subnet(command, prefix_label(sent));
         if (!same_prefix) return failed(same_prefix.error().message);
-        if (*same_prefix) renumber(workspace, **same_prefix, key);
+        if (*same_prefix) {
+            old = workspace.find(**same_prefix);
+            renumber(workspace, **same_prefix, key);
+        }
     }
     workspace.put(key, command.tags, sent);
+    if (old != nullptr && old->tags != workspace.find(key)->tags) {
+        // An import gave the reservations the subnet's tags. With "all" they follow it everywhere.
+        for (const ObjectKey& host : workspace.reservations_of(key)) {
+            const ObjectPtr one = workspace.find(host);
+            if (one->tags == old->tags) workspace.put(host, all_servers(), body_of(*one));
+        }
+    }
     return was_set(command, subnet_summary(sent)["subnets"][0]);
 }
 

@@ -34,6 +34,11 @@ Result<StatePtr> advance_state(ConfigStore& store, const ConfigState& from, cons
         if (!exists) return tl::unexpected(exists.error());
         if (!*exists) return nullptr;
     }
+    // Every revision changes an object, but a restore may fill the tables one after the other.
+    if (to.number > from.revision.number && changes->empty()) {
+        return fail("the objects of revision " + std::to_string(to.number) +
+                    " are missing: is a restore still running?");
+    }
     auto state = std::make_shared<ConfigState>(ConfigState{to, from.objects});
     apply_changes(state->objects, *changes);
     return state;
@@ -85,6 +90,13 @@ Result<ChangeResult> write_change(ConfigStore& store, StatePtr known, const Chan
     for (unsigned races = 0; races < kRacesMax; ++races) {
         const auto head = read_state(store, known);
         if (!head) return tl::unexpected(head.error());
+        // A revision with this one change would replace the configuration that frontends still
+        // have.
+        if (known != nullptr && known->revision.number != 0 && (*head)->revision.number == 0) {
+            return fail(
+                "the database has lost all its revisions, so nothing was written: restore it, or "
+                "run `leasehold-admin config import`");
+        }
         known = *head;
         const Revision& base = known->revision;
         if (request.base && *request.base != base.number)
