@@ -44,7 +44,10 @@ void hide_in_subscribers(Json& json) {
         } else if (key == "value") {
             value = kHiddenSecret;
         } else if (key == "url" && value.is_string()) {
-            hide_within_text(value.get_ref<std::string&>());
+            auto& url = value.get_ref<std::string&>();
+            hide_within_text(url);
+            const std::size_t query = url.find('?');
+            if (query != std::string::npos) url.replace(query + 1, url.size(), kHiddenSecret);
         }
     }
 }

@@ -1,6 +1,7 @@
 #include "events/backlog_watch.h"
 
 #include <algorithm>
+#include <limits>
 #include <utility>
 
 #include "base/text.h"
@@ -147,8 +148,9 @@ Result<void> BacklogWatch::trim(EventStore& store, const Subscription& row,
     const bool is_known = like != own_.end();
     const bool removes = watched.lapsed_since && clock_() >= *watched.lapsed_since + kLapseGrace;
     const Duration age_max = is_known ? seconds(like->settings->backlog_age_max_s) : row.kept_for;
+    // Without its settings only the age is limited: a legal log may keep far more than the default.
     const std::uint64_t count_max =
-        is_known ? like->settings->backlog_max : SubscriberSettings{}.backlog_max;
+        is_known ? like->settings->backlog_max : std::numeric_limits<std::uint32_t>::max();
     if (!removes && backlog.events <= count_max && watched.status.age <= age_max) return {};
 
     const MonotonicTime deadline = clock_() + kTrimsFor;

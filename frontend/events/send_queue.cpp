@@ -29,10 +29,16 @@ bool SendQueue::has_fresh() const {
     return !std::ranges::all_of(events_, [&](const StoredEvent& one) { return is_held(one); });
 }
 
-std::size_t SendQueue::read_limit() const {
-    const auto held = std::ranges::count_if(events_, [&](const auto& one) { return is_held(one); });
-    return batch_max_ + std::min(static_cast<std::size_t>(held), kHeldMax);
+std::size_t SendQueue::held_count() const {
+    return static_cast<std::size_t>(
+        std::ranges::count_if(events_, [&](const StoredEvent& one) { return is_held(one); }));
 }
+
+bool SendQueue::is_jammed() const {
+    return suspects_.size() < kSuspectsInARowMax && held_count() >= kHeldMax;
+}
+
+std::size_t SendQueue::read_limit() const { return batch_max_ + std::min(held_count(), kHeldMax); }
 
 void SendQueue::refill(std::vector<StoredEvent> events) {
     events_ = std::move(events);
@@ -49,7 +55,9 @@ std::optional<SendQueue::Attempt> SendQueue::next_retry(MonotonicTime now) const
     const Suspect& suspect = first->second;
     const bool is_proven = proofs_ > suspect.proofs_seen && now < proven_at_ + kProofLasts;
     const bool has_had_its_tries = suspect.tries + 1 >= kTriesMax;
-    if (has_had_its_tries && !is_proven && witness_) return Attempt{Purpose::Proof, {*witness_}};
+    if (has_had_its_tries && !is_proven && witness_ && is_jammed()) {
+        return Attempt{Purpose::Proof, {*witness_}};
+    }
     const bool is_last = (has_had_its_tries && is_proven) || now < suspect.convicted_until;
     const auto stored = std::ranges::lower_bound(events_, suspect.id, {}, &StoredEvent::id);
     return Attempt{is_last ? Purpose::LastTry : Purpose::Retry, {stored->event}, {suspect.id}};
@@ -66,15 +74,24 @@ std::optional<SendQueue::Attempt> SendQueue::next(MonotonicTime now) const {
     batch.events.reserve(std::min(size, events_.size()));
     for (const StoredEvent& stored : events_) {
         if (is_held(stored)) continue;
+        // A script gets all leases of an exchange in one call, so a small batch does not split
+        // them.
+        const bool continues_exchange =
+            searched_ == 0 && !batch.ids.empty() && batch.ids.size() < batch_max_ &&
+            stored.event.cause != nullptr && stored.event.write_id == batch.events.back().write_id;
+        if (batch.ids.size() >= size && !continues_exchange) break;
         batch.events.push_back(stored.event);
         batch.ids.push_back(stored.id);
-        if (batch.ids.size() == size) break;
     }
     if (batch.ids.empty()) return std::nullopt;
     return batch;
 }
 
 void SendQueue::accept(const Attempt& attempt, std::size_t count, MonotonicTime now) {
+    if (attempt.purpose == Purpose::Proof && !is_jammed()) {
+        suspects_in_a_row_ = 0;
+        return;
+    }
     for (std::size_t i = count; i-- > 0;) {
         // Receivers may ignore test events, so those prove nothing.
         if (attempt.events[i].kind == LeaseEventKind::Test) continue;
@@ -82,6 +99,10 @@ void SendQueue::accept(const Attempt& attempt, std::size_t count, MonotonicTime 
         ++proofs_;
         proven_at_ = now;
         suspects_in_a_row_ = 0;
+        // The proof is short-lived, so suspects that have had their tries get the last one now.
+        for (auto& [address, suspect] : suspects_) {
+            if (suspect.tries + 1 >= kTriesMax) suspect.due = std::min(suspect.due, now);
+        }
         break;
     }
     if (attempt.purpose == Purpose::Proof) return;

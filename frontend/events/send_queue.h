@@ -3,9 +3,9 @@
 //
 // A rejected batch is halved until one event is left. That event becomes a suspect: it waits, with
 // the later events of its address, while all others go on. It is dropped after kTriesMax
-// rejections, but only if the receiver accepted another event just before the last one. If no new
-// event can prove that, the last accepted event is sent again. So a receiver that rejects
-// everything loses nothing.
+// rejections, but only if the receiver accepted a new event just before the last one. So a receiver
+// that rejects everything loses nothing. A receiver may accept a repeat without doing any work, so
+// a repeat of the last accepted event is proof only while a few addresses fill the whole queue.
 
 #include <map>
 #include <optional>
@@ -63,7 +63,10 @@ class SendQueue {
     };
 
     bool is_held(const StoredEvent& stored) const;
+    std::size_t held_count() const;
     bool doubts_receiver() const;
+    /// The events of a few suspects' addresses keep all others out of the queue.
+    bool is_jammed() const;
     std::optional<Attempt> next_retry(MonotonicTime now) const;
     void accept(const Attempt& attempt, std::size_t count, MonotonicTime now);
     void note_rejection(const Ip& address, std::uint64_t id, MonotonicTime now);

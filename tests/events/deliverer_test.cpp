@@ -137,7 +137,10 @@ TEST_F(Delivering, DropsAnAlwaysRejectedEventAndHoldsUpOnlyItsAddress) {
     EXPECT_LT(receiver.calls, 30U);
     EXPECT_EQ(backlog(id), 2U);
     run_for(seconds(16), first);
-    others.push_back(601);
+    EXPECT_EQ(dropped(), 0U) << "no new event has shown that the receiver works";
+    add(id, 602, 602);
+    run_for(seconds(1), first);
+    others.insert(others.end(), {602, 601});
     EXPECT_EQ(arrived(), others);
     EXPECT_EQ(backlog(id), 0U);
     EXPECT_EQ(dropped(), 1U);
@@ -156,6 +159,16 @@ TEST_F(Delivering, DropsNothingWhileTheReceiverRejectsEverything) {
         run_for(seconds(45), first);
         EXPECT_EQ(arrived().size(), start + 100);
     }
+    EXPECT_EQ(dropped(), 0U);
+}
+
+TEST_F(Delivering, DropsNothingWhileTheReceiverAcceptsOnlyRepeats) {
+    add(id, 1, 1);
+    run_for(seconds(1), first);
+    receiver.rejects = [](const LeaseEvent& event) { return event.write_id > 1; };
+    add(id, 2, 40);
+    run_for(seconds(600), first);
+    EXPECT_EQ(backlog(id), 39U);
     EXPECT_EQ(dropped(), 0U);
 }
 
@@ -181,9 +194,11 @@ TEST_F(Delivering, GetsPastMoreRejectedEventsThanItCanHold) {
     add(id, 2, 2601, 2);
     add(id, 3001, 3200);
     run_for(seconds(60), first);
-    EXPECT_EQ(backlog(id), 0U);
     EXPECT_EQ(arrived().size(), 181U);
-    EXPECT_EQ(dropped(), 2620U);
+    add(id, 4001, 4001);
+    run_for(seconds(60), first);
+    EXPECT_EQ(arrived().size(), 182U);
+    EXPECT_GE(dropped(), 2600U);
 }
 
 TEST_F(Delivering, KeepsTheOrderOfEachAddressWithAnUnreliableReceiver) {

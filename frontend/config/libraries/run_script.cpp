@@ -19,6 +19,12 @@ SubscriberSettings read_run_script(EventLibrary& library) {
     ScriptSettings script{library.program("name")};
     if (script.path.empty()) library.warn("", "no script is run: give its full path as 'name'");
     script.timeout_ms = parameters.integer("timeout").value_or(script.timeout_ms);
+    // After a longer call, another frontend would take over the duty and repeat the call.
+    constexpr std::uint32_t kOnceTimeoutMaxMs = 300'000;
+    if (settings.mode == DeliveryMode::Once && script.timeout_ms > kOnceTimeoutMaxMs) {
+        parameters.note("timeout", "is cut to 300000, the most with 'delivery: once'");
+        script.timeout_ms = kOnceTimeoutMaxMs;
+    }
     if (parameters.boolean("sync").value_or(false)) {
         parameters.note("sync", "has no effect, as in Kea: no reply waits for the script");
     }

@@ -53,6 +53,9 @@ Result<HttpUrl> parse_webhook_url(std::string_view text) {
     if (!url.https && !text.starts_with("http://")) {
         return fail("expected a URL that begins with http:// or https://");
     }
+    if (text.ends_with("?*****")) {
+        return fail("config-get has hidden its query: ask for it as an admin, who sees it");
+    }
     if (text.size() > kRequestPartMax || !std::ranges::all_of(text, is_visible_ascii) ||
         text.find('#') != std::string_view::npos) {
         return fail(

@@ -56,7 +56,11 @@ class LegalFiles : public LegalStore {
         const LegalDate date = legal_date(entries.front().at, settings_);
         // An earlier run, or another writer, may have begun a file that covers this date.
         std::optional<LegalDate> previous = current_;
-        if (!current_ || !covers(*current_, date)) previous = std::max(current_, newest_file());
+        // The other family may have rotated the file, and prerotate may have moved it away.
+        const bool may_be_archived = settings_.count > 0 && !settings_.prerotate.empty();
+        if (!current_ || !covers(*current_, date) || may_be_archived) {
+            previous = std::max(current_, newest_file());
+        }
         const bool goes_on =
             previous && covers(*previous, date) && (current_ || settings_.count > 0);
         const LegalDate start = goes_on ? *previous : date;
