@@ -66,7 +66,8 @@ std::string ReservationCheck::problem_of_subnet(const Reservation& host, Family 
     const auto found = subnets_.find({family, host.subnet_id});
     if (found == subnets_.end()) {
         // Frontends publish only the subnets that have a pool.
-        const bool knows_all = configs_.of(family) != nullptr;
+        const bool knows_all =
+            configs_.of(family) != nullptr && !configs_.of(family)->follows_database;
         return knows_all ? "the configuration has no subnet with this id" : "";
     }
     const auto fits = [&](const Prefix& prefix) { return misplacement(host, prefix).empty(); };

@@ -13,6 +13,7 @@
 #include "admin/config/reconcile.h"
 #include "admin/import/import_command.h"
 #include "base/text.h"
+#include "config/document/section.h"
 #include "config/objects/merge.h"
 #include "store/sql/session_factory.h"
 
@@ -31,6 +32,19 @@ struct ImportSource {
 /// occur before the change too, and check_change() ignores them.
 LoadedConfig compile_anywhere(ConfigTree tree) { return compile_config(std::move(tree)); }
 
+/// One site's file must not replace the objects of all frontends by default.
+Result<void> check_tag_is_chosen(const ConfigNode& root, const AdminOptions& options) {
+    for (const Family family : {Family::V4, Family::V6}) {
+        const ConfigNode* dhcp = root.find(numbered("Dhcp", family));
+        if (dhcp == nullptr || options.config.tag || !is_chosen(options, family)) continue;
+        const std::string tag = printable(dhcp->text_at("server-tag"));
+        if (tag.empty() || tag == kAllServers) continue;
+        return fail("the file has the server-tag '" + tag + "': add --tag " + tag +
+                    " for those frontends only, or --tag all for every frontend");
+    }
+    return {};
+}
+
 /// An empty `path` stands for Kea's database.
 Result<ImportSource> read_import_source(const AdminOptions& options, const std::string& path) {
     auto frontend_file = read_frontend_file(options);
@@ -43,6 +57,9 @@ Result<ImportSource> read_import_source(const AdminOptions& options, const std::
     } else {
         auto file = read_config_file(path);
         if (!file) return tl::unexpected(file.error());
+        if (auto chosen = check_tag_is_chosen(file->whole.root, options); !chosen) {
+            return tl::unexpected(chosen.error());
+        }
         source.wanted = std::move(file->shared);
         if (options.config_file.empty()) {
             // Its hook libraries give some of the shared settings their meaning.

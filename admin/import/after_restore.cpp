@@ -8,6 +8,7 @@
 #include "admin/command/command.h"
 #include "admin/import/import_command.h"
 #include "admin/import/restore_plan.h"
+#include "admin/import/stored_subnets.h"
 #include "admin/migrate/migrator.h"
 #include "base/text.h"
 #include "domain/overlap.h"
@@ -264,7 +265,8 @@ int after_restore(const AdminOptions& options, std::ostream& out, std::ostream& 
         return refuse(error,
                       {"after-restore needs the configuration (--config FILE): it says which "
                        "pools there are and how long a lease can last"});
-    const auto plan = import_plan(options, out);
+    const auto plan =
+        plan_with_stored_subnets(options, read_whole_file, OtherConfigDatabase::Refuse, out);
     if (!plan) return refuse(error, plan.error());
     if (auto held = hold_all(options, *plan, out); !held)
         return refuse(error, {held.error().message + ". Run the same again to go on"});

@@ -8,6 +8,7 @@
 #include "admin/command/progress_bar.h"
 #include "admin/import/compared_import.h"
 #include "admin/import/host_import.h"
+#include "admin/import/stored_subnets.h"
 #include "admin/migrate/migrator.h"
 #include "base/text.h"
 #include "store/secret.h"
@@ -72,7 +73,9 @@ Result<std::string> read_whole_file(const std::string& path) {
 }
 
 Result<SubnetPlan> import_plan(const AdminOptions& options, std::ostream& out) {
-    if (!options.config_file.empty()) return read_subnet_plan(options.config_file, read_whole_file);
+    if (!options.config_file.empty()) {
+        return plan_with_stored_subnets(options, read_whole_file, OtherConfigDatabase::Warn, out);
+    }
     out << "Without --config every subnet is taken to match client identifiers, which is the "
            "default, and to stand alone. If match-client-id is false somewhere, or there are "
            "shared networks, give the configuration."

@@ -226,17 +226,23 @@ const PlannedSubnet* SubnetPlan::of(LeaseKind kind, const Ip& address) const {
     return narrowest(kind == LeaseKind::Pd ? delegated_ : networks_, address);
 }
 
-Result<SubnetPlan> parse_subnet_plan(std::string_view text, const std::string& file,
-                                     const ReadFile& read_file) {
+Result<ConfigTree> parse_plan_tree(std::string_view text, const std::string& file,
+                                   const ReadFile& read_file) {
     ConfigProblems problems(file);
     const auto source = read_source(text, file, read_file, problems);
     if (!source) return first_of(problems);
-    const auto root = read_tree(*source, problems);
+    auto root = read_tree(*source, problems);
     if (!root || !problems.ok()) return first_of(problems);
-    const ConfigNode* v4 = root->find("Dhcp4");
-    const ConfigNode* v6 = root->find("Dhcp6");
-    if (v4 == nullptr && v6 == nullptr)
+    if (!root->has("Dhcp4") && !root->has("Dhcp6")) {
         return fail("the configuration " + file + " has neither 'Dhcp4' nor 'Dhcp6'");
+    }
+    return ConfigTree{std::move(*root), problems.origins()};
+}
+
+Result<SubnetPlan> subnet_plan_of(const ConfigTree& tree) {
+    ConfigProblems problems(tree.origins);
+    const ConfigNode* v4 = tree.root.find("Dhcp4");
+    const ConfigNode* v6 = tree.root.find("Dhcp6");
     std::vector<PlannedSubnet> subnets;
     std::vector<Prefix> reserved;
     const auto read = [&](const ConfigNode* part, LeaseKind kind) {
@@ -252,10 +258,9 @@ Result<SubnetPlan> parse_subnet_plan(std::string_view text, const std::string& f
     return SubnetPlan(std::move(subnets), std::move(reserved));
 }
 
-Result<SubnetPlan> read_subnet_plan(const std::string& file, const ReadFile& read_file) {
-    const auto text = read_file(file);
-    if (!text) return tl::unexpected(text.error());
-    return parse_subnet_plan(*text, file, read_file);
+Result<SubnetPlan> parse_subnet_plan(std::string_view text, const std::string& file,
+                                     const ReadFile& read_file) {
+    return parse_plan_tree(text, file, read_file).and_then(subnet_plan_of);
 }
 
 Bytes owner_of(const Lease& lease, std::uint8_t hardware_type, const PlannedSubnet& subnet) {

@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "base/ip.h"
+#include "config/document/tree.h"
 #include "config/load.h"
 #include "domain/lease.h"
 
@@ -70,12 +71,14 @@ class SubnetPlan {
     Networks networks_, delegated_;
 };
 
-/// Error: the file cannot be read, is no configuration, or a subnet of it lacks what is needed
-/// here. Says where.
-Result<SubnetPlan> read_subnet_plan(const std::string& file, const ReadFile& read_file);
-/// The same for a text in memory, with `file` as its name in messages.
+/// Fails if the text is no configuration, or a subnet lacks what is needed here. Messages call it
+/// `file`.
 Result<SubnetPlan> parse_subnet_plan(std::string_view text, const std::string& file,
                                      const ReadFile& read_file);
+/// The two steps of parse_subnet_plan().
+Result<ConfigTree> parse_plan_tree(std::string_view text, const std::string& file,
+                                   const ReadFile& read_file);
+Result<SubnetPlan> subnet_plan_of(const ConfigTree& tree);
 
 /// Who the owner of a lease is, by the subnet's rules (RFC 2131 §4.2): its client identifier, or
 /// its hardware address with its type. Empty: nobody that the lease names.

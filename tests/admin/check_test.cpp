@@ -218,7 +218,7 @@ TEST_P(CheckMariaDb, TellsTheRightsThatAUserLacks) {
         test::PrivateMariaDb::server().role("lacking", "x", config().name);
     const ProgramResult result = run("check", lacking);
     EXPECT_EQ(result.exit_code, 1);
-    expect_says(result.output, {"INSERT on lease,", "DELETE ON this database.* TO 'lacking'@"});
+    expect_says(result.output, {"INSERT on lease,", "with three users', for 'lacking'@"});
     change("GRANT INSERT ON " + config().name + ".* TO lacking@'127.0.0.1'");
     EXPECT_EQ(run("check", lacking).exit_code, 0) << run("check", lacking);
     change("DROP USER lacking@'127.0.0.1'");

@@ -135,6 +135,20 @@ TEST_P(ConfigCommands, ShowsDifferencesAndTheLeasesThatTheyCost) {
     EXPECT_EQ(config("revert", {"2"}).errors, diff.errors);
 }
 
+TEST_P(ConfigCommands, AfterRestoreHoldsThePoolsOfEveryTag) {
+    const std::string east = site_with("Dhcp4:\n", "Dhcp4:\n  server-tag: east\n");
+    expect_says(config("import", {east}).errors, {"add --tag east"});
+    done("import", {east, "--tag", "east"});
+    const auto after_restore = [&](const std::string& control) {
+        return run("after-restore", database_.config(),
+                   {"--config", file("Dhcp4: {config-control: " + control + "}")});
+    };
+    expect_says(after_restore("{config-databases: [{type: mysql, name: other}]}").errors,
+                {"config export --merged"});
+    EXPECT_EQ(after_restore("{use-lease-database: true}").exit_code, 0);
+    EXPECT_EQ(database_.run("SELECT address FROM lease").rows.size(), 90U);
+}
+
 TEST_P(ConfigCommands, TellsItsOwnReservationsFromThoseOfCommands) {
     done("import", {file(kSiteFile)});
     const ConfigObjects added = {
