@@ -44,6 +44,12 @@ std::optional<Prefix> read_prefix(const Section& entry, const std::string& key,
     } else if (length <= kAddressLength6) {  // the keyword's range refuses a longer one
         const Prefix prefix = network_around(*address, static_cast<std::uint8_t>(length));
         if (prefix.address == *address) return prefix;
+        if (key == "excluded-prefix") {  // Kea accepts it
+            entry.note(key, "'" + text +
+                                "' has bits set beyond excluded-prefix-len, and is read as " +
+                                prefix.text());
+            return prefix;
+        }
         entry.error(key, "'" + text + "' has bits set beyond " + key + "-len, which is " +
                              std::to_string(length) + "; did you mean " + prefix.address.text() +
                              "?");

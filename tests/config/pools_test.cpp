@@ -55,6 +55,8 @@ TEST(ConfigPools6, ReadsWhatRoutersLeaveOut) {
     };
     EXPECT_EQ(excluded(", excluded-prefix: '2001:db8:100:1::', excluded-prefix-len: 64"),
               Prefix::from_text("2001:db8:100:1::/64").value());
+    EXPECT_EQ(excluded(", excluded-prefix: '2001:db8:100:1::cafe', excluded-prefix-len: 64"),
+              excluded(", excluded-prefix: '2001:db8:100:1::', excluded-prefix-len: 64"));
     EXPECT_EQ(excluded(", excluded-prefix: '::', excluded-prefix-len: 0"), std::nullopt);
 }
 

@@ -56,6 +56,7 @@ void undo_tool_view(ConfigNode& root, ConfigProblems& problems) {
         if (dhcp == nullptr) continue;
         if (ConfigNode* const control = dhcp->find("config-control")) {
             remove_added(*control, "config-databases", problems);
+            control->erase(kSectionHashKey);
         }
         remove_added(*dhcp, "hooks-libraries", problems);
         for (ConfigNode& hook : dhcp->items("hooks-libraries")) {

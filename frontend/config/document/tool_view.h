@@ -17,6 +17,9 @@ inline constexpr std::string_view kAddedForTools = "added";
 /// copy that has lost it, then fails instead of demoting that peer.
 inline constexpr std::string_view kToolViewScheme = "gossip+";
 
+/// A key in config-control, whose value is the hash of the configuration that was shown.
+inline constexpr std::string_view kSectionHashKey = "shown-hash";
+
 /// Removes the entries that were added, and gives peers their roles and urls back.
 void undo_tool_view(ConfigNode& root, ConfigProblems& problems);
 

@@ -1,4 +1,6 @@
 // The configuration: config-get, config-hash-get, config-test, config-set, config-reload.
+#include "config/document/section.h"
+#include "config/document/tool_view.h"
 #include "config/written.h"
 #include "control/command.h"
 #include "control/configuration/config_hash.h"
@@ -26,6 +28,11 @@ Json shown_document(const CommandContext& context, const Asked& asked) {
         show_for_tools(document, *configs.of(family),
                        is_main ? configs.process->loggers : configs.process->unused_loggers, name,
                        is_main && cluster ? &*cluster : nullptr);
+        // Many tools send back only this section, so it carries a copy of the hash.
+        if (configs.of(family)->follows_database) {
+            document[numbered("Dhcp", family)]["config-control"][std::string(kSectionHashKey)] =
+                hash;
+        }
     }
     // Tools for Kea's control agent look for the services in this section.
     if (asked.is_agent) document.update(effective_agent(configs));

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "config/document/section.h"
+#include "config/document/tool_view.h"
 #include "config/objects/tags_in_use.h"
 #include "control/configuration/config_hash.h"
 #include "control/configuration/sent_changes.h"
@@ -23,12 +25,26 @@ FamilyTags changed_families(const Configs& served, const ConfigObjects& changes)
     return tags;
 }
 
+/// The argument `hash`, or else the copy in the section that changes more than global settings.
+/// Null: there is none.
+Json sent_hash(const CommandContext& context, const ConfigObjects& changes) {
+    const Json& arguments = context.arguments;
+    if (arguments.contains("hash")) return arguments.at("hash");
+    for (const auto& [key, object] : changes) {
+        if (is_per_tag(key.kind)) continue;
+        const Json::json_pointer copy("/" + numbered("Dhcp", key.family) + "/config-control/" +
+                                      std::string(kSectionHashKey));
+        return arguments.contains(copy) ? arguments.at(copy) : Json();
+    }
+    return nullptr;
+}
+
 /// Stork changes a global setting by sending its cached config-get without the hash. That copy may
 /// be old, and would then delete the newer subnets on every frontend.
 std::optional<CommandAnswer> refusal_by_hash(const CommandContext& context,
                                              const ConfigObjects& changes) {
-    const auto hash = context.arguments.find("hash");
-    if (hash == context.arguments.end()) {
+    const Json hash = sent_hash(context, changes);
+    if (hash.is_null()) {
         const auto other = std::ranges::find_if(
             changes, [](const auto& one) { return !is_per_tag(one.first.kind); });
         if (other == changes.end()) return std::nullopt;
@@ -38,9 +54,9 @@ std::optional<CommandAnswer> refusal_by_hash(const CommandContext& context,
                       kGetAgain + ", with its 'hash'");
     }
     const FamilyTags families = changed_families(context.served, changes);
-    if (*hash == config_hash(context.served) ||
+    if (hash == config_hash(context.served) ||
         (families.size() == 1 &&
-         *hash == config_hash(context.served.only(families.begin()->first)))) {
+         hash == config_hash(context.served.only(families.begin()->first)))) {
         return std::nullopt;
     }
     return CommandAnswer{
@@ -58,7 +74,7 @@ Result<ChangeResult> write_sent_objects(const CommandContext& context, const Con
     const EditObjects edit = [&](Draft& draft, const ConfigState& base) -> Result<void> {
         if (auto stored = store_sent_changes(draft, changes, tags); !stored) return stored;
         // Tools send one change to each frontend, so a change that already holds succeeds.
-        is_outdated = !draft.changes().empty() && context.arguments.contains("hash") &&
+        is_outdated = !draft.changes().empty() && !sent_hash(context, changes).is_null() &&
                       !changes_between(objects_for(from.state->objects, tags),
                                        objects_for(base.objects, tags))
                            .empty();

@@ -6,19 +6,50 @@
 #include "config/document/section.h"
 #include "control/arguments.h"
 #include "control/remote/remote_command.h"
+#include "domain/option_schema.h"
 
 namespace leasehold {
 namespace {
 
-Json metadata_of(const ConfigObject& object) {
-    return {{"server-tags", object.tags.empty() ? Json::array({Json()}) : Json(object.tags)}};
-}
+Json metadata_of(const ConfigObject& object) { return {{"server-tags", Json(object.tags)}}; }
 
 /// A setting inside a map, such as "compatibility.exclude-first-last-24", is shown inside it.
 Json global_json(const std::string& name, Json value) {
     const std::size_t dot = name.find('.');
     if (dot == std::string::npos) return {{name, std::move(value)}};
     return {{name.substr(0, dot), Json{{name.substr(dot + 1), std::move(value)}}}};
+}
+
+/// Adds the fields that Kea shows for every option, because clients read them without a check.
+void complete_option(Json& option, Family family) {
+    if (!option.is_object()) return;
+    option.emplace("space", numbered("dhcp", family));
+    option.emplace("csv-format", true);
+    option.emplace("always-send", false);
+    option.emplace("never-send", false);
+    const OptionSchema standard({}, nullptr, family);
+    const std::string space = text_at(option, "space");
+    const Json code = option.value("code", Json());
+    const auto known = code.is_number_integer() ? standard.find(space, code.get<std::uint16_t>())
+                                                : standard.find(space, text_at(option, "name"));
+    if (!known) return;
+    option.emplace("code", known->code);
+    option.emplace("name", std::string(known->name));
+}
+
+/// The same for the options of an object and of its pools.
+void complete_options_in(Json& parent, Family family) {
+    for (const char* key : {"option-data", "pools", "pd-pools"}) {
+        const auto list = parent.find(key);
+        if (list == parent.end() || !list->is_array()) continue;
+        for (Json& item : *list) {
+            if (key == std::string_view("option-data")) {
+                complete_option(item, family);
+            } else {
+                complete_options_in(item, family);
+            }
+        }
+    }
 }
 
 /// Appends the object to `list`. A global option has an entry for each set of client-classes.
@@ -44,6 +75,8 @@ void show_object(const ObjectKey& key, const ConfigObject& object, Json& list) {
             one.emplace("pools", Json::array());
             if (key.family == Family::V6) one.emplace("pd-pools", Json::array());
         }
+        if (key.kind == ObjectKind::Option) complete_option(one, key.family);
+        complete_options_in(one, key.family);
         one["metadata"] = metadata_of(object);
         list.push_back(std::move(one));
     }

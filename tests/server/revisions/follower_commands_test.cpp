@@ -110,6 +110,9 @@ TEST_F(SharedConfigSet, ChangesASubnetOnlyWithTheCurrentHash) {
     edited["Dhcp4"]["subnet4"][0]["renew-timer"] = 50;
     Json without_hash = edited;
     without_hash.erase("hash");
+    EXPECT_FALSE(has_words(a.send("config-test", without_hash)["text"], "would refuse"))
+        << "the section has a copy of the hash";
+    without_hash["Dhcp4"]["config-control"].erase("shown-hash");
     EXPECT_TRUE(has_words(a.set(without_hash), "DHCPv4 subnet 1 differs"));
     EXPECT_TRUE(has_words(a.send("config-test", without_hash)["text"], "would refuse"));
     EXPECT_FALSE(has_words(a.send("config-test", edited)["text"], "would refuse"));
