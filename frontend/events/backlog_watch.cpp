@@ -161,10 +161,10 @@ Result<void> BacklogWatch::trim(EventStore& store, const Subscription& row,
         total += count.value_or(0);
     } while (count.value_or(0) > 0 && clock_() < deadline);
     if (total > 0 && !removes) {
-        notes_(DeliveryNote::Lost, text_of(row.id) + ": dropped its oldest " +
-                                       counted(total, "event") + ", because its backlog may have " +
-                                       counted(count_max, "event") + " of at most " +
-                                       whole_seconds_text(age_max));
+        notes_(DeliveryNote::Lost,
+               text_of(row.id) + ": dropped its oldest " + counted(total, "event") +
+                   " (events-status counts all), because its backlog may have " +
+                   counted(count_max, "event") + " of at most " + whole_seconds_text(age_max));
     }
     if (!count) return tl::unexpected(count.error());
     if (*count > 0) watched.due = clock_();

@@ -325,7 +325,9 @@ std::string metrics_page(ControlledFrontend& frontend) {
     add_pools(page, pool_levels(frontend));
     const FrontendStatus status = frontend.status();
     add_revision(page, status);
-    add_event_metrics(page, status.events, frontend.configs());
+    EventsStatus events = status.events;
+    if (events.store_error.empty()) events.store_error = status.outbox_trouble;
+    add_event_metrics(page, events, frontend.configs());
     add_script_metrics(page, status.scripts);
     add_dns(page, status, frontend.configs());
     const Health health = health_of(status);

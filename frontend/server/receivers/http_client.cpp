@@ -172,6 +172,7 @@ class HttpClient::Connection {
             return HttpReply{reply.result_int(), std::string(reply[http::field::retry_after]),
                              std::move(reply.body())};
         }
+        if (interrupted_) return fail("the request was cancelled by a stop");
         if (gives_up()) return fail("no answer within the timeout");
         if (received_ > 0) return fail("its answer is not HTTP (" + unread.message() + ")");
         if (unsent) return fail("the connection broke (" + unsent.message() + ")");

@@ -57,7 +57,10 @@ LeaseEvent end_event(Lease before, bool is_released, DatabaseTime at, std::uint6
 }  // namespace
 
 bool is_reported(const Lease& row) {
-    if (row.state == LeaseState::Declined) return true;
+    // No client has declined the addresses that `leasehold-admin after-restore` holds.
+    if (row.state == LeaseState::Declined) {
+        return row.user_context.find("\"after-restore\"") == std::string::npos;
+    }
     if (row.state != LeaseState::Assigned && row.state != LeaseState::Registered) return false;
     return !row.owner.empty() && !is_open_offer(row) && !is_fixed_offer(row);
 }

@@ -276,7 +276,13 @@ SessionResult<void> CommitWriter::write_in_transaction(std::vector<Pending> batc
     while (!batch.empty()) {
         if (auto begun = begin(batch, guard); !begun) return begun;
         auto may_commit = run_statements(batch);
-        if (may_commit.value_or(false)) may_commit = write_slots(session_, batch);
+        if (may_commit.value_or(false)) {
+            may_commit = write_slots(session_, batch);
+            // A missing right on lease_slot must cost only the limited clients, not the session.
+            if (!may_commit && may_commit.error().kind == SessionError::Kind::Unusable) {
+                may_commit.error().kind = SessionError::Kind::Refused;
+            }
+        }
         if (check_overlaps && may_commit.value_or(false)) {
             may_commit = check_new_leases(batch, guard);
         }
