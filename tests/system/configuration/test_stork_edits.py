@@ -101,3 +101,15 @@ def test_a_subnet_a_network_and_a_global_setting_are_edited_under_load(database:
             edit_network(frontends, load)
             edit_global(frontends, load)
             load.finish()
+
+
+@case("sqlite", suite="soak")
+def test_clients_of_a_networks_second_subnet_keep_their_leases(database: str) -> None:
+    """The relay's address is in the first subnet, so only the network connects these clients with their leases."""
+    with Lab6(database, **ROOMY) as lab:
+        frontends = start_with_network(lab, lambda family: [client_subnet(lab, family) | {"pools": []}, subnet(family, 2)])
+        for family in FAMILIES:
+            load = Traffic(lab, family, rate=60, clients_max=10)
+            load.hears("renewals", lambda one: not one.is_offer, count=30)
+            edit_network(frontends, load)
+            load.finish()
