@@ -99,7 +99,15 @@ CommandAnswer change_memory(const CommandContext& context, const ChangeRequest& 
 void serve_revision(CommandAnswer& answer, const CommandContext& context, const StatePtr& state) {
     if (context.served.merged_from->state->revision.is_same(state->revision)) return;
     const auto followed = context.frontend().revisions()->follow(state);
-    if (followed) return;
+    if (followed) {
+        const Configs served = context.frontend().configs();
+        if (served.merged_from->state->revision.number < state->revision.number) {
+            add_sentence(answer,
+                         "It splits a shared network, so frontends switch to it in 5 s, or once "
+                         "the network is whole again");
+        }
+        return;
+    }
     answer.arguments["in-use"] = false;
     add_sentence(answer, "The database has revision " + std::to_string(state->revision.number) +
                              ", but this frontend cannot serve it, and keeps its previous one: " +

@@ -18,7 +18,7 @@ constexpr LineKind kHookErrorOutput{LogTopic::Server, LogSeverity::Warn, "LEASEH
 
 constexpr Duration kGreetingTimeMax = seconds(10);
 /// The pause before a restart doubles with each run that gives no valid answer.
-constexpr Duration kRestartPauseMin = milliseconds(100), kRestartPauseMax = seconds(10);
+constexpr Duration kHookPauseMin = milliseconds(100), kHookPauseMax = seconds(10);
 /// Questions that are not yet in the buffer can time out without ever reaching the hook.
 constexpr std::size_t kQuestionBufferSize = std::size_t{32} * 1024;
 /// Reading standard error no more often bounds the time that a flood of it costs.
@@ -128,8 +128,8 @@ void Adviser::lose_link(const std::string& why, MonotonicTime now) {
 
 void Adviser::schedule_restart(const std::string& why, MonotonicTime now) {
     constexpr unsigned kDoublingsMax = 10;
-    const Duration doubled{kRestartPauseMin.us << std::min(failed_runs_, kDoublingsMax)};
-    const Duration pause = std::min(doubled, kRestartPauseMax);
+    const Duration doubled{kHookPauseMin.us << std::min(failed_runs_, kDoublingsMax)};
+    const Duration pause = std::min(doubled, kHookPauseMax);
     start_at_ = now + pause;
     hook_log_.report(HookIncident::Lost,
                      why + "; trying again in " + std::to_string(whole_milliseconds(pause)) + " ms",

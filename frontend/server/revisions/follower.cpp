@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "config/objects/tags_in_use.h"
 #include "domain/settings/process_settings.h"
+#include "server/revisions/split_networks.h"
 #include "server/runtime/within_memory.h"
 
 namespace leasehold {
@@ -85,6 +86,7 @@ Duration RevisionFollower::tick(MonotonicTime now) {
         if (!look()) return kReadRetry;
         look_due_ = fetch_wait_s() == 0 ? MonotonicTime::never() : now + seconds(fetch_wait_s());
     }
+    wait_for_whole_networks(now);
     if (uses_due_ <= now) {
         uses_due_ = now + kUsesRead;
         const auto done = update_uses(now).and_then([&] { return forget_old_revisions(now); });
@@ -95,7 +97,19 @@ Duration RevisionFollower::tick(MonotonicTime now) {
                           "; cluster-status may be out of date until a retry succeeds");
         }
     }
-    return std::min(look_due_, uses_due_) - now;
+    return std::min({look_due_, uses_due_, split_wait_.value_or(SplitWait{}).due}) - now;
+}
+
+void RevisionFollower::wait_for_whole_networks(MonotonicTime now) {
+    if (!split_wait_) return;
+    split_wait_->due_max = std::min(split_wait_->due_max, now + kSplitWaitMax);
+    if (std::exchange(split_wait_->has_news, false)) {
+        split_wait_->due = std::min(now + kSplitWait, split_wait_->due_max);
+    }
+    if (now < split_wait_->due) return;
+    split_wait_.reset();
+    uses_due_ = {};
+    if (const auto adopted = adopt(configs_, newest_); !adopted) refuse(adopted.error());
 }
 
 void RevisionFollower::hear_of_change() {
@@ -138,6 +152,19 @@ void RevisionFollower::consider(const StatePtr& state) {
     newest_ = state;
     refusal_.clear();
     uses_due_ = {};
+    const bool is_older = started_ && state->revision.number <= revision().number;
+    if (started_ && !is_older && splits_network(configs_, *state)) {
+        split_wait_ = split_wait_.value_or(SplitWait{});
+        split_wait_->has_news = true;
+        return;
+    }
+    split_wait_.reset();
+    if (is_older && !state->revision.is_same(revision())) {
+        log_.warn(LogTopic::Server, "DHCP4_CONFIG_NOTE",
+                  "the configuration database has lost revision " +
+                      std::to_string(revision().number) +
+                      ", probably by a restore: import the configuration again if you need it");
+    }
     // The tables are empty for a moment during some restores. All subnets would vanish meanwhile.
     if (state->revision.number == 0 && revision().number != 0) {
         return refuse(
@@ -174,6 +201,7 @@ Result<void> RevisionFollower::adopt(const Configs& base, const StatePtr& state)
     started_ = true;
     if (is_compiled) log_new_notes(loaded->notes);
     if (has_new_file) (void)has_memory_for([this] { log_overridden_settings(); });
+    if (has_new_file) log_unknown_tags();
     if (is_other) {
         log_.info(LogTopic::Server, "LEASEHOLD_CONFIG_REVISION",
                   "serves " + described(state->revision) +
@@ -199,6 +227,17 @@ void RevisionFollower::log_overridden_settings() const {
               "the configuration database overrides " + counted(keys.size(), "setting") +
                   " of the file, such as " + keys.front().text() +
                   ": make such changes in the database, and remove them from the file");
+}
+
+void RevisionFollower::log_unknown_tags() const {
+    const ConfigState& state = *configs_.merged_from->state;
+    for (const auto& [family, tag] : tags_in_use(configs_)) {
+        const ObjectKey server{family, ObjectKind::Server, tag};
+        if (tag.empty() || tag == kAllServers || state.objects.contains(server)) continue;
+        log_.warn(LogTopic::Server, "DHCP4_CONFIG_NOTE",
+                  "the configuration database has no " + server.text() +
+                      ", so this frontend gets only the objects for all: check its server-tag");
+    }
 }
 
 Result<void> RevisionFollower::replace_file(const Configs& file, bool file_is_edited) {

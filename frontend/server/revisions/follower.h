@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -19,6 +20,9 @@ namespace leasehold {
 inline constexpr Duration kUsesRead = seconds(3), kUseRenewed = seconds(3600);
 /// How long a replaced revision stays in the database.
 inline constexpr Duration kRevisionKept = seconds(90 * 86'400);
+/// A revision that splits a shared network waits this long for another one that mends it. A series
+/// of such revisions waits no longer than the second time.
+inline constexpr Duration kSplitWait = seconds(5), kSplitWaitMax = seconds(60);
 /// The error of a switch that came too late. The follower does not blame the revision for it.
 inline constexpr char kFrontendLeaves[] = "this frontend is leaving";
 
@@ -44,7 +48,7 @@ class RevisionFollower {
     /// effect if config-fetch-wait-time is 0.
     void hear_of_change();
     /// Switches to a revision that the caller has read or written, unless a newer one is known.
-    /// Fails if the frontend does not serve the newest one afterwards.
+    /// Fails if the frontend cannot load the newest one. It may only be due: see kSplitWait.
     Result<void> follow(const StatePtr& state);
     /// Switches to a new file, under the newest revision that loads with it: the refused one, if
     /// there is one, or the one in use. After an error nothing has changed.
@@ -67,11 +71,13 @@ class RevisionFollower {
     Result<StatePtr> read_last_served();
     Result<void> look();
     void consider(const StatePtr& state);
+    void wait_for_whole_networks(MonotonicTime now);
     /// Lays `state` over the file of `base`, and switches to the result.
     Result<void> adopt(const Configs& base, const StatePtr& state);
     void refuse(const Error& error);
     void log_new_notes(const std::vector<ConfigProblem>& notes);
     void log_overridden_settings() const;
+    void log_unknown_tags() const;
     Result<void> update_uses(MonotonicTime now);
     Result<void> forget_old_revisions(MonotonicTime now);
 
@@ -85,6 +91,12 @@ class RevisionFollower {
     bool started_ = false;
     StatePtr newest_;      ///< the last state that was read, whether it is served or not
     std::string refusal_;  ///< why `newest_` is not served
+    /// Set while `newest_` is not served because it splits a shared network.
+    struct SplitWait {
+        bool has_news = true;  ///< a revision has come since the last tick
+        MonotonicTime due = MonotonicTime::never(), due_max = MonotonicTime::never();
+    };
+    std::optional<SplitWait> split_wait_;
     std::uint64_t refusals_ = 0;
     std::set<std::string> notes_;  ///< of the configuration in use
     std::vector<ConfigUse> uses_;

@@ -38,8 +38,8 @@ class ConfigStore {
     /// written or deleted.
     virtual Result<ConfigObjects> changes(std::uint64_t after, std::uint64_t upto) = 0;
     /// Writes the revision after `base` in one durable transaction. False: nothing was written,
-    /// because `base` is no longer the newest revision, or another writer is just replacing it.
-    /// After an error the revision may or may not exist.
+    /// because `base` is no longer the newest revision. An error says whether the
+    /// revision may exist nevertheless.
     virtual Result<bool> append(const Revision& base, const Revision& revision,
                                 const ConfigObjects& changes) = 0;
 

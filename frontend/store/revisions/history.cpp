@@ -114,10 +114,7 @@ Result<ChangeResult> write_change(ConfigStore& store, StatePtr known, const Chan
                           storable_remark(request.author, kAuthorMax),
                           storable_remark(request.comment, kRemarkMax)};
         const auto written = store.append(base, revision, result.changes);
-        if (!written) {
-            return fail(written.error().message + ". Revision " + std::to_string(revision.number) +
-                        " may have been written: check with `leasehold-admin config log`");
-        }
+        if (!written) return tl::unexpected(written.error());
         if (!*written) continue;
         // The revision exists, so a failure to read its time must not be reported as an error.
         const auto stored = revision_up_to(store, revision.number);

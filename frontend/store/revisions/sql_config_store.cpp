@@ -159,15 +159,28 @@ Result<bool> SqlConfigStore::append(const Revision& base, const Revision& revisi
                                     const ConfigObjects& changes) {
     SqlCalls calls(*session_, time_limit_ + Duration{kTimePerObject.us * std::ssize(changes)});
     bool in_doubt = false;
-    const auto written = calls.with_retries([&] {
+    const auto write = [&] {
         auto attempt = in_transaction(
             *session_, [&] { return insert_revision(*session_, base, revision, changes); });
         in_doubt = in_doubt || (!attempt && attempt.error().kind == SessionError::Kind::InDoubt);
         return attempt;
-    });
-    // The writer that holds the lock on this number is another one, unless our own commit is late.
-    if (!written && calls.busy() && !in_doubt) return false;
-    return written;
+    };
+    // Another writer holds the lock on this number until it commits, and then the attempt sees it.
+    const Session::Deadline give_up_at = calls.start();
+    Result<bool> written = calls.with_retries(write);
+    while (!written && calls.busy() && Session::Deadline::clock::now() < give_up_at) {
+        written = calls.with_retries(write);
+    }
+    if (written) return written;
+    const std::string& why = written.error().message;
+    if (in_doubt) {
+        return fail(why + ". Revision " + std::to_string(revision.number) +
+                    " may have been written: check with `leasehold-admin config log`");
+    }
+    return fail(why + ". Nothing was written: " +
+                (calls.busy()
+                     ? "another session holds a lock on the configuration, so try again"
+                     : "`leasehold-admin check` tests the database and this user's rights"));
 }
 
 Result<void> SqlConfigStore::report(const ConfigUse& use) {

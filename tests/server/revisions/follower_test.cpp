@@ -46,6 +46,30 @@ TEST_F(RevisionFollowing, SkipsToTheNewestRevisionAndReportsIt) {
     EXPECT_TRUE(a.said(R"(LEASEHOLD_CONFIG_REVISION serves revision 3 by "ops" ("a reason"))"));
 }
 
+TEST_F(RevisionFollowing, WaitsAWhileForASplitNetworkToBecomeWholeAgain) {
+    FollowingFrontend& a = start();
+    const ObjectKey network{Family::V4, ObjectKind::Network, "floor"};
+    const auto write = [&](bool has_network, const std::string& membership) {
+        ConfigObjects changes = stored_subnet(1, membership);
+        changes[network] = has_network ? stored_object(R"({"name":"floor"})") : nullptr;
+        store_.write(changes);
+        a.pass(seconds(1));
+        return a.follower.served().number;
+    };
+    const std::string inside = R"(,"shared-network-name":"floor")";
+    EXPECT_EQ(write(true, inside), 2U);
+    EXPECT_EQ(write(false, ""), 2U);
+    EXPECT_EQ(write(true, ""), 2U);
+    EXPECT_EQ(write(true, inside), 5U);
+    EXPECT_EQ(write(false, ""), 5U);
+    a.pass(kSplitWait);
+    EXPECT_EQ(a.follower.served().number, 6U);
+}
+
+TEST_F(RevisionFollowing, WarnsOfATagThatTheDatabaseDoesNotKnow) {
+    EXPECT_TRUE(start(following_file(", server-tag: esat")).said("no DHCPv4 server 'esat'"));
+}
+
 TEST_F(RevisionFollowing, WarnsOfFileSettingsThatTheDatabaseOverrides) {
     FollowingFrontend& a = start(following_file(", subnet4: [{id: 1, subnet: 10.0.1.0/24}]"));
     EXPECT_FALSE(a.said("overrides"));

@@ -103,7 +103,7 @@ def test_a_subnet_a_network_and_a_global_setting_are_edited_under_load(database:
             load.finish()
 
 
-@case("sqlite", suite="soak")
+@case("sqlite")
 def test_clients_of_a_networks_second_subnet_keep_their_leases(database: str) -> None:
     """The relay's address is in the first subnet, so only the network connects these clients with their leases."""
     with Lab6(database, **ROOMY) as lab:
