@@ -120,6 +120,7 @@ void ClusterPart::changed(const MemberEvent& event) {
     if (!peer_) return;
     if (peer_->membership().joined()) ready_ = true;
     if (event.kind == MemberEvent::Kind::Joined) wake_registrar();
+    if (revisions_differ(event.member, peer_->membership().self())) other_revision_();
     look();
 }
 
@@ -141,6 +142,7 @@ void ClusterPart::look() {
     }
     MemberReport report;
     report.parts = views_->parts();
+    report.revision = revision_;
     peer_->announce(serving_ && registered_, report);
     views_->look(peer_->membership().members(), unanswered_.counts(), ready_, process_.clock());
     if (!views_->is_due(peer_->membership().members())) return;
@@ -155,6 +157,11 @@ void ClusterPart::set_serving(bool serving) {
     around_.tell(row_.name + (serving ? " serves again" : " has no database"));
     if (!peer_) return;
     look();
+}
+
+void ClusterPart::set_revision(std::uint64_t number) {
+    revision_ = MemberRevision{0, number};
+    if (peer_) look();
 }
 
 void ClusterPart::leave(std::function<void()> heard) {

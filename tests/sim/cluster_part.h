@@ -33,6 +33,10 @@ class ClusterPart {
     /// It has heard of the others, or has waited for them: DHCP may be answered.
     bool ready() const { return ready_; }
     void set_serving(bool serving);
+    /// Tells the others which revision of the configuration database this frontend serves.
+    void set_revision(std::uint64_t number);
+    /// `look` is called whenever gossip shows a member with another revision.
+    void on_other_revision(std::function<void()> look) { other_revision_ = std::move(look); }
     /// A client of a partner that does not answer.
     void note(const Unanswered& client) { unanswered_.note(client); }
     /// Tells the others; `heard` is called when one of them knows, or after a period.
@@ -67,7 +71,8 @@ class ClusterPart {
     /// `registered_`: the last beats were answered. Without them idle sessions prove nothing.
     bool ready_ = false, serving_ = true, registered_ = true, leaving_ = false;
     unsigned beats_failed_ = 0;
-    std::function<void()> deregistered_;
+    std::optional<MemberRevision> revision_;
+    std::function<void()> deregistered_, other_revision_;
     /// Wake-ups of an earlier nap are void.
     std::uint64_t naps_ = 0;
     bool napping_ = false;

@@ -30,6 +30,12 @@ void read_seeds(const std::string& text, Arguments& arguments) {
     if (arguments.last < arguments.first) throw CLI::ValidationError("--seeds", "expected A..B");
 }
 
+RevisionBreak revision_break_named(const std::string& name) {
+    if (name == "revision-check") return RevisionBreak::Check;
+    if (name == "revision-race") return RevisionBreak::Race;
+    return name == "revision-read" ? RevisionBreak::Read : RevisionBreak::None;
+}
+
 void print_counts(const Counts& counts) {
     std::string line;
     for (const auto& [what, times] : counts.all()) {
@@ -171,7 +177,8 @@ int main(int argc, char** argv) {
     app.add_option("--seed,--seeds", seeds, "one seed, or a range such as 1..1000")
         ->capture_default_str();
     app.add_option("--break", broken_part, "removes a safety to show that the oracle sees")
-        ->check(CLI::IsMember({"claim", "outbox", "revocation"}));
+        ->check(CLI::IsMember(
+            {"claim", "outbox", "revision-check", "revision-race", "revision-read", "revocation"}));
     app.add_option("--jobs", arguments.jobs, "seeds at once; each is one thread's own")
         ->check(CLI::Range(1, 256))
         ->capture_default_str();
@@ -198,5 +205,6 @@ int main(int argc, char** argv) {
     arguments.options.break_claim = broken_part == "claim";
     arguments.options.break_outbox = broken_part == "outbox";
     arguments.options.break_revocation = broken_part == "revocation";
+    arguments.options.break_revisions = revision_break_named(broken_part);
     return run_all(arguments);
 }

@@ -56,12 +56,13 @@ Node::Node(const Surroundings& surroundings, Random random, NodeIdentity identit
       store_(around_.database, session(random.split(), server_), around_.oracle, around_.counts),
       housekeeping_store_(around_.database, session(random.split(), housekeeper_), around_.oracle,
                           around_.counts),
-      responder_(store_, around_.config, pools_, views_.v4, observer_,
+      responder_(store_, config4_, pools_, views_.v4, observer_,
                  [&process = *process_] { return process.clock(); }),
       responder6_(store_, config6_, pools6_, views_.v6, observer_,
                   [&process = *process_] { return process.clock(); }) {
     const bool renewals = around_.config.current()->renewals_in_outage;
     pools_.with([&](PoolView& view) { view.leases().switch_on(renewals); });
+    config4_.publish(around_.config.current());
     read_config6();
     server_ = std::make_shared<Fiber>([this](Fiber& fiber) { serve(fiber); });
     housekeeper_ = std::make_shared<Fiber>([this](Fiber& fiber) { keep_house(fiber); });
@@ -73,10 +74,32 @@ Node::Node(const Surroundings& surroundings, Random random, NodeIdentity identit
                                                         "f" + std::to_string(identity_.number)));
     }
     if (around_.subscriber != nullptr) reader_.emplace(around_, *process_);
+    const Random cluster_random = random.split();
+    if (around_.revisions == nullptr) {
+        join_cluster(cluster_random);
+    } else {
+        revisions_.emplace(
+            around_, *process_, random.split(), identity_.number,
+            [this, cluster_random](const Configs& all) { use_revision(all, cluster_random); });
+    }
+}
+
+void Node::join_cluster(Random random) {
     if (!identity_.gossips) return;
     cluster_ =
-        std::make_unique<ClusterPart>(around_.cluster, *process_, views_, random.split(),
+        std::make_unique<ClusterPart>(around_.cluster, *process_, views_, random,
                                       "f" + std::to_string(identity_.number), identity_.address);
+}
+
+/// Like a real frontend, it joins the cluster only when it has its first revision.
+void Node::use_revision(const Configs& configs, Random cluster_random) {
+    config4_.publish(configs.v4);
+    if (configs.v6 != config6_.current()) use_config6(configs.v6);
+    if (!cluster_ && !leaving_) {
+        join_cluster(cluster_random);
+        if (cluster_) cluster_->on_other_revision([this] { revisions_->hear_of_change(); });
+    }
+    if (cluster_) cluster_->set_revision(revisions_->revision());
 }
 
 Node::~Node() {
@@ -85,6 +108,7 @@ Node::~Node() {
     housekeeper_.reset();
     keepers_.clear();
     reader_.reset();
+    revisions_.reset();
     cluster_.reset();
     process_.reset();
 }
@@ -132,8 +156,7 @@ void Node::reload() {
     process_->wake([this] { read_config6(); });
 }
 
-void Node::read_config6() {
-    const auto config = around_.config6.current();
+void Node::use_config6(const std::shared_ptr<const Config>& config) {
     if (pools6_.with([&](PoolView& view) { return view.serve(config->subnets); })) refreshed_ = {};
     config6_.publish(config);
 }
@@ -145,7 +168,8 @@ void Node::deliver(Datagram datagram) {
 }
 
 void Node::receive(Datagram datagram) {
-    if (!reading_ || (cluster_ && !cluster_->ready())) {
+    const bool is_starting = revisions_ && revisions_->revision() == 0;
+    if (!reading_ || is_starting || (cluster_ && !cluster_->ready())) {
         return around_.counts.add("packets to the deaf");
     }
     const bool is_v4 = datagram.family() == Family::V4;
@@ -198,8 +222,14 @@ void Node::serve(Fiber& fiber) {
 void Node::answer(const std::vector<Datagram>& batch) {
     std::vector<Datagram> of4, of6;
     for (const Datagram& one : batch) (one.family() == Family::V4 ? of4 : of6).push_back(one);
-    if (!of4.empty()) (void)responder_.respond(of4, send_);
-    if (!of6.empty()) (void)responder6_.respond(of6, send_);
+    const auto respond = [this](auto& responder, const std::vector<Datagram>& datagrams) {
+        if (datagrams.empty()) return;
+        if (revisions_) revisions_->begin_batch();
+        (void)responder.respond(datagrams, send_);
+        if (revisions_) revisions_->end_batch();
+    };
+    respond(responder_, of4);
+    respond(responder6_, of6);
 }
 
 void Node::refresh_for(Fiber& fiber, Duration length) {

@@ -10,6 +10,7 @@
 #include "database/sim_store.h"
 #include "dns/keeper_part.h"
 #include "events/reader_part.h"
+#include "revisions/revision_part.h"
 #include "server/packets/lanes.h"
 #include "server/packets/responder.h"
 
@@ -50,6 +51,7 @@ struct Surroundings {
     ClusterPart::Surroundings cluster;
     DnsWorld* dns = nullptr;                ///< nullptr: frontends run no keepers
     SubscriberWorld* subscriber = nullptr;  ///< nullptr: nobody reads events
+    RevisionWorld* revisions = nullptr;     ///< nullptr: frontends serve the two holders above
 };
 
 /// Who a frontend is.
@@ -86,6 +88,9 @@ class Node {
     void reload();
     bool has_reloaded() const { return config6_.current() == around_.config6.current(); }
 
+    /// Only in the scenario `revisions`.
+    RevisionPart& revisions() { return revisions_.value(); }
+
     /// nullptr if it does not gossip, or not yet.
     const Membership* membership() const { return cluster_ ? cluster_->membership() : nullptr; }
 
@@ -96,7 +101,10 @@ class Node {
     void note_unanswered(const Datagram& datagram, const Config& config, const ClusterView& view);
     void serve(Fiber& fiber);
     void answer(const std::vector<Datagram>& batch);
-    void read_config6();
+    void read_config6() { use_config6(around_.config6.current()); }
+    void use_config6(const std::shared_ptr<const Config>& config);
+    void use_revision(const Configs& configs, Random cluster_random);
+    void join_cluster(Random random);
     void keep_house(Fiber& fiber);
     /// Tells the free maps of changed rows every few seconds, as Housekeeping does.
     void refresh_for(Fiber& fiber, Duration length);
@@ -113,7 +121,7 @@ class Node {
     Send send_;
     CountingObserver observer_;
     Lanes lanes_;
-    ConfigHolder config6_;
+    ConfigHolder config4_, config6_;
     SharedPoolView pools_, pools6_{Family::V6};
     ClusterHolders views_;
     std::unique_ptr<Process> process_;
@@ -124,6 +132,7 @@ class Node {
     Responder6 responder6_;
     std::vector<std::unique_ptr<KeeperPart>> keepers_;
     std::optional<ReaderPart> reader_;
+    std::optional<RevisionPart> revisions_;
     std::optional<MonotonicTime> waiting_since_;
     DatabaseTime refreshed_;  ///< the free maps know the changes up to then
     bool mute_ = false, answers_ = true, watching_ = false;

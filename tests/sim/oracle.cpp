@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "domain/overlap.h"
+#include "revisions/promise_limits.h"
 
 namespace leasehold::sim {
 
@@ -20,6 +21,20 @@ bool lives(const Lease& row, DatabaseTime now) {
     return given && !row.owner.empty() && now < row.expires_at;
 }
 
+auto client_of(const Lease* row) { return std::tie(row->kind, row->hwaddr, row->iaid); }
+
+/// All pairs of leases of one client. `rows` is sorted by client_of().
+std::vector<std::pair<const Lease*, const Lease*>> twins_in(const std::vector<const Lease*>& rows) {
+    std::vector<std::pair<const Lease*, const Lease*>> twins;
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+        for (std::size_t k = i + 1; k < rows.size() && client_of(rows[i]) == client_of(rows[k]);
+             ++k) {
+            twins.emplace_back(rows[i], rows[k]);
+        }
+    }
+    return twins;
+}
+
 }  // namespace
 
 void Oracle::broken(std::string what) {
@@ -29,8 +44,10 @@ void Oracle::broken(std::string what) {
 void Oracle::database_changed(const std::vector<Lease>& rows, DatabaseTime now) {
     for (const Lease& row : rows) {
         Lease& before = last_[row.address];
+        // A client's owner key changes with the subnets of its shared network.
+        const bool stays = limits_ != nullptr && client_of(&before) == client_of(&row);
         const bool taken_over =
-            !before.owner.empty() && !row.owner.empty() && before.owner != row.owner;
+            !before.owner.empty() && !row.owner.empty() && before.owner != row.owner && !stays;
         if (taken_over && lives(before, now) && !is_open_offer(before)) {
             broken("P1: " + row.address.text() + " was taken from " + to_hex(before.hwaddr, ':') +
                    " by " + to_hex(row.hwaddr, ':') + ", " +
@@ -45,7 +62,11 @@ void Oracle::database_changed(const std::vector<Lease>& rows, DatabaseTime now) 
         if (written && lives(row, now)) {
             promises_[row.address][row.owner].push_back({row.prefix_length, now, row.expires_at});
         }
-        if (before != row) before = row;
+        if (before == row) continue;
+        if (limits_ != nullptr && lives(before, now)) {
+            limits_->lease_changed(before, row, stays && lives(row, now));
+        }
+        before = row;
     }
     check_owners(rows, now);
     check_overlaps(rows, now);
@@ -64,15 +85,14 @@ void Oracle::check_owners(const std::vector<Lease>& rows, DatabaseTime now) {
         return twin == some.end() ? nullptr : *twin;
     };
     const auto owner = [](const Lease* row) -> const Bytes& { return row->owner; };
-    const auto client = [](const Lease* row) {
-        return std::tie(row->kind, row->hwaddr, row->iaid);
-    };
     if (const Lease* row = first_twin(owned, owner)) {
         broken("P4: an owner has two rows, one of them " + row->address.text());
     }
-    if (const Lease* row = first_twin(clients, client)) {
-        broken("P4: " + to_hex(row->hwaddr, ':') + " has two leases, one of them " +
-               row->address.text());
+    const Lease* twin = first_twin(clients, client_of);
+    if (limits_ != nullptr) twin = limits_->unexplained_twin(twins_in(clients));
+    if (twin != nullptr) {
+        broken("P4: " + to_hex(twin->hwaddr, ':') + " has two leases, one of them " +
+               twin->address.text());
     }
 }
 
@@ -120,7 +140,7 @@ void Oracle::answered(const Answer& answer, const Client& client, const MemoryDa
             const bool is_just_given = now - row.changed_at < seconds(1);
             if (row.kind == LeaseKind::Pd && is_just_given && now < lengths_agree_at_) continue;
             if (space_of(row) == asked.space && equal(row.hwaddr, client.hwaddr()) &&
-                lives(row, now)) {
+                lives(row, now) && (limits_ == nullptr || !limits_->allows_refusal(row))) {
                 broken("P3: " + client.name() + " holds " + asked.space.text() + " and hears " +
                        answer.name + " without it");
             }
@@ -172,10 +192,15 @@ void Oracle::clients_checked(const std::vector<Client*>& clients, const std::vec
         if (!client->uses_leases()) continue;
         for (const Leased& lease : client->leases()) {
             if (!lease.is_any()) continue;
-            if (!was_lost(*client, lease.space, true)) uses.emplace_back(lease.space, client);
             const auto row = std::ranges::find(rows, lease.space, space_of);
             const bool kept = row != rows.end() && equal(row->hwaddr, client->hwaddr()) &&
                               lives(*row, now) && row->expires_at >= client->lease_end();
+            if (!kept && limits_ != nullptr) {
+                const bool is_taken =
+                    row != rows.end() && lives(*row, now) && !equal(row->hwaddr, client->hwaddr());
+                if (limits_->explains_loss(*client, lease, is_taken)) continue;
+            }
+            if (!was_lost(*client, lease.space, true)) uses.emplace_back(lease.space, client);
             if (!kept && !was_lost(*client, lease.space, false)) {
                 broken("P3: " + client->name() + " uses " + lease.space.text() +
                        ", and the database does not say so");

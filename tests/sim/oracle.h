@@ -16,6 +16,8 @@
 
 namespace leasehold::sim {
 
+class PromiseLimits;
+
 class Oracle {
   public:
     /// From now on a lease of this address is this client's alone.
@@ -39,6 +41,9 @@ class Oracle {
     void lengths_differ_until(DatabaseTime end) { lengths_agree_at_ = end; }
     /// An answer may wait this much longer after its commit, in a frontend that is frozen.
     void allow_freezes(Duration longest) { longest_freeze_ = longest; }
+
+    /// The configuration changes in this run, and `limits` judges the consequences.
+    void allow_revisions(PromiseLimits& limits) { limits_ = &limits; }
 
     /// P1 as clients see it, and P3: what a client was promised is still in the database.
     void clients_checked(const std::vector<Client*>& clients, const std::vector<Lease>& rows,
@@ -73,6 +78,7 @@ class Oracle {
     bool was_committed(const Leased& lease, const Client& client, DatabaseTime now) const;
 
     bool one_network_ = false;
+    PromiseLimits* limits_ = nullptr;
     std::map<Ip, Bytes> reserved_;
     std::map<Ip, Lease> last_;
     std::vector<LostLease> lost_;

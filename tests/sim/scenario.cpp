@@ -301,6 +301,7 @@ std::vector<Scenario> of_all() {
     for (Scenario& one : of_kea_s_modes()) all.push_back(std::move(one));
     for (Scenario& one : hardship_scenarios()) all.push_back(std::move(one));
     all.push_back(with_dns_updates());
+    all.push_back(revision_scenario());
     for (Scenario& one : all) {
         for (const std::string_view promise : kOfIpv6) one.promises.push_back(promise);
     }

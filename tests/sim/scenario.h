@@ -82,6 +82,7 @@ struct Scenario {
     bool renewals_in_outage = false;  ///< serve-during-outage: renewals
     bool updates_dns = false;         ///< clients have names, and every frontend runs keepers
     unsigned client_renames = 0;      ///< of 1,000, every second, each client
+    bool changes_revisions = false;   ///< frontends follow and write a configuration database
     std::optional<Hardships> hardships = std::nullopt;
     /// Names of counts that no run over many seeds may end without.
     std::vector<std::string_view> promises;
@@ -92,6 +93,7 @@ struct Scenario {
 std::span<const Scenario> scenarios();
 /// Those of them that have hardships.
 std::vector<Scenario> hardship_scenarios();
+Scenario revision_scenario();
 const Scenario* find_scenario(std::string_view name);
 /// With as many frontends as this seed draws: mostly small clusters, which take less time, and each
 /// twenty-fifth of the greatest size.

@@ -105,7 +105,8 @@ Layout::Layout(const Scenario& scenario, std::uint64_t seed)
     if (scenario.updates_dns) dns_mode = static_cast<ConflictMode>(seed % 7 < 4 ? seed % 7 : 0);
     constexpr unsigned kSome = 4;
     // Who declined a reserved address is rightly given another for a while.
-    const bool reserves = seed % 5 == 4 && scenario.client_declines == 0 && !scenario.hardships;
+    const bool reserves = seed % 5 == 4 && scenario.client_declines == 0 && !scenario.hardships &&
+                          !scenario.changes_revisions;
     const unsigned some = reserves ? kSome : 0;
     const unsigned count = scenario.reservations > 0 ? scenario.reservations : some;
     const auto reserve = [&](const Plan& plan, unsigned i, unsigned client) {

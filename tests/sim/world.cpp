@@ -26,6 +26,13 @@ std::vector<LeaseKind> wishes_of6(unsigned number) {
     return {LeaseKind::Na, LeaseKind::Pd};
 }
 
+bool has_gossip(const Scenario& scenario, std::uint64_t seed) {
+    // Without gossip, frontends on different revisions answer the same message, which is the harder
+    // case. Such a seed is also cheaper.
+    if (scenario.changes_revisions) return seed % 5 == 1;
+    return scenario.always_gossips || seed % 4 != 0;
+}
+
 }  // namespace
 
 World::World(const Scenario& scenario, std::uint64_t seed, const RunOptions& options)
@@ -39,7 +46,7 @@ World::World(const Scenario& scenario, std::uint64_t seed, const RunOptions& opt
                                StoreOptions{.unsafe_claim_for_tests = options.break_claim,
                                             .listener = subscriber_}),
                 StalledCommits(!options.break_revocation)},
-      gossips_(scenario.always_gossips || seed % 4 != 0),
+      gossips_(has_gossip(scenario, seed)),
       shared_identifiers_(seed % 8 == 0),
       packet_lost_(scenario.drawn_loss_max == 0
                        ? scenario.packet_lost
@@ -72,21 +79,32 @@ World::World(const Scenario& scenario, std::uint64_t seed, const RunOptions& opt
     }
     surroundings_.subscriber = subscriber_.get();
     if (subscriber_) subscriber_->subscribe(database_);
+    if (scenario.changes_revisions) {
+        surroundings_.revisions =
+            &revisions_.emplace(scenario_, options.break_revisions, timeline_, random_.split(),
+                                oracle_, result_.counts, surroundings_.cluster.tell);
+    }
+    add_nodes_and_clients();
+    if (scenario.hardships) {
+        begin_hardships();
+    } else if (revisions_) {
+        timeline_.after(up_to(10), [this] { start_writers(); });
+    } else if (random_.chance(1, 2)) {
+        timeline_.after(up_to(60), [this] { change_delegated_length(); });
+    }
+}
+
+void World::add_nodes_and_clients() {
     nodes_.resize(scenario_.frontends);
     lives_.resize(scenario_.frontends);
     for (unsigned i = 0; i < scenario_.frontends; ++i) start_node(i);
-    for (unsigned i = 0; i < scenario.clients; ++i) add_client({LeaseKind::V4});
-    for (unsigned i = 0; i < scenario.clients6; ++i) add_client(wishes_of6(i));
+    for (unsigned i = 0; i < scenario_.clients; ++i) add_client({LeaseKind::V4});
+    for (unsigned i = 0; i < scenario_.clients6; ++i) add_client(wishes_of6(i));
     for (unsigned i = 0; i < layout_.hardships.routers; ++i) add_client({LeaseKind::Pd});
     honest_ = clients_.size();
     if (dns_) {
         name_clients();
-        oracle_.allow_freezes(seconds(scenario.freeze_max));
-    }
-    if (scenario.hardships) {
-        begin_hardships();
-    } else if (random_.chance(1, 2)) {
-        timeline_.after(up_to(60), [this] { change_delegated_length(); });
+        oracle_.allow_freezes(seconds(scenario_.freeze_max));
     }
 }
 
@@ -191,6 +209,7 @@ void World::to_client(unsigned from, const Outgoing& outgoing) {
     std::string told = asker.name() + " is sent " + answer->name;
     for (const Leased& lease : answer->leases) told += " " + lease.space.text();
     tell(told + " by " + name_of_node(from));
+    if (revisions_) revisions_->check_reply(nodes_[from]->revisions().batch(), outgoing, *answer);
     oracle_.answered(*answer, asker, database_.rows, timeline_.now());
     answers_.answered(number, *answer, from);
     const bool gives = answer->kind == Answer::Kind::Lease;
@@ -293,6 +312,7 @@ RunResult World::run() {
         }
     }
     if (dns_ && !oracle_.verdict()) check_dns();
+    if (revisions_ && !oracle_.verdict()) check_revisions();
     if (subscriber_) subscriber_->compare_with_table();
     if (oracle_.verdict()) {
         // Whatever gossip suffered, it must not break the others: that is P6.

@@ -13,6 +13,14 @@
 
 namespace leasehold::sim {
 
+/// A safety of the configuration database that `--break` removes.
+enum class RevisionBreak : std::uint8_t {
+    None,
+    Check,  ///< writers do not load a change before they write it
+    Race,   ///< a writer that loses a race is told that it has won
+    Read,   ///< a follower that skips revisions misses their changes
+};
+
 struct RunOptions {
     /// The claim's condition is removed: the oracle must find out.
     bool break_claim = false;
@@ -20,6 +28,7 @@ struct RunOptions {
     bool break_revocation = false;
     /// Events are not written in the transactions of their leases.
     bool break_outbox = false;
+    RevisionBreak break_revisions = RevisionBreak::None;
     /// Prints every event to stdout.
     bool verbose = false;
 };

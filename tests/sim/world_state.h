@@ -25,6 +25,7 @@ class World {
     RunResult run();
 
   private:
+    void add_nodes_and_clients();
     void add_client(std::vector<LeaseKind> wishes);
     void start_node(unsigned number);
     void end_node(unsigned number);
@@ -46,6 +47,9 @@ class World {
     void rename_host(const Client& client);
     void trouble_dns();
     void check_dns();
+    void start_writers();
+    void make_room();
+    void check_revisions();
     void stop_faults();
     void check();
     void check_hardships(const std::vector<Lease>& rows);
@@ -88,6 +92,7 @@ class World {
     unsigned packet_lost_;
     GossipNetwork gossip_;
     std::optional<DnsWorld> dns_;
+    std::optional<RevisionWorld> revisions_;
     Surroundings surroundings_;
     std::uint16_t visitors_ = 0;
     std::vector<std::unique_ptr<Client>> clients_;
