@@ -64,6 +64,9 @@ def simulator(options: Options) -> Iterator[Step]:
     """many seeds of every scenario"""
     yield Step(f"{options.seeds} seeds", [BIN / "simulate", "--scenario", "all", "--seeds", f"1..{options.seeds}"],
                600 + 10 * options.seeds)
+    seeds = 20 * options.seeds
+    yield Step(f"{seeds} seeds of revisions", [BIN / "simulate", "--scenario", "revisions", "--seeds", f"1..{seeds}"],
+               600 + seeds // 2)
 
 
 def system(options: Options) -> Iterator[Step]:
