@@ -146,7 +146,7 @@ TEST_P(ConfigCommands, AfterRestoreHoldsThePoolsOfEveryTag) {
     expect_says(after_restore("{config-databases: [{type: mysql, name: other}]}").errors,
                 {"config export --merged"});
     EXPECT_EQ(after_restore("{use-lease-database: true}").exit_code, 0);
-    EXPECT_EQ(database_.run("SELECT address FROM lease").rows.size(), 90U);
+    EXPECT_EQ(database_.run("SELECT address FROM lease").size(), 90U);
 }
 
 TEST_P(ConfigCommands, TellsItsOwnReservationsFromThoseOfCommands) {

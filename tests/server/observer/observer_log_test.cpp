@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "config/log_format.h"
+#include "domain/settings/log_settings.h"
 #include "server/observer/observer_pattern.h"
 #include "tests/server/patience.h"
 #include "tests/support/files.h"

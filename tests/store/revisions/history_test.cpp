@@ -109,7 +109,9 @@ TEST_P(RevisionContract, ARepeatedAppendSucceedsAndAnotherWritersDoesNot) {
 TEST_P(RevisionContract, TheLoserOfARaceEditsTheWinnersRevision) {
     bool raced = false;
     write([&](Draft& draft, const ConfigState& base) {
-        if (!std::exchange(raced, true)) EXPECT_TRUE(try_write(*open(), adding(1), {"", "", 77}));
+        if (!std::exchange(raced, true)) {
+            EXPECT_TRUE(try_write(*open(), adding(1), {"", "", 77}));
+        }
         return adding(2)(draft, base);
     });
     EXPECT_EQ(names(nullptr), "1@1 2@2 ");
