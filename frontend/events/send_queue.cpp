@@ -132,7 +132,8 @@ StoredEvent SendQueue::drop_suspect(const Ip& address, MonotonicTime now) {
     };
     const auto place = std::ranges::find_if(events_, is_of_address);
     StoredEvent dropped = std::move(*place);
-    const auto successor = std::find_if(events_.erase(place), events_.end(), is_of_address);
+    const auto rest = events_.erase(place);
+    const auto successor = std::find_if(rest, events_.end(), is_of_address);
     Suspect& suspect = suspects_.at(address);
     if (successor == events_.end()) {
         suspects_.erase(address);

@@ -63,6 +63,9 @@ TEST(EffectiveDocument, OfDhcpv6IsTheSameConfigurationToo) {
         const Json document = effective_document(parsed.configs.only(Family::V6));
         config_test::Settings again = config_test::loaded6(document.dump());
         again.document = written->document;
+        // Config compares subscribers by their pointers.
+        EXPECT_EQ(again.subscribers.size(), written->subscribers.size());
+        again.subscribers = written->subscribers;
         // Kea's default names no DUID, so the cluster makes its own as without a server-id.
         if (!written->server_id && again.server_id == ServerIdConfig{}) again.server_id.reset();
         EXPECT_TRUE(again == *written) << document.dump(1);

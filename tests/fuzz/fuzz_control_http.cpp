@@ -66,7 +66,7 @@ std::vector<int> statuses_for(ByteView stream, bool guarded, std::size_t piece_s
     boost::asio::thread_pool commands(1);
     const auto terms = std::make_shared<const SocketContext>(
         SocketContext{socket, Credentials(socket.clients), nullptr, frontend, "a", memory_used,
-                      refused, commands});
+                      refused, commands, commands});
     const std::string sent = converse(io, stream, piece_size, [&](int descriptor) {
         auto connection = http_connection(io, descriptor, terms);
         connection->start();

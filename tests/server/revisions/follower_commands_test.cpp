@@ -7,7 +7,7 @@
 namespace leasehold::test {
 namespace {
 
-class FrontendWithRevisions final : public SmallFrontend, public RevisionTopic {
+class FrontendWithRevisions final : public SmallFrontend {
   public:
     FrontendWithRevisions(UnreliableConfigStore& store, const std::string& text)
         : inner(store, text) {
