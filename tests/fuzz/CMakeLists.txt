@@ -24,5 +24,5 @@ endforeach()
 
 # The simulator's oracle, without the rest of the simulator.
 target_sources(fuzz_cluster4 PRIVATE ../sim/oracle.cpp ../sim/client.cpp ../sim/timeline.cpp
-               ../sim/revisions/promise_limits.cpp)
+               ../sim/revisions/promise_limits.cpp ../sim/revisions/site_plan.cpp)
 target_include_directories(fuzz_cluster4 PRIVATE ../sim)
