@@ -79,7 +79,7 @@ def edit_global(frontends: list[Frontend], load: Traffic) -> None:
     # A copy from before somebody else's new subnet must not delete that subnet.
     wait_for_revision(frontends, apply(frontends[1], [edit(family, "subnet#-add", {f"subnet{family}": [subnet(family, 8)]})]))
     answer = ask(frontends[0], "config-set", with_lifetime(frontends[0], 9500), family)
-    expect(answer["result"] == 1 and "subnet 8" in answer["text"], f"an old copy gets {answer}")
+    expect(answer["result"] == 4 and 8 in subnet_ids(frontends[0], family), f"an old copy gets {answer}")
 
 
 def start_with_network(lab: Lab6, subnets: Callable[[int], list[Json]]) -> list[Frontend]:

@@ -34,7 +34,7 @@ class Booted:
     """Its systemd, in namespaces of its own (systemd-nspawn)."""
     def __init__(self, machine, host):
         self.process = host.start("systemd", ["systemd-nspawn", "--quiet", f"--directory={machine.folder}", "--boot",
-                                              "--register=no", "--keep-unit", "--console=pipe",
+                                              "--register=no", "--keep-unit", "--console=pipe", "--capability=CAP_NET_ADMIN",
                                               f"--network-namespace-path={host.path}"])
 
     def init(self):
