@@ -18,13 +18,14 @@ namespace {
 /// Marks addresses as taken whose claims failed for a reason that the facts do not show.
 void mark_lost_as_taken(const std::vector<Ip>& lost, Facts& facts) {
     for (const Ip& address : lost) {
-        // Another frontend may have given it to this client since.
+        // Another frontend may have given it to this client since. If that one has another revision
+        // of the shared network, the row has another owner key, and is not among `mine`.
         const auto own = std::ranges::find(facts.mine, address, &Lease::address);
-        if (own != facts.mine.end() && facts.claimed_since_arrival(*own)) continue;
+        const Lease* row = own != facts.mine.end() ? &*own : facts.at(address);
+        if (row != nullptr && facts.claimed_since_arrival(*row)) continue;
         // A row at the address explains one failure, but not two. Even the client's own row does,
         // because a tool may have changed its user_context.
-        const bool has_row = own != facts.mine.end() || facts.at(address) != nullptr;
-        if (has_row && std::ranges::count(lost, address) == 1) continue;
+        if (row != nullptr && std::ranges::count(lost, address) == 1) continue;
         mark_as_taken(address, facts);
     }
 }

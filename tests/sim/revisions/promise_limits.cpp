@@ -57,11 +57,11 @@ bool PromiseLimits::allows_refusal(const Lease& row) {
         row.changed_at >= source_.began_at) {
         return true;
     }
-    // A frontend with another revision has just renewed the lease under its own owner key.
-    if (row.changed_at >= source_.began_at && !plan.is_on_link(subnet_in_owner_key(row.owner))) {
-        note("limit: renewed under another key", row.hwaddr, space_of(row));
-        return true;
-    }
+    // Two frontends with different revisions have each answered one request with a lease.
+    const auto has_row = [&](const Twins& twins) {
+        return std::get<1>(twins) == row.address || std::get<2>(twins) == row.address;
+    };
+    if (row.changed_at >= source_.began_at && std::ranges::any_of(twins_, has_row)) return true;
     if (plan_keeps(plan, row, relayed_)) return false;
     const bool lags = plan_keeps(history_.at(history_.newest()).of(family), row, relayed_);
     note(lags ? "limit: refused by an old revision" : "leases withdrawn", row.hwaddr,
