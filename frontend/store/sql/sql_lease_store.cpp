@@ -99,6 +99,20 @@ bool has_no_slots(const Pending& pending) {
     return std::ranges::none_of(pending.writes->claims, &Claim::writes_slots);
 }
 
+/// True if a live lease that was written with slots has none.
+bool misses_slots(std::span<const Question> questions, std::span<const Facts> answers) {
+    for (std::size_t i = 0; i < questions.size(); ++i) {
+        if (!questions[i].reads_slots) continue;
+        for (const Lease& row : answers[i].mine) {
+            if (row.state == LeaseState::Assigned && has_slot_mark(row.write_id) &&
+                std::ranges::count(answers[i].slots, row.address, &LeaseSlot::address) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 }  // namespace
 
 SqlLeaseStore::SqlLeaseStore(std::unique_ptr<Session> session, Random random, StoreOptions options)
@@ -108,18 +122,32 @@ Result<std::vector<Facts>> SqlLeaseStore::look_up(std::span<const Question> ques
     check(questions.size() <= kQuestionsMax, "more questions than kQuestionsMax");
     std::vector<std::vector<Bytes>> owners;
     for (const Question& question : questions) owners.push_back(question.owners());
-    return calls_.with_retries([&] { return run_look_up(questions, owners); })
-        .and_then(read_rows)
-        .and_then([&](const LeasesRead& read) {
-            renewable_.clear();
-            for (const Lease& row : read.rows) {
-                if (row.kind != LeaseKind::V4 && row.expires_at > read.now + kEndsSoon) {
-                    renewable_.insert(row.address);
+    const auto read_leases = [&] {
+        return calls_.with_retries([&] { return run_look_up(questions, owners); })
+            .and_then(read_rows)
+            .and_then([&](const LeasesRead& read) {
+                renewable_.clear();
+                for (const Lease& row : read.rows) {
+                    if (row.kind != LeaseKind::V4 && row.expires_at > read.now + kEndsSoon) {
+                        renewable_.insert(row.address);
+                    }
                 }
-            }
-            return facts_per_question(questions, owners, read);
-        })
-        .and_then([&](std::vector<Facts> all) { return slots_.add_to(questions, std::move(all)); });
+                return facts_per_question(questions, owners, read);
+            });
+    };
+    // Leases and slots are two reads. A lease that is released between them would look like a live
+    // one that needs no slot, and its renewal would exceed the limit.
+    constexpr unsigned kReadsMax = 4;
+    auto leases = read_leases();
+    for (unsigned reads = 1;; ++reads) {
+        if (!leases) return leases;
+        auto answers = slots_.add_to(questions, std::move(*leases));
+        if (!answers || reads == kReadsMax || !misses_slots(questions, *answers)) return answers;
+        leases = read_leases();
+        if (leases && std::ranges::equal(*leases, *answers, {}, &Facts::mine, &Facts::mine)) {
+            return answers;
+        }
+    }
 }
 
 /// Concatenates the results if the questions need several statements. The first one gives the time.

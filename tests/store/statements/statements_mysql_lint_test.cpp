@@ -58,6 +58,8 @@ TEST(MySqlLint, EveryMigrationIsInBothServers) {
 TEST(MySqlLint, NoStatementIsMissingInTheList) {
     std::size_t rows = 0;
     for (const auto& file : std::filesystem::directory_iterator("frontend/store/statements")) {
+        // That statement writes to a table of Kea's schema.
+        if (file.path().stem() == "statements_legal_log") continue;
         std::ifstream in(file.path());
         for (std::string line; std::getline(in, line);) {
             if (line.starts_with("const Statement k")) ++rows;
