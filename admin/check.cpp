@@ -42,6 +42,8 @@ constexpr OptionalTable kOptionalTables[] = {
     {"config_revision", "frontends with config-control"},
     {"config_object", "frontends with config-control"},
     {"config_use", "frontends with config-control"},
+    {"pool_sample", "the web page's charts and events"},
+    {"cluster_log", "the web page's charts and events"},
 };
 
 std::string text_or_number_in(const Cell& cell) {

@@ -1,6 +1,19 @@
 -- The schema that all steps of migrations/ together make. Written by a test (dbschema/README.md
 -- tells how), never by hand.
 
+CREATE TABLE cluster_log (
+    topic smallint NOT NULL,
+    logged_at bigint NOT NULL,
+    line_id bigint NOT NULL,
+    severity smallint NOT NULL,
+    frontend character varying(255) NOT NULL,
+    message_id character varying(255) NOT NULL,
+    client character varying(1024) NOT NULL,
+    hostname character varying(1024) NOT NULL,
+    message text NOT NULL,
+    CONSTRAINT cluster_log_pkey PRIMARY KEY (topic, logged_at, line_id)
+);
+
 CREATE TABLE config_object (
     revision bigint NOT NULL,
     family smallint NOT NULL,
@@ -224,6 +237,16 @@ CREATE TABLE lease_slot (
     CONSTRAINT lease_slot_pkey PRIMARY KEY (class_hash, slot)
 ) WITH (fillfactor=70);
 
+CREATE TABLE pool_sample (
+    kind smallint NOT NULL,
+    subnet_id bigint NOT NULL,
+    sampled_at bigint NOT NULL,
+    used bigint NOT NULL,
+    total bigint NOT NULL,
+    kept_until bigint NOT NULL,
+    CONSTRAINT pool_sample_pkey PRIMARY KEY (kind, subnet_id, sampled_at)
+);
+
 CREATE TABLE reservation (
     subnet_id bigint NOT NULL,
     identifier_type character varying(10) NOT NULL,
@@ -342,6 +365,8 @@ CREATE INDEX lease_index_hwaddr ON leasehold.lease_index USING btree (hwaddr_has
 CREATE INDEX lease_long_prefixes ON leasehold.lease USING btree (address) WHERE ((kind = 7) AND (prefix_length > 64));
 
 CREATE INDEX lease_slot_by_address ON leasehold.lease_slot USING btree (address);
+
+CREATE INDEX pool_sample_by_end ON leasehold.pool_sample USING btree (kept_until);
 
 CREATE INDEX reservation6_by_subnet ON leasehold.reservation_ipv6 USING btree (subnet_id, identifier, identifier_type) WHERE ((identifier_type)::text <> ''::text);
 

@@ -1,6 +1,19 @@
 -- The schema that all steps of migrations/ together make. Written by a test (dbschema/README.md
 -- tells how), never by hand.
 
+CREATE TABLE cluster_log (
+    topic integer NOT NULL,
+    logged_at integer NOT NULL,
+    line_id integer NOT NULL,
+    severity integer NOT NULL,
+    frontend text NOT NULL,
+    message_id text NOT NULL,
+    client text NOT NULL,
+    hostname text NOT NULL,
+    message text NOT NULL,
+    PRIMARY KEY (topic, logged_at, line_id)
+) STRICT, WITHOUT ROWID;
+
 CREATE TABLE config_object (
     revision integer NOT NULL,
     family integer NOT NULL,
@@ -234,6 +247,16 @@ CREATE TABLE lease_slot (
     PRIMARY KEY (class_hash, slot)
 ) STRICT, WITHOUT ROWID;
 
+CREATE TABLE pool_sample (
+    kind integer NOT NULL,
+    subnet_id integer NOT NULL,
+    sampled_at integer NOT NULL,
+    used integer NOT NULL,
+    total integer NOT NULL,
+    kept_until integer NOT NULL,
+    PRIMARY KEY (kind, subnet_id, sampled_at)
+) STRICT, WITHOUT ROWID;
+
 CREATE TABLE reservation (
     subnet_id integer NOT NULL,
     identifier_type text NOT NULL,
@@ -383,6 +406,8 @@ CREATE INDEX lease_index_hwaddr ON lease_index (hwaddr_hash);
 CREATE UNIQUE INDEX lease_owner_key ON lease (owner);
 
 CREATE INDEX lease_slot_by_address ON lease_slot (address);
+
+CREATE INDEX pool_sample_by_end ON pool_sample (kept_until);
 
 CREATE UNIQUE INDEX reservation6_address_key ON reservation_ipv6 (address, subnet_id, address_unique);
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "cluster/election.h"
 #include "cluster/member_table.h"
 
 namespace leasehold {
@@ -84,6 +85,30 @@ ClusterStatus status_of(const Membership& membership, const Relationships& relat
         status.relationships.push_back(status_of(each, status, unanswered, now));
     }
     return status;
+}
+
+void add_shares(ClusterStatus& status, const ClusterView& view) {
+    const std::span<const Election> elections =
+        view.relationships.empty() ? std::span(&view.election, 1) : std::span(view.relationships);
+    std::map<std::string, double> buckets;
+    for (const Election& election : elections) {
+        for (std::size_t bucket = 0; bucket < kBuckets; ++bucket) {
+            ++buckets[election.alone() ? status.self
+                                       : election.owner(static_cast<std::uint8_t>(bucket))];
+        }
+    }
+    const auto tags_of = [](const Member& member) {
+        return member.report.revision.value_or(MemberRevision{}).tags;
+    };
+    std::uint32_t own_tags = 0;
+    for (const MemberStatus& each : status.members) {
+        if (each.member.name == status.self) own_tags = tags_of(each.member);
+    }
+    for (MemberStatus& each : status.members) {
+        if (view.relationships.empty() && tags_of(each.member) != own_tags) continue;
+        const double owned = each.member.serving ? buckets[each.member.name] : 0;
+        each.share = owned / static_cast<double>(kBuckets * elections.size());
+    }
 }
 
 }  // namespace leasehold

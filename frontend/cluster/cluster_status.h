@@ -27,6 +27,8 @@ struct MemberStatus {
     Duration age;
     bool configured_differently = false;  ///< than this frontend (SubnetLists::differs())
     std::optional<ServedRevision> revision = std::nullopt;
+    /// Its part of the clients, from 0 to 1. nullopt: it has other server tags than this frontend.
+    std::optional<double> share = std::nullopt;
 };
 
 /// One server of a relationship.
@@ -61,7 +63,12 @@ struct ClusterStatus {
     std::vector<RelationshipStatus> relationships;
 };
 
-/// Of `cluster` the name and the members are there.
+struct ClusterView;
+/// Fills in MemberStatus::share from this frontend's elections. With several relationships it is
+/// the mean of them.
+void add_shares(ClusterStatus& status, const ClusterView& view);
+
+/// `cluster` needs only its name and its members.
 RelationshipStatus status_of(const Relationship& relationship, const ClusterStatus& cluster,
                              const UnansweredCounts& unanswered, MonotonicTime now);
 ClusterStatus status_of(const Membership& membership, const Relationships& relationships,

@@ -124,5 +124,8 @@ std::span<const CommandRow> lease_change_rows();
 std::span<const CommandRow> event_command_rows();
 std::span<const CommandRow> reservation_command_rows();
 std::span<const CommandRow> dns_command_rows();
+std::span<const CommandRow> overview_command_rows();
+std::span<const CommandRow> pool_command_rows();
+std::span<const CommandRow> device_command_rows();
 
 }  // namespace leasehold

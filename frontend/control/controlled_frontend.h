@@ -26,6 +26,7 @@
 #include "events/status.h"
 #include "store/dns_store.h"
 #include "store/lease_store.h"
+#include "store/report_store.h"
 #include "store/sql/host_table.h"
 
 namespace leasehold {
@@ -199,6 +200,8 @@ class StoreTopic {
     virtual Result<std::string> write_leases(const LeaseFile& file) = 0;
     /// Reads from DNS servers. The result lives as long as the store thread.
     virtual DnsLookup& dns_lookup() = 0;
+    /// This frontend's latest lines of the cluster's log, from memory, dated by the host's clock.
+    virtual std::vector<SharedLine> own_lines(const LineQuery& query) = 0;
 };
 
 /// Everything that a job on the store thread may use.

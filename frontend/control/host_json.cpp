@@ -120,9 +120,14 @@ Json context_of(const Json& reservation) {
     return context;
 }
 
+bool has_name(const Reservation& host, const HostSearch& search) {
+    const std::size_t size = search.is_name_prefix ? search.hostname.size() : host.hostname.size();
+    return lower_case(std::string_view(host.hostname).substr(0, size)) == search.hostname;
+}
+
 bool is_searched(const Reservation& host, const HostSearch& search) {
     return (!search.identifier || host.identifier == *search.identifier) &&
-           (search.hostname.empty() || lower_case(host.hostname) == search.hostname) &&
+           (search.hostname.empty() || has_name(host, search)) &&
            (!search.address || std::ranges::count(addresses_of(host), *search.address) > 0);
 }
 

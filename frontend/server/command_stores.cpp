@@ -4,13 +4,15 @@
 
 #include "domain/settings/process_settings.h"
 #include "server/control/lease_file_writer.h"
+#include "server/observer/journal.h"
+#include "server/runtime/clock.h"
 #include "server/startup.h"
 #include "store/sql/session_factory.h"
 
 namespace leasehold {
 
 CommandStores::CommandStores(std::function<Configs()> configs, OpenStore open_store, const Log& log)
-    : configs_(std::move(configs)), thread_(std::move(open_store), "commands", log) {}
+    : configs_(std::move(configs)), log_(log), thread_(std::move(open_store), "commands", log) {}
 
 bool CommandStores::post(std::function<void(StoreAccess&)> job) {
     return thread_.post([this, run = std::move(job)](LeaseStore& leases) {
@@ -33,6 +35,10 @@ std::vector<HostTable*> CommandStores::host_tables() {
 
 Result<std::string> CommandStores::write_leases(const LeaseFile& file) {
     return replace_lease_file(file, *configs_().process, environment);
+}
+
+std::vector<SharedLine> CommandStores::own_lines(const LineQuery& query) {
+    return log_.journal().latest(query, monotonic_now(), DatabaseTime{wall_now().us});
 }
 
 }  // namespace leasehold

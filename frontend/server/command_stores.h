@@ -26,8 +26,10 @@ class CommandStores : private StoreTopic {
     std::vector<HostTable*> host_tables() override;
     Result<std::string> write_leases(const LeaseFile& file) override;
     DnsLookup& dns_lookup() override { return *dns_lookup_; }
+    std::vector<SharedLine> own_lines(const LineQuery& query) override;
 
     const std::function<Configs()> configs_;
+    const Log& log_;
     std::vector<HostTable> host_tables_;  ///< opened by the first command that needs them
     const std::unique_ptr<DnsLookup> dns_lookup_ = make_dns_lookup();
     StoreThread thread_;  ///< last, so that it ends before the members that it uses

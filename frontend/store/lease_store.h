@@ -23,6 +23,7 @@ namespace leasehold {
 
 class DnsStore;
 class EventStore;
+class ReportStore;
 struct Configs;
 
 /// Exchanges in one commit.
@@ -174,6 +175,9 @@ class LeaseStore {
     virtual DnsStore* dns() { return nullptr; }
     /// The outbox, over the same session. nullptr: this store has none.
     virtual EventStore* events() { return nullptr; }
+    /// The tables for people, over the same session. nullptr: this store has none. The result is
+    /// valid until the next call of this store.
+    virtual ReportStore* reports() { return nullptr; }
     /// To be asked just before commit(). It may read the subscribers from the database.
     virtual Result<EventNeeds> event_needs(Family /*family*/) { return EventNeeds::Nothing; }
 

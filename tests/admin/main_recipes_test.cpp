@@ -139,7 +139,7 @@ constexpr const char* kTables[] = {
     "reservation", "reservation_ipv6", "schema_version",    "schema_statement", "server_duid",
     "lease_index", "lease_count",      "lease_index_state", "lease_slot",       "duty",
     "dns_record",  "dns_request",      "config_revision",   "config_object",    "config_use",
-    "subscriber",  "lease_event"};
+    "subscriber",  "lease_event",      "pool_sample",       "cluster_log"};
 constexpr char kDelete[] = "DELETE FROM leasehold.lease";
 constexpr char kRead[] = "SELECT * FROM leasehold.lease4";
 constexpr char kReadFrontends[] = "SELECT * FROM leasehold.frontend_status";

@@ -172,6 +172,11 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
         return wanted.next_lines().map([&](const std::string&) { return "/data/" + wanted.name; });
     }
     DnsLookup& dns_lookup() override { return dns_servers; }
+    std::vector<SharedLine> own_lines(const LineQuery& query) override {
+        std::vector<SharedLine> found = journal;
+        std::erase_if(found, [&](const SharedLine& line) { return !query.matches(line); });
+        return found;
+    }
     /// Switches DNS updates on until the next reload. Without zones they go to kea-dhcp-ddns.
     void enable_dns(const std::optional<DnsSettings>& zones) {
         configs_ = with_each_config(configs_, [](Config& config) {
@@ -251,6 +256,7 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
     MemoryLeaseStore leases{database, Random(1)};
     StoreAccess access{leases, *this};
     std::vector<HostTable> hosts;
+    std::vector<SharedLine> journal;
     FakeLookup dns_servers;
     std::map<Family, DnsBacklog> dns_backlogs;
     /// If set, it receives the jobs for the store, which otherwise run at once.

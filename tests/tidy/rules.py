@@ -32,7 +32,7 @@ ROOMS = (
     "dns", "dns/wire",
     "events", "events/hooks", "events/kea",
     "control", "control/service", "control/configuration", "control/edits", "control/remote",
-    "control/stores", "control/dns", "control/events",
+    "control/stores", "control/reports", "control/dns", "control/events",
     "control/statistics", "control/monitoring", "control/requests", "control/http",
     "server/runtime", "server/observer", "server/programs",
     "server/sockets", "server/database", "server/packets", "server/queries",

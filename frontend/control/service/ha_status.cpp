@@ -90,6 +90,7 @@ Json member_json(const MemberStatus& status, const Health& health) {
               {"weight", report.weight},
               {"health", name_of(health.level)},
               {"health-reason", health.why}};
+    if (status.share) json["share"] = *status.share;
     if (!status.revision) return json;
     json["revision"] = status.revision->number;
     for (const auto& [family, tag] : status.revision->tags) {

@@ -12,8 +12,8 @@
 #include "control/effective_document.h"
 #include "control/host_arguments.h"
 #include "control/host_json.h"
+#include "control/stores/host_search.h"
 #include "domain/clients/hosts.h"
-#include "domain/settings/process_settings.h"
 
 namespace leasehold {
 namespace {
@@ -28,29 +28,7 @@ constexpr std::size_t kSourceIndexMax = 10;
 constexpr KnownArguments kHostKey{
     "identifier identifier-type ip-address operation-target subnet-id", kHostFields};
 
-/// The places where a command looks for the reservations of its family.
-struct HostCommand {
-    const Config& config;
-    const Configs& served;
-    std::vector<HostTable*> tables;  ///< of all hosts databases
-    HostTable* table;                ///< the first writable table, or nullptr
-};
-
-HostCommand host_command(const CommandContext& context) {
-    const Config& config = context.config;
-    const bool any = !context.served.process->hosts_databases.empty();
-    const bool of_other = any && !config.asks_hosts_databases;  // only the other family uses them
-    const auto tables = of_other ? std::vector<HostTable*>() : context.store().topic.host_tables();
-    const auto writable = std::ranges::find(tables, false, &HostTable::readonly);
-    return {config, context.served, tables, writable == tables.end() ? nullptr : *writable};
-}
-
-/// Kea's operation-target: the sources to search.
-struct Target {
-    bool file = true, database = true;
-};
-
-Target target_in(Arguments& arguments) {
+HostTarget target_in(Arguments& arguments) {
     const std::string target = arguments.text("operation-target", "default");
     if (target == "memory") return {true, false};
     if (target == "database") return {false, true};
@@ -63,38 +41,6 @@ Target target_in(Arguments& arguments) {
 
 bool is_in_file(const HostCommand& command, const HostSearch& search) {
     return !hosts_of_file(command.served, command.config.family, search).empty();
-}
-
-/// Appends rows from a database to `hosts` as JSON.
-void add_stored(const Config& config, const std::vector<HostRows>& stored,
-                std::vector<Json>& hosts) {
-    // Parsed JSON takes up to 16 times the size of its text.
-    std::size_t size = 0;
-    for (const HostRows& rows : stored) {
-        for (const Cell& cell : rows.front()) {
-            if (const auto* text = std::get_if<std::string>(&cell)) size += text->size();
-        }
-    }
-    require_memory(16 * size);
-    std::vector<Json> found;
-    found.reserve(stored.size());
-    for (const HostRows& rows : stored) found.push_back(host_to_json(rows, config.family));
-    complete_hosts(found, config);
-    std::ranges::move(found, std::back_inserter(hosts));
-}
-
-Result<std::vector<Json>> find_hosts(const HostCommand& command, const HostSearch& search,
-                                     Target target) {
-    std::vector<Json> hosts;
-    if (target.file) hosts = hosts_of_file(command.served, command.config.family, search);
-    complete_hosts(hosts, command.config);
-    if (!target.database) return hosts;
-    for (HostTable* table : command.tables) {
-        const auto stored = table->find(command.config.family, search);
-        if (!stored) return tl::unexpected(stored.error());
-        add_stored(command.config, *stored, hosts);
-    }
-    return hosts;
 }
 
 CommandAnswer hosts_found(std::size_t count, Family family) {
@@ -115,7 +61,7 @@ bool names_unknown_subnet(const HostSearch& search, const Config& config) {
 }
 
 CommandAnswer search_hosts(const HostCommand& command, Arguments& arguments, HostSearch search) {
-    const Target target = target_in(arguments);
+    const HostTarget target = target_in(arguments);
     if (arguments.wrong()) return *arguments.wrong();
     search.limit = kHostsMax + 1;
     auto hosts = find_hosts(command, search, target);
@@ -129,10 +75,10 @@ CommandAnswer search_hosts(const HostCommand& command, Arguments& arguments, Hos
 }
 
 CommandAnswer get_host(const CommandContext& context) {
-    const HostCommand command = host_command(context);
+    const HostCommand command = host_command(context, context.config);
     Arguments arguments(context.arguments);
     const HostSearch search = one_host(arguments, command.config.family);
-    const Target target = target_in(arguments);
+    const HostTarget target = target_in(arguments);
     if (arguments.wrong()) return *arguments.wrong();
     const auto hosts = find_hosts(command, search, target);
     if (!hosts) return failed(hosts.error().message);
@@ -146,7 +92,7 @@ struct HostWalk {
     Family family;
     std::vector<HostTable*> tables;
     HostSearch search;
-    Target target;
+    HostTarget target;
     std::uint32_t source = 0;  ///< 0 is the file, 1 the first database
     /// In the file, the number of reservations before the next page; else HostPage::next.
     std::uint64_t from = 0;
@@ -163,7 +109,7 @@ struct HostWalk {
         while (page.empty() && target.database && source <= tables.size()) {
             const auto stored = tables[source - 1]->page(family, search, from);
             if (!stored) return tl::unexpected(stored.error());
-            add_stored(*served.of(family), stored->hosts, page);
+            add_stored_hosts(*served.of(family), stored->hosts, page);
             from = stored->next;
             if (page.empty()) ++source;
         }
@@ -214,7 +160,7 @@ class HostList final : public LongList {
 };
 
 CommandAnswer get_all_hosts(const CommandContext& context) {
-    const HostCommand command = host_command(context);
+    const HostCommand command = host_command(context, context.config);
     Arguments arguments(context.arguments);
     HostSearch search;
     search.subnet_id = arguments.number("subnet-id");
@@ -226,7 +172,7 @@ CommandAnswer get_all_hosts(const CommandContext& context) {
 }
 
 CommandAnswer get_hosts_by_hostname(const CommandContext& context) {
-    const HostCommand command = host_command(context);
+    const HostCommand command = host_command(context, context.config);
     Arguments arguments(context.arguments);
     HostSearch search;
     search.hostname = lower_case(arguments.text("hostname"));
@@ -236,7 +182,7 @@ CommandAnswer get_hosts_by_hostname(const CommandContext& context) {
 }
 
 CommandAnswer get_hosts_by_id(const CommandContext& context) {
-    const HostCommand command = host_command(context);
+    const HostCommand command = host_command(context, context.config);
     Arguments arguments(context.arguments);
     HostSearch search;
     search.identifier = identifier_of_host(arguments);
@@ -245,7 +191,7 @@ CommandAnswer get_hosts_by_id(const CommandContext& context) {
 }
 
 CommandAnswer get_hosts_by_address(const CommandContext& context) {
-    const HostCommand command = host_command(context);
+    const HostCommand command = host_command(context, context.config);
     Arguments arguments(context.arguments);
     HostSearch search;
     search.address = arguments.address("ip-address", command.config.family);
@@ -254,14 +200,14 @@ CommandAnswer get_hosts_by_address(const CommandContext& context) {
 }
 
 CommandAnswer get_host_page(const CommandContext& context) {
-    const HostCommand command = host_command(context);
+    const HostCommand command = host_command(context, context.config);
     Arguments arguments(context.arguments);
     HostSearch search;
     search.limit = std::min<std::size_t>(arguments.number("limit"), kHostsMax);
     const std::uint64_t from = arguments.long_number("from");
     const std::uint32_t source = arguments.number("source-index", 0);
     if (arguments.has("subnet-id")) search.subnet_id = arguments.number("subnet-id");
-    const Target target = target_in(arguments);
+    const HostTarget target = target_in(arguments);
     if (search.limit == 0) arguments.complain("'limit' parameter must not be 0.");
     if (const std::size_t most = std::max(kSourceIndexMax, command.tables.size()); source > most) {
         arguments.complain("'source-index' parameter must be from 0 to " + std::to_string(most) +
@@ -286,9 +232,8 @@ CommandAnswer get_host_page(const CommandContext& context) {
 
 void check_target(const HostCommand& command, Arguments& arguments) {
     target_in(arguments);
-    if (arguments.flag("dry-run", false) || arguments.has("base-revision")) {
-        arguments.complain("a hosts database has neither 'dry-run' nor 'base-revision'");
-    }
+    if (arguments.has("base-revision"))
+        arguments.complain("a hosts database has no 'base-revision'");
     if (command.table == nullptr) {
         arguments.complain("Host database not available: name one in hosts-databases of " +
                            numbered("Dhcp", command.config.family) +
@@ -351,16 +296,39 @@ std::string remark_on_addresses(const HostCommand& command, const WantedHost& wa
     return "";
 }
 
+/// The answer to a dry run that has found no error. `before` and `after` are the rows of the
+/// reservations that the command would delete and write.
+CommandAnswer dry_run(const HostCommand& command, const std::vector<HostRows>& before,
+                      const HostRows* after, const std::string& remark) {
+    const Family family = command.config.family;
+    const auto change = [&](const HostRows* old_rows, const HostRows* new_rows) {
+        const auto shown = [&](const HostRows* rows) {
+            return rows == nullptr ? Json() : Json{{"value", host_to_json(*rows, family)}};
+        };
+        return Json{{"service", numbered("dhcp", family)},
+                    {"kind", "reservation"},
+                    {"name", ""},
+                    {"before", shown(old_rows)},
+                    {"after", shown(new_rows)}};
+    };
+    Json changes = Json::array();
+    for (const HostRows& rows : before) changes.push_back(change(&rows, after));
+    if (before.empty()) changes.push_back(change(nullptr, after));
+    return {CommandResult::Done, "The dry run found no error." + remark, {{"changes", changes}}};
+}
+
 CommandAnswer add_host(const CommandContext& context) {
-    const HostCommand command = host_command(context);
+    const HostCommand command = host_command(context, context.config);
     Arguments arguments(context.arguments);
     check_target(command, arguments);
+    const bool is_dry = arguments.flag("dry-run", false);
     const Json& reservation = reservation_in(arguments, false);
     if (arguments.wrong()) return *arguments.wrong();
     const auto host = wanted_host(reservation, command.served, command.config.family);
     if (!host) return failed(host.error().message);
     const auto why_not = find_duplicate(command, *host, false);
     if (!why_not || !why_not->empty()) return failed(why_not ? *why_not : why_not.error().message);
+    if (is_dry) return dry_run(command, {}, &host->rows, remark_on_addresses(command, *host));
     const auto done = command.table->add(command.config.family, host->rows, host->is_shared);
     if (!done) return not_written(command, *host, false, done.error());
     return {CommandResult::Done, host_added(reservation) + remark_on_addresses(command, *host),
@@ -368,33 +336,43 @@ CommandAnswer add_host(const CommandContext& context) {
 }
 
 CommandAnswer update_host(const CommandContext& context) {
-    const HostCommand command = host_command(context);
+    const HostCommand command = host_command(context, context.config);
     Arguments arguments(context.arguments);
     check_target(command, arguments);
+    const bool is_dry = arguments.flag("dry-run", false);
     const Json& reservation = reservation_in(arguments, true);
     if (arguments.wrong()) return *arguments.wrong();
     const auto host = wanted_host(reservation, command.served, command.config.family);
     if (!host) return failed(host.error().message);
     const auto why_not = find_duplicate(command, *host, true);
     if (!why_not || !why_not->empty()) return failed(why_not ? *why_not : why_not.error().message);
+    const HostSearch own{host->host.subnet_id, host->host.identifier};
+    const auto not_found = [&] {
+        return failed("Host not updated (not found)." + remark_on_file(command, own));
+    };
+    if (is_dry) {
+        const auto before = command.table->find(command.config.family, own);
+        if (!before) return failed(before.error().message);
+        if (before->empty()) return not_found();
+        return dry_run(command, *before, &host->rows, remark_on_addresses(command, *host));
+    }
     const auto done = command.table->replace(command.config.family, host->rows, host->is_shared);
     if (!done) return not_written(command, *host, true, done.error());
-    if (!*done) {
-        return failed("Host not updated (not found)." +
-                      remark_on_file(command, {host->host.subnet_id, host->host.identifier}));
-    }
+    if (!*done) return not_found();
     return {CommandResult::Done, "Host updated." + remark_on_addresses(command, *host), nullptr};
 }
 
 CommandAnswer delete_host(const CommandContext& context) {
-    const HostCommand command = host_command(context);
+    const HostCommand command = host_command(context, context.config);
     Arguments arguments(context.arguments);
     check_target(command, arguments);
+    const bool is_dry = arguments.flag("dry-run", false);
     HostSearch search = one_host(arguments, command.config.family);
     if (arguments.wrong()) return *arguments.wrong();
     search.limit = kHostsMax;  // several clients may share an address
     const auto found = command.table->find(command.config.family, search);
     if (!found) return failed(found.error().message);
+    if (is_dry && !found->empty()) return dry_run(command, *found, nullptr, "");
     bool deleted = false;
     for (const HostRows& rows : *found) {
         const auto gone = command.table->remove(command.config.family, rows);

@@ -352,6 +352,11 @@ Result<ClusterStatus> ClusterService::status() {
     if (!gossip_) return alone();
     auto status = gossip_->status();
     if (!status) return status;
+    const auto view6 = views_.of(Family::V6).current(), view4 = views_.of(Family::V4).current();
+    const auto self = std::ranges::find(status->members, status->self,
+                                        [](const MemberStatus& each) { return each.member.name; });
+    add_shares(*status,
+               self != status->members.end() && self->member.report.dhcp6_alone ? *view6 : *view4);
     const std::lock_guard lock(mutex_);
     for (MemberStatus& each : status->members) {
         const std::optional<MemberRevision>& told = each.member.report.revision;

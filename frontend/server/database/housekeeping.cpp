@@ -93,6 +93,7 @@ void Housekeeping::look_after(MonotonicTime now) {
         count_due_ = now + kRefresh;
         (void)count();
     }
+    if (ReportStore* tables = store_.reports()) reports_.tick(*tables, served_, counts_, now);
 }
 
 bool Housekeeping::was_set_back() const {

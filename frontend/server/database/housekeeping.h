@@ -8,6 +8,7 @@
 
 #include "server/database/lease_checker.h"
 #include "server/database/reconnecting_store.h"
+#include "server/database/report_writer.h"
 #include "server/database/served_family.h"
 #include "server/runtime/shared_value.h"
 #include "store/lease_store.h"
@@ -29,8 +30,8 @@ class Housekeeping {
 
     /// Does the work that is due at `now`. It reads the whole lease table once. Then, every few
     /// seconds, it reads the changes and rescans a part of the table, whatever pools are
-    /// configured. It also reclaims and counts leases, and deletes old history. A step that fails
-    /// is retried when it is next due.
+    /// configured. It also reclaims and counts leases, writes reports, and deletes old history. A
+    /// step that fails is retried when it is next due.
     void tick(MonotonicTime now);
 
     /// Schedules a reread of the table, after PoolView::serve() has cleared a view. Thread-safe.
@@ -77,6 +78,7 @@ class Housekeeping {
     LeaseCounts counts_;
     bool told_trouble_ = false;  ///< the last log line about counts_ was a warning
     const Log& log_;
+    ReportWriter reports_{log_};
     std::atomic<bool> connected_ = true, gave_up_ = false, fill_wanted_ = false;
     std::atomic<std::uint32_t> retention_s_ = 0;  ///< 0: delete no history
     bool filled_ = false;

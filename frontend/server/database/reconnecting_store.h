@@ -75,6 +75,8 @@ class ReconnectingStore : public LeaseStore {
     DnsStore* dns() override;
     /// The same holds for this one.
     EventStore* events() override;
+    /// nullptr between sessions. Its errors do not end the session.
+    ReportStore* reports() override { return session_ ? session_->reports() : nullptr; }
     Result<EventNeeds> event_needs(Family family) override;
 
   private:

@@ -12,7 +12,9 @@
 #include <utility>
 
 #include "base/escape.h"
+#include "control/event_titles.h"
 #include "domain/settings/log_settings.h"
+#include "server/observer/journal.h"
 #include "server/observer/log_ids.h"
 #include "server/observer/log_output.h"
 #include "server/observer/observer_pattern.h"
@@ -44,6 +46,8 @@ constexpr std::string_view kSyslogPattern = "%-5p [%c.%t] %m\n";
 
 /// The longest text of a message. It leaves room for the pattern in syslog's 8 KiB.
 constexpr std::size_t kTextMax = 4096;
+/// It leaves room in the column cluster_log.frontend for the remark about a cut.
+constexpr std::size_t kSharedNameMax = 160;
 
 /// True for nearly all messages, which are then written without a copy.
 bool is_plain_line(std::string_view text) {
@@ -149,9 +153,16 @@ struct Log::Outputs {
 };
 
 struct Log::State {
+    State(bool logs_everything, Family main_family, const std::string& name)
+        : everything(logs_everything),
+          family(main_family),
+          frontend(escaped_line(name, kTextMax)),
+          journal(escaped_line(name, kSharedNameMax), static_cast<std::uint64_t>(wall_now().us)) {}
+
     const bool everything;
     const Family family;
     const std::string frontend;
+    Journal journal;
     std::mutex mutex;
     std::shared_ptr<const Outputs> outputs;  ///< nullptr: not open yet
     std::atomic<bool> debugs = false;        ///< a topic is logged at DEBUG
@@ -223,9 +234,8 @@ Log::~Log() {
 }
 
 Result<Log> Log::open(const std::vector<LoggerConfig>& loggers, bool everything, Family family,
-                      std::string frontend) {
-    frontend = escaped_line(frontend, kTextMax);
-    Log log(std::unique_ptr<State>(new State{everything, family, std::move(frontend), {}, {}}));
+                      const std::string& frontend) {
+    Log log(std::make_unique<State>(everything, family, frontend));
     if (auto opened = log.reopen(loggers); !opened) return tl::unexpected(opened.error());
     return log;
 }
@@ -293,8 +303,14 @@ bool Log::wants(LogTopic topic, LogSeverity severity, unsigned debug_level) cons
 
 void Log::write(LogTopic topic, LogSeverity severity, std::string_view id, std::string_view text,
                 unsigned debug_level) const {
+    if (severity != LogSeverity::Debug && !event_title(id).empty()) {
+        journal().add({.severity = severity, .id = std::string(id), .text = std::string(text)},
+                      monotonic_now());
+    }
     if (wants(topic, severity, debug_level)) write_anyway(topic, severity, id, text);
 }
+
+Journal& Log::journal() const { return state_->journal; }
 
 void Log::write_anyway(LogTopic topic, LogSeverity severity, std::string_view id,
                        std::string_view text) const {

@@ -16,6 +16,7 @@
 
 namespace leasehold {
 
+class Journal;
 struct LoggerConfig;  // domain/settings/log_settings.h
 
 /// Selects one of Kea's loggers, such as "kea-dhcp4.leases".
@@ -43,7 +44,7 @@ class Log {
     /// `family` is V6 if only DHCPv6 is served; loggers and ids are then kea-dhcp6's. `frontend` is
     /// the name in JSON lines.
     static Result<Log> open(const std::vector<LoggerConfig>& loggers, bool everything,
-                            Family family = Family::V4, std::string frontend = "");
+                            Family family = Family::V4, const std::string& frontend = "");
     /// Opens the outputs again, after a reload or a rotation. An error changes nothing.
     Result<void> reopen(const std::vector<LoggerConfig>& loggers);
     /// The first half of reopen(). Lines go to the old outputs until the result is called.
@@ -66,6 +67,9 @@ class Log {
     /// Ignores the topic's severity. It is for clients that are traced.
     void write_anyway(LogTopic topic, LogSeverity severity, std::string_view id,
                       std::string_view text) const;
+
+    /// The lines for the cluster's log. write() adds the events, whatever the topic's severity.
+    Journal& journal() const;
 
     void info(LogTopic topic, std::string_view id, std::string_view text) const;
     void warn(LogTopic topic, std::string_view id, std::string_view text) const;

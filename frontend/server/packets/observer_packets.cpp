@@ -5,11 +5,16 @@
 #include <utility>
 
 #include "base/check.h"
+#include "base/hash.h"
+#include "base/text.h"
 #include "cluster/member.h"
 #include "codec/option_defs.h"
 #include "codec/option_defs6.h"
 #include "codec/option_layout.h"
+#include "domain/clients/hosts.h"
 #include "domain/clients/network.h"
+#include "domain/v6/request6.h"
+#include "server/observer/journal.h"
 #include "server/observer/log_ids.h"
 #include "server/packets/event_texts.h"
 #include "server/packets/message_counters.h"
@@ -58,6 +63,34 @@ bool is_lease_record(EventKind kind) {
         default:
             return false;
     }
+}
+
+/// The client wants a lease, and gets none. A NAK is not among these, because the client starts
+/// again at once.
+bool is_refusal(EventKind kind) {
+    constexpr EventKind kRefusals[] = {EventKind::NoSubnet,   EventKind::PoolExhausted,
+                                       EventKind::LeaseLimit, EventKind::ClassLimit,
+                                       EventKind::RateLimit,  EventKind::DroppedByHook,
+                                       EventKind::Dropped};
+    return std::ranges::count(kRefusals, kind) > 0;
+}
+
+/// The hardware address, by which people know a device, or else the identifier that it has sent.
+HostIdentifier best_known_identifier(const Request& request) {
+    const bool is_v4 = family_of(request) == Family::V4;
+    for (const IdentifierType type :
+         {IdentifierType::HwAddress, is_v4 ? IdentifierType::ClientId : IdentifierType::Duid}) {
+        const auto value = is_v4 ? identifier_of(static_cast<const Request4&>(request), type)
+                                 : identifier_of(static_cast<const Request6&>(request), type);
+        if (value && value->size() <= ClientTraces::kIdentifierMax) return {type, *value};
+    }
+    return {};
+}
+
+std::string sent_hostname(const Request& request) {
+    const Packet4* packet = request.message().v4();
+    const Bytes* name = packet == nullptr ? nullptr : packet->options.find(option4::kHostName);
+    return name == nullptr ? "" : lower_case(to_string(*name));
 }
 
 /// The label without the transaction id, which changes with every exchange.
@@ -167,8 +200,34 @@ void PacketObserver::decided(const Request& request, const Event& event) {
                    kDebugBasic);
     }
     const LineKind kind{row.topic, row.severity, id_of(row, event, family)};
+    if (is_refusal(event.kind)) share_refusal(request, event, kind);
     const std::string begin = line_start(request, kind, kDebugBasic, is_lease_record(event.kind));
     if (!begin.empty()) write(request, kind, begin + expand_text(row.text, request, event));
+}
+
+void PacketObserver::share_refusal(const Request& request, const Event& event,
+                                   const LineKind& kind) const {
+    const std::uint64_t hash =
+        hash64(request.client.value, HashSeed::Known) + static_cast<std::uint64_t>(event.kind);
+    const MonotonicTime now = monotonic_now();
+    if (!log_.journal().admits_refusal(hash, now)) return;
+    log_.journal().add({.topic = LineTopic::Refusal,
+                        .severity = LogSeverity::Warn,
+                        .id = std::string(log_id(family_of(request), kind.id)),
+                        .client = best_known_identifier(request).text(),
+                        .hostname = sent_hostname(request),
+                        .text = expand_text(text_of(event.kind).text, request, event)},
+                       now);
+}
+
+void PacketObserver::share_trace(const HostIdentifier& client, const LineKind& kind,
+                                 std::string_view text) const {
+    log_.journal().add({.topic = LineTopic::Trace,
+                        .severity = kind.severity,
+                        .id = std::string(kind.id),
+                        .client = client.text(),
+                        .text = std::string(text)},
+                       monotonic_now());
 }
 
 std::string PacketObserver::line_start(const Request& request, const LineKind& kind,
@@ -183,7 +242,12 @@ std::string PacketObserver::line_start(const Request& request, const LineKind& k
 
 void PacketObserver::write(const Request& request, const LineKind& kind,
                            const std::string& line) const {
-    log_.write_anyway(kind.topic, kind.severity, log_id(family_of(request), kind.id), line);
+    const std::string_view id = log_id(family_of(request), kind.id);
+    log_.write_anyway(kind.topic, kind.severity, id, line);
+    if (const auto trace = traced(request)) {
+        const std::size_t label_size = std::min(label_of(request).size() + 2, line.size());
+        share_trace(*trace, {kind.topic, kind.severity, id}, line.substr(label_size));
+    }
 }
 
 void PacketObserver::log_dropped(const Datagram& datagram, const LineKind& kind,
@@ -201,9 +265,10 @@ void PacketObserver::log_dropped(const Datagram& datagram, const LineKind& kind,
     if (!trace && !log_.wants(kind.topic, kind.severity, kDebugBasic)) return;
     const LineKind family_kind{kind.topic, kind.severity, log_id(datagram.family(), kind.id)};
     if (!admits(family_kind, trace ? trace->text() : "")) return;
-    log_.write_anyway(
-        family_kind.topic, family_kind.severity, family_kind.id,
-        (trace ? trace->text() + ": " : "") + std::string(text) + route_of(datagram.arrival) + why);
+    const std::string line = std::string(text) + route_of(datagram.arrival) + why;
+    log_.write_anyway(family_kind.topic, family_kind.severity, family_kind.id,
+                      (trace ? trace->text() + ": " : "") + line);
+    if (trace) share_trace(*trace, family_kind, line);
 }
 
 bool PacketObserver::admits(const LineKind& kind, std::string_view client) {

@@ -76,6 +76,10 @@ class PacketObserver : public Observer {
     std::string line_start(const Request& request, const LineKind& kind,
                            unsigned debug_level = kDebugBasic, bool per_client = false);
     void write(const Request& request, const LineKind& kind, const std::string& line) const;
+    /// These two add a line to the cluster's log.
+    void share_refusal(const Request& request, const Event& event, const LineKind& kind) const;
+    void share_trace(const HostIdentifier& client, const LineKind& kind,
+                     std::string_view text) const;
     /// Logs a datagram that is dropped without being decoded, if that line is enabled or its client
     /// is traced.
     void log_dropped(const Datagram& datagram, const LineKind& kind, std::string_view text,

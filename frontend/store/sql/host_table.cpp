@@ -4,6 +4,7 @@
 
 #include "base/check.h"
 #include "base/hash.h"
+#include "store/report_store.h"
 #include "store/sql/host_row.h"
 #include "store/statements/statements_hosts.h"
 #include "store/store_options.h"
@@ -115,10 +116,11 @@ Result<std::vector<HostRows>> HostTable::list(Family family, const HostSearch& s
 /// `arguments`: those from $4 on.
 Result<std::vector<HostRows>> HostTable::read(const Statement& statement, const HostSearch& search,
                                               std::vector<Argument> arguments) {
+    const std::string name = like_literal(search.hostname) + (search.is_name_prefix ? "%" : "");
     arguments.insert(
         arguments.begin(),
         {Argument::scalar(search.subnet_id ? std::int64_t{*search.subnet_id} : std::int64_t{-1}),
-         Argument::scalar(std::string_view(search.hostname)),
+         Argument::scalar(std::string_view(name)),
          Argument::scalar(static_cast<std::int64_t>(search.limit))});
     return run([&] { return session_->run(statement, arguments); }).map([](Answer answer) {
         std::vector<HostRows> hosts;

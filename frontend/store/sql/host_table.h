@@ -24,6 +24,7 @@ struct HostSearch {
     std::optional<Ip> address = std::nullopt;
     std::string hostname = {};  ///< in lower case; empty: any
     std::size_t limit = 1000;
+    bool is_name_prefix = false;  ///< `hostname` is only the beginning of the name
 };
 
 /// What is kept for one client: a row, and of IPv6 one for each further address or prefix. In the

@@ -12,6 +12,7 @@
 #include "store/sql/sql_calls.h"
 #include "store/sql/sql_dns_store.h"
 #include "store/sql/sql_event_store.h"
+#include "store/sql/sql_report_store.h"
 #include "store/sql/sql_slots.h"
 #include "store/store_options.h"
 
@@ -38,6 +39,7 @@ class SqlLeaseStore final : public LeaseStore {
                               Duration patience) override;
     DnsStore* dns() override { return &dns_; }
     EventStore* events() override { return &events_; }
+    ReportStore* reports() override { return &reports_; }
     Result<EventNeeds> event_needs(Family family) override;
 
   private:
@@ -56,6 +58,7 @@ class SqlLeaseStore final : public LeaseStore {
     SqlSlots slots_{calls_, options_.skew_margin};
     SqlDnsStore dns_{calls_, random_};
     SqlEventStore events_{calls_, options_.subscribers.get()};
+    SqlReportStore reports_{calls_};
     bool count_was_locked_ = false;  ///< a lock blocked the last count_leases()
     /// The IPv6 leases that the last look_up() found live and not about to end. The next commit
     /// treats claims of them as probable renewals.

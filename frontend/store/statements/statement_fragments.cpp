@@ -169,10 +169,13 @@ std::string hosts_where(const std::string& indexed, Dialect dialect,
     // meets, and sort the rest of the table for each page.
     if (dialect == Dialect::Postgres) {
         return "WHERE CASE WHEN $1::bigint = -1 THEN TRUE ELSE subnet_id = $1::bigint END AND "
-               "CASE WHEN $2::text = '' THEN TRUE ELSE lower(hostname) = $2::text END AND " +
+               "CASE WHEN $2::text = '' THEN TRUE ELSE lower(hostname) LIKE $2::text ESCAPE '!' "
+               "END "
+               "AND " +
                indexed + order + "::bigint";
     }
-    return "WHERE $1 IN (-1, subnet_id) AND $2 IN ('', lower(hostname)) AND " + indexed + order;
+    return "WHERE $1 IN (-1, subnet_id) AND ($2 = '' OR lower(hostname) LIKE $2 ESCAPE '!') AND " +
+           indexed + order;
 }
 
 std::string hosts_named(Dialect dialect) {

@@ -4,6 +4,7 @@
 #include "store/statements/statements_events.h"
 #include "store/statements/statements_hosts.h"
 #include "store/statements/statements_index.h"
+#include "store/statements/statements_reports.h"
 #include "store/statements/statements_slots.h"
 
 // What a claim must survive, seen in races of eight writers over few addresses and clients:
@@ -422,7 +423,9 @@ std::span<const Statement* const> all() {
         &kDnsNamed, &kDnsNewest, &kDnsList, &kDnsPending, &kDnsBacklog, &kDnsPut, &kDnsErase,
         &kDnsRequestAdd, &kDnsRequests, &kDnsRequestDone, &kRevisions, &kRevisionInsert,
         &kObjectsInsert, &kObjectsChanged, &kRevisionAfterOldest, &kRevisionDelete,
-        &kObjectsReplaced, &kObjectsDeleted, &kUseWrite, &kUses, &kUsesForget};
+        &kObjectsReplaced, &kObjectsDeleted, &kUseWrite, &kUses, &kUsesForget, &kNow, &kSamplesAdd,
+        &kSamples, &kSamplesDue, &kSamplesForget, &kLinesAdd, &kLines, &kLinesBeyond, &kLinesForget,
+        &kHistory, &kScan};
     // clang-format on
     return kAll;
 }

@@ -151,7 +151,7 @@ TEST(Dialects, AreTwinsInEveryTable) {
           "lease_change",  "reservation", "reservation_ipv6",  "schema_version", "schema_statement",
           "lease_index",   "lease_count", "lease_index_state", "lease_slot",     "duty",
           "dns_record",    "dns_request", "subscriber",        "lease_event",    "config_revision",
-          "config_object", "config_use"}) {
+          "config_object", "config_use",  "pool_sample",       "cluster_log"}) {
         const auto columns = columns_of(postgres.database, table);
         EXPECT_FALSE(columns.empty());
         EXPECT_EQ(columns, columns_of(sqlite.database, table));
@@ -201,6 +201,8 @@ TEST(DbschemaReadme, ExplainsEveryColumn) {
                               "lease_count",
                               "lease_index_state",
                               "lease_slot",
+                              "pool_sample",
+                              "cluster_log",
                               "subscriber",
                               "lease_event",
                               "duty",

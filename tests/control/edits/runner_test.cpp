@@ -114,8 +114,8 @@ TEST_P(EditsInMemory, ChangeReservationsOnlyOnRequestIfThereIsAHostsDatabase) {
                                     ", `hosts-databases`: [{`type`: `sqlite`, `name`: `/data/h`}]");
     const std::string host = kFirstHost;
     EXPECT_TRUE(answers(send(frontend, "reservation-add", host), 1, "Host database not available"));
-    EXPECT_TRUE(
-        answers(send(frontend, "reservation-add", host + ", `dry-run`: true"), 1, "dry-run"));
+    EXPECT_TRUE(answers(send(frontend, "reservation-add", host + ", `base-revision`: 1"), 1,
+                        "base-revision"));
     EXPECT_TRUE(
         answers(send(frontend, "config-apply",
                      "`commands`: [{`command`: `reservation-add`, `arguments`: {" + host + "}}]"),

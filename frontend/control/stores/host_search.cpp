@@ -1,0 +1,50 @@
+#include "control/stores/host_search.h"
+
+#include <algorithm>
+
+#include "control/effective_document.h"
+#include "control/host_json.h"
+#include "domain/settings/process_settings.h"
+
+namespace leasehold {
+
+HostCommand host_command(const CommandContext& context, const Config& config) {
+    const bool any = !context.served.process->hosts_databases.empty();
+    const bool of_other = any && !config.asks_hosts_databases;  // only the other family uses them
+    const auto tables = of_other ? std::vector<HostTable*>() : context.store().topic.host_tables();
+    const auto writable = std::ranges::find(tables, false, &HostTable::readonly);
+    return {config, context.served, tables, writable == tables.end() ? nullptr : *writable};
+}
+
+void add_stored_hosts(const Config& config, const std::vector<HostRows>& stored,
+                      std::vector<Json>& hosts) {
+    // Parsed JSON takes up to 16 times the size of its text.
+    std::size_t size = 0;
+    for (const HostRows& rows : stored) {
+        for (const Cell& cell : rows.front()) {
+            if (const auto* text = std::get_if<std::string>(&cell)) size += text->size();
+        }
+    }
+    require_memory(16 * size);
+    std::vector<Json> found;
+    found.reserve(stored.size());
+    for (const HostRows& rows : stored) found.push_back(host_to_json(rows, config.family));
+    complete_hosts(found, config);
+    std::ranges::move(found, std::back_inserter(hosts));
+}
+
+Result<std::vector<Json>> find_hosts(const HostCommand& command, const HostSearch& search,
+                                     HostTarget target) {
+    std::vector<Json> hosts;
+    if (target.file) hosts = hosts_of_file(command.served, command.config.family, search);
+    complete_hosts(hosts, command.config);
+    if (!target.database) return hosts;
+    for (HostTable* table : command.tables) {
+        const auto stored = table->find(command.config.family, search);
+        if (!stored) return tl::unexpected(stored.error());
+        add_stored_hosts(command.config, *stored, hosts);
+    }
+    return hosts;
+}
+
+}  // namespace leasehold

@@ -1,0 +1,31 @@
+#pragma once
+// Finds reservations in the configuration and in the hosts databases. Used on the store thread.
+
+#include <vector>
+
+#include "control/command.h"
+
+namespace leasehold {
+
+/// The places where a command looks for the reservations of its family.
+struct HostCommand {
+    const Config& config;
+    const Configs& served;
+    std::vector<HostTable*> tables;  ///< of all hosts databases
+    HostTable* table;                ///< the first writable table, or nullptr
+};
+/// `config` is one of the context's.
+HostCommand host_command(const CommandContext& context, const Config& config);
+
+/// Kea's operation-target: the sources to search.
+struct HostTarget {
+    bool file = true, database = true;
+};
+
+/// Appends rows from a database to `hosts` as JSON.
+void add_stored_hosts(const Config& config, const std::vector<HostRows>& stored,
+                      std::vector<Json>& hosts);
+Result<std::vector<Json>> find_hosts(const HostCommand& command, const HostSearch& search,
+                                     HostTarget target);
+
+}  // namespace leasehold

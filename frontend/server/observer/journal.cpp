@@ -1,0 +1,84 @@
+#include "server/observer/journal.h"
+
+#include <algorithm>
+#include <functional>
+#include <utility>
+
+#include "base/escape.h"
+
+namespace leasehold {
+namespace {
+
+constexpr std::size_t kJournalTextMax = 1000, kJournalNameMax = 255;
+
+std::size_t place_of(LineTopic topic) { return static_cast<std::size_t>(topic) - 1; }
+
+}  // namespace
+
+Journal::Journal(std::string frontend, std::uint64_t first_number)
+    : frontend_(std::move(frontend)), next_number_(first_number), written_below_(first_number) {}
+
+bool Journal::is_repeat(SeenTable& table, std::uint64_t hash, MonotonicTime now) {
+    Seen& seen = table[hash % table.size()];
+    if (seen.hash == hash && now < seen.until) return true;
+    seen = {hash, now + kJournalRepeat};
+    return false;
+}
+
+bool Journal::admits_refusal(std::uint64_t hash, MonotonicTime now) {
+    const std::lock_guard lock(mutex_);
+    if (now >= second_ends_) {
+        second_ends_ = now + seconds(1);
+        refusals_in_second_ = 0;
+    }
+    if (refusals_in_second_ == kRefusalsPerSecond || is_repeat(refusals_, hash, now)) return false;
+    ++refusals_in_second_;
+    return true;
+}
+
+void Journal::add(SharedLine line, MonotonicTime now) {
+    line.frontend = frontend_;
+    line.hostname = escaped_line(line.hostname, kJournalNameMax);
+    line.text = escaped_line(line.text, kJournalTextMax);
+    const std::uint64_t hash = std::hash<std::string>()(line.id + line.text);
+    const std::lock_guard lock(mutex_);
+    if (line.topic == LineTopic::Event && is_repeat(events_, hash, now)) return;
+    line.number = next_number_++;
+    std::deque<Entry>& topic = topics_[place_of(line.topic)];
+    if (topic.size() == kJournalLines) topic.pop_front();
+    topic.push_back({std::move(line), now});
+}
+
+std::vector<Journal::Entry> Journal::unwritten() const {
+    const std::lock_guard lock(mutex_);
+    std::vector<Entry> entries;
+    for (const std::deque<Entry>& topic : topics_) {
+        const auto first = std::ranges::partition_point(
+            topic, [&](const Entry& entry) { return entry.line.number < written_below_; });
+        entries.insert(entries.end(), first, topic.end());
+    }
+    return entries;
+}
+
+void Journal::mark_written(const std::vector<Entry>& entries) {
+    const std::lock_guard lock(mutex_);
+    for (const Entry& entry : entries) {
+        written_below_ = std::max(written_below_, entry.line.number + 1);
+    }
+}
+
+std::vector<SharedLine> Journal::latest(const LineQuery& query, MonotonicTime now,
+                                        DatabaseTime today) const {
+    const std::lock_guard lock(mutex_);
+    const std::deque<Entry>& topic = topics_[place_of(query.topic)];
+    std::vector<SharedLine> lines;
+    for (auto entry = topic.rbegin(); entry != topic.rend() && lines.size() < query.limit;
+         ++entry) {
+        SharedLine line = entry->line;
+        line.at = today - (now - entry->at);
+        if (query.matches(line)) lines.push_back(std::move(line));
+    }
+    return lines;
+}
+
+}  // namespace leasehold

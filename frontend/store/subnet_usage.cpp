@@ -1,0 +1,42 @@
+#include "store/subnet_usage.h"
+
+#include <algorithm>
+#include <limits>
+
+#include "store/lease_store.h"
+
+namespace leasehold {
+
+double SubnetUsage::fullness() const {
+    if (total == 0) return 0;
+    return std::clamp(static_cast<double>(used()) / static_cast<double>(total), 0.0, 1.0);
+}
+
+std::int64_t pool_total(const Subnet& subnet, LeaseKind kind) {
+    constexpr std::uint64_t kMost = std::numeric_limits<std::int64_t>::max();
+    std::uint64_t total = 0;
+    for (const Pool& pool : subnet.pools_of(kind)) {
+        total = std::min(total + std::min(pool.size(), kMost), kMost);
+    }
+    return static_cast<std::int64_t>(total);
+}
+
+std::vector<SubnetUsage> usage_of(const Config& config, const LeaseCounts& counts) {
+    std::vector<SubnetUsage> all;
+    all.reserve(config.subnets.size());
+    for (const Subnet& subnet : config.subnets) {
+        for (const LeaseKind kind : kinds_of(config.family)) {
+            const bool stands_for_subnet = kind != LeaseKind::Pd && subnet.pd_pools.empty();
+            if (subnet.pools_of(kind).empty() && !stands_for_subnet) continue;
+            const LeaseCount whole = counts.of(kind, subnet.id);
+            const auto found = counts.pools.find({kind, subnet.id, kOutsidePools});
+            const LeaseCount outside = found == counts.pools.end() ? LeaseCount{} : found->second;
+            all.push_back({kind, &subnet, pool_total(subnet, kind),
+                           whole.assigned - outside.assigned, whole.declined - outside.declined,
+                           outside.assigned});
+        }
+    }
+    return all;
+}
+
+}  // namespace leasehold
