@@ -141,6 +141,8 @@ std::span<const EmbeddedFile> embedded_migrations() { return kFiles; }
 ]])
 target_sources(leasehold_admin PRIVATE ${PROJECT_BINARY_DIR}/embedded_migrations.cpp)
 
+include(frontend/page/page.cmake)
+
 configure_file(frontend/version.h.in ${PROJECT_BINARY_DIR}/generated/version.h @ONLY)
 
 if(NOT LEASEHOLD_FUZZ)

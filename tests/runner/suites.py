@@ -53,6 +53,7 @@ def tidy(_: Choice) -> Plan:
         ("rfc_map_test", by_exit_code, ["tests/tidy/rfc_map_test.py"]),
         ("tidy", by_exit_code, ["tests/tidy/tidy.py"]),
         ("scripts", by_exit_code, ["tests/tidy/scripts.py"]),
+        ("page", by_exit_code, ["tests/tidy/page.py"]),
         # Some files take a minute. ./dev tidy checks all that changed, and ./dev soak the whole tree.
         ("clang-tidy", by_last_line, ["tests/tidy/changed.py", "--at-most", "4", "--jobs", "1"])]
     return Plan([], {name: partial(count, name, [PYTHON, *words], 1200) for name, count, words in checks})

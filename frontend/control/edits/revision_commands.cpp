@@ -85,7 +85,6 @@ CommandAnswer config_revert(const CommandContext& context) {
         arguments.complain("missing parameter 'revision': the revision to return to");
     }
     const std::uint64_t number = arguments.long_number("revision");
-    if (number == 0) arguments.complain("'revision' must be 1 or more: config-log lists them");
     if (arguments.wrong()) return *arguments.wrong();
     const auto old = state_at(context, number);
     if (!old) return failed(old.error().message);

@@ -8,15 +8,8 @@
 namespace leasehold {
 namespace {
 
-/// host = name [":" port] | "[" IPv6 "]" [":" port]
-std::string_view without_port(std::string_view host) {
-    if (!host.starts_with('[')) return host.substr(0, host.find(':'));
-    const std::size_t end = host.find(']');
-    return end == host.npos ? std::string_view() : host.substr(1, end - 1);
-}
-
 bool is_own_host(std::string_view host, std::string_view own_name) {
-    const std::string_view name = without_port(host);
+    const std::string_view name = host_name_in(host);
     return Ip::from_text(name).has_value() || equal_ignoring_case(name, "localhost") ||
            (!name.empty() && (equal_ignoring_case(name, own_name) ||
                               equal_ignoring_case(name, own_name.substr(0, own_name.find('.')))));
@@ -29,6 +22,13 @@ bool origin_has_host(std::string_view origin, std::string_view host) {
 }
 
 }  // namespace
+
+/// host = name [":" port] | "[" IPv6 "]" [":" port]
+std::string_view host_name_in(std::string_view host) {
+    if (!host.starts_with('[')) return host.substr(0, host.find(':'));
+    const std::size_t end = host.find(']');
+    return end == host.npos ? std::string_view() : host.substr(1, end - 1);
+}
 
 bool is_trusted_origin(const BrowserHeaders& headers, std::string_view own_name,
                        const std::vector<std::string>& allowed) {

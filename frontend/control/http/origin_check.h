@@ -14,6 +14,9 @@ struct BrowserHeaders {
     std::string_view fetch_site;  ///< Sec-Fetch-Site
 };
 
+/// The name or address in a Host header, without its port.
+std::string_view host_name_in(std::string_view host);
+
 /// True if the request comes from a program, from an origin in `allowed`, or from a page that this
 /// socket served. In the last case the host must be an IP address, localhost or `own_name`, because
 /// an attacker can point any other name at this host (DNS rebinding).

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "config/document/value.h"
+#include "control/http/page_files.h"
 #include "control/monitoring/kea_exporter.h"
 #include "control/monitoring/metrics.h"
 #include "control/service/health.h"
@@ -12,8 +13,8 @@ namespace leasehold {
 namespace {
 
 constexpr std::string_view kNoCommand =
-    "commands are sent by POST, as curl's --data does, and pages for monitors are /healthz, "
-    "/readyz and /metrics";
+    "commands are sent by POST, as curl's --data does, the web page is /, and pages for monitors "
+    "are /healthz, /readyz and /metrics";
 constexpr std::string_view kOtherPage =
     "a web page at another address may not send commands: for one of your own, name its origin "
     "as Access-Control-Allow-Origin in the http-headers of this control socket";
@@ -42,6 +43,29 @@ std::optional<HttpAnswer> kea_metrics(ControlRequest&, ControlledFrontend& front
     return plain_text(200, kea_exporter_page(frontend));
 }
 
+/// The page loads and sends nothing elsewhere, runs no inline script, and cannot be framed.
+constexpr HttpHeader kPageHeaders[] = {
+    {"Content-Security-Policy",
+     "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self'; "
+     "base-uri 'none'; form-action 'none'; frame-ancestors 'none'; "
+     "require-trusted-types-for 'script'; trusted-types 'none'"},
+    {"X-Frame-Options", "DENY"},
+    {"X-Content-Type-Options", "nosniff"},
+    {"Cross-Origin-Resource-Policy", "same-origin"},
+    // With no-referrer, a browser may send "Origin: null", which the origin check refuses.
+    {"Referrer-Policy", "same-origin"},
+    // The files change with an upgrade, and are small.
+    {"Cache-Control", "no-cache"},
+};
+
+std::string_view path_of(std::string_view target) { return target.substr(0, target.find('?')); }
+
+std::optional<HttpAnswer> page_file(ControlRequest& request, ControlledFrontend&, StoreAccess*) {
+    const auto file = std::ranges::find(page_files(), path_of(request.target), &PageFile::path);
+    if (file == page_files().end()) return http_refusal(400, kNoCommand);
+    return HttpAnswer{200, std::string(file->content), file->type, kPageHeaders};
+}
+
 /// The answer is in the headers, which the connection adds.
 std::optional<HttpAnswer> preflight(ControlRequest&, ControlledFrontend&, StoreAccess*) {
     return HttpAnswer{200, "", "text/plain"};
@@ -50,6 +74,8 @@ std::optional<HttpAnswer> preflight(ControlRequest&, ControlledFrontend&, StoreA
 // The health checks need no password, because load balancers and orchestrators have none.
 constexpr Route kRoutes[] = {
     // tidy: table
+    {HttpMethod::Get, "/", RouteAccess::Page, RouteThread::Connection, page_file},
+    {HttpMethod::Get, "/page/*", RouteAccess::Page, RouteThread::Connection, page_file},
     {HttpMethod::Get, "/healthz", RouteAccess::Everybody, RouteThread::Connection, liveness},
     {HttpMethod::Get, "/readyz", RouteAccess::Everybody, RouteThread::Commands, readiness},
     {HttpMethod::Get, "/metrics", RouteAccess::Users, RouteThread::Commands, own_metrics},
@@ -71,7 +97,7 @@ std::vector<std::string> allowed_origins(const ControlSocketConfig& socket) {
 }  // namespace
 
 const Route* find_route(HttpMethod method, std::string_view target) {
-    const std::string_view path = target.substr(0, target.find('?'));
+    const std::string_view path = path_of(target);
     const auto found = std::ranges::find_if(kRoutes, [&](const Route& route) {
         if (route.method != method) return false;
         if (!route.path.ends_with('*')) return path == route.path;
@@ -86,7 +112,13 @@ Admission admit_request(const RequestHead& head, const ControlSocketConfig& sock
     // A link from Prometheus or an alert shows the page to the user, not to the linking site.
     const bool is_link =
         route != nullptr && head.method == HttpMethod::Get && head.fetch_mode == "navigate";
-    if (!is_link && !is_trusted_origin(head.browser, own_name, allowed_origins(socket))) {
+    const bool is_page = route != nullptr && route->access == RouteAccess::Page;
+    // Over TLS the browser has checked the certificate for the name that it uses, so that name
+    // cannot belong to a DNS rebinding attack.
+    const bool is_tls = socket.type == ControlSocketConfig::Type::Https;
+    if (!is_link && !is_page &&
+        !is_trusted_origin(head.browser, is_tls ? host_name_in(head.browser.host) : own_name,
+                           allowed_origins(socket))) {
         return {.refusal = http_refusal(403, kOtherPage)};
     }
     if (route != nullptr && route->access == RouteAccess::Everybody) return {route};
@@ -96,7 +128,7 @@ Admission admit_request(const RequestHead& head, const ControlSocketConfig& sock
         return {.refusal = http_refusal(401), .had_wrong_password = !head.authorization.empty()};
     }
     if (route == nullptr) return {.refusal = http_refusal(400, kNoCommand)};
-    if (route->access == RouteAccess::Users && socket.restricted) {
+    if (route->access != RouteAccess::UsersAndPartners && socket.restricted) {
         return {.refusal = http_refusal(403)};
     }
     if (head.method == HttpMethod::Post && !head.content_encoding.empty()) {

@@ -21,6 +21,7 @@ enum class HttpMethod : std::uint8_t {
 
 enum class RouteAccess : std::uint8_t {
     Everybody,         ///< needs no password
+    Page,              ///< as Users, from any origin: the page's files hold nothing of the cluster
     Users,             ///< any role, but not on a restricted socket
     UsersAndPartners,  ///< any role, on any socket; the handler applies finer rules
 };

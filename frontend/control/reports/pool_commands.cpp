@@ -81,6 +81,7 @@ CommandAnswer pool_list(const CommandContext& context) {
     const auto kind =
         arguments.has("type") ? std::optional(lease_type_in(arguments)) : std::nullopt;
     const std::uint32_t id = arguments.number("subnet-id", 0);
+    const bool by_id = arguments.flag("by-id", false);
     if (arguments.wrong()) return *arguments.wrong();
 
     const Configs& configs = context.served;
@@ -98,8 +99,8 @@ CommandAnswer pool_list(const CommandContext& context) {
     }
     const std::size_t end = std::min(offset + limit, all.size());
     std::ranges::partial_sort(
-        all, all.begin() + static_cast<std::ptrdiff_t>(end), {}, [](const SubnetUsage& usage) {
-            return std::tuple(-usage.fullness(), usage.kind, usage.subnet->id);
+        all, all.begin() + static_cast<std::ptrdiff_t>(end), {}, [by_id](const SubnetUsage& usage) {
+            return std::tuple(by_id ? 0 : -usage.fullness(), usage.kind, usage.subnet->id);
         });
     Json pools = Json::array();
     for (std::size_t i = offset; i < end; ++i) pools.push_back(usage_json(all[i], configs));
@@ -234,7 +235,7 @@ CommandAnswer pool_leases(const CommandContext& context) {
 constexpr CommandRow kPoolCommands[] = {
     {"pool-list", "lists the subnets of both families, the fullest first", pool_list,
      CommandFamily::Any, Role::ReadOnly, RunsOn::CommandThread,
-     takes("limit match offset subnet-id type")},
+     takes("by-id limit match offset subnet-id type")},
     {"pool-get", "shows a subnet as it was written, without its reservations", pool_get,
      CommandFamily::Any, Role::ReadOnly, RunsOn::CommandThread, takes("subnet-id type")},
     {"pool-history", "shows how full some subnets were, and when they will be full", pool_history,

@@ -3,8 +3,10 @@
 // list of maps over HTTP.
 
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "control/caller.h"
 #include "control/controlled_frontend.h"
@@ -22,12 +24,18 @@ inline constexpr std::string_view kRequestTooLarge =
     "the request is larger than 8 MiB, the most that a command may have, or than 64 MiB for an "
     "admin's config-set, config-test and config-apply";
 
+using HttpHeader = std::pair<std::string_view, std::string_view>;
+
 /// Also used for unix sockets, which send only the body.
 struct HttpAnswer {
     unsigned status = 200;
     std::string body;
     std::string_view type = "application/json";
-    bool operator==(const HttpAnswer&) const = default;
+    /// Further headers, which replace those of the same name in the socket's http-headers.
+    std::span<const HttpHeader> headers = {};
+    bool operator==(const HttpAnswer& other) const {
+        return status == other.status && body == other.body && type == other.type;
+    }
 };
 
 /// A request that has arrived completely. One thread uses it at a time.

@@ -264,6 +264,9 @@ class HttpConnection : public ControlConnection {
         for (const auto& [name, value] : context_->socket.headers) {
             response.insert(name, value);
         }
+        for (const auto& [name, value] : answer.headers) {
+            response.set(std::string(name), std::string(value));
+        }
         if (parser_->is_header_done() && method() == HttpMethod::Preflight) {
             response.set(http::field::access_control_allow_headers, "Authorization, Content-Type");
         }

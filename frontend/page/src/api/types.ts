@@ -1,0 +1,206 @@
+// The answers of the control API, as far as the page reads them. docs/control-api.md describes them.
+
+export type Family = 4 | 6;
+export type Service = `dhcp${Family}`;
+export type LeaseType = "V4" | "IA_NA" | "IA_PD";
+export type Health = "OK" | "Impaired" | "Down" | "Unreachable";
+export type Json = Record<string, unknown>;
+
+export const IDENTIFIER_TYPES = [
+  "hw-address",
+  "duid",
+  "client-id",
+  "circuit-id",
+  "flex-id",
+] as const;
+export type IdentifierType = (typeof IDENTIFIER_TYPES)[number];
+export type Identifiers = Partial<Record<IdentifierType, string>>;
+
+export interface ServiceFeatures {
+  "config-control": boolean;
+  "hosts-databases": boolean;
+  "dns-updates": boolean;
+  "store-extended-info": boolean;
+}
+
+export interface Features {
+  caller: string;
+  role: "read-only" | "operator" | "admin";
+  version: string;
+  time: number;
+  "lease-history": boolean;
+  "lease-database": {
+    type: "postgresql" | "mysql" | "sqlite" | "memory";
+    name: string;
+    host?: string;
+  };
+  services: Partial<Record<Service, ServiceFeatures>>;
+}
+
+export interface Member {
+  name: string;
+  address: string;
+  state: string;
+  serving: boolean;
+  database: boolean;
+  health: Health;
+  "health-reason": string;
+  "answers-per-second": number;
+  version: string;
+  share?: number;
+  revision?: number;
+}
+
+export interface Cluster {
+  "server-name": string;
+  health: Health;
+  "health-reason": string;
+  members: Member[];
+  dns?: Partial<Record<Service, { backlog: number; "backlog-age": number; error?: string }>>;
+  failover?: { time: number; state: string; restored: number; "may-be-missing": string[] };
+  warnings?: string[];
+}
+
+export interface LogLine {
+  time: number;
+  frontend: string;
+  severity: "ERROR" | "WARN" | "INFO" | "DEBUG";
+  id: string;
+  text: string;
+  title?: string;
+  client?: string;
+  hostname?: string;
+}
+
+export interface Log {
+  lines: LogLine[];
+  "only-own-lines"?: string;
+}
+
+export interface Pool {
+  type: LeaseType;
+  "subnet-id": number;
+  subnet: string;
+  total: number;
+  assigned: number;
+  declined: number;
+  "outside-pools": number;
+  "shared-network-name"?: string;
+  comment?: string;
+}
+
+export interface PoolList {
+  pools: Pool[];
+  count: number;
+  leases: number;
+  counted: boolean;
+}
+
+export type Sample = [time: number, used: number, total: number];
+
+export interface PoolHistory {
+  "subnet-id": number;
+  samples: Sample[];
+  "full-in"?: number;
+  basis?: "hours" | "days";
+}
+
+export interface Lease extends Identifiers {
+  type: LeaseType;
+  "ip-address": string;
+  "prefix-len"?: number;
+  "subnet-id": number;
+  iaid?: number;
+  hostname: string;
+  state: number;
+  cltt: number;
+  "valid-lft": number;
+  "fqdn-fwd": boolean;
+  "fqdn-rev": boolean;
+}
+
+export interface LeaseChange extends Identifiers {
+  time: number;
+  event: string;
+  "ip-address": string;
+  "prefix-len"?: number;
+  hostname: string;
+  frontend: string;
+}
+
+export interface DnsName {
+  hostname: string;
+  "ip-address": string;
+  "in-dns": boolean | null;
+  forward: string;
+  reverse: string;
+  reason?: string;
+}
+
+export interface OptionData {
+  name?: string;
+  code?: number;
+  space?: string;
+  data?: string;
+}
+
+/** An object of the configuration. The forms keep the settings that they do not show. */
+export interface Commented {
+  comment?: string;
+  "user-context"?: Json;
+  "option-data"?: OptionData[];
+}
+
+export interface Reservation extends Identifiers, Commented {
+  "subnet-id": number;
+  "ip-address"?: string;
+  "ip-addresses"?: string[];
+  prefixes?: string[];
+  hostname?: string;
+  "client-classes"?: string[];
+  service?: Service;
+}
+
+export interface AddressPool extends Commented {
+  pool: string;
+  "client-classes"?: string[];
+}
+
+export interface PrefixPool extends Commented {
+  prefix: string;
+  "prefix-len": number;
+  "delegated-len": number;
+}
+
+export interface Subnet extends Commented {
+  id?: number;
+  subnet: string;
+  "valid-lifetime"?: number;
+  pools?: AddressPool[];
+  "pd-pools"?: PrefixPool[];
+}
+
+export interface Found {
+  leases: Lease[];
+  reservations: Reservation[];
+  refusals: LogLine[];
+  more: boolean;
+  identifiers?: { "identifier-type": IdentifierType; identifier: string }[];
+  "hw-address"?: string;
+  "ip-address"?: string;
+}
+
+export interface ObjectChange {
+  service: Service;
+  kind: string;
+  name: string;
+  before: { value: unknown; "server-tags"?: string[] } | null;
+  after: { value: unknown; "server-tags"?: string[] } | null;
+}
+
+export interface Revision {
+  revision: number;
+  time: number;
+  author: string;
+  comment: string;
+}

@@ -1,0 +1,177 @@
+// The frame of the page: its navigation, the search box, and the view that the link names.
+
+import type { FunctionComponent } from "preact";
+import { useEffect, useErrorBoundary, useRef, useState } from "preact/hooks";
+import { ask } from "./api/client";
+import { FeaturesContext } from "./api/session";
+import type { Features } from "./api/types";
+import { refreshAll, useQuery } from "./api/use_query";
+import { setServerTime } from "./lib/format";
+import { link, type Route, useRoute } from "./lib/route";
+import { Empty, Heading, Notice, Problem, Text, Time } from "./ui/basics";
+import { Toast } from "./ui/toast";
+import { DeviceView } from "./views/device";
+import { OptionsView } from "./views/options";
+import { OverviewView } from "./views/overview";
+import { PoolsView } from "./views/pools";
+import { ReservationFormView } from "./views/reservation_form";
+import { ReservationsView } from "./views/reservations";
+import { RevisionsView } from "./views/revisions";
+import { SearchView } from "./views/search";
+import { SubnetView } from "./views/subnet";
+import { SubnetFormView } from "./views/subnet_form";
+
+/** Maps each path of the navigation to its title. */
+const SECTIONS = new Map([
+  ["", "Overview"],
+  ["pools", "Pools"],
+  ["devices", "Devices"],
+  ["reservations", "Reservations"],
+  ["options", "Options"],
+  ["revisions", "Revisions"],
+]);
+
+const VIEWS = new Map<string, [section: string, view: FunctionComponent<Route>]>([
+  ["", ["", OverviewView]],
+  ["pools", ["pools", PoolsView]],
+  ["subnet", ["pools", SubnetView]],
+  ["subnet/edit", ["pools", SubnetFormView]],
+  ["devices", ["devices", SearchView]],
+  ["device", ["devices", DeviceView]],
+  ["reservations", ["reservations", ReservationsView]],
+  ["reservation", ["reservations", ReservationFormView]],
+  ["options", ["options", OptionsView]],
+  ["revisions", ["revisions", RevisionsView]],
+]);
+
+function NoView() {
+  return (
+    <>
+      <Heading title="Unknown link" />
+      <Empty>
+        This page has no such view. Go to the <a href={link("")}>overview</a>.
+      </Empty>
+    </>
+  );
+}
+
+/** A view that fails on an unexpected answer must not take the navigation with it. */
+function Guarded({ route }: { route: Route }) {
+  const [error] = useErrorBoundary();
+  const View = VIEWS.get(route.path)?.[1] ?? NoView;
+  if (!error) return <View {...route} />;
+  return (
+    <Notice tone="bad">
+      This view has failed. Reload the page, and report a bug if that does not help:{" "}
+      <Text of={`${error}`} />
+    </Notice>
+  );
+}
+
+function SearchBox({ route }: { route: Route }) {
+  const input = useRef<HTMLInputElement>(null);
+  const [text, setText] = useState("");
+  useEffect(() => setText(route.path === "devices" ? (route.params.get("q") ?? "") : ""), [route]);
+  useEffect(() => {
+    const shortcut = (event: KeyboardEvent) => {
+      if (event.key !== "/" || event.target instanceof HTMLInputElement) return;
+      event.preventDefault();
+      input.current?.select();
+    };
+    document.addEventListener("keydown", shortcut);
+    return () => document.removeEventListener("keydown", shortcut);
+  }, []);
+  const submit = (event: Event) => {
+    event.preventDefault();
+    const target = link("devices", { q: text.trim() });
+    if (location.hash === target) refreshAll();
+    location.hash = target;
+  };
+  return (
+    <search>
+      <form onSubmit={submit}>
+        <input
+          ref={input}
+          type="search"
+          aria-label="Find a device"
+          aria-keyshortcuts="/"
+          placeholder="Find a device: name, MAC, IP…"
+          spellcheck={false}
+          autocapitalize="off"
+          value={text}
+          onInput={(event) => setText(event.currentTarget.value)}
+        />
+      </form>
+    </search>
+  );
+}
+
+async function loadFeatures(): Promise<Features> {
+  const features = await ask<Features>("features-get");
+  setServerTime(features.time);
+  return features;
+}
+
+export function App() {
+  const route = useRoute();
+  const main = useRef<HTMLElement>(null);
+  const { data: features, error } = useQuery("features", 5, loadFeatures);
+  const place = `${route.path}?${route.params}`;
+  // A new view takes the focus, as a new page would, unless the user is typing a search or filter.
+  const shownPath = useRef(route.path);
+  useEffect(() => {
+    if (shownPath.current === route.path) return;
+    shownPath.current = route.path;
+    main.current?.focus();
+    window.scrollTo(0, 0);
+  }, [route.path]);
+  const section = VIEWS.get(route.path)?.[0];
+  const isForm = ["subnet/edit", "reservation", "options", "device"].includes(route.path);
+  return (
+    <>
+      <header>
+        <button type="button" class="skip" onClick={() => main.current?.focus()}>
+          Skip to the content
+        </button>
+        <a class="brand" href={link("")}>
+          <img src="page/icon.svg" alt="" width="26" height="26" />
+          Leasehold
+        </a>
+        <nav aria-label="Sections">
+          {[...SECTIONS].map(([path, title]) => (
+            <a key={path} href={link(path)} aria-current={path === section ? "page" : undefined}>
+              {title}
+            </a>
+          ))}
+        </nav>
+        <SearchBox route={route} />
+      </header>
+      <main ref={main} tabIndex={-1} class={error && features ? "stale" : undefined}>
+        {error?.failure === "gone" && (
+          <Notice tone="bad">
+            <strong>This frontend does not answer.</strong> The page keeps trying
+            {features && (
+              <>
+                , and shows what it heard <Time at={features.time} />
+              </>
+            )}
+            . Other frontends may still serve clients, and each has this page.
+          </Notice>
+        )}
+        {error && error.failure !== "gone" && <Problem error={error} />}
+        {features && (
+          <FeaturesContext.Provider value={features}>
+            <Guarded key={isForm ? place : route.path} route={route} />
+          </FeaturesContext.Provider>
+        )}
+      </main>
+      {features && (
+        <footer>
+          Leasehold {features.version} · <Text of={features.caller} /> · role {features.role} ·{" "}
+          <a href="page/licenses.txt">Licences</a>
+        </footer>
+      )}
+      <Toast />
+    </>
+  );
+}

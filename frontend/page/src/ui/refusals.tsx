@@ -1,0 +1,54 @@
+// The clients that got no lease, each with the latest reason.
+
+import type { ComponentChildren } from "preact";
+import type { LogLine } from "../api/types";
+import { clientOf, deviceLink, identifierOf } from "../lib/devices";
+import { sentence } from "../lib/format";
+import { link } from "../lib/route";
+import { Text, Time } from "./basics";
+import { type Column, Table } from "./table";
+
+/** `lines` are the newest first. */
+export function latestOfEachClient(lines: LogLine[]): LogLine[] {
+  const seen = new Set<string | undefined>();
+  return lines.filter(({ client }) => !seen.has(client) && seen.add(client));
+}
+
+/** The reason, and a link to where it can be mended. */
+export function Reason({ line }: { line: LogLine }) {
+  const subnet = / in subnet ([\d.:a-f]+\/\d+)/.exec(line.text)?.[1];
+  return (
+    <>
+      <Text of={sentence(line.text)} />{" "}
+      {subnet && <a href={link("pools", { match: subnet })}>Show the pool</a>}
+      {line.id.endsWith("_SUBNET_SELECTION_FAILED") && (
+        <a href={link("subnet/edit", { family: line.id.charAt(4) })}>Add a subnet</a>
+      )}
+    </>
+  );
+}
+
+const COLUMNS: Column<LogLine>[] = [
+  { title: "Name", cell: (line) => <Text of={line.hostname} /> },
+  {
+    title: "Device",
+    cell: (line) => (
+      <a href={deviceLink(clientOf(line))}>
+        <Text of={identifierOf(clientOf(line))?.[1]} mono />
+      </a>
+    ),
+  },
+  { title: "Reason", cell: (line) => <Reason line={line} /> },
+  { title: "When", cell: (line) => <Time at={line.time} /> },
+];
+
+export function RefusalTable({ lines, empty }: { lines: LogLine[]; empty?: ComponentChildren }) {
+  return (
+    <Table
+      columns={COLUMNS}
+      rows={latestOfEachClient(lines)}
+      keyOf={(line) => line.client ?? ""}
+      empty={empty}
+    />
+  );
+}

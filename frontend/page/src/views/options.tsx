@@ -1,0 +1,201 @@
+// The options that every client of a family gets, unless its subnet, pool or reservation has others.
+
+import { ask, CommandError } from "../api/client";
+import { has, useFamily, useFeatures } from "../api/session";
+import type { Family, OptionData } from "../api/types";
+import { useQuery } from "../api/use_query";
+import { FieldError } from "../lib/field_errors";
+import { link, type Route } from "../lib/route";
+import { Card, FamilyChoice, Heading, Loaded, Notice, RoleNotice, Text } from "../ui/basics";
+import { ChangeForm, Field, useTexts } from "../ui/form";
+import { type OptionList, optionName } from "../ui/option_rows";
+import type { Proposal } from "../ui/review";
+import { type Column, CsvButton, Table } from "../ui/table";
+
+const isOfMainSpace = (option: OptionData, family: Family) =>
+  (option.space ?? `dhcp${family}`) === `dhcp${family}`;
+
+function codeOf(option: OptionData, list: OptionList, family: Family): number | undefined {
+  if (option.code !== undefined || !isOfMainSpace(option, family)) return option.code;
+  return list.definitions.find(({ name }) => name === option.name)?.code;
+}
+
+function OptionForm({
+  family,
+  list,
+  original,
+}: {
+  family: Family;
+  list: OptionList;
+  original?: OptionData;
+}) {
+  const [texts, bind] = useTexts({
+    name: original ? optionName(original) : "",
+    data: `${original?.data ?? ""}`,
+  });
+  const back = link("options", { family });
+  // An option that only frontends with a server tag use is changed under that tag.
+  const tagOf = async (option: OptionData) => {
+    const own = (await ask<{ "server-tag": string }>("server-tag-get", {}, family))["server-tag"];
+    const key = { code: codeOf(option, list, family), space: option.space ?? `dhcp${family}` };
+    const { options = [] } = await ask<{
+      options?: (OptionData & { metadata: { "server-tags": string[] } })[];
+    }>(`remote-option${family}-global-get-all`, { "server-tags": [own] });
+    const stored = options.filter(
+      (one) =>
+        (key.code === undefined ? one.name === option.name : one.code === key.code) &&
+        one.space === key.space,
+    );
+    const tags = stored.flatMap((one) => one.metadata["server-tags"]);
+    return { key: { ...key, code: stored[0]?.code }, tag: tags.includes(own) ? own : "all" };
+  };
+  const propose = async (): Promise<Proposal> => {
+    const name = texts.name.trim();
+    if (!name) throw new FieldError("name", "expected the name or the code of an option");
+    const option = {
+      ...(original ?? (/^\d{1,5}$/.test(name) ? { code: Number(name) } : { name })),
+      data: texts.data,
+    };
+    return {
+      command: `remote-option${family}-global-set`,
+      arguments: { options: [option], "server-tags": [(await tagOf(option)).tag] },
+      before: original,
+      next: () => back,
+    };
+  };
+  const remove = async (): Promise<Proposal> => {
+    const { key, tag } = await tagOf(original ?? {});
+    if (key.code === undefined) {
+      throw new CommandError(
+        "failed",
+        "This option is in the frontends' files. Remove it there, and reload them",
+      );
+    }
+    return {
+      command: `remote-option${family}-global-del`,
+      arguments: { options: [key], "server-tags": [tag] },
+      next: () => back,
+    };
+  };
+  return (
+    <ChangeForm propose={propose} remove={original && remove} cancel={back}>
+      <div class="row">
+        <Field
+          {...bind("name")}
+          label="Option name or code"
+          readOnly={!!original}
+          suggestions="option-names"
+          example={family === 4 ? "ntp-servers" : "dns-servers"}
+        />
+        <Field {...bind("data")} label="Value" hint="Separate several addresses with commas." />
+      </div>
+      <datalist id="option-names">
+        {list.definitions.map(({ name, code }) => (
+          <option key={name} value={name}>{`option ${code}`}</option>
+        ))}
+      </datalist>
+    </ChangeForm>
+  );
+}
+
+const idOf = (option: OptionData) => [option.space, optionName(option)].filter(Boolean).join("/");
+
+function OptionTable({
+  family,
+  list,
+  isEditable,
+}: {
+  family: Family;
+  list: OptionList;
+  isEditable: boolean;
+}) {
+  const options = list["option-data"];
+  const code = (option: OptionData) => codeOf(option, list, family);
+  const edit: Column<OptionData> = {
+    title: "Actions",
+    kind: "actions",
+    cell: (option) => (
+      <a
+        class="button"
+        href={link("options", { family, edit: idOf(option) })}
+        aria-label={`Edit ${optionName(option)}`}
+      >
+        Edit
+      </a>
+    ),
+  };
+  const columns: Column<OptionData>[] = [
+    {
+      title: "Option",
+      cell: (option) => (
+        <Text of={isOfMainSpace(option, family) ? optionName(option) : idOf(option)} />
+      ),
+      order: optionName,
+    },
+    { title: "Code", cell: (option) => code(option) ?? "–", order: (option) => code(option) ?? 0 },
+    { title: "Value", cell: ({ data }) => <Text of={`${data ?? ""}`} mono /> },
+  ];
+  const csv = {
+    space: (one: OptionData) => one.space,
+    name: (one: OptionData) => one.name,
+    code,
+    data: (one: OptionData) => one.data,
+  };
+  return (
+    <Card
+      title={`IPv${family}`}
+      actions={<CsvButton name="options" columns={csv} rows={() => options} />}
+    >
+      <Table
+        columns={isEditable ? [...columns, edit] : columns}
+        rows={options}
+        keyOf={(option) => options.indexOf(option)}
+        empty="No global option is set."
+      />
+    </Card>
+  );
+}
+
+export function OptionsView({ params }: Route) {
+  const family = useFamily(params.get("family"));
+  const isEditable = has(useFeatures(), "config-control", family);
+  const isForm = isEditable && (params.has("edit") || params.has("add"));
+  const list = useQuery(family, isForm ? 0 : 10, () => ask<OptionList>("option-list", {}, family));
+  if (isForm) {
+    const edited = (data: OptionList) =>
+      data["option-data"].find((option) => idOf(option) === params.get("edit"));
+    return (
+      <>
+        <Heading title={params.has("edit") ? "Edit a global option" : "Add a global option"} />
+        <RoleNotice needs="admin" />
+        <Loaded query={list}>
+          {(data) => <OptionForm family={family} list={data} original={edited(data)} />}
+        </Loaded>
+      </>
+    );
+  }
+  return (
+    <>
+      <Heading
+        title="Global options"
+        about="Subnets, pools and reservations can override them in their own forms."
+      >
+        <FamilyChoice path="options" family={family} />
+        {isEditable && (
+          <a class="button primary" href={link("options", { family, add: 1 })}>
+            Add option
+          </a>
+        )}
+      </Heading>
+      {!isEditable && (
+        <Notice tone="plain">
+          These options are in each frontend's file. To edit them here, switch on{" "}
+          <code>config-control</code>.
+        </Notice>
+      )}
+      <Loaded query={list}>
+        {(data) => <OptionTable family={family} list={data} isEditable={isEditable} />}
+      </Loaded>
+    </>
+  );
+}

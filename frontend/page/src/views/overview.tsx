@@ -1,0 +1,215 @@
+// Answers at a glance whether clients are served, and if not, why.
+
+import { ask } from "../api/client";
+import { has, useFeatures } from "../api/session";
+import type { Cluster, Health, Log, LogLine, Member, PoolList } from "../api/types";
+import { useQuery } from "../api/use_query";
+import { counted, duration, now, number, sentence } from "../lib/format";
+import { link } from "../lib/route";
+import { Badge, Card, Heading, Loaded, Notice, Text, Tile, type Tone } from "../ui/basics";
+import { isFull, PoolTable } from "../ui/pool_table";
+import { latestOfEachClient, RefusalTable } from "../ui/refusals";
+import { type Column, Table } from "../ui/table";
+import { Events } from "./events";
+
+/** A client without a lease asks again within this time. */
+const REFUSED_LATELY_S = 180;
+const ROWS = 5;
+const TONES: Record<Health, Tone> = {
+  OK: "good",
+  Impaired: "warn",
+  Down: "bad",
+  Unreachable: "bad",
+};
+const DATABASES = {
+  postgresql: "PostgreSQL",
+  mysql: "MySQL",
+  sqlite: "SQLite",
+  memory: "In memory",
+};
+
+const isAlive = (member: Member) => member.state === "alive";
+
+function verdictOf(cluster: Cluster, fullPools: number, refused: number): [Tone, string] {
+  if (cluster.health === "Down") return ["bad", "Clients are not served"];
+  if (cluster.health === "Unreachable") return ["bad", "This frontend is cut off from its cluster"];
+  if (refused > 0) return ["warn", "Some clients get no address"];
+  if (cluster.health === "Impaired" || fullPools > 0)
+    return ["warn", "Clients are served, but something needs attention"];
+  return ["good", "Clients are served"];
+}
+
+function Verdict({
+  cluster,
+  pools,
+  refusals,
+}: {
+  cluster: Cluster;
+  pools?: PoolList;
+  refusals: LogLine[];
+}) {
+  const full = (pools?.pools ?? []).filter(isFull);
+  const refused = latestOfEachClient(
+    refusals.filter(({ time }) => time > now() - REFUSED_LATELY_S),
+  );
+  const [tone, title] = verdictOf(cluster, full.length, refused.length);
+  const reasons = [
+    ...cluster["health-reason"].split("; ").filter(Boolean),
+    ...(cluster.warnings ?? []),
+  ];
+  return (
+    <section class={`verdict ${tone}`} aria-label="State of the cluster">
+      <h2 aria-live="polite">{title}</h2>
+      <ul>
+        {tone === "good" && <li>Every frontend is healthy, and no pool is full.</li>}
+        {reasons.map((reason) => (
+          <li key={reason}>
+            <Text of={reason} />
+          </li>
+        ))}
+        {full.map((pool) => (
+          <li key={pool.type + pool["subnet-id"]}>
+            The pools of{" "}
+            <a href={link("subnet", { type: pool.type, id: pool["subnet-id"] })}>{pool.subnet}</a>{" "}
+            are full.
+          </li>
+        ))}
+        {refused.length > 0 && (
+          <li>
+            <a href={link("devices")}>{counted(refused.length, "client")}</a> got no lease in the
+            last {duration(REFUSED_LATELY_S)}.
+          </li>
+        )}
+      </ul>
+    </section>
+  );
+}
+
+function Tiles({ cluster, pools }: { cluster: Cluster; pools?: PoolList }) {
+  const features = useFeatures();
+  const expected = cluster.members.filter(({ state }) => state !== "left");
+  const alive = cluster.members.filter(isAlive);
+  const connected = alive.filter(({ database }) => database).length;
+  const backlogs = Object.values(cluster.dns ?? {});
+  const backlog = backlogs.reduce((sum, one) => sum + one.backlog, 0);
+  const oldest = Math.max(0, ...backlogs.map((one) => one["backlog-age"]));
+  const load = alive.reduce((sum, one) => sum + one["answers-per-second"], 0);
+  return (
+    <dl class="tiles">
+      <Tile label="Leases" value={pools?.counted ? number(pools.leases) : "–"}>
+        {counted(load, "answer")} a second
+      </Tile>
+      <Tile
+        label="Frontends"
+        value={`${alive.filter(({ serving }) => serving).length} of ${expected.length}`}
+      >
+        serve clients
+      </Tile>
+      <Tile label="Database" value={DATABASES[features["lease-database"].type]}>
+        {connected === alive.length
+          ? "every running frontend reaches it"
+          : `${connected} of ${alive.length} running frontends reach it`}
+        {cluster.failover &&
+          `; ${counted(cluster.failover.restored, "lease")} restored after its last failover`}
+      </Tile>
+      <Tile label="DNS backlog" value={has(features, "dns-updates") ? number(backlog) : "Off"}>
+        {!has(features, "dns-updates") && "no names are sent to DNS"}
+        {has(features, "dns-updates") &&
+          (backlog > 0 ? `the oldest has waited ${duration(oldest)}` : "no update is waiting")}
+      </Tile>
+    </dl>
+  );
+}
+
+function Frontends({ cluster }: { cluster: Cluster }) {
+  const whileAlive = (member: Member, text: string) => (isAlive(member) ? text : "–");
+  const columns: Column<Member>[] = [
+    {
+      title: "Name",
+      order: ({ name }) => name,
+      cell: ({ name }) => (
+        <>
+          <Text of={name} />{" "}
+          {name === cluster["server-name"] && <span class="muted">(this page)</span>}
+        </>
+      ),
+    },
+    {
+      title: "Health",
+      cell: (member) => (
+        <>
+          <Badge tone={member.state === "left" ? "plain" : TONES[member.health]}>
+            {member.health}
+          </Badge>{" "}
+          {member["health-reason"] && <Text of={sentence(member["health-reason"])} />}
+        </>
+      ),
+    },
+    {
+      title: "Share of clients",
+      kind: "number",
+      cell: ({ share }) => (share === undefined ? "–" : `${Math.round(100 * share)} %`),
+    },
+    {
+      title: "Answers/s",
+      kind: "number",
+      cell: (member) => whileAlive(member, number(member["answers-per-second"])),
+    },
+    { title: "Version", kind: "number", cell: ({ version }) => <Text of={version} /> },
+    { title: "Revision", kind: "number", cell: ({ revision }) => revision ?? "–" },
+  ];
+  return (
+    <Card title="Frontends">
+      <Table
+        columns={columns}
+        rows={cluster.members}
+        keyOf={({ name }) => name}
+        empty="No frontend is known."
+      />
+    </Card>
+  );
+}
+
+export function OverviewView() {
+  const isAlone = useFeatures()["lease-database"].type === "memory";
+  const cluster = useQuery(isAlone, 3, async () =>
+    isAlone ? null : await ask<Cluster>("cluster-status"),
+  );
+  const pools = useQuery("pools", 5, () => ask<PoolList>("pool-list", { limit: ROWS }));
+  const refusals = useQuery("refusals", 5, () =>
+    ask<Log>("cluster-log", { topic: "refusals", since: Math.floor(now() - 3600), limit: 100 }),
+  );
+  const refused = latestOfEachClient(refusals.data?.lines ?? []);
+  return (
+    <>
+      <Heading title="Overview" />
+      <Loaded query={cluster}>
+        {(data) =>
+          data === null ? (
+            <Notice tone="warn">
+              This frontend keeps its leases in memory. It has no cluster, and loses them when it
+              stops.
+            </Notice>
+          ) : (
+            <>
+              <Verdict cluster={data} pools={pools.data} refusals={refused} />
+              <Tiles cluster={data} pools={pools.data} />
+              <Frontends cluster={data} />
+            </>
+          )
+        }
+      </Loaded>
+      {refused.length > 0 && (
+        <Card title="Clients that got no lease" actions={<a href={link("devices")}>All of them</a>}>
+          <RefusalTable lines={refused.slice(0, ROWS)} />
+        </Card>
+      )}
+      <Card title="Fullest pools" actions={<a href={link("pools")}>All pools</a>}>
+        <Loaded query={pools}>
+          {(data) => <PoolTable pools={data.pools} empty="No subnet is configured yet." />}
+        </Loaded>
+      </Card>
+      <Events />
+    </>
+  );
+}

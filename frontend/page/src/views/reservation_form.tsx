@@ -1,0 +1,223 @@
+// Adds, edits or deletes a reservation. The link may bring the values of a lease.
+
+import { useState } from "preact/hooks";
+import { ask, CommandError, send } from "../api/client";
+import { familyOf, has, useFamily, useFeatures } from "../api/session";
+import {
+  type Family,
+  IDENTIFIER_TYPES,
+  type IdentifierType,
+  type Json,
+  type PoolList,
+  type Reservation,
+} from "../api/types";
+import { useQuery } from "../api/use_query";
+import { deviceLink, identifierOf, identifiersIn } from "../lib/devices";
+import { FieldError } from "../lib/field_errors";
+import { commentOf, withComment } from "../lib/format";
+import { link, numberIn, type Route } from "../lib/route";
+import { FamilyChoice, Heading, Loaded, RoleNotice } from "../ui/basics";
+import { ChangeForm, Field, unlessEmpty, useTexts, wholeNumber } from "../ui/form";
+import { filledOptions, OptionRows } from "../ui/option_rows";
+import type { Proposal } from "../ui/review";
+
+const TYPES: Record<Family, readonly IdentifierType[]> = {
+  4: IDENTIFIER_TYPES,
+  6: ["duid", "hw-address", "flex-id"],
+};
+
+interface Stored {
+  host: Reservation;
+  target: "memory" | "database";
+}
+
+function keyOf(host: Reservation): Json {
+  const [type, identifier] = identifierOf(host) ?? [];
+  return { "subnet-id": host["subnet-id"], "identifier-type": type, identifier };
+}
+
+/** reservation-get fills in defaults, which would show as changes if the form sent them back. */
+function withoutDefaults(host: Reservation): Reservation {
+  const isSet = ([, value]: [string, unknown]) =>
+    value !== "" && value !== "0.0.0.0" && !(Array.isArray(value) && value.length === 0);
+  return Object.fromEntries(Object.entries(host).filter(isSet)) as unknown as Reservation;
+}
+
+async function loadStored(family: Family, wanted: Reservation): Promise<Stored> {
+  for (const target of ["memory", "database"] as const) {
+    const answer = await send<Reservation>({
+      command: "reservation-get",
+      arguments: { ...keyOf(wanted), "operation-target": target },
+      family,
+    });
+    if (answer.result === 0)
+      return {
+        host: { ...withoutDefaults(answer.arguments), "subnet-id": wanted["subnet-id"] },
+        target,
+      };
+  }
+  throw new CommandError("failed", "This reservation no longer exists");
+}
+
+async function subnetOf(family: Family, address?: string): Promise<number> {
+  if (!address) throw new FieldError("subnet-id", "give an address, or the id of a subnet");
+  const { pools } = await ask<PoolList>("pool-list", { match: address.split("/")[0], limit: 10 });
+  const ids = new Set(
+    pools.filter(({ type }) => familyOf(type) === family).map((pool) => pool["subnet-id"]),
+  );
+  const [id] = ids;
+  if (id === undefined)
+    throw new FieldError("ip-address", `no IPv${family} subnet contains this address`);
+  if (ids.size > 1)
+    throw new FieldError("subnet-id", `several subnets match: ${[...ids].join(", ")}`);
+  return id;
+}
+
+const listIn = (text: string, separator = /[\s,]+/) =>
+  text
+    .split(separator)
+    .map((item) => item.trim())
+    .filter(Boolean);
+
+function ReservationForm({
+  family,
+  start,
+  target,
+}: {
+  family: Family;
+  start: Partial<Reservation>;
+  target?: Stored["target"];
+}) {
+  const features = useFeatures();
+  const [knownType, knownValue] = identifierOf(start) ?? [];
+  const [type, setType] = useState(knownType ?? TYPES[family][0] ?? "hw-address");
+  const [options, setOptions] = useState(start["option-data"] ?? []);
+  const [texts, bind] = useTexts({
+    identifier: knownValue ?? "",
+    "ip-address": start["ip-address"] ?? (start["ip-addresses"] ?? []).join(", "),
+    prefixes: (start.prefixes ?? []).join(", "),
+    hostname: start.hostname ?? "",
+    comment: commentOf(start),
+    "client-classes": (start["client-classes"] ?? []).join(", "),
+    "subnet-id": `${start["subnet-id"] ?? ""}`,
+  });
+  const common = {
+    family,
+    inHostsDatabase: target ? target === "database" : has(features, "hosts-databases", family),
+  };
+  const propose = async (): Promise<Proposal> => {
+    const addresses = listIn(texts["ip-address"]);
+    const prefixes = listIn(texts.prefixes);
+    const reservation: Reservation = {
+      ...withComment(target ? start : {}, texts.comment.trim()),
+      "subnet-id":
+        wholeNumber("subnet-id", texts["subnet-id"]) ??
+        (await subnetOf(family, addresses[0] ?? prefixes[0])),
+      [type]: texts.identifier.trim(),
+      ...(family === 4
+        ? { "ip-address": texts["ip-address"].trim() || undefined }
+        : { "ip-addresses": unlessEmpty(addresses), prefixes: unlessEmpty(prefixes) }),
+      hostname: texts.hostname.trim() || undefined,
+      "client-classes": unlessEmpty(listIn(texts["client-classes"], /,/)),
+      "option-data": unlessEmpty(filledOptions(options)),
+    };
+    return {
+      ...common,
+      command: target ? "reservation-update" : "reservation-add",
+      arguments: { reservation, "operation-target": target },
+      before: target && { ...start, "subnet-id": undefined },
+      next: () => deviceLink(reservation) ?? link("reservations", { family }),
+    };
+  };
+  const remove = (): Proposal => ({
+    ...common,
+    command: "reservation-del",
+    arguments: { ...keyOf(start as Reservation), "operation-target": target },
+    next: () => link("reservations", { family }),
+  });
+  return (
+    <ChangeForm
+      propose={propose}
+      remove={target && remove}
+      cancel={deviceLink(start) ?? link("reservations", { family })}
+    >
+      <div class="row">
+        <div class="field">
+          <label for="identifier-type">Identified by</label>
+          <select
+            id="identifier-type"
+            value={type}
+            disabled={!!target}
+            onChange={(event) => setType(event.currentTarget.value as IdentifierType)}
+          >
+            {TYPES[family].map((each) => (
+              <option key={each} value={each}>
+                {each === "hw-address" ? "hw-address (MAC)" : each}
+              </option>
+            ))}
+          </select>
+        </div>
+        <Field
+          {...bind("identifier")}
+          label="Identifier"
+          readOnly={!!target}
+          example={type === "duid" ? "00:03:00:01:02:00:5e:10:00:01" : "02:00:5e:10:00:01"}
+          hint={type === "hw-address" ? undefined : "Hexadecimal, or a text in single quotes."}
+        />
+      </div>
+      <div class="row">
+        <Field
+          {...bind("ip-address")}
+          label={family === 4 ? "Address" : "Addresses"}
+          hint="The device gets it when it next renews."
+        />
+        {family === 6 && (
+          <Field {...bind("prefixes")} label="Prefixes" example="2001:db8:100::/56" />
+        )}
+        <Field {...bind("hostname")} label="Host name" />
+      </div>
+      <div class="row">
+        <Field {...bind("comment")} label="Comment" />
+        <Field {...bind("client-classes")} label="Classes" hint="Separate them with commas." />
+        <Field
+          {...bind("subnet-id")}
+          label="Subnet id"
+          readOnly={!!target}
+          hint={target ? undefined : "If it is empty, the address decides."}
+        />
+      </div>
+      <OptionRows family={family} options={options} onOptions={setOptions} />
+    </ChangeForm>
+  );
+}
+
+export function ReservationFormView({ params }: Route) {
+  const family = useFamily(params.get("family"));
+  const edits = params.has("edit");
+  const address = params.get("address") ?? undefined;
+  const given: Partial<Reservation> = {
+    ...identifiersIn(params),
+    "subnet-id": numberIn(params, "subnet"),
+    "ip-address": address,
+    prefixes: params.getAll("prefix"),
+    hostname: params.get("hostname") ?? undefined,
+  };
+  const stored = useQuery([family, given], 0, async () =>
+    edits ? await loadStored(family, given as Reservation) : null,
+  );
+  return (
+    <>
+      <Heading title={edits ? "Edit a reservation" : "Add a reservation"}>
+        {!edits && !address && !identifierOf(given) && (
+          <FamilyChoice path="reservation" family={family} />
+        )}
+      </Heading>
+      <RoleNotice needs="operator" />
+      <Loaded query={stored}>
+        {(data) => (
+          <ReservationForm family={family} start={data?.host ?? given} target={data?.target} />
+        )}
+      </Loaded>
+    </>
+  );
+}

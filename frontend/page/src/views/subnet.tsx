@@ -1,0 +1,249 @@
+// One subnet: its usage over time, its settings and its leases.
+
+import { ask } from "../api/client";
+import { familyOf } from "../api/session";
+import type { Lease, LeaseType, Pool, PoolHistory, PoolList, Subnet } from "../api/types";
+import { useQuery } from "../api/use_query";
+import { LEASE_CSV } from "../lib/devices";
+import { duration, now, number, percent, TYPE_NAMES } from "../lib/format";
+import { link, numberIn, type Route } from "../lib/route";
+import { Card, Choice, Empty, Heading, Loaded, Notice, Text, Tile } from "../ui/basics";
+import { UsageChart } from "../ui/chart";
+import { LEASE_COLUMNS } from "../ui/lease_table";
+import { optionName } from "../ui/option_rows";
+import {
+  Forecast,
+  fullness,
+  HISTORY_PERIOD_S,
+  isFull,
+  loadHistories,
+  used,
+} from "../ui/pool_table";
+import { allPages, CsvButton, Pager, Table } from "../ui/table";
+
+const PAGE = 50;
+const DAY_S = 86_400;
+const BASES = {
+  hours: "if it grows as in the last hours",
+  days: "if its daily peak keeps growing",
+};
+
+interface LeasePage {
+  leases: Lease[];
+  next?: string;
+}
+
+function Tiles({ pool, history }: { pool: Pool; history?: PoolHistory }) {
+  return (
+    <dl class="tiles">
+      <Tile label="In use" value={percent(fullness(pool))}>
+        {number(used(pool))} of {number(pool.total)}
+      </Tile>
+      <Tile label="Free" value={number(Math.max(pool.total - used(pool), 0))}>
+        {pool.declined > 0 && `${number(pool.declined)} more are declined for now`}
+      </Tile>
+      <Tile label="Full" value={<Forecast pool={pool} history={history} />}>
+        {history?.basis && !isFull(pool) && BASES[history.basis]}
+      </Tile>
+      <Tile label="Outside the pools" value={number(pool["outside-pools"])}>
+        leases, such as reserved ones
+      </Tile>
+    </dl>
+  );
+}
+
+function Settings({ pool }: { pool: Pool }) {
+  const key = { type: pool.type, "subnet-id": pool["subnet-id"] };
+  const query = useQuery(key, 15, () =>
+    ask<{ subnet?: Subnet; "valid-lifetime": number }>("pool-get", key),
+  );
+  const reservations = link("reservations", {
+    family: familyOf(pool.type),
+    subnet: pool["subnet-id"],
+  });
+  return (
+    <Card title="Settings" actions={<a href={reservations}>Reservations</a>}>
+      <Loaded query={query}>
+        {({ subnet, "valid-lifetime": lifetime }) => {
+          const facts = [
+            ...(subnet?.pools ?? []).map((one) => [
+              "Pool",
+              one.pool +
+                (one["client-classes"]?.length ? ` for ${one["client-classes"].join(", ")}` : ""),
+            ]),
+            ...(subnet?.["pd-pools"] ?? []).map((one) => [
+              "Prefix pool",
+              `${one.prefix}/${one["prefix-len"]} in /${one["delegated-len"]}`,
+            ]),
+            ["Lease time", lifetime === 0xffff_ffff ? "for ever" : duration(lifetime)],
+            ...(subnet?.["option-data"] ?? []).map((one) => [
+              `Option ${optionName(one)}`,
+              `${one.data ?? ""}`,
+            ]),
+          ];
+          return (
+            <dl class="facts">
+              {facts.map(([name, value], index) => (
+                <div key={index}>
+                  <dt>
+                    <Text of={name} />
+                  </dt>
+                  <dd>
+                    <Text of={value} mono />
+                  </dd>
+                </div>
+              ))}
+            </dl>
+          );
+        }}
+      </Loaded>
+    </Card>
+  );
+}
+
+function Leases({
+  pool,
+  from,
+  here,
+}: {
+  pool: Pool;
+  from?: string;
+  here: (from?: string) => string;
+}) {
+  const key = { type: pool.type, "subnet-id": pool["subnet-id"] };
+  const page = useQuery([key, from], 10, () =>
+    ask<LeasePage>("pool-leases", { ...key, from, limit: PAGE }),
+  );
+  const all = () =>
+    allPages<Lease, string>(async (after) => {
+      const { leases, next } = await ask<LeasePage>("pool-leases", {
+        ...key,
+        from: after,
+        limit: 1000,
+      });
+      return [leases, next];
+    });
+  const { address, name, device, state, end } = LEASE_COLUMNS;
+  return (
+    <Card
+      title="Leases"
+      actions={<CsvButton name={`leases-${pool["subnet-id"]}`} columns={LEASE_CSV} rows={all} />}
+    >
+      <Loaded query={page}>
+        {({ leases, next }) => (
+          <>
+            <Table
+              columns={[address, name, device, state, end]}
+              rows={leases}
+              keyOf={(lease) => lease["ip-address"]}
+              empty="No client has a lease here."
+            />
+            <Pager first={from && here()} next={next && here(next)} />
+          </>
+        )}
+      </Loaded>
+    </Card>
+  );
+}
+
+function Details({
+  pool,
+  others,
+  params,
+}: {
+  pool: Pool;
+  others: Pool[];
+  params: URLSearchParams;
+}) {
+  const { type, "subnet-id": id } = pool;
+  const range = params.get("range") === "week" ? "week" : undefined;
+  const from = params.get("from") ?? undefined;
+  const periodS = range ? 7 * DAY_S : DAY_S;
+  const history = useQuery([type, id, range, pool.total], HISTORY_PERIOD_S, async () => {
+    const [own] = await loadHistories(type, [id], periodS, range ? 3600 : 600);
+    return own;
+  });
+  const edit = link("subnet/edit", { family: familyOf(type), id });
+  const about = [pool.comment, `${TYPE_NAMES[type]}, id ${id}`, pool["shared-network-name"]];
+  const ranges = (
+    <Choice
+      label="Period"
+      options={[
+        ["Day", link("subnet", { type, id, from }), !range],
+        ["Week", link("subnet", { type, id, from, range: "week" }), !!range],
+      ]}
+    />
+  );
+  return (
+    <>
+      <Heading title={pool.subnet} about={<Text of={about.filter(Boolean).join(" · ")} />}>
+        {others.length > 1 && (
+          <Choice
+            label="Kind of lease"
+            options={others.map((one) => [
+              TYPE_NAMES[one.type],
+              link("subnet", { type: one.type, id }),
+              one === pool,
+            ])}
+          />
+        )}
+        <a class="button primary" href={edit}>
+          Edit subnet
+        </a>
+      </Heading>
+      {isFull(pool) && (
+        <Notice tone="warn">
+          The pools are full, so new clients get no lease here.{" "}
+          <a href={edit}>Enlarge a pool, or add one.</a>
+        </Notice>
+      )}
+      <Tiles pool={pool} history={history.data} />
+      {pool.total > 0 && (
+        <Card title="Usage" actions={ranges}>
+          <Loaded query={history}>
+            {(data) => (
+              <UsageChart
+                samples={[...(data?.samples ?? []), [now(), used(pool), pool.total]]}
+                periodS={periodS}
+              />
+            )}
+          </Loaded>
+        </Card>
+      )}
+      <Settings pool={pool} />
+      <Leases
+        pool={pool}
+        from={from}
+        here={(after) => link("subnet", { type, id, range, from: after })}
+      />
+    </>
+  );
+}
+
+export function SubnetView({ params }: Route) {
+  const id = numberIn(params, "id") ?? 0;
+  const type = (params.get("type") ?? "V4") as LeaseType;
+  const list = useQuery([id, familyOf(type)], 5, async () => {
+    const { pools } = await ask<PoolList>("pool-list", { "subnet-id": id });
+    return pools
+      .filter((one) => one["subnet-id"] === id && familyOf(one.type) === familyOf(type))
+      .sort((a, b) => a.type.localeCompare(b.type));
+  });
+  return (
+    <Loaded query={list}>
+      {(pools) => {
+        const pool = pools.find((one) => one.type === type) ?? pools[0];
+        if (pool) return <Details pool={pool} others={pools} params={params} />;
+        return (
+          <>
+            <Heading title="Unknown subnet" />
+            <Empty>
+              This frontend has no IPv{familyOf(type)} subnet with the id {id}. See{" "}
+              <a href={link("pools")}>all pools</a>.
+            </Empty>
+          </>
+        );
+      }}
+    </Loaded>
+  );
+}

@@ -1,0 +1,223 @@
+// Adds, edits or deletes a subnet with its pools and options.
+
+import { useState } from "preact/hooks";
+import { ask, CommandError } from "../api/client";
+import { useFamily } from "../api/session";
+import type { AddressPool, Family, PrefixPool, Subnet } from "../api/types";
+import { useQuery } from "../api/use_query";
+import { FieldError } from "../lib/field_errors";
+import { commentOf, withComment } from "../lib/format";
+import { link, numberIn, type Route } from "../lib/route";
+import { FamilyChoice, Heading, Loaded, RoleNotice } from "../ui/basics";
+import { ChangeForm, Field, Rows, unlessEmpty, useTexts, wholeNumber } from "../ui/form";
+import { filledOptions, OptionRows } from "../ui/option_rows";
+import type { Proposal } from "../ui/review";
+
+const EXAMPLES = {
+  4: { subnet: "192.0.2.0/24", pool: "192.0.2.10 - 192.0.2.200" },
+  6: { subnet: "2001:db8:1::/64", pool: "2001:db8:1::100 - 2001:db8:1::ffff" },
+};
+
+const typeOf = (family: Family) => (family === 4 ? "V4" : "IA_NA");
+
+async function loadSubnet(family: Family, id: number): Promise<Subnet> {
+  const { subnet } = await ask<{ subnet?: Subnet }>("pool-get", {
+    type: typeOf(family),
+    "subnet-id": id,
+  });
+  if (!subnet)
+    throw new CommandError("failed", `There is no IPv${family} subnet with the id ${id}`);
+  return subnet;
+}
+
+interface PrefixRow {
+  pool?: PrefixPool;
+  prefix: string;
+  length: string;
+}
+
+function prefixPoolOf({ pool, prefix, length }: PrefixRow, index: number): PrefixPool {
+  const [, address, bits] = /^\s*([^/\s]+)\/(\d{1,3})\s*$/.exec(prefix) ?? [];
+  if (!address)
+    throw new FieldError(`pd-pools[${index}]`, "expected a prefix such as 2001:db8:100::/48");
+  const field = `pd-pools[${index}]/delegated-len`;
+  const delegated = wholeNumber(field, length.replace("/", ""));
+  if (delegated === undefined) throw new FieldError(field, "expected a length such as 56");
+  return { ...pool, prefix: address, "prefix-len": Number(bits), "delegated-len": delegated };
+}
+
+function PrefixRows({ rows, onRows }: { rows: PrefixRow[]; onRows: (rows: PrefixRow[]) => void }) {
+  return (
+    <Rows<PrefixRow>
+      legend="Prefix pools"
+      noun="prefix pool"
+      rows={rows}
+      onRows={onRows}
+      blank={{ prefix: "", length: "" }}
+    >
+      {(row, index, update) => (
+        <>
+          <Field
+            name={`pd-pools[${index}]`}
+            label="Prefix to divide"
+            example="2001:db8:100::/48"
+            value={row.prefix}
+            onValue={(prefix) => update({ prefix })}
+          />
+          <Field
+            name={`pd-pools[${index}]/delegated-len`}
+            label="Delegated length"
+            example="56"
+            value={row.length}
+            onValue={(length) => update({ length })}
+          />
+        </>
+      )}
+    </Rows>
+  );
+}
+
+function PoolRows({
+  family,
+  pools,
+  onPools,
+}: {
+  family: Family;
+  pools: AddressPool[];
+  onPools: (pools: AddressPool[]) => void;
+}) {
+  return (
+    <Rows<AddressPool>
+      legend="Pools"
+      noun="pool"
+      rows={pools}
+      onRows={onPools}
+      blank={{ pool: "" }}
+    >
+      {(pool, index, update) => (
+        <div class="nested">
+          <Field
+            name={`pools[${index}]`}
+            label="First and last address"
+            example={EXAMPLES[family].pool}
+            value={pool.pool}
+            onValue={(text) => update({ pool: text })}
+          />
+          <details open={pool["option-data"]?.length ? true : undefined}>
+            <summary>Options of this pool</summary>
+            <OptionRows
+              family={family}
+              path={`pools[${index}]/option-data`}
+              legend={`Options of pool ${index + 1}`}
+              options={pool["option-data"] ?? []}
+              onOptions={(options) => update({ "option-data": unlessEmpty(options) })}
+            />
+          </details>
+        </div>
+      )}
+    </Rows>
+  );
+}
+
+function SubnetForm({ family, original }: { family: Family; original?: Subnet }) {
+  const start = original ?? { subnet: "", pools: [{ pool: "" }] };
+  const [texts, bind] = useTexts({
+    subnet: start.subnet,
+    id: `${start.id ?? ""}`,
+    comment: commentOf(start),
+    "valid-lifetime": `${start["valid-lifetime"] ?? ""}`,
+  });
+  const [pools, setPools] = useState(start.pools ?? []);
+  const [options, setOptions] = useState(start["option-data"] ?? []);
+  const [prefixes, setPrefixes] = useState<PrefixRow[]>(
+    (start["pd-pools"] ?? []).map((pool) => ({
+      pool,
+      prefix: `${pool.prefix}/${pool["prefix-len"]}`,
+      length: `${pool["delegated-len"]}`,
+    })),
+  );
+  const view = (id?: number) => link("subnet", { type: typeOf(family), id });
+  const propose = async (): Promise<Proposal> => {
+    const subnet: Subnet = {
+      ...withComment(start, texts.comment.trim()),
+      subnet: texts.subnet.trim(),
+      id: wholeNumber("id", texts.id),
+      "valid-lifetime": wholeNumber("valid-lifetime", texts["valid-lifetime"]),
+      pools: unlessEmpty(pools.slice(0, pools.findLastIndex(({ pool }) => pool.trim()) + 1)),
+      "pd-pools": unlessEmpty(prefixes.map(prefixPoolOf)),
+      "option-data": unlessEmpty(filledOptions(options)),
+    };
+    if (
+      original?.id &&
+      JSON.stringify(await loadSubnet(family, original.id)) !== JSON.stringify(original)
+    ) {
+      throw new CommandError(
+        "conflict",
+        "Somebody has changed this subnet since you opened the form. Reload the page",
+      );
+    }
+    return {
+      command: `subnet${family}-${original ? "update" : "add"}`,
+      arguments: { [`subnet${family}`]: [subnet] },
+      before: original,
+      next: ({ subnets }) => view(subnets?.[0]?.id),
+    };
+  };
+  const remove = (): Proposal => ({
+    command: `subnet${family}-del`,
+    arguments: { id: original?.id },
+    warning: "Clients that have a lease in this subnet will not be able to renew it.",
+    next: () => link("pools"),
+  });
+  return (
+    <ChangeForm
+      propose={propose}
+      remove={original && remove}
+      cancel={original ? view(original.id) : link("pools")}
+    >
+      <div class="row">
+        <Field {...bind("subnet")} label="Subnet" example={EXAMPLES[family].subnet} />
+        <Field {...bind("comment")} label="Comment" example="Third floor" />
+      </div>
+      <div class="row">
+        <Field
+          {...bind("valid-lifetime")}
+          label="Lease time in seconds"
+          hint="Leave it empty to inherit it."
+        />
+        <Field
+          {...bind("id")}
+          label="Id"
+          readOnly={!!original}
+          hint={
+            original ? "Leases refer to it, so it stays." : "Leave it empty for the next free one."
+          }
+        />
+      </div>
+      <PoolRows family={family} pools={pools} onPools={setPools} />
+      {family === 6 && <PrefixRows rows={prefixes} onRows={setPrefixes} />}
+      <OptionRows family={family} options={options} onOptions={setOptions} />
+    </ChangeForm>
+  );
+}
+
+export function SubnetFormView({ params }: Route) {
+  const family = useFamily(params.get("family"));
+  const id = numberIn(params, "id");
+  const query = useQuery([family, id], 0, async () =>
+    id === undefined ? null : await loadSubnet(family, id),
+  );
+  return (
+    <>
+      <Heading
+        title={id === undefined ? "Add a subnet" : `Edit ${query.data?.subnet ?? "a subnet"}`}
+      >
+        {id === undefined && <FamilyChoice path="subnet/edit" family={family} />}
+      </Heading>
+      <RoleNotice needs="admin" />
+      <Loaded query={query}>
+        {(subnet) => <SubnetForm family={family} original={subnet ?? undefined} />}
+      </Loaded>
+    </>
+  );
+}
