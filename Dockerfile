@@ -1,6 +1,6 @@
 # The image of Leasehold: the frontend (leasehold, kea-dhcp4 and kea-dhcp6, which are links to it) and
 # leasehold-admin, run by a user without rights. See docs/containers.md.
-# Plain Dockerfile syntax: the classic builder and BuildKit both build it. A mirror or proxy for apt comes
+# Plain Dockerfile syntax: the classic builder and BuildKit both build it. A mirror or proxy for apt and npm comes
 # in by Docker's own build arguments (--build-arg http_proxy=…), never by this file.
 
 # Debian 12 or 13: --build-arg BASE=debian:trixie-slim
@@ -18,10 +18,11 @@ FROM $BASE
 COPY --from=build /src/runtime-packages /tmp/
 RUN apt-get update -q \
  && DEBIAN_FRONTEND=noninteractive xargs -a /tmp/runtime-packages \
-        apt-get install -q --yes --no-install-recommends libcap2-bin \
+        apt-get install -q --yes --no-install-recommends libcap2-bin socat \
  && rm -rf /var/lib/apt/lists/* /tmp/runtime-packages \
  && useradd --system --uid 467 --no-create-home --shell /usr/sbin/nologin leasehold \
- && install --directory --owner=leasehold --group=leasehold --mode=0750 /var/lib/leasehold /var/log/kea /run/kea
+ && install --directory --owner=leasehold --group=leasehold --mode=0750 \
+        /var/lib/leasehold /var/log/kea /run/kea /run/page
 COPY --from=build /src/build/bin/ /usr/local/bin/
 # Port 67 and raw sockets, without root: the file brings what the user lacks. A container that is not allowed
 # both capabilities cannot start it ("operation not permitted"); with no-new-privileges it starts without them.

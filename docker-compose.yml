@@ -3,6 +3,7 @@
 #   docker-compose up -d --build --scale frontend=3                    the servers
 #   docker-compose --profile demo up -d --build --scale frontend=3     with a relay and a client of its own
 #   docker-compose --profile demo logs -f relay client                 what they see
+#   docker-compose logs page                                           how to open the web page
 #
 # Compose Specification; docker-compose 1.29 and docker compose 2 both run it. See docs/containers.md.
 
@@ -48,13 +49,37 @@ services:
     depends_on:
       db: {condition: service_healthy}
 
+  # Generates the web page's password at the first `up`, and ends.
+  page-init:
+    <<: *leasehold
+    command: [sh, -c, 'umask 077; test -s $$FILE || head -c 18 /dev/urandom | basenc --base64url >$$FILE']
+    environment: {FILE: /run/page/password}
+    secrets: []
+    volumes: ["page:/run/page"]
+
+  # The web page's address on this host. Frontends cannot share a published port, so this service forwards each
+  # connection to one that is running.
+  page:
+    <<: *leasehold
+    command: [sh, -c, 'echo "The page is at http://127.0.0.1:$$PORT/. Its user is admin. For the password, run:";
+      echo "docker-compose exec page cat /run/page/password";
+      exec socat TCP-LISTEN:8000,fork,reuseaddr,max-children=64 TCP:frontend:8000,connect-timeout=3']
+    environment: {PORT: "${PAGE_PORT:-8067}"}
+    secrets: []
+    volumes: ["page:/run/page:ro"]
+    ports: ["127.0.0.1:${PAGE_PORT:-8067}:8000"]
+    depends_on: [frontend]
+    restart: unless-stopped
+    init: true
+
   # As many as you like, all alike: no name, address or port of its own. A frontend's name in the cluster is its
   # host name, which is its container's id.
   frontend:
     <<: *leasehold
     cap_add: [NET_BIND_SERVICE, NET_RAW]
-    volumes: ["./docker/leasehold.yaml:/etc/leasehold/leasehold.yaml:ro"]
+    volumes: ["./docker/leasehold.yaml:/etc/leasehold/leasehold.yaml:ro", "page:/run/page:ro"]
     depends_on:
+      page-init: {condition: service_completed_successfully}
       db: {condition: service_healthy}
       db-init: {condition: service_completed_successfully}
     healthcheck:
@@ -106,6 +131,7 @@ networks:
 
 volumes:
   db:
+  page:
 
 secrets:
   db_password:

@@ -22,7 +22,7 @@ services:
     environment:
       LEASEHOLD_DB_PASSWORD_FILE: /run/secrets/db_password
     secrets: [db_password]
-    volumes: ["./docker/leasehold.yaml:/etc/leasehold/leasehold.yaml:ro"]
+    volumes: ["./docker/leasehold.yaml:/etc/leasehold/leasehold.yaml:ro", "page:/run/page:ro"]
     networks: [servers]
     cap_drop: [ALL]
     read_only: true

@@ -3,6 +3,7 @@
 Dhcp6:
   interfaces-config:
     interfaces: ["*"]
+  config-control: {use-lease-database: true}
   # As short as those of Dhcp4, for the demo.
   preferred-lifetime: 30
   valid-lifetime: 30

@@ -13,6 +13,17 @@ Dhcp4:
     user: leasehold
     # The password comes from the secret: LEASEHOLD_DB_PASSWORD_FILE in docker-compose.yml.
 
+  # The web page, and what it needs to change the whole cluster and to show a device's history.
+  control-sockets:
+    - socket-type: http
+      socket-address: 0.0.0.0
+      socket-port: 8000
+      authentication:
+        clients: [{user: admin, password-file: /run/page/password}]
+  config-control: {use-lease-database: true}
+  lease-history: {enabled: true}
+  store-extended-info: true
+
   # So short only to make the demo quick: a client whose frontend died is heard by another one within seconds.
   valid-lifetime: 30
   renew-timer: 4

@@ -12,7 +12,7 @@ install(SCRIPT ${CMAKE_CURRENT_LIST_DIR}/install_service.cmake)
 if(EXISTS ${PROJECT_SOURCE_DIR}/docs)
     install(FILES ${PROJECT_SOURCE_DIR}/README.md DESTINATION share/doc/leasehold)
     install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION share/doc/leasehold
-            FILES_MATCHING PATTERN "*.md" PATTERN examples EXCLUDE)
+            FILES_MATCHING PATTERN "*.md" PATTERN "*.png" PATTERN examples EXCLUDE)
     install(FILES ${PROJECT_SOURCE_DIR}/dbschema/README.md DESTINATION share/doc/leasehold/dbschema)
     file(GLOB examples ${PROJECT_SOURCE_DIR}/docs/example.*)
     install(FILES ${examples} DESTINATION share/doc/leasehold/examples)

@@ -34,6 +34,25 @@ std::string sent(const Json& request) {
     return request.is_string() ? request.get<std::string>() : request.dump();
 }
 
+/// Gives the frontend the report tables of an SQLite database, with a few rows from 2026-01-01.
+void add_reports(test::SmallFrontend& frontend, std::unique_ptr<test::Bed>& bed) {
+    bed = test::make_bed(test::BedKind::Sqlite);
+    frontend.leases.tables = bed->store();
+    ReportStore& tables = *frontend.leases.reports();
+    const DatabaseTime now{frontend.host_time().us};
+    const std::vector<SharedLine> lines{
+        {LineTopic::Event, now, 1, LogSeverity::Warn, "b", "LEASEHOLD_CLUSTER_DIED", "", "",
+         "c is gone"},
+        {LineTopic::Refusal, now, 2, LogSeverity::Warn, "b", "ALLOC_ENGINE_V4_ALLOC_FAIL",
+         "hw-address=02:00:00:00:00:09", "laptop", "no address is free"}};
+    EXPECT_TRUE(tables.add_lines(lines));
+    EXPECT_TRUE(tables.add_samples(std::vector<PoolSample>{
+        {LeaseKind::V4, 1, now, 3, 10}, {LeaseKind::V4, 1, now + kPoolSamplePeriod, 2, 10}}));
+    bed->sql(
+        "INSERT INTO lease_change VALUES ('192.0.2.10', 1, '2026-01-01 00:00:07.500', 3, 4, 32, 1, "
+        "0, 0, '02:00:00:00:00:01', NULL, 'printer', 3, 600, 0, x'', x'', 'b')");
+}
+
 /// Returns the HTTP status, which is 200 for a unix socket, and the answer.
 HttpAnswer play(const Json& step, test::SmallFrontend& frontend, std::unique_ptr<test::Bed>& bed) {
     if (step.contains("hosts")) {
@@ -64,6 +83,7 @@ HttpAnswer play(const Json& step, test::SmallFrontend& frontend, std::unique_ptr
         watch.tick(frontend.leases);
         frontend.events = watch.status();
     }
+    if (step.contains("reports")) add_reports(frontend, bed);
     if (step.contains("pair")) frontend.join_pair();
     if (step.contains("waiting")) frontend.partner_dies(step["waiting"].get<std::size_t>());
     Caller by{"a test"};
@@ -92,7 +112,9 @@ TEST_P(Transcript, IsAnsweredAsWritten) {
         SCOPED_TRACE(step.value("about", ""));
         const HttpAnswer answer = play(step, frontend, bed);
         EXPECT_EQ(answer.status, step.value("status", 200U));
-        EXPECT_EQ(Json::parse(answer.body, nullptr, false), step.at("answer")) << answer.body;
+        Json heard = Json::parse(answer.body, nullptr, false);
+        if (step.contains("varies")) heard["arguments"].erase(step["varies"].get<std::string>());
+        EXPECT_EQ(heard, step.at("answer")) << answer.body;
     }
 }
 
@@ -189,7 +211,8 @@ const Names kWithoutArguments = {
     "config-get",         "config-reload",   "hook-cache-clear",  "interface-list",
     "interface-redetect", "config-hash-get", "list-commands",     "network4-list",
     "network6-list",      "server-tag-get",  "status-get",        "subnet4-list",
-    "subnet6-list",       "version-get",     "statistic-get-all", "statistic-global-get-all"};
+    "subnet6-list",       "version-get",     "statistic-get-all", "statistic-global-get-all",
+    "features-get",       "option-list"};
 const Names kSeeksNothing = {"class-add",
                              "config-apply",
                              "network4-add",

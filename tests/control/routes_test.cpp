@@ -33,6 +33,38 @@ TEST(Routes, ShowNoMetricsOnARestrictedSocket) {
     EXPECT_EQ(admission_status(HttpMethod::Post, "/", true), 200U);
 }
 
+TEST(Routes, ServeThePageToUsersWithAStrictPolicy) {
+    EXPECT_EQ(admission_status(HttpMethod::Get, "/", false, ""), 401U);
+    EXPECT_EQ(admission_status(HttpMethod::Get, "/page/main.js", false, ""), 401U);
+    EXPECT_EQ(admission_status(HttpMethod::Get, "/", true), 403U);
+    test::SmallFrontend frontend;
+    const auto get = [&](const std::string& target) {
+        ControlRequest request{{"ops"}, "", target};
+        return find_route(HttpMethod::Get, target)->handler(request, frontend, nullptr).value();
+    };
+    const HttpAnswer page = get("/?from=a-link");
+    EXPECT_EQ(page.type, "text/html; charset=utf-8");
+    EXPECT_TRUE(page.body.starts_with("<!doctype html>"));
+    const auto policy =
+        std::ranges::find(page.headers, "Content-Security-Policy", &HttpHeader::first);
+    ASSERT_NE(policy, page.headers.end());
+    EXPECT_TRUE(policy->second.starts_with("default-src 'none'; script-src 'self';"));
+    EXPECT_EQ(get("/page/../../etc/passwd").status, 400U);
+}
+
+TEST(Routes, TrustThePageUnderAnotherNameOnlyOverTls) {
+    const auto status = [](ControlSocketConfig::Type type, std::string_view origin) {
+        ControlSocketConfig socket;
+        socket.type = type;
+        const RequestHead head{
+            HttpMethod::Post, "/", {"alias.example:8443", origin, ""}, "", "", ""};
+        return admit_request(head, socket, Credentials({}), "dhcp1").refusal.status;
+    };
+    EXPECT_EQ(status(ControlSocketConfig::Type::Https, "https://alias.example:8443"), 200U);
+    EXPECT_EQ(status(ControlSocketConfig::Type::Https, "https://other.example:8443"), 403U);
+    EXPECT_EQ(status(ControlSocketConfig::Type::Http, "http://alias.example:8443"), 403U);
+}
+
 TEST(Routes, KeepTheParsedCommandForTheStoreThread) {
     test::SmallFrontend frontend;
     ControlRequest request{{"ops"}, R"({"command": "lease4-get-all"})"};

@@ -22,6 +22,15 @@
 
 namespace leasehold::test {
 
+/// Leases in memory, where the clock stands still, and the report tables of another store.
+class LeasesWithReports : public MemoryLeaseStore {
+  public:
+    using MemoryLeaseStore::MemoryLeaseStore;
+    ReportStore* reports() override { return tables ? tables->reports() : nullptr; }
+
+    std::unique_ptr<LeaseStore> tables;
+};
+
 class SmallFrontend : public ControlledFrontend, public StoreTopic, public RevisionTopic {
   public:
     const ProgramVersion& version() const override { return version_; }
@@ -172,11 +181,7 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
         return wanted.next_lines().map([&](const std::string&) { return "/data/" + wanted.name; });
     }
     DnsLookup& dns_lookup() override { return dns_servers; }
-    std::vector<SharedLine> own_lines(const LineQuery& query) override {
-        std::vector<SharedLine> found = journal;
-        std::erase_if(found, [&](const SharedLine& line) { return !query.matches(line); });
-        return found;
-    }
+    std::vector<SharedLine> own_lines(const LineQuery&) override { return {}; }
     /// Switches DNS updates on until the next reload. Without zones they go to kea-dhcp-ddns.
     void enable_dns(const std::optional<DnsSettings>& zones) {
         configs_ = with_each_config(configs_, [](Config& config) {
@@ -253,10 +258,9 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
     UnansweredCounts unanswered;
     std::shared_ptr<MemoryDatabase> database =
         std::make_shared<MemoryDatabase>([this] { return DatabaseTime{host_time().us}; });
-    MemoryLeaseStore leases{database, Random(1)};
+    LeasesWithReports leases{database, Random(1)};
     StoreAccess access{leases, *this};
     std::vector<HostTable> hosts;
-    std::vector<SharedLine> journal;
     FakeLookup dns_servers;
     std::map<Family, DnsBacklog> dns_backlogs;
     /// If set, it receives the jobs for the store, which otherwise run at once.

@@ -3,12 +3,14 @@
 by DHCPv6, on this machine. The frontends find each other; one answers each client; the clients' names appear in
 BIND; the busiest frontend is killed, and the clients go on.
 
-    ./dev demo [--db sqlite|postgres|mariadb]
+    ./dev demo [--db sqlite|postgres|mariadb] [--stay]
 
 What it tells is read from packet captures and from SQL, and checked; it exits 1 when something does
 not hold."""
 import argparse
 import os
+import secrets
+import signal
 import sys
 import time
 
@@ -16,9 +18,11 @@ sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 sys.dont_write_bytecode = True
 
 from lab import DNS, PATIENCE, Lab, LabError, until  # noqa: E402 (the path comes first)
+from lab.campus import ALL_FEATURES, PORT, WORKSHOP, Campus  # noqa: E402
 from lab.claims import acks, exactly_what_was_acked, expect, in_use, row_is_what_was_heard  # noqa: E402
 from lab.clients import Client  # noqa: E402
 from lab.dns.servers import DOMAIN, Bind, all_zones_of  # noqa: E402
+from lab.doorway import Doorway  # noqa: E402
 from lab.lab import SERVER_NETWORK  # noqa: E402
 from lab.lab6 import SERVERS as NETWORK6, Lab6, configuration6  # noqa: E402
 from lab.programs import missing  # noqa: E402
@@ -268,16 +272,39 @@ def demo(database):
     print("\nEverything that was started has been stopped and removed.")
 
 
+def stay(database: str) -> None:
+    """Serves a made-up campus, with the web page, until the user interrupts it."""
+    password = secrets.token_urlsafe(9)
+    with Lab6(database) as lab:
+        print("Starting three frontends, BIND, and a few hundred simulated devices in five networks.", flush=True)
+        campus = Campus(lab, dict.fromkeys(("admin", "operator", "read-only"), password), ALL_FEATURES)
+        campus.wait_until_served()
+        campus.invent_last_week()
+        campus.add(WORKSHOP, "dana-laptop")
+        print("\nEach frontend has the web page:\n")
+        for frontend in campus.frontends:
+            doorway = lab.own(Doorway(lab.router, (frontend.address, PORT)))
+            print(f"   {frontend.name}   {doorway.url}   pid {frontend.process.pid}")
+        print(f"\nThe users are admin, operator and read-only. Their password is {password}\n\n"
+              "Find out why dana-laptop gets no address, reserve a printer's, or kill a frontend.\n"
+              "The last week of the charts is made up. Ctrl-C stops and removes everything.", flush=True)
+        try:
+            signal.pause()
+        except KeyboardInterrupt:
+            print("\nStopping.")
+
+
 def main():
     parser = argparse.ArgumentParser(prog="./dev demo", description=__doc__.splitlines()[0])
     parser.add_argument("--db", choices=("sqlite", *SERVERS), default="sqlite")
+    parser.add_argument("--stay", action="store_true", help="serve simulated devices and the web page until Ctrl-C")
     options = parser.parse_args()
     own = ("mariadbd",) if options.db == "mariadb" else ()
     lacks = missing(postgres=options.db == "postgres", programs=PROGRAMS + own)
     if lacks:
         sys.exit("The demo cannot run here.\n" + "\n".join(lacks))
     try:
-        demo(options.db)
+        (stay if options.stay else demo)(options.db)
     except LabError as error:
         sys.exit(f"\nThis does not hold: {error}")
     except KeyboardInterrupt:

@@ -42,6 +42,19 @@ def has_only_the_rights_it_needs(composition):
     expect(int(effective, 16) == 1 << 10 | 1 << 13, f"a frontend has the capabilities {effective}")
 
 
+def page_shows_lease(composition: Composition, address: str) -> None:
+    """The page is published only on the loopback address, and needs the generated password."""
+    published = composition.compose("port", "page", "8000").strip()
+    password = composition.inside("page", "cat", "/run/page/password").strip()
+    expect(published.startswith("127.0.0.1:") and len(password) == 24, f"the page is at {published}, with {password!r}")
+    curl = ("curl", "--silent", "--max-time", 10, f"http://{published}/")
+    search = f'{{"command": "device-search", "arguments": {{"text": "{address}"}}}}'
+    until(lambda: "1 result found" in run(*curl, "--user", f"admin:{password}", "--data", search, check=False), 60,
+          "a frontend to find the lease for the page", pause=1)
+    expect("<title>Leasehold" in run(*curl, "--user", f"admin:{password}"), "there is no page")
+    expect("Unauthorized" in run(*curl, "--user", "admin:"), "the page needs no password")
+
+
 def ended_well(composition, killed):
     """After `stop`: every frontend ended by itself, but for the one that was killed."""
     for container in composition.containers("frontend"):
@@ -85,6 +98,7 @@ def test_the_client_keeps_its_address_when_the_container_that_answered_is_killed
         expect(again == address, f"the client had {address}, now it has {again}")
         expect(heir in frontends and heir != server, f"answered by {heir}, killed was {server}")
         expect(expire(composition, address) > first, "the lease was not extended in the database")
+        page_shows_lease(composition, address)
 
         composition.compose("restart", "db")
         _, again, _, _ = given(composition, times_given(composition) + 1)

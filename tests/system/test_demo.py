@@ -3,12 +3,14 @@ import glob
 import os
 import re
 import shutil
+import signal
 import subprocess
 import sys
 import tempfile
 
 from lab.cases import case
 from lab.claims import expect
+from lab.process import PATIENCE, Process, run
 from lab.programs import ROOT
 
 DEMO = os.path.join(os.path.dirname(os.path.abspath(__file__)), "demo.py")
@@ -22,6 +24,17 @@ def test_the_demo_tells_a_true_story(database):
     for told in ("alice kept", "carol has", "dave kept", "carol.example.org.", "was called dead",
                  "the longest that a client waited", "No address was given to two clients", "stopped and removed"):
         expect(told in done.stdout, f"the demo does not tell {told!r}:\n{done.stdout}")
+
+
+@case("sqlite", soak=("postgres", "mariadb"))
+def test_the_demo_stays_up_with_its_web_page(database):
+    with tempfile.TemporaryDirectory() as folder:
+        # A test runner in the background may have inherited an ignored SIGINT.
+        demo = Process("the demo", ["env", "--default-signal=INT", sys.executable, DEMO, "--db", database, "--stay"],
+                       f"{folder}/demo.log", death_signal="TERM")
+        url, password = demo.wait_for(r"(?s)(http://127\S+).*password is (\S+)\n", 3 * PATIENCE).groups()
+        expect("<title>Leasehold</title>" in run("curl", "--silent", "--user", f"read-only:{password}", url), "no page")
+        expect(demo.stop(signal.SIGINT) == 0, f"the demo did not end well: {demo.output()}")
 
 
 # Instead of the real ones: everything is installed, commands are told and not run (but for CMake's own trials), and

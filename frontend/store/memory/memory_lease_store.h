@@ -101,7 +101,7 @@ class MemoryDatabase {
     std::function<bool(const Ip&)> locked_;
 };
 
-class MemoryLeaseStore final : public LeaseStore {
+class MemoryLeaseStore : public LeaseStore {
   public:
     /// `random` makes the write_ids.
     MemoryLeaseStore(std::shared_ptr<MemoryDatabase> database, Random random);

@@ -196,8 +196,8 @@ class Campus:
                     self.ask(device)
 
     def invent_last_week(self) -> None:
-        """Writes made-up samples of the pools, which end at the present number of devices."""
-        newest = int(time.time()) // 600 * 600 - 600
+        """Replaces the samples of the pools with made-up ones, which end at the present number of devices."""
+        newest = int(time.time()) // 600 * 600
         times = [at for at in range(newest - 7 * 86400, newest + 1, 600) if at % 3600 == 0 or at > newest - 86400]
         rows = []
         for site in SITES:
@@ -210,8 +210,12 @@ class Campus:
                 rows += [f"({kind}, {site.id}, {at}000000, {count}, {total}, {at + 8 * 86400}000000)"
                          for kind, count, total in kinds]
         table = self.lab.database.view.replace("lease4", "pool_sample")
+        # A frontend may write its first sample meanwhile.
+        keep = "ON DUPLICATE KEY UPDATE used = used" if self.lab.database_kind == "mariadb" else "ON CONFLICT DO NOTHING"
+        until(lambda: self.lab.database.rows(f"SELECT 1 FROM {table}"), PATIENCE, "the first real sample")
+        self.execute(f"DELETE FROM {table}")
         for first in range(0, len(rows), 1000):
-            self.execute(f"INSERT INTO {table} VALUES {', '.join(rows[first:first + 1000])}")
+            self.execute(f"INSERT INTO {table} VALUES {', '.join(rows[first:first + 1000])} {keep}")
 
     def execute(self, statement: str) -> None:
         if not isinstance(self.lab.database, Sqlite):

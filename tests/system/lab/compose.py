@@ -35,6 +35,7 @@ class Composition:
 
     def __enter__(self):
         signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
+        os.environ["PAGE_PORT"] = "0"  # any free port
         self.lock = open(f"/tmp/{PROJECT}.lock", "w", encoding="ascii")
         fcntl.flock(self.lock, fcntl.LOCK_EX)
         self.folder = tempfile.mkdtemp(prefix=f"{PROJECT}.")
@@ -66,7 +67,7 @@ class Composition:
         demos = ["relay", "client", *(["client6"] if "docker/compose-ipv6.yml" in self.files else [])]
         tools = ["config"] if "docker/compose-database.yml" in self.files else []
         services = {"db": {"image": images.postgres()},
-                    **{name: {"image": PROJECT, "build": ours} for name in ("db-init", "frontend")},
+                    **{name: {"image": PROJECT, "build": ours} for name in ("db-init", "frontend", "page-init", "page")},
                     **{name: {"image": PROJECT} for name in tools},
                     **{name: {"image": f"{PROJECT}-demo", "build": demo} for name in demos}}
         path = os.path.join(self.folder, "overrides.yml")

@@ -37,8 +37,14 @@ export async function loadHistories(
 export function Forecast({ pool, history }: { pool: Pool; history?: PoolHistory }) {
   const seconds = history?.["full-in"];
   if (isFull(pool)) return <Badge tone="bad">full now</Badge>;
-  if (seconds === undefined) return <span class="muted">{history ? "not in sight" : "–"}</span>;
-  const text = seconds < 600 ? "at any moment" : `in about ${duration(seconds)}`;
+  if (!history || pool.total === 0) return <span class="muted">–</span>;
+  if (seconds === undefined)
+    return (
+      <span class="muted">
+        {history.samples.length >= 3 ? "not filling up" : "too early to say"}
+      </span>
+    );
+  const text = seconds < 600 ? "full at any moment" : `full in about ${duration(seconds)}`;
   return seconds < 7 * 86_400 ? <Badge tone="warn">{text}</Badge> : text;
 }
 
@@ -87,7 +93,7 @@ export function PoolTable({ pools, empty }: { pools: Pool[]; empty: ComponentChi
     },
     { title: "Last day", cell: lastDay },
     {
-      title: "Full",
+      title: "Forecast",
       cell: (pool) => <Forecast pool={pool} history={histories?.get(keyOf(pool))} />,
     },
   ];

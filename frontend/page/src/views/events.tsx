@@ -17,9 +17,9 @@ interface Event {
 /** `lines` are the newest first. */
 function merged(lines: LogLine[]): Event[] {
   const events: Event[] = [];
-  // Each frontend's start and each revision has its own text; each worker's lost session does too.
+  // Each worker reports the database in its own words, and each family its frontend's start.
   const subject = ({ id, title, text }: LogLine) =>
-    id.includes("_DB_") ? title : `${title} ${text}`;
+    /_DB_|_STARTED|_RECONFIGURATION_SUCCESS/.test(id) ? title : `${title} ${text}`;
   for (const line of lines) {
     const same = events.find(
       (event) =>

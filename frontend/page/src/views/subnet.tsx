@@ -42,7 +42,7 @@ function Tiles({ pool, history }: { pool: Pool; history?: PoolHistory }) {
       <Tile label="Free" value={number(Math.max(pool.total - used(pool), 0))}>
         {pool.declined > 0 && `${number(pool.declined)} more are declined for now`}
       </Tile>
-      <Tile label="Full" value={<Forecast pool={pool} history={history} />}>
+      <Tile label="Forecast" value={<Forecast pool={pool} history={history} />}>
         {history?.basis && !isFull(pool) && BASES[history.basis]}
       </Tile>
       <Tile label="Outside the pools" value={number(pool["outside-pools"])}>

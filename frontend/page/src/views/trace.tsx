@@ -50,13 +50,22 @@ export function Trace({ clients }: { clients: Identifiers }) {
           <>
             <OnlyOwnLines log={data} />
             {data.lines.length === 0 && <Empty>{silence}</Empty>}
-            <ol class="trace" aria-label="Trace lines, the newest first">
+            <ol
+              class="trace scrolls"
+              // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must scroll it
+              tabIndex={0}
+              aria-label="Trace lines, the newest first"
+              hidden={data.lines.length === 0}
+            >
               {data.lines.map((line, index) => (
                 <li key={index} class={line.severity.toLowerCase()}>
                   <span class="muted">
                     {new Date(line.time * 1000).toLocaleTimeString()} <Text of={line.frontend} />
                   </span>
-                  <span title={line.id}>
+                  <span
+                    title={line.id}
+                    class={line.id.endsWith("_NOT_FOR_US") ? "muted" : undefined}
+                  >
                     <Text of={line.text} />
                   </span>
                 </li>
