@@ -14,10 +14,10 @@ CREATE TABLE IF NOT EXISTS cluster_log (
     logged_at bigint NOT NULL,
     line_id bigint NOT NULL,
     severity smallint NOT NULL,
-    frontend varchar(255) NOT NULL,
-    message_id varchar(255) NOT NULL,
-    client varchar(1024) NOT NULL,
-    hostname varchar(1024) NOT NULL,
-    message text NOT NULL,
+    frontend varchar(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL,
+    message_id varchar(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL,
+    client varchar(1024) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL,
+    hostname varchar(1024) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL,
+    message text CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL,
     PRIMARY KEY (topic, logged_at, line_id)
-) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin;
+) ENGINE=InnoDB;

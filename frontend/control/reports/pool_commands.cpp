@@ -43,8 +43,9 @@ class SubnetMatch {
         if (text_.empty()) return true;
         const Subnet& subnet = *usage.subnet;
         if (address_) {
-            return usage.kind == LeaseKind::Pd ? subnet.pool_of(*address_, usage.kind) != nullptr
-                                               : subnet.prefix.contains(*address_);
+            const auto has_it = [&](const Pool& pool) { return pool.range.contains(*address_); };
+            return subnet.prefix.contains(*address_) ||
+                   std::ranges::any_of(subnet.pools_of(usage.kind), has_it);
         }
         const SharedNetwork* network = network_in(usage, configs);
         return std::to_string(subnet.id) == text_ || subnet.text().starts_with(text_) ||

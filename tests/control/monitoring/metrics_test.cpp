@@ -153,7 +153,7 @@ TEST(Pages, TellWhetherClientsAreServed) {
 }
 
 TEST(Pages, ThatNobodyKnowsAreNone) {
-    for (const char* target : {"/", "", "/metrics/", "/Metrics", "/healthz/x", "//healthz"}) {
+    for (const char* target : {"/x", "", "/metrics/", "/Metrics", "/healthz/x", "//healthz"}) {
         EXPECT_EQ(find_page(target), nullptr) << target;
     }
 }

@@ -46,7 +46,7 @@ TEST(ControlHttp, ClosesWhenTheClientWantsIt) {
 TEST(ControlHttp, AnswersWhatIsNoCommandWithABareMap) {
     const HttpLab lab;
     for (const std::string& wrong :
-         {std::string("GET / HTTP/1.1\r\nHost: a\r\n\r\n"), post("garbage"), post(""),
+         {std::string("GET /x HTTP/1.1\r\nHost: a\r\n\r\n"), post("garbage"), post(""),
           std::string("\x16\x03\x01\x02\r\n\r\n"), "X: " + std::string(20000, 'x'),
           "POST / HTTP/1.1\r\nContent-Length: -1\r\n\r\n" + kAsk}) {
         ControlCaller caller = lab.call();
@@ -178,7 +178,7 @@ TEST(ControlHttp, ShowsPagesForMonitors) {
         EXPECT_NE(shown.find("=\"ack\"} 3\n"), std::string::npos) << shown;
         EXPECT_TRUE(lab.call().say(get(closed)).hear().starts_with("HTTP/1.1 401")) << closed;
     }
-    EXPECT_TRUE(lab.call().say(get("/", password)).hear().starts_with("HTTP/1.1 400"));
+    EXPECT_TRUE(lab.call().say(get("/x", password)).hear().starts_with("HTTP/1.1 400"));
     const std::string from_elsewhere = "Sec-Fetch-Site: cross-site\r\n";
     EXPECT_TRUE(lab.call().say(get("/readyz", from_elsewhere)).hear().starts_with("HTTP/1.1 403"));
     const std::string link = from_elsewhere + "Sec-Fetch-Mode: navigate\r\n";
