@@ -47,8 +47,8 @@ def test_commands_of_operators_are_answered_as_by_kea(database):
         status = told["arguments"]
         expect(status["pid"] == frontend.process.pid and status["uptime"] >= 0, f"{status}")
         expect(status["dhcp-state"]["globally-disabled"] is False and status["sockets"] == {"status": "ready"}, f"{status}")
-        # A browser, or curl without a command, hears something.
-        told, status = curl(lab.router, f"{url}:8000/")
+        # A GET of an unknown page hears what is there.
+        told, status = curl(lab.router, f"{url}:8000/api")
         expect((told["result"], status) == (400, 400) and "sent by POST" in told["text"], f"GET is answered by {told}")
         version = ask_unix(path, "version-get")
         expect(version["text"].startswith("3.") and "Leasehold" in version["arguments"]["extended"], f"{version}")
