@@ -14,6 +14,10 @@ services:
     # For the control socket, /run/kea/kea4-ctrl-socket.
     tmpfs: ["/run/kea:uid=467,mode=0750"]
 
+  # Without a file, frontends have no HTTP socket.
+  page:
+    profiles: [unused]
+
   # Imports the file as one revision, and ends. `up` does not run it, so that it undoes no later change by itself.
   config:
     profiles: [config]

@@ -30,7 +30,9 @@ enum class Within : std::uint8_t {
 };
 
 Within behind(const std::string& key, Within outer) {
-    if (outer == Within::Answer && key == "user-context") return Within::UserContext;
+    // Kea shows a comment as part of the user-context, and here it may also stand beside it.
+    if (outer == Within::Answer && (key == "user-context" || key == "comment"))
+        return Within::UserContext;
     const bool is_section =
         key == "Dhcp4" || key == "Dhcp6" || key == "DhcpDdns" || key == "Control-agent";
     return outer == Within::Log && is_section ? Within::LoggedSection : outer;

@@ -40,21 +40,25 @@ Bytes octets_in(std::string text) {
     return octets.size() > kRelayIdMax ? Bytes() : octets;
 }
 
-void find_by_text(DeviceFinder& finder, const std::string& text, const Bytes& octets) {
+/// `is_known`: the cluster's log has a client with these octets.
+void find_by_text(DeviceFinder& finder, const std::string& text, const Bytes& octets,
+                  bool is_known = false) {
     for (const auto type :
          {IdentifierType::HwAddress, IdentifierType::ClientId, IdentifierType::Duid,
           IdentifierType::CircuitId, IdentifierType::FlexId}) {
         if (!octets.empty()) finder.find_client({type, octets});
     }
     // A name or a circuit id is unlikely to equal a known hardware address or DUID.
-    if (octets.size() >= kEthernetSize && !finder.leases().empty()) return;
+    if (octets.size() >= kEthernetSize && (is_known || finder.size() > 0)) return;
     const Bytes as_text = text.size() > kRelayIdMax ? Bytes() : to_bytes(as_bytes(text));
     for (const auto type : {IdentifierType::CircuitId, IdentifierType::FlexId}) {
         if (!as_text.empty()) finder.find_client({type, as_text});
     }
     const std::string name = hostname_of(text);
     if (!name.empty()) finder.find_reserved_name(name);
-    finder.scan_leases({name, as_text, octets});
+    // A short name such as "a" is hexadecimal too, and its digits occur in most relay options.
+    const bool means_octets = octets.size() > 2 || text.find_first_of(":x") != std::string::npos;
+    finder.scan_leases({name, as_text, means_octets ? octets : Bytes()});
 }
 
 /// A frontend that may not read the cluster's log still finds leases.
@@ -90,7 +94,6 @@ CommandAnswer device_search(const CommandContext& context) {
         finder.find_range(*range);
         if (finder.size() == 0) find_by_text(finder, text, {});
     } else {
-        find_by_text(finder, text, octets);
         LineQuery query{.limit = limit};
         if (octets.size() == kEthernetSize) understood["hw-address"] = to_hex(octets, ':');
         if (octets.size() < kEthernetSize) {
@@ -100,6 +103,7 @@ CommandAnswer device_search(const CommandContext& context) {
                              HostIdentifier{IdentifierType::Duid, octets}.text()};
         }
         understood["refusals"] = refusals_json(context, std::move(query));
+        find_by_text(finder, text, octets, !understood["refusals"].empty());
     }
     auto json = finder.result();
     if (!json) return failed(json.error().message);

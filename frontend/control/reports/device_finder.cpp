@@ -39,7 +39,7 @@ void DeviceFinder::add(const Lease& lease) {
     if (leases_.size() < limit_) {
         leases_.emplace(lease.address, lease);
     } else {
-        more_ = true;
+        more_leases_ = true;
     }
 }
 
@@ -48,7 +48,7 @@ void DeviceFinder::walk(Family family, const LeaseFilter& filter) {
     const auto done = for_each_lease(context_.store().leases, {kinds_of(family), filter},
                                      [&](const Lease& lease) {
                                          add(lease);
-                                         return !more_;
+                                         return !more_leases_;
                                      });
     if (!done) error_ = done.error();
 }
@@ -65,7 +65,7 @@ void DeviceFinder::find_hosts(Family family, HostSearch search) {
             host["operation-target"] = in_database ? "database" : "memory";
             if (std::ranges::count(hosts_, host) > 0) continue;
             if (hosts_.size() == limit_) {
-                more_ = true;
+                more_hosts_ = true;
                 break;
             }
             hosts_.push_back(std::move(host));
@@ -125,13 +125,15 @@ void DeviceFinder::scan_leases(LeaseScan scan) {
     LeaseStore& store = context_.store().leases;
     const auto take = [&](const Lease& lease) {
         if (is_scanned_for(lease, scan)) add(lease);
-        return !more_;
+        return !more_leases_;
     };
     if (ReportStore* reports = store.reports()) {
         scan.limit = limit_ + 1;
         const auto rows = reports->scan(scan);
         if (!rows) error_ = rows.error();
-        if (rows) more_ = !std::ranges::all_of(*rows, take) || rows->size() == scan.limit;
+        if (rows && (!std::ranges::all_of(*rows, take) || rows->size() == scan.limit)) {
+            more_leases_ = true;
+        }
         return;
     }
     for (const Family family : {Family::V4, Family::V6}) {
@@ -144,7 +146,9 @@ Result<Json> DeviceFinder::result() const {
     if (error_) return tl::unexpected(*error_);
     Json leases = Json::array();
     for (const auto& [address, lease] : leases_) leases.push_back(lease_summary(lease));
-    return Json{{"leases", std::move(leases)}, {"reservations", hosts_}, {"more", more_}};
+    return Json{{"leases", std::move(leases)},
+                {"reservations", hosts_},
+                {"more", more_leases_ || more_hosts_}};
 }
 
 }  // namespace leasehold

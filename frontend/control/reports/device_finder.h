@@ -16,7 +16,8 @@ class DeviceFinder {
     DeviceFinder(const CommandContext& context, std::size_t limit)
         : context_(context), limit_(limit) {}
 
-    /// These use indexes. An IPv6 address also finds the delegated prefix that contains it.
+    /// These use indexes. An IPv6 address also finds the delegated prefix that contains it. A range
+    /// finds only leases.
     void find_address(const Ip& address);
     void find_range(const IpRange& range);
     void find_client(const HostIdentifier& client);
@@ -39,7 +40,7 @@ class DeviceFinder {
     std::size_t limit_;
     std::map<Ip, Lease> leases_;
     std::vector<Json> hosts_;
-    bool more_ = false;  ///< the limit has cut the result
+    bool more_leases_ = false, more_hosts_ = false;  ///< the limit has cut the result
     std::optional<Error> error_;
 };
 

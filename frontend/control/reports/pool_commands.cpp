@@ -3,6 +3,7 @@
 #include <tuple>
 
 #include "base/text.h"
+#include "config/document/secrets.h"
 #include "config/document/tree_json.h"
 #include "config/written.h"
 #include "control/command.h"
@@ -49,10 +50,15 @@ class SubnetMatch {
         }
         const SharedNetwork* network = network_in(usage, configs);
         return std::to_string(subnet.id) == text_ || subnet.text().starts_with(text_) ||
-               is_in(comment_of(usage, configs)) || (network != nullptr && is_in(network->name));
+               matches_comment(comment_of(usage, configs)) ||
+               (network != nullptr && is_in(network->name));
     }
 
   private:
+    /// Most roles do not see the passwords in a comment, and must not guess them by matching.
+    bool matches_comment(std::string_view comment) const {
+        return is_in(comment) && secrets_in_value(comment).empty();
+    }
     bool is_in(std::string_view text) const {
         return lower_case(text).find(text_) != std::string::npos;
     }

@@ -115,7 +115,12 @@ async function loadFeatures(): Promise<Features> {
 export function App() {
   const route = useRoute();
   const main = useRef<HTMLElement>(null);
-  const { data: features, error } = useQuery("features", 5, loadFeatures);
+  const { data: features, error } = useQuery("features", 3, loadFeatures);
+  const wasGone = useRef(false);
+  useEffect(() => {
+    if (wasGone.current && !error) refreshAll();
+    wasGone.current = error !== undefined;
+  }, [error]);
   const place = `${route.path}?${route.params}`;
   // A new view takes the focus, as a new page would, unless the user is typing a search or filter.
   const shownPath = useRef(route.path);

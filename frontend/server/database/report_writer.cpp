@@ -15,6 +15,10 @@ constexpr Duration kEventsKept = seconds(7L * 86'400), kClientLinesKept = second
 /// Few enough for SQLite, where clients wait while they are written.
 constexpr std::size_t kSamplesAtOnce = 500;
 
+std::size_t position_of(const std::vector<ServedFamily>& served) {
+    return served.front().cluster.current()->election.position();
+}
+
 }  // namespace
 
 void ReportWriter::tick(ReportStore& store, const std::vector<ServedFamily>& served,
@@ -22,7 +26,9 @@ void ReportWriter::tick(ReportStore& store, const std::vector<ServedFamily>& ser
     if (now < retry_due_) return;
     const auto done = write_lines(store, now)
                           .and_then([&] { return sample(store, served, counts, now); })
-                          .and_then([&] { return forget(store, now); });
+                          .and_then([&] {
+                              return position_of(served) == 0 ? forget(store, now) : Result<void>();
+                          });
     if (done) return;
     retry_due_ = now + kReportRetry;
     if (std::exchange(error_, done.error().message) == done.error().message) return;
@@ -68,7 +74,10 @@ Result<void> ReportWriter::sample(ReportStore& store, const std::vector<ServedFa
         if (auto added = store.add_samples(some); !added) return added;
         rest = rest.subspan(some.size());
     }
-    sample_due_ = now + (kPoolSamplePeriod - late) + seconds(1);
+    error_.clear();
+    // Frontends take turns, because on Galera equal rows at the same moment would conflict.
+    const auto turn = static_cast<std::int64_t>(position_of(served) % 10);
+    sample_due_ = now + (kPoolSamplePeriod - late) + seconds(1 + 5 * turn);
     return {};
 }
 
@@ -82,7 +91,6 @@ Result<void> ReportWriter::forget(ReportStore& store, MonotonicTime now) {
         if (auto done = store.forget_lines(topic, kept, kSharedLinesMax); !done) return done;
     }
     forget_due_ = now + kForgetPeriod;
-    error_.clear();
     return {};
 }
 

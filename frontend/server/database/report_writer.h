@@ -1,7 +1,7 @@
 #pragma once
 // Writes the samples of the pools and this frontend's lines of the cluster's log, and deletes old
-// ones. Every frontend does so, and the first sample of each period counts. It runs on the
-// housekeeping thread, and takes the time from its caller.
+// ones. Every frontend writes, and the first sample of each period counts. Only the first in the
+// election deletes. It runs on the housekeeping thread, and takes the time from its caller.
 
 #include <string>
 #include <vector>

@@ -1,7 +1,6 @@
 #include "server/observer/journal.h"
 
 #include <algorithm>
-#include <functional>
 #include <utility>
 
 #include "base/escape.h"
@@ -18,20 +17,17 @@ std::size_t place_of(LineTopic topic) { return static_cast<std::size_t>(topic) -
 Journal::Journal(std::string frontend, std::uint64_t first_number)
     : frontend_(std::move(frontend)), next_number_(first_number), written_below_(first_number) {}
 
-bool Journal::is_repeat(SeenTable& table, std::uint64_t hash, MonotonicTime now) {
-    Seen& seen = table[hash % table.size()];
-    if (seen.hash == hash && now < seen.until) return true;
-    seen = {hash, now + kJournalRepeat};
-    return false;
-}
-
 bool Journal::admits_refusal(std::uint64_t hash, MonotonicTime now) {
     const std::lock_guard lock(mutex_);
     if (now >= second_ends_) {
         second_ends_ = now + seconds(1);
         refusals_in_second_ = 0;
     }
-    if (refusals_in_second_ == kRefusalsPerSecond || is_repeat(refusals_, hash, now)) return false;
+    Seen& seen = refusals_[hash % refusals_.size()];
+    if (refusals_in_second_ == kRefusalsPerSecond || (seen.hash == hash && now < seen.until)) {
+        return false;
+    }
+    seen = {hash, now + kJournalRepeat};
     ++refusals_in_second_;
     return true;
 }
@@ -40,11 +36,13 @@ void Journal::add(SharedLine line, MonotonicTime now) {
     line.frontend = frontend_;
     line.hostname = escaped_line(line.hostname, kJournalNameMax);
     line.text = escaped_line(line.text, kJournalTextMax);
-    const std::uint64_t hash = std::hash<std::string>()(line.id + line.text);
     const std::lock_guard lock(mutex_);
-    if (line.topic == LineTopic::Event && is_repeat(events_, hash, now)) return;
-    line.number = next_number_++;
     std::deque<Entry>& topic = topics_[place_of(line.topic)];
+    const bool repeats_event =
+        line.topic == LineTopic::Event && !topic.empty() && topic.back().line.id == line.id &&
+        topic.back().line.text == line.text && now < topic.back().at + kJournalRepeat;
+    if (repeats_event) return;
+    line.number = next_number_++;
     if (topic.size() == kJournalLines) topic.pop_front();
     topic.push_back({std::move(line), now});
 }

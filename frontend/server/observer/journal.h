@@ -18,7 +18,7 @@ namespace leasehold {
 inline constexpr std::size_t kJournalLines = 300;
 /// Refusals in one second. In a flood the journal holds only a sample of them.
 inline constexpr unsigned kRefusalsPerSecond = 10;
-/// An event with the same id and text, or another refusal of the same client, is skipped for this
+/// An event that equals the last one, or another refusal of the same client, is skipped for this
 /// long.
 inline constexpr Duration kJournalRepeat = seconds(60);
 
@@ -51,16 +51,12 @@ class Journal {
         std::uint64_t hash = 0;
         MonotonicTime until;
     };
-    using SeenTable = std::array<Seen, 1024>;
-
-    /// Remembers the hash, and returns whether it was there already.
-    static bool is_repeat(SeenTable& table, std::uint64_t hash, MonotonicTime now);
 
     const std::string frontend_;
     mutable std::mutex mutex_;
     std::array<std::deque<Entry>, std::size(kLineTopics)> topics_;
     std::uint64_t next_number_, written_below_;
-    SeenTable events_, refusals_;
+    std::array<Seen, 1024> refusals_;
     MonotonicTime second_ends_;
     unsigned refusals_in_second_ = 0;
 };

@@ -65,8 +65,15 @@ bool is_lease_record(EventKind kind) {
     }
 }
 
-/// The client wants a lease, and gets none. A NAK is not among these, because the client starts
-/// again at once.
+bool asks_for_lease(const Request& request) {
+    if (const Packet6* packet = request.message().v6()) {
+        return packet->type == MessageType6::Solicit || packet->type == MessageType6::Request;
+    }
+    const MessageType4 type = static_cast<const Request4&>(request).type;
+    return type == MessageType4::Discover || type == MessageType4::Request;
+}
+
+/// The client gets no lease. A NAK is not among these, because the client starts again at once.
 bool is_refusal(EventKind kind) {
     constexpr EventKind kRefusals[] = {EventKind::NoSubnet,   EventKind::PoolExhausted,
                                        EventKind::LeaseLimit, EventKind::ClassLimit,
@@ -200,7 +207,7 @@ void PacketObserver::decided(const Request& request, const Event& event) {
                    kDebugBasic);
     }
     const LineKind kind{row.topic, row.severity, id_of(row, event, family)};
-    if (is_refusal(event.kind)) share_refusal(request, event, kind);
+    if (is_refusal(event.kind) && asks_for_lease(request)) share_refusal(request, event, kind);
     const std::string begin = line_start(request, kind, kDebugBasic, is_lease_record(event.kind));
     if (!begin.empty()) write(request, kind, begin + expand_text(row.text, request, event));
 }

@@ -40,6 +40,9 @@ TEST(Journal, SkipsARepeatedEventForAWhile) {
         journal.add({.text = "again"}, kJournalStart + after);
     }
     EXPECT_EQ(journal.unwritten().size(), 2U);
+    journal.add({.text = "over"}, kJournalStart + kJournalRepeat);
+    journal.add({.text = "again"}, kJournalStart + kJournalRepeat);
+    EXPECT_EQ(journal.unwritten().back().line.text, "again");
 }
 
 TEST(Journal, LetsNoGreedyClientUseUpTheRefusalsOfASecond) {

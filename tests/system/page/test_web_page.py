@@ -40,7 +40,7 @@ def finds_why_a_laptop_has_no_address(campus: Campus, page: Tab) -> None:
     page.card("State of the cluster").shows("Some clients get no address")
     page.card("Clients that got no lease").row("dana-laptop").follow(laptop.mac)
     page.is_at("dana-laptop")
-    page.shows("This device got no lease", "No address is free in subnet 10.22.0.0/24")
+    page.shows("This device got no IPv4 lease", "No address is free in subnet 10.22.0.0/24")
     page.press("Watch live")
     # One frontend answers, and the two others leave the client to it.
     page.card("Trace").shows("DHCPDISCOVER", "no address is free", *(one.name for one in campus.frontends))

@@ -142,6 +142,7 @@ export interface OptionData {
   code?: number;
   space?: string;
   data?: string;
+  "client-classes"?: string[];
 }
 
 /** An object of the configuration. The forms keep the settings that they do not show. */
@@ -156,6 +157,7 @@ export interface Reservation extends Identifiers, Commented {
   "ip-address"?: string;
   "ip-addresses"?: string[];
   prefixes?: string[];
+  "excluded-prefixes"?: string[];
   hostname?: string;
   "client-classes"?: string[];
   service?: Service;

@@ -7,6 +7,7 @@ import { asCommandError, type CommandError } from "./client";
 const PAUSE_FACTOR = 30;
 const PAUSE_MAX_MS = 60_000;
 const RETRY_MS = 3000;
+const QUICK_PERIOD_S = 3;
 
 export interface Query<T> {
   /** The last good answer. It stays when a later attempt fails. */
@@ -45,7 +46,9 @@ export function useQuery<T>(key: unknown, periodS: number, load: () => Promise<T
       setState((old) => ({ id, data: old.id === id ? old.data : undefined, ...next }));
       if (periodS === 0 && !next.error) return;
       const eased = Math.min(PAUSE_FACTOR * (performance.now() - start), PAUSE_MAX_MS);
-      const wait = next.error ? RETRY_MS : Math.max(periodS * 1000, periodS > 2 ? eased : 0);
+      // The quick queries tell whether the frontend is there, and a live trace must stay live.
+      const least = next.error ? RETRY_MS : periodS * 1000;
+      const wait = Math.max(least, periodS > 0 && periodS <= QUICK_PERIOD_S ? 0 : eased);
       timer = window.setTimeout(() => document.hidden || run(), wait);
     };
     const refresh = () => periodS > 0 && !document.hidden && run();

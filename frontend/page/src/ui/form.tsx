@@ -200,3 +200,12 @@ export function wholeNumber(field: string, text: string): number | undefined {
 export function unlessEmpty<T>(list: T[]): T[] | undefined {
   return list.length > 0 ? list : undefined;
 }
+
+/** A form sends its whole object, which would undo a change that somebody has made meanwhile. */
+export function expectUnchanged(noun: string, opened: unknown, current: unknown): void {
+  if (JSON.stringify(opened) === JSON.stringify(current)) return;
+  throw new CommandError(
+    "conflict",
+    `Somebody has changed this ${noun} since you opened the form. Reload the page to see their change, and make yours again`,
+  );
+}

@@ -14,6 +14,13 @@ export function latestOfEachClient(lines: LogLine[]): LogLine[] {
   return lines.filter(({ client }) => !seen.has(client) && seen.add(client));
 }
 
+/** A class or a hook has the frontends ignore this client, so that is no fault. */
+export const isDeliberate = (line: LogLine) => line.id.includes("_DROP");
+
+/** DHCPv6 has its own ids, except for the limits, whose texts name the subnet. */
+export const familyOfLine = (line: LogLine) =>
+  /^DHCP6|_V6_/.test(line.id) || / in subnet [\da-f]*:/.test(line.text) ? 6 : 4;
+
 /** The reason, and a link to where it can be mended. */
 export function Reason({ line }: { line: LogLine }) {
   const subnet = / in subnet ([\d.:a-f]+\/\d+)/.exec(line.text)?.[1];
@@ -22,7 +29,7 @@ export function Reason({ line }: { line: LogLine }) {
       <Text of={sentence(line.text)} />{" "}
       {subnet && <a href={link("pools", { match: subnet })}>Show the pool</a>}
       {line.id.endsWith("_SUBNET_SELECTION_FAILED") && (
-        <a href={link("subnet/edit", { family: line.id.charAt(4) })}>Add a subnet</a>
+        <a href={link("subnet/edit", { family: familyOfLine(line) })}>Add a subnet</a>
       )}
     </>
   );

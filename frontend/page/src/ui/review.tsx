@@ -22,7 +22,6 @@ export interface Proposal extends Command {
   before?: unknown;
   /** The change goes to a hosts database, which all frontends read, and which has no revisions. */
   inHostsDatabase?: boolean;
-  warning?: string;
   /** The link to follow afterwards. */
   next: (outcome: Outcome) => string;
 }
@@ -67,11 +66,17 @@ export function ReviewDialog({ reviewed, onClose }: { reviewed: Reviewed; onClos
       onClose={onClose}
     >
       <Changes changes={changes} />
-      {[remark, proposal.warning].filter(Boolean).map((text) => (
-        <Notice key={text} tone="warn">
-          <Text of={text} />
+      {remark && (
+        <Notice tone="warn">
+          <Text of={remark} />
         </Notice>
-      ))}
+      )}
+      {changes.some(({ kind, after }) => kind === "subnet" && !after) && (
+        <Notice tone="warn">
+          Clients cannot renew their leases in a deleted subnet, unless the frontends' files have it
+          too.
+        </Notice>
+      )}
       {dryRun.revision === undefined && !proposal.inHostsDatabase && changes.length > 0 && (
         <Notice tone="warn">
           <strong>This changes only this frontend, and only until its next reload.</strong> To

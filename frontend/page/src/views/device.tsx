@@ -11,7 +11,7 @@ import { link, type Route } from "../lib/route";
 import { Badge, Card, Heading, Loaded, Notice, Text, Time } from "../ui/basics";
 import { ConfirmDialog } from "../ui/dialog";
 import { LEASE_COLUMNS } from "../ui/lease_table";
-import { Reason } from "../ui/refusals";
+import { familyOfLine, Reason } from "../ui/refusals";
 import { ReservationTable } from "../ui/reservation_table";
 import { type Column, Table } from "../ui/table";
 import { announce } from "../ui/toast";
@@ -167,9 +167,14 @@ function Device({ asked, found }: { asked: Identifiers; found: Found }) {
   const name = [...leases.filter(isActive), ...reservations, ...refusals, ...leases].find(
     ({ hostname }) => hostname,
   )?.hostname;
-  const [refusal] = refusals;
-  const wasServed = leases.some(
-    (lease) => isActive(lease) && refusal && lease.cltt >= Math.floor(refusal.time),
+  const refusal = refusals.find(
+    (line) =>
+      !leases.some(
+        (lease) =>
+          isActive(lease) &&
+          familyOf(lease.type) === familyOfLine(line) &&
+          lease.cltt >= Math.floor(line.time),
+      ),
   );
   const hidesHardware = leases.some((lease) => lease.type !== "V4" && !lease["hw-address"]);
   const history = {
@@ -184,10 +189,10 @@ function Device({ asked, found }: { asked: Identifiers; found: Found }) {
   return (
     <>
       <Heading title={name ?? value ?? "Device"} about={about} />
-      {refusal && !wasServed && (
+      {refusal && (
         <Notice tone="warn">
           <strong>
-            This device got no lease <Time at={refusal.time} />.
+            This device got no IPv{familyOfLine(refusal)} lease <Time at={refusal.time} />.
           </strong>{" "}
           <Reason line={refusal} />
         </Notice>

@@ -7,7 +7,7 @@ import { useQuery } from "../api/use_query";
 import { FieldError } from "../lib/field_errors";
 import { link, type Route } from "../lib/route";
 import { Card, FamilyChoice, Heading, Loaded, Notice, RoleNotice, Text } from "../ui/basics";
-import { ChangeForm, Field, useTexts } from "../ui/form";
+import { ChangeForm, expectUnchanged, Field, useTexts } from "../ui/form";
 import { type OptionList, optionName } from "../ui/option_rows";
 import type { Proposal } from "../ui/review";
 import { type Column, CsvButton, Table } from "../ui/table";
@@ -18,6 +18,16 @@ const isOfMainSpace = (option: OptionData, family: Family) =>
 function codeOf(option: OptionData, list: OptionList, family: Family): number | undefined {
   if (option.code !== undefined || !isOfMainSpace(option, family)) return option.code;
   return list.definitions.find(({ name }) => name === option.name)?.code;
+}
+
+const loadOptions = (family: Family) => ask<OptionList>("option-list", {}, family);
+const isForClasses = (option: OptionData) => (option["client-classes"]?.length ?? 0) > 0;
+
+/** The entries of the list that are for the same option. The database replaces them all at once. */
+function variantsOf(option: OptionData, list: OptionList, family: Family): OptionData[] {
+  const key = (one: OptionData) =>
+    `${one.space ?? `dhcp${family}`} ${codeOf(one, list, family) ?? one.name}`;
+  return list["option-data"].filter((one) => key(one) === key(option));
 }
 
 function OptionForm({
@@ -56,6 +66,10 @@ function OptionForm({
       ...(original ?? (/^\d{1,5}$/.test(name) ? { code: Number(name) } : { name })),
       data: texts.data,
     };
+    const variants = variantsOf(option, await loadOptions(family), family);
+    if (original) expectUnchanged("option", [original], variants);
+    else if (variants.length > 0)
+      throw new FieldError("name", "this option is set already: go back to the list, and edit it");
     return {
       command: `remote-option${family}-global-set`,
       arguments: { options: [option], "server-tags": [(await tagOf(option)).tag] },
@@ -114,15 +128,22 @@ function OptionTable({
   const edit: Column<OptionData> = {
     title: "Actions",
     kind: "actions",
-    cell: (option) => (
-      <a
-        class="button"
-        href={link("options", { family, edit: idOf(option) })}
-        aria-label={`Edit ${optionName(option)}`}
-      >
-        Edit
-      </a>
-    ),
+    cell: (option) =>
+      variantsOf(option, list, family).length > 1 ? (
+        <span class="muted">several values: edit by command</span>
+      ) : (
+        <a
+          class="button"
+          href={link("options", { family, edit: idOf(option) })}
+          aria-label={`Edit ${optionName(option)}`}
+        >
+          Edit
+        </a>
+      ),
+  };
+  const classes: Column<OptionData> = {
+    title: "For classes",
+    cell: (option) => <Text of={option["client-classes"]?.join(", ")} />,
   };
   const columns: Column<OptionData>[] = [
     {
@@ -132,6 +153,7 @@ function OptionTable({
       ),
       order: optionName,
     },
+    ...(options.some(isForClasses) ? [classes] : []),
     { title: "Code", cell: (option) => code(option) ?? "–", order: (option) => code(option) ?? 0 },
     { title: "Value", cell: ({ data }) => <Text of={`${data ?? ""}`} mono /> },
   ];
@@ -160,7 +182,7 @@ export function OptionsView({ params }: Route) {
   const family = useFamily(params.get("family"));
   const isEditable = has(useFeatures(), "config-control", family);
   const isForm = isEditable && (params.has("edit") || params.has("add"));
-  const list = useQuery(family, isForm ? 0 : 10, () => ask<OptionList>("option-list", {}, family));
+  const list = useQuery(family, isForm ? 0 : 10, () => loadOptions(family));
   if (isForm) {
     const edited = (data: OptionList) =>
       data["option-data"].find((option) => idOf(option) === params.get("edit"));

@@ -8,7 +8,7 @@ import { counted, duration, now, number, sentence } from "../lib/format";
 import { link } from "../lib/route";
 import { Badge, Card, Heading, Loaded, Notice, Text, Tile, type Tone } from "../ui/basics";
 import { isFull, PoolTable } from "../ui/pool_table";
-import { latestOfEachClient, RefusalTable } from "../ui/refusals";
+import { isDeliberate, latestOfEachClient, RefusalTable } from "../ui/refusals";
 import { type Column, Table } from "../ui/table";
 import { Events } from "./events";
 
@@ -50,7 +50,7 @@ function Verdict({
 }) {
   const full = (pools?.pools ?? []).filter(isFull);
   const refused = latestOfEachClient(
-    refusals.filter(({ time }) => time > now() - REFUSED_LATELY_S),
+    refusals.filter((line) => line.time > now() - REFUSED_LATELY_S && !isDeliberate(line)),
   );
   const [tone, title] = verdictOf(cluster, full.length, refused.length);
   const reasons = [

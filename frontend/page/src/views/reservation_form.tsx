@@ -17,7 +17,7 @@ import { FieldError } from "../lib/field_errors";
 import { commentOf, withComment } from "../lib/format";
 import { link, numberIn, type Route } from "../lib/route";
 import { FamilyChoice, Heading, Loaded, RoleNotice } from "../ui/basics";
-import { ChangeForm, Field, unlessEmpty, useTexts, wholeNumber } from "../ui/form";
+import { ChangeForm, expectUnchanged, Field, unlessEmpty, useTexts, wholeNumber } from "../ui/form";
 import { filledOptions, OptionRows } from "../ui/option_rows";
 import type { Proposal } from "../ui/review";
 
@@ -108,6 +108,13 @@ function ReservationForm({
   const propose = async (): Promise<Proposal> => {
     const addresses = listIn(texts["ip-address"]);
     const prefixes = listIn(texts.prefixes);
+    if (target) {
+      expectUnchanged("reservation", start, (await loadStored(family, start as Reservation)).host);
+    }
+    // This list runs parallel to the prefixes.
+    const excluded = prefixes.map(
+      (prefix) => start["excluded-prefixes"]?.[start.prefixes?.indexOf(prefix) ?? -1] ?? "",
+    );
     const reservation: Reservation = {
       ...withComment(target ? start : {}, texts.comment.trim()),
       "subnet-id":
@@ -117,6 +124,7 @@ function ReservationForm({
       ...(family === 4
         ? { "ip-address": texts["ip-address"].trim() || undefined }
         : { "ip-addresses": unlessEmpty(addresses), prefixes: unlessEmpty(prefixes) }),
+      "excluded-prefixes": excluded.some(Boolean) ? excluded : undefined,
       hostname: texts.hostname.trim() || undefined,
       "client-classes": unlessEmpty(listIn(texts["client-classes"], /,/)),
       "option-data": unlessEmpty(filledOptions(options)),

@@ -94,7 +94,8 @@ function Revisions({ params }: { params: URLSearchParams }) {
   const revert = (revision: number) =>
     dryRun({
       command: "config-revert",
-      arguments: { revision },
+      // The list may be out of date, and an undo must not cover a revision that the user has not seen.
+      arguments: { revision, "base-revision": newest },
       next: () => link("revisions"),
     }).then(setReviewed, (error) => announce(sentence(asCommandError(error).message), "bad"));
   const columns: Column<Revision>[] = [

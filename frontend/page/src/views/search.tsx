@@ -6,7 +6,7 @@ import type { Found, Log } from "../api/types";
 import { useQuery } from "../api/use_query";
 import { deviceLink, LEASE_CSV } from "../lib/devices";
 import { link, type Route } from "../lib/route";
-import { Card, Empty, Heading, Loaded, Notice, Text } from "../ui/basics";
+import { Card, Empty, Heading, Loaded, Notice, Text, Time } from "../ui/basics";
 import { LEASE_COLUMNS } from "../ui/lease_table";
 import { RefusalTable } from "../ui/refusals";
 import { ReservationTable } from "../ui/reservation_table";
@@ -15,6 +15,7 @@ import { OnlyOwnLines } from "./events";
 import { History } from "./history";
 
 const LIMIT = 100;
+const REFUSALS = 200;
 /** A search by name may read all leases, so it is repeated seldom. */
 const PERIOD_S = 60;
 const HELP =
@@ -22,7 +23,7 @@ const HELP =
 
 function Refused() {
   const log = useQuery("refusals", 5, () =>
-    ask<Log>("cluster-log", { topic: "refusals", limit: 200 }),
+    ask<Log>("cluster-log", { topic: "refusals", limit: REFUSALS }),
   );
   return (
     <Card title="Clients that got no lease">
@@ -31,6 +32,12 @@ function Refused() {
           <>
             <OnlyOwnLines log={data} />
             <RefusalTable lines={data.lines} empty="No client was refused in the last day." />
+            {data.lines.length === REFUSALS && (
+              <Empty>
+                This list begins <Time at={data.lines.at(-1)?.time ?? 0} />. Search for a device to
+                see whether it was refused before.
+              </Empty>
+            )}
           </>
         )}
       </Loaded>

@@ -9,7 +9,15 @@ import { FieldError } from "../lib/field_errors";
 import { commentOf, withComment } from "../lib/format";
 import { link, numberIn, type Route } from "../lib/route";
 import { FamilyChoice, Heading, Loaded, RoleNotice } from "../ui/basics";
-import { ChangeForm, Field, Rows, unlessEmpty, useTexts, wholeNumber } from "../ui/form";
+import {
+  ChangeForm,
+  expectUnchanged,
+  Field,
+  Rows,
+  unlessEmpty,
+  useTexts,
+  wholeNumber,
+} from "../ui/form";
 import { filledOptions, OptionRows } from "../ui/option_rows";
 import type { Proposal } from "../ui/review";
 
@@ -147,15 +155,7 @@ function SubnetForm({ family, original }: { family: Family; original?: Subnet })
       "pd-pools": unlessEmpty(prefixes.map(prefixPoolOf)),
       "option-data": unlessEmpty(filledOptions(options)),
     };
-    if (
-      original?.id &&
-      JSON.stringify(await loadSubnet(family, original.id)) !== JSON.stringify(original)
-    ) {
-      throw new CommandError(
-        "conflict",
-        "Somebody has changed this subnet since you opened the form. Reload the page",
-      );
-    }
+    if (original?.id) expectUnchanged("subnet", original, await loadSubnet(family, original.id));
     return {
       command: `subnet${family}-${original ? "update" : "add"}`,
       arguments: { [`subnet${family}`]: [subnet] },
@@ -166,7 +166,6 @@ function SubnetForm({ family, original }: { family: Family; original?: Subnet })
   const remove = (): Proposal => ({
     command: `subnet${family}-del`,
     arguments: { id: original?.id },
-    warning: "Clients that have a lease in this subnet will not be able to renew it.",
     next: () => link("pools"),
   });
   return (
