@@ -142,6 +142,7 @@ export interface OptionData {
   code?: number;
   space?: string;
   data?: string;
+  "csv-format"?: boolean;
   "client-classes"?: string[];
 }
 

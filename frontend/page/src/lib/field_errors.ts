@@ -11,7 +11,9 @@ export type FieldErrors = Record<string, string>;
 const WITHOUT_PATH: [RegExp, string][] = [
   [/subnet with the prefix of/, "subnet"],
   [/ID of the new IPv. subnet/, "id"],
-  [/subnet-id/i, "subnet-id"],
+  [/subnet-id|subnet with ID of .* is not configured/i, "subnet-id"],
+  [/valid-lifetime/, "valid-lifetime"],
+  [/\bcode\b/, "name"],
   [/duplicate entry error: a reservation of \S+ already exists for another/, "ip-address"],
   [/duplicate entry error/, "identifier"],
 ];

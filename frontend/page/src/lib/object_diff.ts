@@ -39,3 +39,7 @@ export function objectDiff(before: unknown, after: unknown): DiffLine[] {
     ),
   );
 }
+
+export function isSame(one: unknown, other: unknown): boolean {
+  return linesOf(one).join("\n") === linesOf(other).join("\n");
+}

@@ -20,6 +20,13 @@ export function filledOptions(options: OptionData[]): OptionData[] {
   return options.slice(0, options.findLastIndex((one) => optionName(one) || one.data) + 1);
 }
 
+/** The settings of an option that its row keeps, but cannot change. */
+function scopeOf(option: OptionData, family: Family): string | undefined {
+  const space = option.space && option.space !== `dhcp${family}` && `In the space ${option.space}.`;
+  const classes = option["client-classes"]?.length && `For ${option["client-classes"].join(", ")}.`;
+  return [space, classes].filter(Boolean).join(" ") || undefined;
+}
+
 interface Props {
   family: Family;
   options: OptionData[];
@@ -60,12 +67,14 @@ export function OptionRows({
               label="Option name or code"
               example={family === 4 ? "routers" : "dns-servers"}
               suggestions={id}
+              hint={scopeOf(option, family)}
               value={optionName(option)}
               onValue={(text) => update(named(text))}
             />
             <Field
               name={`${path}[${index}]/data`}
               label="Value"
+              hint={option["csv-format"] === false ? "In hexadecimal." : undefined}
               value={`${option.data ?? ""}`}
               onValue={(data) => update({ data })}
             />

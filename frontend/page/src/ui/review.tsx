@@ -3,7 +3,8 @@
 
 import { useState } from "preact/hooks";
 import { type Command, send, WRITE_TIMEOUT_MS } from "../api/client";
-import type { ObjectChange } from "../api/types";
+import type { Json, ObjectChange } from "../api/types";
+import { isSame } from "../lib/object_diff";
 import { Notice, Text } from "./basics";
 import { Changes } from "./changes";
 import { ConfirmDialog } from "./dialog";
@@ -22,6 +23,8 @@ export interface Proposal extends Command {
   before?: unknown;
   /** The change goes to a hosts database, which all frontends read, and which has no revisions. */
   inHostsDatabase?: boolean;
+  /** A consequence that the dry run cannot know. */
+  warning?: string;
   /** The link to follow afterwards. */
   next: (outcome: Outcome) => string;
 }
@@ -51,13 +54,22 @@ async function apply({ proposal, dryRun }: Reviewed, comment: string): Promise<v
   location.hash = proposal.next(outcome);
 }
 
+function changesOf({ proposal, dryRun }: Reviewed): ObjectChange[] {
+  const [only, ...others] = dryRun.changes ?? [];
+  if (!only || others.length > 0 || proposal.before === undefined) return dryRun.changes ?? [];
+  // A stored subnet names its shared network, in which a file's subnet is nested instead.
+  const network = (only.after?.value as Json | undefined)?.["shared-network-name"];
+  const value = network
+    ? { ...(proposal.before as Json), "shared-network-name": network }
+    : proposal.before;
+  const change = { ...only, before: only.before ?? { value } };
+  return isSame(change.before.value, change.after?.value) ? [] : [change];
+}
+
 export function ReviewDialog({ reviewed, onClose }: { reviewed: Reviewed; onClose: () => void }) {
   const [comment, setComment] = useState("");
   const { proposal, dryRun, remark } = reviewed;
-  const fromFile = proposal.before === undefined ? null : { value: proposal.before };
-  const changes = (dryRun.changes ?? []).map((change, _, all) =>
-    all.length === 1 ? { ...change, before: change.before ?? fromFile } : change,
-  );
+  const changes = changesOf(reviewed);
   return (
     <ConfirmDialog
       title="Review the change"
@@ -66,11 +78,11 @@ export function ReviewDialog({ reviewed, onClose }: { reviewed: Reviewed; onClos
       onClose={onClose}
     >
       <Changes changes={changes} />
-      {remark && (
-        <Notice tone="warn">
-          <Text of={remark} />
+      {[remark, proposal.warning].filter(Boolean).map((text) => (
+        <Notice key={text} tone="warn">
+          <Text of={text} />
         </Notice>
-      )}
+      ))}
       {changes.some(({ kind, after }) => kind === "subnet" && !after) && (
         <Notice tone="warn">
           Clients cannot renew their leases in a deleted subnet, unless the frontends' files have it

@@ -73,7 +73,7 @@ function OptionForm({
     return {
       command: `remote-option${family}-global-set`,
       arguments: { options: [option], "server-tags": [(await tagOf(option)).tag] },
-      before: original,
+      before: original && [original],
       next: () => back,
     };
   };
@@ -88,6 +88,7 @@ function OptionForm({
     return {
       command: `remote-option${family}-global-del`,
       arguments: { options: [key], "server-tags": [tag] },
+      warning: "If the frontends' files have this option too, their value applies again.",
       next: () => back,
     };
   };

@@ -5,6 +5,7 @@ import { ask, CommandError, send } from "../api/client";
 import { familyOf, has, useFamily, useFeatures } from "../api/session";
 import {
   type Family,
+  type Found,
   IDENTIFIER_TYPES,
   type IdentifierType,
   type Json,
@@ -12,9 +13,16 @@ import {
   type Reservation,
 } from "../api/types";
 import { useQuery } from "../api/use_query";
-import { deviceLink, identifierOf, identifiersIn } from "../lib/devices";
+import {
+  deviceLink,
+  identifierOf,
+  identifiersIn,
+  reservedAddresses,
+  stateOf,
+} from "../lib/devices";
 import { FieldError } from "../lib/field_errors";
 import { commentOf, withComment } from "../lib/format";
+import { isSame } from "../lib/object_diff";
 import { link, numberIn, type Route } from "../lib/route";
 import { FamilyChoice, Heading, Loaded, RoleNotice } from "../ui/basics";
 import { ChangeForm, expectUnchanged, Field, unlessEmpty, useTexts, wholeNumber } from "../ui/form";
@@ -25,6 +33,14 @@ const TYPES: Record<Family, readonly IdentifierType[]> = {
   4: IDENTIFIER_TYPES,
   6: ["duid", "hw-address", "flex-id"],
 };
+
+const OPTION_DEFAULTS = new Set([
+  "always-send false",
+  "never-send false",
+  "csv-format true",
+  "space dhcp4",
+  "space dhcp6",
+]);
 
 interface Stored {
   host: Reservation;
@@ -40,7 +56,13 @@ function keyOf(host: Reservation): Json {
 function withoutDefaults(host: Reservation): Reservation {
   const isSet = ([, value]: [string, unknown]) =>
     value !== "" && value !== "0.0.0.0" && !(Array.isArray(value) && value.length === 0);
-  return Object.fromEntries(Object.entries(host).filter(isSet)) as unknown as Reservation;
+  const options = host["option-data"]?.map((option) =>
+    Object.fromEntries(
+      Object.entries(option).filter(([key, value]) => !OPTION_DEFAULTS.has(`${key} ${value}`)),
+    ),
+  );
+  const entries = Object.entries({ ...host, "option-data": options ?? [] });
+  return Object.fromEntries(entries.filter(isSet)) as unknown as Reservation;
 }
 
 async function loadStored(family: Family, wanted: Reservation): Promise<Stored> {
@@ -66,12 +88,39 @@ async function subnetOf(family: Family, address?: string): Promise<number> {
     pools.filter(({ type }) => familyOf(type) === family).map((pool) => pool["subnet-id"]),
   );
   const [id] = ids;
-  if (id === undefined)
-    throw new FieldError("ip-address", `no IPv${family} subnet contains this address`);
+  if (id === undefined && address.includes("/")) {
+    throw new FieldError("subnet-id", "give the id of the subnet that the router is in");
+  }
+  if (id === undefined) {
+    throw new FieldError("ip-address", `expected an address in one of the IPv${family} subnets`);
+  }
   if (ids.size > 1)
     throw new FieldError("subnet-id", `several subnets match: ${[...ids].join(", ")}`);
   return id;
 }
+
+/** A reservation does not take its address from the client that holds it. */
+async function warningAbout(reservation: Reservation): Promise<string | undefined> {
+  const [address] = reservedAddresses(reservation);
+  if (!address || !/^[\da-f.:]+$/i.test(address)) return undefined;
+  const [found, own] = await Promise.all([
+    ask<Found>("device-search", { text: address }),
+    ask<Found>("device-get", identifiersOf(reservation)),
+  ]).catch(() => []); // the dry run explains a malformed value at its field
+  const other = found?.leases.find(
+    (lease) =>
+      lease["ip-address"] === found["ip-address"] &&
+      stateOf(lease) === "active" &&
+      !own?.leases.some((one) => one["ip-address"] === lease["ip-address"]),
+  );
+  return (
+    other &&
+    `Another client has ${address} now: ${other.hostname || identifierOf(other)?.[1]}. This device gets the address only after that client has moved on, which it is told to do when it next renews.`
+  );
+}
+
+const identifiersOf = (host: Reservation): Json =>
+  Object.fromEntries(IDENTIFIER_TYPES.map((type) => [type, host[type]]));
 
 const listIn = (text: string, separator = /[\s,]+/) =>
   text
@@ -129,8 +178,11 @@ function ReservationForm({
       "client-classes": unlessEmpty(listIn(texts["client-classes"], /,/)),
       "option-data": unlessEmpty(filledOptions(options)),
     };
+    if (target && isSame(start, reservation))
+      throw new CommandError("failed", "You have changed nothing");
     return {
       ...common,
+      warning: await warningAbout(reservation),
       command: target ? "reservation-update" : "reservation-add",
       arguments: { reservation, "operation-target": target },
       before: target && { ...start, "subnet-id": undefined },

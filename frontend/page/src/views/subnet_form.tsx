@@ -160,6 +160,10 @@ function SubnetForm({ family, original }: { family: Family; original?: Subnet })
       command: `subnet${family}-${original ? "update" : "add"}`,
       arguments: { [`subnet${family}`]: [subnet] },
       before: original,
+      warning:
+        original && original.subnet !== subnet.subnet
+          ? "Clients cannot renew leases that lie outside the new prefix."
+          : undefined,
       next: ({ subnets }) => view(subnets?.[0]?.id),
     };
   };
