@@ -202,6 +202,8 @@ class StoreTopic {
     virtual DnsLookup& dns_lookup() = 0;
     /// This frontend's latest lines of the cluster's log, from memory, dated by the host's clock.
     virtual std::vector<SharedLine> own_lines(const LineQuery& query) = 0;
+    /// Why the database lacks those lines; empty if it has them.
+    virtual std::string own_lines_error() { return ""; }
 };
 
 /// Everything that a job on the store thread may use.

@@ -41,4 +41,6 @@ std::vector<SharedLine> CommandStores::own_lines(const LineQuery& query) {
     return log_.journal().latest(query, monotonic_now(), DatabaseTime{wall_now().us});
 }
 
+std::string CommandStores::own_lines_error() { return log_.journal().write_error(); }
+
 }  // namespace leasehold

@@ -27,6 +27,7 @@ class CommandStores : private StoreTopic {
     Result<std::string> write_leases(const LeaseFile& file) override;
     DnsLookup& dns_lookup() override { return *dns_lookup_; }
     std::vector<SharedLine> own_lines(const LineQuery& query) override;
+    std::string own_lines_error() override;
 
     const std::function<Configs()> configs_;
     const Log& log_;

@@ -32,7 +32,7 @@ struct PoolSample {
 /// The database stores these numbers, so only append new ones.
 enum class LineTopic : std::uint8_t {
     Event = 1,    ///< about a frontend, its database or its configuration
-    Refusal = 2,  ///< a client got no lease
+    Refusal = 2,  ///< a client got no lease; with the severity Info, it has one now
     Trace = 3,    ///< trace-client has asked for it
 };
 inline constexpr LineTopic kLineTopics[] = {LineTopic::Event, LineTopic::Refusal, LineTopic::Trace};

@@ -116,6 +116,9 @@ Result<ReportStore*> reports_of(const CommandContext& context) {
 }
 
 SharedLines shared_lines(const CommandContext& context, const LineQuery& query) {
+    if (std::string error = context.store().topic.own_lines_error(); !error.empty()) {
+        return {context.store().topic.own_lines(query), std::move(error)};
+    }
     auto lines =
         reports_of(context).and_then([&](ReportStore* reports) { return reports->lines(query); });
     if (lines) return {std::move(*lines), ""};

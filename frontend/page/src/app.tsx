@@ -2,11 +2,10 @@
 
 import type { FunctionComponent } from "preact";
 import { useEffect, useErrorBoundary, useRef, useState } from "preact/hooks";
-import { ask } from "./api/client";
 import { FeaturesContext } from "./api/session";
-import type { Features } from "./api/types";
+import { lacksDatabase, loadStatus } from "./api/status";
+import type { Cluster } from "./api/types";
 import { refreshAll, useQuery } from "./api/use_query";
-import { setServerTime } from "./lib/format";
 import { link, type Route, useRoute } from "./lib/route";
 import { Empty, Heading, Notice, Problem, Text, Time } from "./ui/basics";
 import { Toast } from "./ui/toast";
@@ -106,21 +105,32 @@ function SearchBox({ route }: { route: Route }) {
   );
 }
 
-async function loadFeatures(): Promise<Features> {
-  const features = await ask<Features>("features-get");
-  setServerTime(features.time);
-  return features;
+function Outage({ cluster }: { cluster: Cluster }) {
+  const isDown = cluster.health === "Down" || cluster.health === "Unreachable";
+  if (!isDown && !lacksDatabase(cluster)) return null;
+  return (
+    <Notice tone="bad">
+      {cluster.health === "Down" && <strong>Clients are not served. </strong>}
+      {lacksDatabase(cluster) &&
+        "This frontend cannot reach its database, so what it shows may be out of date. "}
+      The <a href={link("")}>overview</a> says what is wrong.
+    </Notice>
+  );
 }
 
 export function App() {
   const route = useRoute();
   const main = useRef<HTMLElement>(null);
-  const { data: features, error } = useQuery("features", 3, loadFeatures);
-  const wasGone = useRef(false);
+  const { data: features, error } = useQuery("status", 3, loadStatus);
+  // Queries that have eased off during an outage must not keep showing it.
+  const health = error
+    ? "unknown"
+    : features && `${features.cluster.health} ${lacksDatabase(features.cluster)}`;
+  const shownHealth = useRef(health);
   useEffect(() => {
-    if (wasGone.current && !error) refreshAll();
-    wasGone.current = error !== undefined;
-  }, [error]);
+    if (shownHealth.current !== undefined && health !== "unknown") refreshAll();
+    shownHealth.current = health;
+  }, [health]);
   const place = `${route.path}?${route.params}`;
   // A new view takes the focus, as a new page would, unless the user is typing a search or filter.
   const shownPath = useRef(route.path);
@@ -164,6 +174,7 @@ export function App() {
           </Notice>
         )}
         {error && error.failure !== "gone" && <Problem error={error} />}
+        {features && !error && route.path !== "" && <Outage cluster={features.cluster} />}
         {features && (
           <FeaturesContext.Provider value={features}>
             <Guarded key={isForm ? place : route.path} route={route} />

@@ -48,7 +48,10 @@ Result<void> ReportWriter::write_lines(ReportStore& store, MonotonicTime now) {
     std::vector<SharedLine> lines;
     lines.reserve(entries.size());
     for (const auto& [line, at] : entries) lines.emplace_back(line).at = *today - (now - at);
-    return store.add_lines(lines).map([&] { log_.journal().mark_written(entries); });
+    auto added = store.add_lines(lines);
+    if (added) log_.journal().mark_written(entries);
+    log_.journal().set_write_error(added ? "" : added.error().message);
+    return added;
 }
 
 Result<void> ReportWriter::sample(ReportStore& store, const std::vector<ServedFamily>& served,

@@ -10,6 +10,9 @@ namespace {
 
 constexpr std::size_t kJournalTextMax = 1000, kJournalNameMax = 255;
 
+/// A client that is still waiting asks again within this time.
+constexpr Duration kRefusalLasts = seconds(3600);
+
 std::size_t place_of(LineTopic topic) { return static_cast<std::size_t>(topic) - 1; }
 
 }  // namespace
@@ -28,8 +31,28 @@ bool Journal::admits_refusal(std::uint64_t hash, MonotonicTime now) {
         return false;
     }
     seen = {hash, now + kJournalRepeat};
+    refused_until_ = seen.until + kRefusalLasts;
     ++refusals_in_second_;
     return true;
+}
+
+bool Journal::ends_refusal(std::uint64_t hash, MonotonicTime now) {
+    if (now >= refused_until_.load(std::memory_order_relaxed)) return false;
+    const std::lock_guard lock(mutex_);
+    Seen& seen = refusals_[hash % refusals_.size()];
+    if (seen.hash != hash) return false;
+    seen = {};
+    return true;
+}
+
+void Journal::set_write_error(std::string error) {
+    const std::lock_guard lock(mutex_);
+    write_error_ = std::move(error);
+}
+
+std::string Journal::write_error() const {
+    const std::lock_guard lock(mutex_);
+    return write_error_;
 }
 
 void Journal::add(SharedLine line, MonotonicTime now) {

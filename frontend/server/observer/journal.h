@@ -4,6 +4,7 @@
 // Thread-safe. The caller provides the time.
 
 #include <array>
+#include <atomic>
 #include <cstdint>
 #include <deque>
 #include <mutex>
@@ -32,9 +33,12 @@ class Journal {
     /// `frontend` is safe text. Lines are numbered from `first_number`.
     Journal(std::string frontend, std::uint64_t first_number);
 
-    /// Whether add() should get a refusal with this hash of client and reason. It is cheap, so that
+    /// Whether add() should get a refusal with this hash of its client. It is cheap, so that
     /// a caller can skip building the line.
     bool admits_refusal(std::uint64_t hash, MonotonicTime now);
+    /// Returns true once if the journal has a recent refusal of this client, which now has a lease.
+    /// It takes no lock unless some client was refused lately.
+    bool ends_refusal(std::uint64_t hash, MonotonicTime now);
     /// The texts of `line` may hold anything: they are escaped and shortened here.
     void add(SharedLine line, MonotonicTime now);
 
@@ -42,6 +46,9 @@ class Journal {
     std::vector<Entry> unwritten() const;
     /// `entries` came from unwritten().
     void mark_written(const std::vector<Entry>& entries);
+    /// Why the lines do not reach the database; empty if they do.
+    void set_write_error(std::string error);
+    std::string write_error() const;
     /// The matching lines, the newest first, dated as if the database's time were `today` now.
     std::vector<SharedLine> latest(const LineQuery& query, MonotonicTime now,
                                    DatabaseTime today) const;
@@ -57,6 +64,8 @@ class Journal {
     std::array<std::deque<Entry>, std::size(kLineTopics)> topics_;
     std::uint64_t next_number_, written_below_;
     std::array<Seen, 1024> refusals_;
+    std::atomic<MonotonicTime> refused_until_ = MonotonicTime{};
+    std::string write_error_;
     MonotonicTime second_ends_;
     unsigned refusals_in_second_ = 0;
 };

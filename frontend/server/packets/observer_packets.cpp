@@ -207,24 +207,28 @@ void PacketObserver::decided(const Request& request, const Event& event) {
                    kDebugBasic);
     }
     const LineKind kind{row.topic, row.severity, id_of(row, event, family)};
-    if (is_refusal(event.kind) && asks_for_lease(request)) share_refusal(request, event, kind);
+    share_refusal(request, event, kind);
     const std::string begin = line_start(request, kind, kDebugBasic, is_lease_record(event.kind));
     if (!begin.empty()) write(request, kind, begin + expand_text(row.text, request, event));
 }
 
 void PacketObserver::share_refusal(const Request& request, const Event& event,
                                    const LineKind& kind) const {
-    const std::uint64_t hash =
-        hash64(request.client.value, HashSeed::Known) + static_cast<std::uint64_t>(event.kind);
+    const bool refuses = is_refusal(event.kind) && asks_for_lease(request);
+    if (!refuses && event.kind != EventKind::Allocated) return;
+    const std::uint64_t hash = hash64(request.client.value, HashSeed::Known);
     const MonotonicTime now = monotonic_now();
-    if (!log_.journal().admits_refusal(hash, now)) return;
-    log_.journal().add({.topic = LineTopic::Refusal,
-                        .severity = LogSeverity::Warn,
-                        .id = std::string(log_id(family_of(request), kind.id)),
-                        .client = best_known_identifier(request).text(),
-                        .hostname = sent_hostname(request),
-                        .text = expand_text(text_of(event.kind).text, request, event)},
-                       now);
+    Journal& journal = log_.journal();
+    if (refuses ? !journal.admits_refusal(hash, now) : !journal.ends_refusal(hash, now)) return;
+    std::string text = expand_text(text_of(event.kind).text, request, event);
+    if (event.kind == EventKind::NoSubnet) text += " (it came by " + came_by(request) + ")";
+    journal.add({.topic = LineTopic::Refusal,
+                 .severity = refuses ? LogSeverity::Warn : LogSeverity::Info,
+                 .id = std::string(log_id(family_of(request), kind.id)),
+                 .client = best_known_identifier(request).text(),
+                 .hostname = sent_hostname(request),
+                 .text = std::move(text)},
+                now);
 }
 
 void PacketObserver::share_trace(const HostIdentifier& client, const LineKind& kind,

@@ -76,7 +76,7 @@ class PacketObserver : public Observer {
     std::string line_start(const Request& request, const LineKind& kind,
                            unsigned debug_level = kDebugBasic, bool per_client = false);
     void write(const Request& request, const LineKind& kind, const std::string& line) const;
-    /// These two add a line to the cluster's log.
+    /// Adds the event to the cluster's log if it is a refusal, or the lease that ends one.
     void share_refusal(const Request& request, const Event& event, const LineKind& kind) const;
     void share_trace(const HostIdentifier& client, const LineKind& kind,
                      std::string_view text) const;

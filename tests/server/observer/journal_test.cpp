@@ -57,5 +57,14 @@ TEST(Journal, LetsNoGreedyClientUseUpTheRefusalsOfASecond) {
     EXPECT_TRUE(journal.admits_refusal(99, kJournalStart + seconds(1)));
 }
 
+TEST(Journal, ReportsOnceThatARefusedClientHasALease) {
+    Journal journal("a", 1);
+    EXPECT_FALSE(journal.ends_refusal(5, kJournalStart));
+    ASSERT_TRUE(journal.admits_refusal(5, kJournalStart));
+    EXPECT_FALSE(journal.ends_refusal(6, kJournalStart));
+    EXPECT_TRUE(journal.ends_refusal(5, kJournalStart + seconds(100)));
+    EXPECT_FALSE(journal.ends_refusal(5, kJournalStart + seconds(100)));
+}
+
 }  // namespace
 }  // namespace leasehold

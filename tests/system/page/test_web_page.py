@@ -48,8 +48,6 @@ def finds_why_a_laptop_has_no_address(campus: Campus, page: Tab) -> None:
 
 def enlarges_the_full_pool(campus: Campus, page: Tab) -> None:
     page.follow("Show the pool")
-    page.row("Workshop").shows("full now")
-    page.follow("10.22.0.0/24")
     page.follow("Enlarge a pool, or add one.")
     page.field("First and last address").fill("10.22.0.10 - 10.22.1.99")
     page.press("Review change")
@@ -59,6 +57,8 @@ def enlarges_the_full_pool(campus: Campus, page: Tab) -> None:
     page.apply("− ", "10.22.0.21", "10.22.0.99", reason="more benches")
     until(lambda: campus.named("dana-laptop").address, PATIENCE, "the laptop to get an address")
     page.card("Leases").shows("dana-laptop")
+    page.follow("Devices")
+    page.shows("No client is waiting for a lease.")
 
 
 def reserves_a_printer(campus: Campus, page: Tab) -> None:
@@ -180,6 +180,11 @@ def test_an_operator_does_a_days_work_while_a_frontend_dies(database):
         page.card("Recent events").shows("A frontend is gone", "The configuration has changed")
         campus.frontends[2].start()
         doomed.lacks("This frontend does not answer.")
+        if database != "sqlite":
+            campus.lab.database.stop()
+            page.card("State of the cluster").shows("Clients are not served", "Check the database")
+            page.card("Recent events").shows("only this frontend's", "A frontend has lost its database")
+            doomed.role("alert").shows("This frontend cannot reach its database")
         page.had_no_problems()
         doomed.had_no_problems()
 

@@ -70,7 +70,15 @@ async function post(command: Command, timeoutMs: number): Promise<[number, unkno
 
 /** Throws a CommandError unless the result is 0 (done) or 3 (nothing found). */
 export async function send<T>(command: Command, timeoutMs = READ_TIMEOUT_MS): Promise<Answer<T>> {
-  const [status, body] = await inTurn(() => post(command, timeoutMs));
+  return answerOf(await inTurn(() => post(command, timeoutMs)));
+}
+
+/** Skips the queue, where commands may be waiting for a database that hangs. */
+export async function askAtOnce<T>(command: string): Promise<T> {
+  return answerOf<T>(await post({ command }, READ_TIMEOUT_MS)).arguments;
+}
+
+function answerOf<T>([status, body]: [number, unknown]): Answer<T> {
   const answer = (Array.isArray(body) ? body[0] : body) as Partial<Answer<T>> | null;
   const text = answer?.text ?? "";
   if (status === 401) {

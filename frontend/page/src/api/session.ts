@@ -1,12 +1,13 @@
-// The user's role and the frontend's features, which every view can read.
+// The user's role, the frontend's features and the cluster's health, which every view can read.
 
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
+import type { Status } from "./status";
 import type { Family, Features, LeaseType, ServiceFeatures } from "./types";
 
-export const FeaturesContext = createContext<Features | null>(null);
+export const FeaturesContext = createContext<Status | null>(null);
 
-export function useFeatures(): Features {
+export function useFeatures(): Status {
   const features = useContext(FeaturesContext);
   if (!features) throw new Error("views are rendered only after features-get has answered");
   return features;

@@ -1,6 +1,6 @@
 // The columns of every list of leases.
 
-import type { Lease } from "../api/types";
+import type { Identifiers, Lease } from "../api/types";
 import { deviceLink, endOf, identifierOf, stateOf } from "../lib/devices";
 import { addressOf, addressOrder } from "../lib/format";
 import { link } from "../lib/route";
@@ -16,6 +16,17 @@ function StateBadge({ lease }: { lease: Lease }) {
   );
 }
 
+export function NameLink({ of, device }: { of?: string; device: Identifiers }) {
+  const href = of && deviceLink(device);
+  return href ? (
+    <a href={href}>
+      <Text of={of} />
+    </a>
+  ) : (
+    <Text of={of} />
+  );
+}
+
 export const LEASE_COLUMNS = {
   address: {
     title: "Address",
@@ -24,7 +35,7 @@ export const LEASE_COLUMNS = {
   },
   name: {
     title: "Name",
-    cell: (lease) => <Text of={lease.hostname} />,
+    cell: (lease) => <NameLink of={lease.hostname} device={lease} />,
     order: (lease) => lease.hostname,
   },
   device: {

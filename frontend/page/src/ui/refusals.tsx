@@ -6,13 +6,17 @@ import { clientOf, deviceLink, identifierOf } from "../lib/devices";
 import { sentence } from "../lib/format";
 import { link } from "../lib/route";
 import { Text, Time } from "./basics";
+import { NameLink } from "./lease_table";
 import { type Column, Table } from "./table";
 
-/** `lines` are the newest first. */
+/** `lines` are the newest first. Omits the clients whose latest line reports a lease. */
 export function latestOfEachClient(lines: LogLine[]): LogLine[] {
-  const seen = new Set<string | undefined>();
-  return lines.filter(({ client }) => !seen.has(client) && seen.add(client));
+  const seen = new Set<string>();
+  const latest = lines.filter((line) => !seen.has(keyOf(line)) && seen.add(keyOf(line)));
+  return latest.filter(({ severity }) => severity !== "INFO");
 }
+
+const keyOf = (line: LogLine) => `${line.client} ${familyOfLine(line)}`;
 
 /** A class or a hook has the frontends ignore this client, so that is no fault. */
 export const isDeliberate = (line: LogLine) => line.id.includes("_DROP");
@@ -27,7 +31,7 @@ export function Reason({ line }: { line: LogLine }) {
   return (
     <>
       <Text of={sentence(line.text)} />{" "}
-      {subnet && <a href={link("pools", { match: subnet })}>Show the pool</a>}
+      {subnet && <a href={link("subnet", { prefix: subnet })}>Show the pool</a>}
       {line.id.endsWith("_SUBNET_SELECTION_FAILED") && (
         <a href={link("subnet/edit", { family: familyOfLine(line) })}>Add a subnet</a>
       )}
@@ -36,7 +40,7 @@ export function Reason({ line }: { line: LogLine }) {
 }
 
 const COLUMNS: Column<LogLine>[] = [
-  { title: "Name", cell: (line) => <Text of={line.hostname} /> },
+  { title: "Name", cell: (line) => <NameLink of={line.hostname} device={clientOf(line)} /> },
   {
     title: "Device",
     cell: (line) => (
@@ -50,12 +54,5 @@ const COLUMNS: Column<LogLine>[] = [
 ];
 
 export function RefusalTable({ lines, empty }: { lines: LogLine[]; empty?: ComponentChildren }) {
-  return (
-    <Table
-      columns={COLUMNS}
-      rows={latestOfEachClient(lines)}
-      keyOf={(line) => line.client ?? ""}
-      empty={empty}
-    />
-  );
+  return <Table columns={COLUMNS} rows={latestOfEachClient(lines)} keyOf={keyOf} empty={empty} />;
 }

@@ -11,7 +11,7 @@ import { link, type Route } from "../lib/route";
 import { Badge, Card, Heading, Loaded, Notice, Text, Time } from "../ui/basics";
 import { ConfirmDialog } from "../ui/dialog";
 import { LEASE_COLUMNS } from "../ui/lease_table";
-import { familyOfLine, Reason } from "../ui/refusals";
+import { familyOfLine, latestOfEachClient, Reason } from "../ui/refusals";
 import { ReservationTable } from "../ui/reservation_table";
 import { type Column, Table } from "../ui/table";
 import { announce } from "../ui/toast";
@@ -167,7 +167,7 @@ function Device({ asked, found }: { asked: Identifiers; found: Found }) {
   const name = [...leases.filter(isActive), ...reservations, ...refusals, ...leases].find(
     ({ hostname }) => hostname,
   )?.hostname;
-  const refusal = refusals.find(
+  const refusal = latestOfEachClient(refusals).find(
     (line) =>
       !leases.some(
         (lease) =>

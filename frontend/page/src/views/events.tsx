@@ -35,7 +35,7 @@ export function OnlyOwnLines({ log }: { log: Log }) {
   if (!log["only-own-lines"]) return null;
   return (
     <Notice tone="warn">
-      These lines are only this frontend's, because it cannot read the cluster's log:{" "}
+      These lines are only this frontend's, because it cannot use the table cluster_log:{" "}
       <Text of={log["only-own-lines"]} />
     </Notice>
   );

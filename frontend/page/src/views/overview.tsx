@@ -2,11 +2,12 @@
 
 import { ask } from "../api/client";
 import { has, useFeatures } from "../api/session";
+import { lacksDatabase } from "../api/status";
 import type { Cluster, Health, Log, LogLine, Member, PoolList } from "../api/types";
 import { useQuery } from "../api/use_query";
 import { counted, duration, now, number, sentence } from "../lib/format";
 import { link } from "../lib/route";
-import { Badge, Card, Heading, Loaded, Notice, Text, Tile, type Tone } from "../ui/basics";
+import { Badge, Card, Heading, Loaded, Text, Tile, type Tone } from "../ui/basics";
 import { isFull, PoolTable } from "../ui/pool_table";
 import { isDeliberate, latestOfEachClient, RefusalTable } from "../ui/refusals";
 import { type Column, Table } from "../ui/table";
@@ -15,6 +16,7 @@ import { Events } from "./events";
 /** A client without a lease asks again within this time. */
 const REFUSED_LATELY_S = 180;
 const ROWS = 5;
+const REFUSALS = 100;
 const TONES: Record<Health, Tone> = {
   OK: "good",
   Impaired: "warn",
@@ -48,6 +50,7 @@ function Verdict({
   pools?: PoolList;
   refusals: LogLine[];
 }) {
+  const database = useFeatures()["lease-database"];
   const full = (pools?.pools ?? []).filter(isFull);
   const refused = latestOfEachClient(
     refusals.filter((line) => line.time > now() - REFUSED_LATELY_S && !isDeliberate(line)),
@@ -67,6 +70,13 @@ function Verdict({
             <Text of={reason} />
           </li>
         ))}
+        {lacksDatabase(cluster) && (
+          <li>
+            Check the database{" "}
+            <Text of={[database.name, database.host].filter(Boolean).join(" at ")} />. The events
+            below give the error. Frontends reconnect by themselves.
+          </li>
+        )}
         {full.map((pool) => (
           <li key={pool.type + pool["subnet-id"]}>
             The pools of{" "}
@@ -76,6 +86,7 @@ function Verdict({
         ))}
         {refused.length > 0 && (
           <li>
+            {refusals.length === REFUSALS && "At least "}
             <a href={link("devices")}>{counted(refused.length, "client")}</a> got no lease in the
             last {duration(REFUSED_LATELY_S)}.
           </li>
@@ -85,24 +96,39 @@ function Verdict({
   );
 }
 
+function DnsTile({ cluster }: { cluster: Cluster }) {
+  const isOn = has(useFeatures(), "dns-updates");
+  const backlogs = Object.values(cluster.dns ?? {});
+  const backlog = backlogs.reduce((sum, one) => sum + one.backlog, 0);
+  const oldest = Math.max(0, ...backlogs.map((one) => one["backlog-age"]));
+  let [value, remark] = [
+    number(backlog),
+    backlog > 0 ? `the oldest has waited ${duration(oldest)}` : "no update is waiting",
+  ];
+  if (backlogs.length === 0 || lacksDatabase(cluster))
+    [value, remark] = ["–", "unknown at the moment"];
+  if (!isOn) [value, remark] = ["Off", "no names are sent to DNS"];
+  return (
+    <Tile label="DNS backlog" value={value}>
+      {remark}
+    </Tile>
+  );
+}
+
 function Tiles({ cluster, pools }: { cluster: Cluster; pools?: PoolList }) {
   const features = useFeatures();
   const expected = cluster.members.filter(({ state }) => state !== "left");
   const alive = cluster.members.filter(isAlive);
   const connected = alive.filter(({ database }) => database).length;
-  const backlogs = Object.values(cluster.dns ?? {});
-  const backlog = backlogs.reduce((sum, one) => sum + one.backlog, 0);
-  const oldest = Math.max(0, ...backlogs.map((one) => one["backlog-age"]));
-  const load = alive.reduce((sum, one) => sum + one["answers-per-second"], 0);
+  const serving = alive.filter((one) => one.serving);
+  const load = serving.reduce((sum, one) => sum + one["answers-per-second"], 0);
+  if (cluster.members.length === 0) return null;
   return (
     <dl class="tiles">
       <Tile label="Leases" value={pools?.counted ? number(pools.leases) : "–"}>
         {counted(load, "answer")} a second
       </Tile>
-      <Tile
-        label="Frontends"
-        value={`${alive.filter(({ serving }) => serving).length} of ${expected.length}`}
-      >
+      <Tile label="Frontends" value={`${serving.length} of ${expected.length}`}>
         serve clients
       </Tile>
       <Tile label="Database" value={DATABASES[features["lease-database"].type]}>
@@ -112,17 +138,14 @@ function Tiles({ cluster, pools }: { cluster: Cluster; pools?: PoolList }) {
         {cluster.failover &&
           `; ${counted(cluster.failover.restored, "lease")} restored after its last failover`}
       </Tile>
-      <Tile label="DNS backlog" value={has(features, "dns-updates") ? number(backlog) : "Off"}>
-        {!has(features, "dns-updates") && "no names are sent to DNS"}
-        {has(features, "dns-updates") &&
-          (backlog > 0 ? `the oldest has waited ${duration(oldest)}` : "no update is waiting")}
-      </Tile>
+      <DnsTile cluster={cluster} />
     </dl>
   );
 }
 
 function Frontends({ cluster }: { cluster: Cluster }) {
-  const whileAlive = (member: Member, text: string) => (isAlive(member) ? text : "–");
+  const whileServing = (member: Member, text: string) =>
+    isAlive(member) && member.serving ? text : "–";
   const columns: Column<Member>[] = [
     {
       title: "Name",
@@ -153,7 +176,7 @@ function Frontends({ cluster }: { cluster: Cluster }) {
     {
       title: "Answers/s",
       kind: "number",
-      cell: (member) => whileAlive(member, number(member["answers-per-second"])),
+      cell: (member) => whileServing(member, number(member["answers-per-second"])),
     },
     { title: "Version", kind: "number", cell: ({ version }) => <Text of={version} /> },
     { title: "Revision", kind: "number", cell: ({ revision }) => revision ?? "–" },
@@ -171,33 +194,27 @@ function Frontends({ cluster }: { cluster: Cluster }) {
 }
 
 export function OverviewView() {
-  const isAlone = useFeatures()["lease-database"].type === "memory";
-  const cluster = useQuery(isAlone, 3, async () =>
-    isAlone ? null : await ask<Cluster>("cluster-status"),
-  );
+  const { cluster } = useFeatures();
   const pools = useQuery("pools", 5, () => ask<PoolList>("pool-list", { limit: ROWS }));
   const refusals = useQuery("refusals", 5, () =>
-    ask<Log>("cluster-log", { topic: "refusals", since: Math.floor(now() - 3600), limit: 100 }),
+    ask<Log>("cluster-log", {
+      topic: "refusals",
+      since: Math.floor(now() - 3600),
+      limit: REFUSALS,
+    }),
   );
   const refused = latestOfEachClient(refusals.data?.lines ?? []);
   return (
     <>
       <Heading title="Overview" />
-      <Loaded query={cluster}>
-        {(data) =>
-          data === null ? (
-            <Notice tone="warn">
-              This frontend keeps its leases in memory. It has no cluster, and loses them when it
-              stops.
-            </Notice>
-          ) : (
-            <>
-              <Verdict cluster={data} pools={pools.data} refusals={refused} />
-              <Tiles cluster={data} pools={pools.data} />
-              <Frontends cluster={data} />
-            </>
-          )
-        }
+      <Loaded query={{ data: (pools.data ?? pools.error) && cluster }}>
+        {() => (
+          <>
+            <Verdict cluster={cluster} pools={pools.data} refusals={refusals.data?.lines ?? []} />
+            <Tiles cluster={cluster} pools={pools.data} />
+            {cluster.members.length > 0 && <Frontends cluster={cluster} />}
+          </>
+        )}
       </Loaded>
       {refused.length > 0 && (
         <Card title="Clients that got no lease" actions={<a href={link("devices")}>All of them</a>}>

@@ -73,7 +73,7 @@ export function PoolsView({ params }: Route) {
         title="Pools"
         about={
           list.data?.counted
-            ? `${counted(list.data.leases, "lease")}, counted within the last 20 seconds`
+            ? `${counted(list.data.leases, "lease")} in ${counted(list.data.count, "subnet")}. New ones are counted after some 15 seconds.`
             : "\u00a0"
         }
       >

@@ -8,7 +8,7 @@ import { deviceLink, LEASE_CSV } from "../lib/devices";
 import { link, type Route } from "../lib/route";
 import { Card, Empty, Heading, Loaded, Notice, Text, Time } from "../ui/basics";
 import { LEASE_COLUMNS } from "../ui/lease_table";
-import { RefusalTable } from "../ui/refusals";
+import { latestOfEachClient, RefusalTable } from "../ui/refusals";
 import { ReservationTable } from "../ui/reservation_table";
 import { CsvButton, Table } from "../ui/table";
 import { OnlyOwnLines } from "./events";
@@ -31,7 +31,7 @@ function Refused() {
         {(data) => (
           <>
             <OnlyOwnLines log={data} />
-            <RefusalTable lines={data.lines} empty="No client was refused in the last day." />
+            <RefusalTable lines={data.lines} empty="No client is waiting for a lease." />
             {data.lines.length === REFUSALS && (
               <Empty>
                 This list begins <Time at={data.lines.at(-1)?.time ?? 0} />. Search for a device to
@@ -76,7 +76,8 @@ function NothingFound({ found }: { found: Found }) {
 }
 
 function Results({ found }: { found: Found }) {
-  const { leases, reservations, refusals, more } = found;
+  const { leases, reservations, more } = found;
+  const refusals = latestOfEachClient(found.refusals);
   return (
     <>
       {more && (

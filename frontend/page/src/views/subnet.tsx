@@ -221,25 +221,39 @@ function Details({
 }
 
 export function SubnetView({ params }: Route) {
-  const id = numberIn(params, "id") ?? 0;
-  const type = (params.get("type") ?? "V4") as LeaseType;
-  const list = useQuery([id, familyOf(type)], 5, async () => {
-    const { pools } = await ask<PoolList>("pool-list", { "subnet-id": id });
-    return pools
-      .filter((one) => one["subnet-id"] === id && familyOf(one.type) === familyOf(type))
-      .sort((a, b) => a.type.localeCompare(b.type));
+  // A log line names its subnet only by the prefix.
+  const prefix = params.get("prefix");
+  const id = numberIn(params, "id");
+  const type = params.get("type") as LeaseType | null;
+  const family = type ? familyOf(type) : prefix?.includes(":") ? 6 : 4;
+  const list = useQuery([id, prefix, family], 5, async () => {
+    const { pools } = await ask<PoolList>(
+      "pool-list",
+      prefix ? { match: prefix } : { "subnet-id": id },
+    );
+    return pools.filter(
+      (one) => familyOf(one.type) === family && (one.subnet === prefix || one["subnet-id"] === id),
+    );
   });
   return (
     <Loaded query={list}>
       {(pools) => {
         const pool = pools.find((one) => one.type === type) ?? pools[0];
-        if (pool) return <Details pool={pool} others={pools} params={params} />;
+        if (pool)
+          return (
+            <Details
+              pool={pool}
+              others={pools
+                .filter((one) => one["subnet-id"] === pool["subnet-id"])
+                .sort((a, b) => a.type.localeCompare(b.type))}
+              params={params}
+            />
+          );
         return (
           <>
             <Heading title="Unknown subnet" />
             <Empty>
-              This frontend has no IPv{familyOf(type)} subnet with the id {id}. See{" "}
-              <a href={link("pools")}>all pools</a>.
+              This frontend has no such subnet. See <a href={link("pools")}>all pools</a>.
             </Empty>
           </>
         );
