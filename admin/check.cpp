@@ -42,6 +42,8 @@ constexpr OptionalTable kOptionalTables[] = {
     {"config_revision", "frontends with config-control"},
     {"config_object", "frontends with config-control"},
     {"config_use", "frontends with config-control"},
+    {"failover_state", "the repair after a failover"},
+    {"failover_member", "the repair after a failover"},
     {"pool_sample", "the web page's charts and events"},
     {"cluster_log", "the web page's charts and events"},
 };
@@ -149,8 +151,9 @@ void DatabaseCheck::check_standbys() {
     } else if (standbys->count > 0) {
         const bool warns = !standbys->why_asynchronous.empty();
         lines_.push_back({"standbys", true, describe_standbys(*standbys),
-                          warns ? "a failover can lose leases, and their addresses are then given "
-                                  "to other clients: make a standby synchronous (docs/database.md)"
+                          warns ? "a failover loses the last commits, and only frontends that "
+                                  "survive it can restore their leases: make a standby synchronous "
+                                  "(docs/database.md)"
                                 : "",
                           warns});
     }

@@ -32,6 +32,12 @@ groups:
         for: 10m
         labels: { severity: page }
         annotations: { summary: "DHCP clients wait {{ $value | humanizeDuration }} for an answer" }
+      - alert: LeaseholdFailoverIncomplete
+        expr: max by (job) (leasehold_failover_incomplete) == 1
+        # A frontend that is only late ends this.
+        for: 1m
+        labels: { severity: page }
+        annotations: { summary: Leases may be missing after a failover of the database }
       - alert: LeaseholdEventsDelayed
         expr: |
           max by (job, subscriber) (leasehold_events_backlog_age_seconds) > 60

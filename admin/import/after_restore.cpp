@@ -15,6 +15,7 @@
 #include "store/sql/lease_loader.h"
 #include "store/sql/lease_row.h"
 #include "store/sql/session_factory.h"
+#include "store/sql/sql_repair_tables.h"
 #include "store/statements/statements.h"
 #include "store/write_id.h"
 
@@ -248,6 +249,10 @@ Result<void> hold_all(const AdminOptions& options, const SubnetPlan& plan, std::
     if (auto fits = check_schema(*schema); !fits) return fits;
     const auto session = open_session(options.database);
     if (!session) return tl::unexpected(session.error());
+    if (!options.dry_run) {
+        // The step back was deliberate, so no frontend may undo it.
+        if (auto done = cancel_repair(**session); !done) return fail(done.error().message);
+    }
     // The search for leases outside the pools may pass over all rows of the other family.
     const auto make_store = store_maker(options.database, {.deadline = seconds(120)});
     if (!make_store) return tl::unexpected(make_store.error());

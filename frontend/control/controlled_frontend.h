@@ -25,6 +25,7 @@
 #include "events/kea/script_status.h"
 #include "events/status.h"
 #include "store/dns_store.h"
+#include "store/failover_status.h"
 #include "store/lease_store.h"
 #include "store/report_store.h"
 #include "store/sql/host_table.h"
@@ -75,6 +76,7 @@ struct FrontendStatus {
     EventsStatus events = {};
     /// For each family whose keeper here cannot use the database, the last error.
     std::map<Family, std::string> dns_errors = {};
+    FailoverStatus failover = {};
 };
 
 /// A network interface of this host, for interface-list.

@@ -36,6 +36,11 @@ constexpr std::pair<std::string_view, std::string_view> kEventTitles[] = {
     {"LEASEHOLD_DB_DURABLE", "The database is durable again"},
     {"LEASEHOLD_DB_STANDBY_ASYNCHRONOUS", "The database has no synchronous standby"},
     {"LEASEHOLD_DB_STANDBY_SYNCHRONOUS", "The database has a synchronous standby"},
+    {"LEASEHOLD_FAILOVER_NOTICED", "The database has had a failover"},
+    {"LEASEHOLD_FAILOVER_REPAIRED", "A frontend has repeated its writes after the failover"},
+    {"LEASEHOLD_FAILOVER_CONFLICT", "Two clients have one address after the failover"},
+    {"LEASEHOLD_FAILOVER_INCOMPLETE", "Leases may be missing after the failover"},
+    {"LEASEHOLD_FAILOVER_UNPROTECTED", "A frontend could not repair a failover"},
     {"LEASEHOLD_LEASES_NOT_COUNTED", "Leases are not being counted"},
     {"LEASEHOLD_OUTBOX_UNUSABLE", "Lease events are not being written"},
 };

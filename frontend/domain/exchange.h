@@ -300,6 +300,8 @@ struct Outcome {
     /// Of Conflict, if the database told: an address that was claimed and cannot be had. Perhaps no
     /// row stands there, but a lease of IPv6 that overlaps with it.
     std::optional<Ip> lost = std::nullopt;
+    /// For Applied: the rows that the changes left, except those that a claim then took.
+    std::vector<Lease> changed = {};
 };
 
 /// What happened, for the observer: one log line and counters. Kea's message ids where it has one.

@@ -68,7 +68,7 @@ MonotonicTime Deliverer::tick(LeaseStore& store) {
 Result<void> Deliverer::work(LeaseStore& store) {
     EventStore* const events = store.events();
     if (events == nullptr || store.dns() == nullptr) return fail(kNoEventTables);
-    if (auto erased = erase_settled(*events); !erased) return erased;
+    if (auto erased = erase_settled(store); !erased) return erased;
     if (subscriber_.has_duty()) {
         // The caller learns of a new duty before the first, possibly long, call of the receiver.
         const bool held = holds_duty_;
@@ -79,7 +79,7 @@ Result<void> Deliverer::work(LeaseStore& store) {
     if (subscriber_.has_duty() && clock_() >= sends_until_) return {};
     if (const auto attempt = queue_.next(clock_())) {
         send(*attempt);
-        return erase_settled(*events);
+        return erase_settled(store);
     }
     send_due_ = read_due_;
     return {};
@@ -158,12 +158,26 @@ void Deliverer::send(const SendQueue::Attempt& attempt) {
     }
 }
 
-Result<void> Deliverer::erase_settled(EventStore& store) {
+/// After a failover that lost commits, the database gives their ids to other events.
+void Deliverer::follow_epoch(LeaseStore& store) {
+    FailoverGate* const gate = store.failover();
+    if (gate == nullptr) return;
+    // After an error, the next call of the store fails too, and has the session replaced.
+    const Epoch epoch = gate->current_epoch().value_or(epoch_);
+    if (std::exchange(epoch_, epoch) == epoch) return;
+    delivered_.clear();
+    dropped_.clear();
+    start_afresh();
+}
+
+Result<void> Deliverer::erase_settled(LeaseStore& store) {
+    follow_epoch(store);
     for (std::vector<std::uint64_t>* ids : {&delivered_, &dropped_}) {
         if (ids->empty()) continue;
-        if (auto erased = store.erase(subscriber_.id, *ids, ids == &dropped_); !erased) {
-            return erased;
-        }
+        if (store.failover() != nullptr) store.failover()->pin(epoch_);
+        auto erased = store.events()->erase(subscriber_.id, *ids, ids == &dropped_);
+        if (store.failover() != nullptr) store.failover()->pin(0);
+        if (!erased) return erased;
         ids->clear();
     }
     return {};
@@ -196,7 +210,7 @@ bool Deliverer::should_step_down() {
 
 void Deliverer::resign(LeaseStore& store) {
     // If these fail, the duty ends by itself, and the events are delivered again.
-    if (store.events() != nullptr) (void)erase_settled(*store.events());
+    if (store.events() != nullptr) (void)erase_settled(store);
     if (!std::exchange(holds_duty_, false)) return;
     duty_due_ = {};
     (void)store.dns()->release_duty(claim_);

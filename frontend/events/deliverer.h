@@ -11,6 +11,7 @@
 #include "events/status.h"
 #include "events/subscriptions.h"
 #include "store/dns_store.h"
+#include "store/failover_gate.h"
 #include "store/lease_store.h"
 
 namespace leasehold {
@@ -43,7 +44,8 @@ class Deliverer {
     Result<void> keep_duty(DnsStore& store);
     Result<void> read(EventStore& store);
     void send(const SendQueue::Attempt& attempt);
-    Result<void> erase_settled(EventStore& store);
+    void follow_epoch(LeaseStore& store);
+    Result<void> erase_settled(LeaseStore& store);
     void note_failure(DeliveryNote note, const std::string& error);
     void back_off(Duration at_least);
     bool should_step_down();
@@ -58,6 +60,7 @@ class Deliverer {
 
     SendQueue queue_;
     std::vector<std::uint64_t> delivered_, dropped_;  ///< still to be deleted
+    Epoch epoch_ = 0;                                 ///< in which those ids were read
     bool read_was_full_ = false;
     MonotonicTime read_at_, read_due_, busy_at_, send_due_, store_due_;
     Duration pause_;  ///< after the last failure

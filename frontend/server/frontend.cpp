@@ -11,6 +11,7 @@
 
 #include "base/text.h"
 #include "domain/settings/process_settings.h"
+#include "server/database/failover_watch.h"
 #include "server/database/outbox_watch.h"
 #include "server/dns/dns_service.h"
 #include "server/events/events_service.h"
@@ -75,11 +76,14 @@ Result<std::unique_ptr<Frontend>> Frontend::make(FrontendSetup setup, const Conf
                                                  Log& log) {
     StoreOptions options = store_options_of(configs.process->lease_history, setup.name);
     options.listener = setup.scripts = std::make_shared<ScriptService>(log);
+    options.repair = make_failover_repair(configs.process->lease_database, setup.name,
+                                          setup.random.split(), log);
     auto maker = store_maker(configs.process->lease_database, options);
     if (!maker) return tl::unexpected(maker.error());
     std::unique_ptr<Frontend> frontend(
         new Frontend(std::move(setup), configs, std::move(*maker), cluster, counters, log));
     frontend->services_.add(std::make_unique<OutboxWatch>(options.subscribers, log));
+    frontend->services_.add(std::make_unique<FailoverWatch>(options.repair));
     if (auto ready = frontend->services_.switch_to(configs, {}); !ready) {
         return tl::unexpected(ready.error());
     }
@@ -190,7 +194,7 @@ OpenStore Frontend::open_store() {
         Question probe;
         probe.client = {ClientId::Kind::HardwareAddress, {0}};
         const auto answer = store->look_up({&probe, 1});
-        if (!answer) return tl::unexpected(answer.error());
+        if (!answer && !is_barred(*store)) return tl::unexpected(answer.error());
         return store;
     };
 }

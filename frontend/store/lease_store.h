@@ -23,6 +23,7 @@ namespace leasehold {
 
 class DnsStore;
 class EventStore;
+class FailoverGate;
 class ReportStore;
 struct Configs;
 
@@ -116,8 +117,8 @@ class LeaseStore {
   public:
     virtual ~LeaseStore() = default;
 
-    /// After an error: other writers' locks were in the way (an ALTER TABLE, say) and nothing else.
-    /// Nothing is in doubt, the session is whole, and the next call may succeed at once.
+    /// After an error: the session still works, and the next call may succeed at once. Either other
+    /// writers' locks were in the way (an ALTER TABLE, say), or a failover is being repaired.
     virtual bool busy() const { return false; }
 
     /// One statement and one round trip for the whole batch; several only beyond 256 questions.
@@ -178,6 +179,9 @@ class LeaseStore {
     /// The tables for people, over the same session. nullptr: this store has none. The result is
     /// valid until the next call of this store.
     virtual ReportStore* reports() { return nullptr; }
+    /// nullptr: this store takes no part in the repair after a failover. The result is valid until
+    /// the next call of this store.
+    virtual FailoverGate* failover() { return nullptr; }
     /// To be asked just before commit(). It may read the subscribers from the database.
     virtual Result<EventNeeds> event_needs(Family /*family*/) { return EventNeeds::Nothing; }
 

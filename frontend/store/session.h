@@ -27,6 +27,7 @@ struct SessionError {
         Retry,     ///< rolled back because of another writer (deadlock, lock, unique key): repeat
         Refused,   ///< rolled back because of the data: the same again fails again
         Unusable,  ///< the database answers, but cannot be worked with: no table, no right, no disk
+        Barred,    ///< not sent, because frontends are repairing a failover: try again later
     };
     Kind kind = Kind::Unusable;
     std::string message;

@@ -11,6 +11,7 @@
 namespace leasehold {
 
 class EventListener;     // store/event_store.h
+class FailoverRepair;    // store/repair/failover_repair.h
 class KnownSubscribers;  // store/known_subscribers.h
 
 struct StoreOptions {
@@ -27,6 +28,8 @@ struct StoreOptions {
     std::shared_ptr<EventListener> listener = nullptr;
     /// Shared by the stores of one process. nullptr: an SQL store writes no events to the outbox.
     std::shared_ptr<KnownSubscribers> subscribers = nullptr;
+    /// Shared by the stores of one process. nullptr: an SQL store ignores failovers.
+    std::shared_ptr<FailoverRepair> repair = nullptr;
     bool operator==(const StoreOptions&) const = default;
 };
 

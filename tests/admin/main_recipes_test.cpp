@@ -135,11 +135,12 @@ constexpr const char* kViews[] = {
     "pool_utilisation", "frontend_pool", "frontend_status", "lease_history",
     "reservation4",     "reservation6",  "dns_status"};
 constexpr const char* kTables[] = {
-    "lease",       "frontend",         "configured_pool",   "lease_change",     "gossip_key",
-    "reservation", "reservation_ipv6", "schema_version",    "schema_statement", "server_duid",
-    "lease_index", "lease_count",      "lease_index_state", "lease_slot",       "duty",
-    "dns_record",  "dns_request",      "config_revision",   "config_object",    "config_use",
-    "subscriber",  "lease_event",      "pool_sample",       "cluster_log"};
+    "lease",          "frontend",         "configured_pool",   "lease_change",     "gossip_key",
+    "reservation",    "reservation_ipv6", "schema_version",    "schema_statement", "server_duid",
+    "lease_index",    "lease_count",      "lease_index_state", "lease_slot",       "duty",
+    "dns_record",     "dns_request",      "config_revision",   "config_object",    "config_use",
+    "subscriber",     "lease_event",      "pool_sample",       "cluster_log",      "failover_state",
+    "failover_member"};
 constexpr char kDelete[] = "DELETE FROM leasehold.lease";
 constexpr char kRead[] = "SELECT * FROM leasehold.lease4";
 constexpr char kReadFrontends[] = "SELECT * FROM leasehold.frontend_status";

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "server/database/housekeeping.h"
 #include "server/database/pool_refresh.h"
 #include "server/sockets/answer_watch.h"
 
@@ -18,6 +19,16 @@ constexpr Duration kReconnectEvery = milliseconds(500);
 constexpr Duration kDrainLook = milliseconds(50);
 constexpr unsigned kDrainLooks = 80;
 constexpr Duration kLookAround = milliseconds(250);
+
+std::unique_ptr<FailoverRepair> make_repair(const NodeIdentity& identity, Random random,
+                                            const Surroundings& around) {
+    const std::string name = "f" + std::to_string(identity.number);
+    const auto note = [name, &around](RepairNote kind, const std::string& text) {
+        if (kind == RepairNote::Conflict) around.counts.add("conflicts of late repairs");
+        around.cluster.tell(name + ": " + text);
+    };
+    return std::make_unique<FailoverRepair>(name, random, note);
+}
 }  // namespace
 
 void CountingObserver::decided(const Request& request, const Event& event) {
@@ -53,9 +64,12 @@ Node::Node(const Surroundings& surroundings, Random random, NodeIdentity identit
              ClusterHolder(ClusterView{identity_.identifiers, Election()})},
       process_(std::make_unique<Process>(
           around_.timeline, seconds(static_cast<std::int64_t>(random.below(kClocksDiffer))))),
-      store_(around_.database, session(random.split(), server_), around_.oracle, around_.counts),
+      repair_(around_.repairs_failovers ? make_repair(identity_, random.split(), around_)
+                                        : nullptr),
+      store_(around_.database, session(random.split(), server_), around_.oracle, around_.counts,
+             repair_.get()),
       housekeeping_store_(around_.database, session(random.split(), housekeeper_), around_.oracle,
-                          around_.counts),
+                          around_.counts, repair_.get()),
       responder_(store_, config4_, pools_, views_.v4, observer_,
                  [&process = *process_] { return process.clock(); }),
       responder6_(store_, config6_, pools6_, views_.v6, observer_,
@@ -68,6 +82,12 @@ Node::Node(const Surroundings& surroundings, Random random, NodeIdentity identit
     housekeeper_ = std::make_shared<Fiber>([this](Fiber& fiber) { keep_house(fiber); });
     server_->resume();
     housekeeper_->resume();
+    if (repair_) {
+        watcher_store_.emplace(around_.database, session(random.split(), watcher_), around_.oracle,
+                               around_.counts, repair_.get());
+        watcher_ = std::make_shared<Fiber>([this](Fiber& fiber) { watch_failovers(fiber); });
+        watcher_->resume();
+    }
     for (const Family family : {Family::V4, Family::V6}) {
         if (around_.dns == nullptr) break;
         keepers_.push_back(std::make_unique<KeeperPart>(around_, *process_, random.split(), family,
@@ -106,6 +126,7 @@ Node::~Node() {
     cut_database(false);
     server_.reset();
     housekeeper_.reset();
+    watcher_.reset();
     keepers_.clear();
     reader_.reset();
     revisions_.reset();
@@ -257,6 +278,17 @@ void Node::keep_house(Fiber& fiber) {
     }
 }
 
+/// As Housekeeping does.
+void Node::watch_failovers(Fiber& fiber) {
+    is_watching_failovers_ = true;
+    while (reading_ || !idle_) {
+        const bool hurries = !watcher_store_->watch() && watcher_store_->is_barred();
+        process_->sleep(fiber, hurries ? kRepairTick : kHousekeepingTick);
+    }
+    watcher_store_->leave();
+    is_watching_failovers_ = false;
+}
+
 void Node::leave(std::function<void()> gone) {
     leaving_ = true;
     if (!cluster_) return drain(kDrainLooks, gone);
@@ -265,7 +297,7 @@ void Node::leave(std::function<void()> gone) {
 
 void Node::drain(unsigned looks_left, const std::function<void()>& gone) {
     reading_ = false;
-    const bool drained = idle_ && lanes_.empty();
+    const bool drained = idle_ && lanes_.empty() && !is_watching_failovers_;
     if (!drained && looks_left > 0) {
         return process_->after(kDrainLook,
                                [this, looks_left, gone] { drain(looks_left - 1, gone); });

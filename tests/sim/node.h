@@ -7,9 +7,9 @@
 #include <optional>
 
 #include "cluster_part.h"
-#include "database/sim_store.h"
 #include "dns/keeper_part.h"
 #include "events/reader_part.h"
+#include "failover/gated_store.h"
 #include "revisions/revision_part.h"
 #include "server/packets/lanes.h"
 #include "server/packets/responder.h"
@@ -52,6 +52,7 @@ struct Surroundings {
     DnsWorld* dns = nullptr;                ///< nullptr: frontends run no keepers
     SubscriberWorld* subscriber = nullptr;  ///< nullptr: nobody reads events
     RevisionWorld* revisions = nullptr;     ///< nullptr: frontends serve the two holders above
+    bool repairs_failovers = false;
 };
 
 /// Who a frontend is.
@@ -106,6 +107,7 @@ class Node {
     void use_revision(const Configs& configs, Random cluster_random);
     void join_cluster(Random random);
     void keep_house(Fiber& fiber);
+    void watch_failovers(Fiber& fiber);
     /// Tells the free maps of changed rows every few seconds, as Housekeeping does.
     void refresh_for(Fiber& fiber, Duration length);
     void session_is(bool connected);
@@ -126,8 +128,10 @@ class Node {
     ClusterHolders views_;
     std::unique_ptr<Process> process_;
     std::unique_ptr<ClusterPart> cluster_;
-    std::shared_ptr<Fiber> server_, housekeeper_;
-    SimStore store_, housekeeping_store_;
+    std::shared_ptr<Fiber> server_, housekeeper_, watcher_;
+    std::unique_ptr<FailoverRepair> repair_;
+    GatedStore store_, housekeeping_store_;
+    std::optional<GatedStore> watcher_store_;
     Responder responder_;
     Responder6 responder6_;
     std::vector<std::unique_ptr<KeeperPart>> keepers_;
@@ -137,6 +141,7 @@ class Node {
     DatabaseTime refreshed_;  ///< the free maps know the changes up to then
     bool mute_ = false, answers_ = true, watching_ = false;
     bool idle_ = false, connected_ = true, leaving_ = false, reading_ = true;
+    bool is_watching_failovers_ = false;
 };
 
 }  // namespace leasehold::sim

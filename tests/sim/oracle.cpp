@@ -12,6 +12,8 @@ namespace {
 
 // How old the commit behind an answer may be: that of a slow database travels for a few seconds.
 constexpr Duration kAnswerAgeMax = seconds(30);
+// By then the leases that a failover has lost have expired.
+constexpr Duration kLossLasts = seconds(45);
 
 /// A lease may have been found expired by a clock that ran ahead: its client has it until its end.
 bool lives(const Lease& row, DatabaseTime now) {
@@ -41,6 +43,24 @@ void Oracle::broken(std::string what) {
     if (!verdict_) verdict_ = std::move(what);
 }
 
+void Oracle::failed_over(DatabaseTime now) {
+    last_.clear();
+    is_repairing_ = true;
+    failed_over_at_ = now;
+}
+
+void Oracle::repair_ended(DatabaseTime now, bool may_have_lost) {
+    last_.clear();
+    is_repairing_ = false;
+    if (may_have_lost) loss_ends_at_ = now + kLossLasts;
+}
+
+void Oracle::row_restored(const Lease& before, const Lease& after, DatabaseTime now) {
+    if (begun_at(before) < failed_over_at_ || !lives(before, now) || is_open_offer(before)) return;
+    broken("P11: the repair has replaced the lease of " + to_hex(before.hwaddr, ':') + " at " +
+           after.address.text());
+}
+
 void Oracle::database_changed(const std::vector<Lease>& rows, DatabaseTime now) {
     for (const Lease& row : rows) {
         Lease& before = last_[row.address];
@@ -48,7 +68,7 @@ void Oracle::database_changed(const std::vector<Lease>& rows, DatabaseTime now) 
         const bool stays = limits_ != nullptr && client_of(&before) == client_of(&row);
         const bool taken_over =
             !before.owner.empty() && !row.owner.empty() && before.owner != row.owner && !stays;
-        if (taken_over && lives(before, now) && !is_open_offer(before)) {
+        if (taken_over && lives(before, now) && !is_open_offer(before) && trusts_rows(now)) {
             broken("P1: " + row.address.text() + " was taken from " + to_hex(before.hwaddr, ':') +
                    " by " + to_hex(row.hwaddr, ':') + ", " +
                    std::to_string((before.expires_at - now).us / 1'000'000) + " s before its end");
@@ -68,6 +88,7 @@ void Oracle::database_changed(const std::vector<Lease>& rows, DatabaseTime now) 
         }
         before = row;
     }
+    if (!trusts_rows(now)) return;
     check_owners(rows, now);
     check_overlaps(rows, now);
 }
@@ -90,7 +111,8 @@ void Oracle::check_owners(const std::vector<Lease>& rows, DatabaseTime now) {
     }
     const Lease* twin = first_twin(clients, client_of);
     if (limits_ != nullptr) twin = limits_->unexplained_twin(twins_in(clients));
-    if (twin != nullptr) {
+    // Nobody repeats an unacknowledged move, so the lease that it ended may come back.
+    if (twin != nullptr && now > failed_over_at_ + kLossLasts) {
         broken("P4: " + to_hex(twin->hwaddr, ':') + " has two leases, one of them " +
                twin->address.text());
     }
@@ -136,6 +158,7 @@ void Oracle::answered(const Answer& answer, const Client& client, const MemoryDa
             std::ranges::find(answer.leases, asked.space, &Leased::space) != answer.leases.end();
         if (is_offer || given || !asked.is_any() || answer.transaction != client.transaction())
             continue;
+        if (!trusts_rows(now)) continue;
         for (const Lease& row : database.rows()) {
             const bool is_just_given = now - row.changed_at < seconds(1);
             if (row.kind == LeaseKind::Pd && is_just_given && now < lengths_agree_at_) continue;
@@ -187,6 +210,7 @@ bool Oracle::was_lost(const Client& client, const Prefix& space, bool and_change
 
 void Oracle::clients_checked(const std::vector<Client*>& clients, const std::vector<Lease>& rows,
                              DatabaseTime now) {
+    if (now < loss_ends_at_) return;
     std::vector<std::pair<Prefix, const Client*>> uses;
     for (const Client* client : clients) {
         if (!client->uses_leases()) continue;
@@ -201,7 +225,7 @@ void Oracle::clients_checked(const std::vector<Client*>& clients, const std::vec
                 if (limits_->explains_loss(*client, lease, is_taken)) continue;
             }
             if (!was_lost(*client, lease.space, true)) uses.emplace_back(lease.space, client);
-            if (!kept && !was_lost(*client, lease.space, false)) {
+            if (!kept && !is_repairing_ && !was_lost(*client, lease.space, false)) {
                 broken("P3: " + client->name() + " uses " + lease.space.text() +
                        ", and the database does not say so");
             }

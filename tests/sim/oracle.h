@@ -54,6 +54,14 @@ class Oracle {
     /// client renews. Returns how many leases in use it lacks.
     std::size_t restored(const std::vector<Lease>& backup, const std::vector<Client*>& clients);
 
+    /// The database has lost commits. Its rows promise nothing until repair_ended().
+    void failed_over(DatabaseTime now);
+    /// P11: every lease is back, unless `may_have_lost`. Then the promises hold again when the lost
+    /// leases have expired.
+    void repair_ended(DatabaseTime now, bool may_have_lost);
+    /// P11: the repair never displaces a lease that the new primary has given.
+    void row_restored(const Lease& before, const Lease& after, DatabaseTime now);
+
     void broken(std::string what);
     /// The first broken promise, with what and when.
     const std::optional<std::string>& verdict() const { return verdict_; }
@@ -72,6 +80,7 @@ class Oracle {
         bool changed_hands = false;
     };
 
+    bool trusts_rows(DatabaseTime now) const { return !is_repairing_ && now >= loss_ends_at_; }
     bool was_lost(const Client& client, const Prefix& space, bool and_changed_hands) const;
     void check_owners(const std::vector<Lease>& rows, DatabaseTime now);
     void check_overlaps(const std::vector<Lease>& rows, DatabaseTime now);
@@ -87,6 +96,8 @@ class Oracle {
     std::optional<std::string> verdict_;
     DatabaseTime lengths_agree_at_;
     Duration longest_freeze_;
+    bool is_repairing_ = false;
+    DatabaseTime failed_over_at_, loss_ends_at_;
 };
 
 }  // namespace leasehold::sim

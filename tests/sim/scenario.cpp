@@ -302,6 +302,7 @@ std::vector<Scenario> of_all() {
     for (Scenario& one : hardship_scenarios()) all.push_back(std::move(one));
     all.push_back(with_dns_updates());
     all.push_back(revision_scenario());
+    all.push_back(failover_scenario());
     for (Scenario& one : all) {
         for (const std::string_view promise : kOfIpv6) one.promises.push_back(promise);
     }
@@ -316,6 +317,10 @@ std::span<const Scenario> scenarios() {
 }
 
 Scenario with_drawn_size(Scenario scenario, std::uint64_t seed) {
+    if (scenario.fails_over && seed % 2 == 1) {
+        scenario.frontend_dies = scenario.frontend_leaves = scenario.frontend_freezes = 0;
+        scenario.database_cuts = 0;
+    }
     if (scenario.frontends_max == 0) return scenario;
     const std::uint64_t room = scenario.frontends_max - scenario.frontends;
     Random random(seed);

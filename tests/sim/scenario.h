@@ -83,6 +83,7 @@ struct Scenario {
     bool updates_dns = false;         ///< clients have names, and every frontend runs keepers
     unsigned client_renames = 0;      ///< of 1,000, every second, each client
     bool changes_revisions = false;   ///< frontends follow and write a configuration database
+    bool fails_over = false;          ///< to standbys that lack the last commits
     std::optional<Hardships> hardships = std::nullopt;
     /// Names of counts that no run over many seeds may end without.
     std::vector<std::string_view> promises;
@@ -94,9 +95,10 @@ std::span<const Scenario> scenarios();
 /// Those of them that have hardships.
 std::vector<Scenario> hardship_scenarios();
 Scenario revision_scenario();
+Scenario failover_scenario();
 const Scenario* find_scenario(std::string_view name);
 /// With as many frontends as this seed draws: mostly small clusters, which take less time, and each
-/// twenty-fifth of the greatest size.
+/// twenty-fifth of the greatest size. With failovers, no frontend fails in odd seeds.
 Scenario with_drawn_size(Scenario scenario, std::uint64_t seed);
 
 }  // namespace leasehold::sim

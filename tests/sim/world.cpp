@@ -40,8 +40,9 @@ World::World(const Scenario& scenario, std::uint64_t seed, const RunOptions& opt
       layout_(scenario, seed),
       options_(options),
       random_(hash64(as_bytes(scenario.name), HashSeed::Probe) + seed),
-      subscriber_(SubscriberWorld::for_run(seed, layout_.hardships.restores, options.break_outbox,
-                                           timeline_, oracle_, result_.counts)),
+      subscriber_(SubscriberWorld::for_run(seed, layout_.hardships.restores || scenario.fails_over,
+                                           options.break_outbox, timeline_, oracle_,
+                                           result_.counts)),
       database_{MemoryDatabase([this] { return timeline_.now() + database_.ahead; },
                                StoreOptions{.unsafe_claim_for_tests = options.break_claim,
                                             .listener = subscriber_}),
@@ -84,6 +85,7 @@ World::World(const Scenario& scenario, std::uint64_t seed, const RunOptions& opt
             &revisions_.emplace(scenario_, options.break_revisions, timeline_, random_.split(),
                                 oracle_, result_.counts, surroundings_.cluster.tell);
     }
+    if (scenario.fails_over) begin_failovers();
     add_nodes_and_clients();
     if (scenario.hardships) {
         begin_hardships();
@@ -316,7 +318,8 @@ RunResult World::run() {
     if (subscriber_) subscriber_->compare_with_table();
     if (oracle_.verdict()) {
         // Whatever gossip suffered, it must not break the others: that is P6.
-        result_.broken = *oracle_.verdict() + (gossips_ ? ", with gossip (P6)" : "") + ", after " +
+        result_.broken = *oracle_.verdict() + (gossips_ ? ", with gossip (P6)" : "") +
+                         (failovers_ ? ", with failovers (P11)" : "") + ", after " +
                          std::to_string((timeline_.now() - kRunStart).us / 1000) + " ms";
     }
     nodes_.clear();

@@ -28,6 +28,8 @@ struct RunOptions {
     bool break_revocation = false;
     /// Events are not written in the transactions of their leases.
     bool break_outbox = false;
+    /// Frontends ignore failovers.
+    bool break_repair = false;
     RevisionBreak break_revisions = RevisionBreak::None;
     /// Prints every event to stdout.
     bool verbose = false;

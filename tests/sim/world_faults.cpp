@@ -174,6 +174,18 @@ void World::begin_hardships() {
     ask_greedily(0);
 }
 
+void World::begin_failovers() {
+    surroundings_.repairs_failovers = !options_.break_repair;
+    oracle_.allow_freezes(seconds(scenario_.freeze_max));
+    const auto kill = [this] {
+        const auto number = static_cast<unsigned>(random_.below(nodes_.size()));
+        if (nodes_[number]) kill_node(number);
+    };
+    failovers_.emplace(database_, timeline_, random_.split(), oracle_, result_.counts,
+                       Failovers::Hooks{surroundings_.cluster.tell, kill},
+                       surroundings_.repairs_failovers, scenario_.frontend_dies > 0);
+}
+
 void World::back_up() {
     tell("a backup is made");
     timeline_.after(up_to(40), [this, backup = database_.rows.rows()] { lose_database(backup); });

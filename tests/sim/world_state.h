@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "answer_book.h"
+#include "failover/failovers.h"
 #include "hardships/starvation_watch.h"
 #include "lease_book.h"
 #include "node.h"
@@ -40,6 +41,7 @@ class World {
     void trouble_clients();
     void change_delegated_length();
     void begin_hardships();
+    void begin_failovers();
     void back_up();
     void lose_database(std::vector<Lease> backup);
     void ask_greedily(unsigned turn);
@@ -93,6 +95,7 @@ class World {
     GossipNetwork gossip_;
     std::optional<DnsWorld> dns_;
     std::optional<RevisionWorld> revisions_;
+    std::optional<Failovers> failovers_;
     Surroundings surroundings_;
     std::uint16_t visitors_ = 0;
     std::vector<std::unique_ptr<Client>> clients_;

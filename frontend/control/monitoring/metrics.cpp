@@ -276,6 +276,26 @@ void add_revision(Exposition& page, const FrontendStatus& status) {
     page.add({}, static_cast<double>(status.revisions_refused));
 }
 
+void add_failover(Exposition& page, const FailoverStatus& status) {
+    const auto add = [&](std::string_view name, std::string_view help, MetricType type,
+                         std::uint64_t value) {
+        page.begin(name, help, type);
+        page.add({}, static_cast<double>(value));
+    };
+    add("leasehold_failovers_total", "Failovers of the database that this frontend has noticed.",
+        MetricType::Counter, status.failovers);
+    add("leasehold_failover_restored_leases_total",
+        "Leases that this frontend has written again after a failover.", MetricType::Counter,
+        status.restored);
+    add("leasehold_failover_conflicts_total",
+        "Leases that it could not restore, because other clients had their addresses.",
+        MetricType::Counter, status.conflicts);
+    add("leasehold_failover_incomplete", "1 if leases may be missing after a recent failover.",
+        MetricType::Gauge, status.last && status.last->needs_attention ? 1 : 0);
+    add("leasehold_failover_memory_bytes", "Memory for the writes that this frontend remembers.",
+        MetricType::Gauge, status.memory_bytes);
+}
+
 /// Adds a line for each level, with the value 1 for the current one.
 void add_health(Exposition& page, const Health& health) {
     for (const HealthLevel level :
@@ -325,6 +345,7 @@ std::string metrics_page(ControlledFrontend& frontend) {
     add_pools(page, pool_levels(frontend));
     const FrontendStatus status = frontend.status();
     add_revision(page, status);
+    add_failover(page, status.failover);
     EventsStatus events = status.events;
     if (events.store_error.empty()) events.store_error = status.outbox_trouble;
     add_event_metrics(page, events, frontend.configs());

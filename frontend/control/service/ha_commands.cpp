@@ -121,6 +121,7 @@ CommandAnswer cluster_status(const CommandContext& context) {
     if (!cluster) return failed(cluster.error().message);
     const FrontendStatus status = context.frontend().status();
     Json json = to_json(*cluster, health_of(status));
+    if (status.failover.last) json["failover"] = to_json(*status.failover.last);
     for (const auto& [family, backlog] : status.dns) {
         json["dns"][numbered("dhcp", family)] = to_json(backlog);
     }

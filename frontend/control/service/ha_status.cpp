@@ -205,6 +205,15 @@ Json to_json(const DnsBacklog& backlog) {
     return json;
 }
 
+Json to_json(const LastFailover& failover) {
+    const char* const outcome = failover.may_be_missing.empty() ? "repaired" : "incomplete";
+    return {{"time", format_time(WallTime{failover.noticed_at.us}, "%Y-%m-%d %H:%M:%S")},
+            {"state", failover.is_repairing ? "repairing" : outcome},
+            {"restored", failover.restored},
+            {"conflicts", failover.conflicts},
+            {"may-be-missing", failover.may_be_missing}};
+}
+
 std::string http_date(WallTime time) { return format_time(time, "%a, %d %b %Y %H:%M:%S GMT"); }
 
 }  // namespace leasehold

@@ -29,6 +29,8 @@ Json high_availability(const ClusterStatus& cluster, WallTime host_time);
 Json to_json(const ClusterStatus& cluster, const Health& own);
 /// The keeper and the backlog of one family, for cluster-status and dns-status.
 Json to_json(const DnsBacklog& backlog);
+/// For cluster-status.
+Json to_json(const LastFailover& failover);
 
 /// "Thu, 07 Nov 2019 08:49:37 GMT" (RFC 9110 §5.6.7).
 std::string http_date(WallTime time);

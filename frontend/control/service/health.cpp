@@ -97,6 +97,15 @@ bool is_cut_off(const ClusterStatus& cluster) {
     return has_others;
 }
 
+std::string failover_trouble(const std::optional<LastFailover>& failover) {
+    if (failover && failover->is_repairing) {
+        return "clients wait while the frontends repair a failover of the database";
+    }
+    if (!failover || !failover->needs_attention) return "";
+    return "leases may be missing after a failover of the database: " +
+           failover->may_be_missing.back() + ". " + kMissingLeasesAdvice;
+}
+
 }  // namespace
 
 std::string_view name_of(HealthLevel level) { return kLevels[static_cast<std::size_t>(level)]; }
@@ -122,6 +131,9 @@ Health health_of(const FrontendStatus& status) {
         why.add("it cannot read the configuration database: " + status.config_database_error);
     }
     if (!status.trouble.empty()) why.add(status.trouble);
+    if (std::string trouble = failover_trouble(status.failover.last); !trouble.empty()) {
+        why.add(std::move(trouble));
+    }
     for (const auto& [family, error] : status.hook_errors) {
         why.add(numbered("packet-hook of Dhcp", family) + " fails: " + error);
     }

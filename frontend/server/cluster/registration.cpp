@@ -218,8 +218,8 @@ void Registration::tell_standbys(const Standbys& standbys) {
         return log_.info(LogTopic::Database, "LEASEHOLD_DB_STANDBY_SYNCHRONOUS", found);
     log_.warn(LogTopic::Database, "LEASEHOLD_DB_STANDBY_ASYNCHRONOUS",
               found +
-                  ": a failover can lose leases, and their addresses are then given to other "
-                  "clients; make a standby synchronous (docs/database.md, Failover)");
+                  ": a failover loses the last commits, and only frontends that survive it can "
+                  "restore their leases; make a standby synchronous (docs/database.md, Failover)");
 }
 
 Duration Registration::wait() const {

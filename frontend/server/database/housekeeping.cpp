@@ -58,13 +58,24 @@ std::optional<LeaseFilter> Housekeeping::Kept::filter() const {
 
 void Housekeeping::tick(MonotonicTime now) {
     if (!store_.connected()) store_.mend(now);
-    if (store_.connected()) look_after(now);
+    const bool may_work = store_.connected() && store_.watch_failover();
+    is_barred_ = !may_work && is_barred(store_);
+    if (may_work) look_after(now);
     connected_ = store_.connected();
     gave_up_ = store_.gave_up();
 }
 
+void Housekeeping::leave() {
+    if (FailoverGate* gate = store_.failover()) gate->leave();
+}
+
 void Housekeeping::look_after(MonotonicTime now) {
     if (fill_wanted_.exchange(false)) filled_ = false;
+    if (FailoverGate* gate = store_.failover()) {
+        // Rows that were restored after a failover have an old changed_at, which refresh() misses.
+        const Epoch epoch = gate->current_epoch().value_or(epoch_);
+        if (std::exchange(epoch_, epoch) != epoch) filled_ = false;
+    }
     if (filled_ && fill_again_due_ <= now && was_set_back()) {
         fill_again_due_ = now + kFillAgain;
         log_.warn(LogTopic::Allocation, "LEASEHOLD_CLOCK_SET_BACK",

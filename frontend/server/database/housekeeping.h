@@ -1,6 +1,7 @@
 #pragma once
 // Background work on the lease table: fills and refreshes the PoolViews, and reclaims expired rows.
-// It has its own database session. Correctness does not depend on it.
+// It has its own database session, on which it also watches for failovers. Correctness does not
+// depend on it.
 
 #include <atomic>
 #include <optional>
@@ -20,6 +21,8 @@ inline constexpr std::size_t kRescanRows = 5000;
 
 /// How often tick() is called.
 inline constexpr Duration kHousekeepingTick = milliseconds(500);
+/// How often while a failover is being repaired.
+inline constexpr Duration kRepairTick = milliseconds(50);
 
 /// Runs on the caller's thread, and takes the time from the caller.
 class Housekeeping {
@@ -33,6 +36,10 @@ class Housekeeping {
     /// configured. It also reclaims and counts leases, writes reports, and deletes old history. A
     /// step that fails is retried when it is next due.
     void tick(MonotonicTime now);
+    /// The wait until the next tick.
+    Duration pause() const { return is_barred_ ? kRepairTick : kHousekeepingTick; }
+    /// To be called after the last tick, when the frontend acknowledges no more leases.
+    void leave();
 
     /// Schedules a reread of the table, after PoolView::serve() has cleared a view. Thread-safe.
     void fill_again() { fill_wanted_ = true; }
@@ -81,7 +88,8 @@ class Housekeeping {
     ReportWriter reports_{log_};
     std::atomic<bool> connected_ = true, gave_up_ = false, fill_wanted_ = false;
     std::atomic<std::uint32_t> retention_s_ = 0;  ///< 0: delete no history
-    bool filled_ = false;
+    bool filled_ = false, is_barred_ = false;
+    Epoch epoch_ = 0;
     unsigned setbacks_ = 0;  ///< of all views, when they were filled
     Mark mark_, settled_;
     unsigned turn_ = 0;

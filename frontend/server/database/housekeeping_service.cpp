@@ -17,11 +17,12 @@ Result<Switch> HousekeepingService::prepare(const Configs& wanted, const Configs
 }
 
 void HousekeepingService::start() {
-    thread_.emplace([this] {
+    const auto tick = [this] {
         work_.tick(monotonic_now());
         if (work_.gave_up()) gave_up_();
-        return kHousekeepingTick;
-    });
+        return work_.pause();
+    };
+    thread_.emplace(tick, [this] { work_.leave(); });
 }
 
 }  // namespace leasehold

@@ -79,6 +79,7 @@ void ReconnectingStore::tell_used_up() {
 template <class Answer>
 Result<Answer> ReconnectingStore::checked(Call call, Result<Answer> answer) {
     if (!answer) {
+        if (is_barred(*session_)) return answer;  // the repair writes its own log lines
         if (session_->busy()) {
             hold_up(answer.error());
         } else {
@@ -176,6 +177,14 @@ Result<bool> ReconnectingStore::count_leases(LeaseCounts& counts, const Configs&
     Result<bool> more = session_->count_leases(counts, configs, patience);
     // Whoever leaves it to the others only reads.
     return checked(more ? Call::Read : Call::Write, std::move(more));
+}
+
+Result<void> ReconnectingStore::watch_failover() {
+    FailoverGate* const gate = failover();
+    if (gate == nullptr) return {};
+    Result<void> watched = gate->watch();
+    // A success says nothing about the lease table, which may be locked.
+    return watched ? watched : checked(Call::Read, watched);
 }
 
 DnsStore* ReconnectingStore::dns() {

@@ -17,6 +17,7 @@
 #include "server/observer/observer_log.h"
 #include "store/dns_store.h"
 #include "store/event_store.h"
+#include "store/failover_gate.h"
 #include "store/lease_store.h"
 
 namespace leasehold {
@@ -77,6 +78,10 @@ class ReconnectingStore : public LeaseStore {
     EventStore* events() override;
     /// nullptr between sessions. Its errors do not end the session.
     ReportStore* reports() override { return session_ ? session_->reports() : nullptr; }
+    /// nullptr between sessions. Its errors do not end the session either.
+    FailoverGate* failover() override { return session_ ? session_->failover() : nullptr; }
+    /// FailoverGate::watch(), if the session has a gate.
+    Result<void> watch_failover();
     Result<EventNeeds> event_needs(Family family) override;
 
   private:

@@ -15,6 +15,7 @@
 #include "server/packets/outage.h"
 #include "server/packets/pool_search.h"
 #include "server/packets/rate_check.h"
+#include "store/failover_gate.h"
 
 namespace leasehold {
 
@@ -191,11 +192,22 @@ void ResponderBy<Rules>::decide_without_store(Open& open, const ClusterView& clu
     }
 }
 
+/// A lease that is confirmed without a write may stem from a commit that no frontend remembers
+/// (promise P11). False: the client must not be answered.
+static bool remember_reused_leases(LeaseStore& store, std::span<const Grant> grants) {
+    return std::ranges::all_of(grants, [&](const Grant& grant) {
+        if (grant.event.kind != EventKind::Reused || store.failover() == nullptr) return true;
+        const auto row = std::ranges::find(grant.facts.mine, grant.event.address, &Lease::address);
+        return row == grant.facts.mine.end() || store.failover()->remember(*row);
+    });
+}
+
 template <class Rules>
 void ResponderBy<Rules>::decide(Open& open) {
     for (Exchange<Rules>& exchange : open) {
         context_.observer.looked_up(exchange.request, exchange.grants);
         exchange.decide();
+        if (!remember_reused_leases(context_.store, exchange.grants)) exchange.reply.reset();
     }
     context_.view.with([&](PoolView& view) {
         for (Exchange<Rules>& exchange : open) {

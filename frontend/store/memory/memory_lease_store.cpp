@@ -284,7 +284,16 @@ bool MemoryDatabase::write_all(std::span<const Writes> batch,
     });
     bool no_half = true;
     for_each_good([&](std::size_t i) {
-        if (done[i] == batch[i].changes.size() + batch[i].claims.size()) return;
+        if (done[i] == batch[i].changes.size() + batch[i].claims.size()) {
+            outcomes[i].changed.clear();
+            for (const Change& one : batch[i].changes) {
+                if (std::ranges::count(outcomes[i].claimed, one.address, &Lease::address) > 0) {
+                    continue;
+                }
+                outcomes[i].changed.push_back(rows_.at(one.address));
+            }
+            return;
+        }
         outcomes[i] = {Outcome::Kind::Conflict, {}, {}, lost[i]};
         no_half = no_half && done[i] == 0;
     });

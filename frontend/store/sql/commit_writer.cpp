@@ -68,7 +68,11 @@ bool set_outcomes(std::vector<Pending>& batch, const WrittenRows& changed,
         std::optional<Ip> lost;
         std::size_t done = 0;
         for (const Change& change : writes.changes) {
-            if (changed.find(change.address) != nullptr) ++done;
+            const Row* row = changed.find(change.address);
+            if (row == nullptr) continue;
+            ++done;
+            if (claimed.find(change.address) != nullptr) continue;
+            if (auto lease = read_lease(*row, 0)) outcome.changed.push_back(std::move(*lease));
         }
         for (const Claim& claim : writes.claims) {
             if (const Row* row = claimed.find(claim.lease.address)) {

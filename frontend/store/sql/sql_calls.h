@@ -28,13 +28,16 @@ class SqlCalls {
     SqlCalls(Session& session, Duration time_limit) : session_(session), time_limit_(time_limit) {}
 
     Session& session() const { return session_; }
-    /// The last call failed only because other writers held locks.
-    bool busy() const { return busy_; }
+    /// The last call failed only because other writers held locks, or because of barred().
+    bool busy() const { return busy_ || barred_; }
     void clear_busy() { busy_ = false; }
+    /// The last call failed because frontends are repairing a failover.
+    bool barred() const { return barred_; }
+    void set_barred() { barred_ = true; }
 
     /// Starts a call, and returns its deadline.
     Session::Deadline start() {
-        busy_ = false;
+        busy_ = barred_ = false;
         const auto deadline =
             Session::Deadline::clock::now() + std::chrono::microseconds(time_limit_.us);
         session_.set_deadline(deadline);
@@ -59,6 +62,7 @@ class SqlCalls {
             if (retryable && tries < kTriesMax && Session::Deadline::clock::now() < deadline)
                 continue;
             busy_ = kind == SessionError::Kind::Retry;
+            barred_ = kind == SessionError::Kind::Barred;
             return fail(answer.error().message);
         }
     }
@@ -73,7 +77,7 @@ class SqlCalls {
 
     Session& session_;
     Duration time_limit_;
-    bool busy_ = false;
+    bool busy_ = false, barred_ = false;
 };
 
 }  // namespace leasehold

@@ -55,6 +55,7 @@ Result<void> SqlCommit::commit(std::span<const Pending> batch, unsigned tries_ma
             case SessionError::Kind::Refused:
                 return commit_halves(rest, error);
             case SessionError::Kind::Unusable:
+            case SessionError::Kind::Barred:
                 return fail(error.message);
         }
     }

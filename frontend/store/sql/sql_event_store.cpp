@@ -96,6 +96,16 @@ Result<std::vector<Subscription>> SqlEventStore::subscriptions() {
     });
 }
 
+std::vector<Subscription> named_subscriptions(const Answer& answer) {
+    std::vector<Subscription> named;
+    for (const Row& row : answer.rows) {
+        Subscription subscription = read_subscription(row);
+        if (!is_still_named(subscription, {number_of(row.at(0))})) continue;
+        named.push_back(std::move(subscription));
+    }
+    return named;
+}
+
 Result<SubscriberList> SqlEventStore::named_subscribers() {
     if (known_ == nullptr) return SubscriberList();
     using List = std::optional<std::vector<Subscription>>;
@@ -103,20 +113,14 @@ Result<SubscriberList> SqlEventStore::named_subscribers() {
         const auto answer = calls_.run(statements::kSubscribers, {});
         if (!answer) {
             // A lock passes, so the first list is worth waiting for. A missing right does not.
-            if (!calls_.session().connected() || (calls_.busy() && !is_known)) {
+            if (!calls_.session().connected() || calls_.barred() || (calls_.busy() && !is_known)) {
                 return tl::unexpected(answer.error());
             }
             calls_.clear_busy();
             known_->faults().report(OutboxFault::ListUnreadable, 0, answer.error().message);
             return List();
         }
-        std::vector<Subscription> named;
-        for (const Row& row : answer->rows) {
-            Subscription subscription = read_subscription(row);
-            if (!is_still_named(subscription, {number_of(row.at(0))})) continue;
-            named.push_back(std::move(subscription));
-        }
-        return List(std::move(named));
+        return List(named_subscriptions(*answer));
     });
 }
 

@@ -10,6 +10,9 @@
 
 namespace leasehold {
 
+/// The subscriptions in an answer of kSubscribers that some frontend still names.
+std::vector<Subscription> named_subscriptions(const Answer& answer);
+
 class SqlEventStore final : public EventStore {
   public:
     /// Both must outlive this object. `known` may be nullptr, as StoreOptions::subscribers.

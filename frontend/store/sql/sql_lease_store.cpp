@@ -116,7 +116,13 @@ bool misses_slots(std::span<const Question> questions, std::span<const Facts> an
 }  // namespace
 
 SqlLeaseStore::SqlLeaseStore(std::unique_ptr<Session> session, Random random, StoreOptions options)
-    : session_(std::move(session)), random_(random), options_(std::move(options)) {}
+    : connection_(std::move(session)),
+      random_(random),
+      options_(std::move(options)),
+      gate_(options_.repair == nullptr
+                ? nullptr
+                : std::make_unique<SqlFailoverGate>(*connection_, random_, options_, calls_)),
+      session_(gate_ != nullptr ? gate_->session() : *connection_) {}
 
 Result<std::vector<Facts>> SqlLeaseStore::look_up(std::span<const Question> questions) {
     check(questions.size() <= kQuestionsMax, "more questions than kQuestionsMax");
@@ -166,7 +172,7 @@ SessionResult<Answer> SqlLeaseStore::run_look_up(std::span<const Question> quest
                 arguments[1].values.emplace_back(candidate.bytes());
             }
         }
-        auto some = session_->run(statements::kLookUp, arguments);
+        auto some = session_.run(statements::kLookUp, arguments);
         if (!some) return some;
         std::ranges::move(some->rows, std::back_inserter(all.rows));
     } while (next < questions.size());
@@ -175,6 +181,10 @@ SessionResult<Answer> SqlLeaseStore::run_look_up(std::span<const Question> quest
 
 Result<std::vector<Outcome>> SqlLeaseStore::commit(std::span<const Writes> batch) {
     check(batch.size() <= kBatchMax, "more exchanges than kBatchMax");
+    return gate_ == nullptr ? write(batch) : gate_->commit([&] { return write(batch); });
+}
+
+Result<std::vector<Outcome>> SqlLeaseStore::write(std::span<const Writes> batch) {
     std::vector<Outcome> outcomes = screen(batch);
     const std::vector<std::uint64_t> write_ids = new_write_ids(random_, batch);
     std::vector<Pending> pending;
@@ -184,8 +194,8 @@ Result<std::vector<Outcome>> SqlLeaseStore::commit(std::span<const Writes> batch
     }
     const auto subscribers = events_.named_subscribers();
     if (!subscribers) return tl::unexpected(subscribers.error());
-    SqlOutbox outbox(*session_, options_, *subscribers);
-    SqlCommit sql_commit(*session_, options_, outbox, calls_.start());
+    SqlOutbox outbox(session_, options_, *subscribers);
+    SqlCommit sql_commit(session_, options_, outbox, calls_.start());
     // Slots need a transaction. They are committed apart, so that the others keep their fast paths.
     const auto limited = std::stable_partition(pending.begin(), pending.end(), has_no_slots);
     const auto done = sql_commit.commit({pending.begin(), limited}).and_then([&] {
@@ -251,7 +261,7 @@ Result<Answer> SqlLeaseStore::search(const LeaseFilter& filter, std::vector<Argu
                             filter.key->by != LeaseKey::By::RemoteId;
     if (is_indexed) {
         const auto until =
-            calls_.with_retries([&] { return SqlLeaseIndex(*session_).complete_until(); });
+            calls_.with_retries([&] { return SqlLeaseIndex(session_).complete_until(); });
         if (until.value_or(std::nullopt)) {
             arguments.push_back(Argument::scalar(std::int64_t{search_hash(filter.key->value)}));
             arguments.push_back(Argument::scalar((*until)->us));
@@ -347,8 +357,8 @@ Result<std::size_t> SqlLeaseStore::reclaim_rows(const std::vector<Ip>& addresses
     if (addresses.empty()) return 0;
     const auto subscribers = events_.named_subscribers();
     if (!subscribers) return tl::unexpected(subscribers.error());
-    SqlOutbox outbox(*session_, options_, *subscribers);
-    SqlReclaim reclaim(*session_, options_, outbox, addresses);
+    SqlOutbox outbox(session_, options_, *subscribers);
+    SqlReclaim reclaim(session_, options_, outbox, addresses);
     const std::uint64_t id = new_write_id(random_);
     return calls_.with_retries([&] { return reclaim.remove(hold_seconds, id); })
         .and_then([&](std::size_t removed) {
@@ -368,7 +378,7 @@ Result<std::size_t> SqlLeaseStore::move_leases(std::span<const LeaseMove> moves)
     }
     const auto subscribers = events_.named_subscribers();
     if (!subscribers) return tl::unexpected(subscribers.error());
-    SqlOutbox outbox(*session_, options_, *subscribers);
+    SqlOutbox outbox(session_, options_, *subscribers);
     const auto is_wanted = [&](const LeaseMove& move) {
         return outbox.audience().wants(family_of_lease(move.address), kMoveKinds);
     };
@@ -393,10 +403,10 @@ Result<std::size_t> SqlLeaseStore::forget_history(std::uint32_t retention_second
 Result<bool> SqlLeaseStore::count_leases(LeaseCounts& counts, const Configs& configs,
                                          Duration patience) {
     auto more = calls_.with_retries(
-        [&] { return SqlLeaseIndex(*session_).turn(counts, configs, patience); });
+        [&] { return SqlLeaseIndex(session_).turn(counts, configs, patience); });
     // If counting failed on a working connection (a missing privilege, a lock), report that in
     // `counts`. An error would tell the caller that the whole store is unusable.
-    const bool only_count_failed = !more && session_->connected();
+    const bool only_count_failed = !more && session_.connected() && !calls_.barred();
     counts.trouble = only_count_failed && !busy() ? more.error().message : "";
     // Report a lock only the second time in a row: once, another frontend may have been counting.
     if (std::exchange(count_was_locked_, only_count_failed && busy()) && count_was_locked_) {

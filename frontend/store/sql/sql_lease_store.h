@@ -12,6 +12,7 @@
 #include "store/sql/sql_calls.h"
 #include "store/sql/sql_dns_store.h"
 #include "store/sql/sql_event_store.h"
+#include "store/sql/sql_failover_gate.h"
 #include "store/sql/sql_report_store.h"
 #include "store/sql/sql_slots.h"
 #include "store/store_options.h"
@@ -40,21 +41,25 @@ class SqlLeaseStore final : public LeaseStore {
     DnsStore* dns() override { return &dns_; }
     EventStore* events() override { return &events_; }
     ReportStore* reports() override { return &reports_; }
+    FailoverGate* failover() override { return gate_.get(); }
     Result<EventNeeds> event_needs(Family family) override;
 
   private:
     SessionResult<Answer> run_look_up(std::span<const Question> questions,
                                       std::span<const std::vector<Bytes>> owners);
+    Result<std::vector<Outcome>> write(std::span<const Writes> batch);
     bool only_renews(const Writes& writes) const;
     Result<Answer> search(const LeaseFilter& filter, std::vector<Argument> arguments);
     Result<std::size_t> reclaim_pages(Share share, std::size_t max, std::uint32_t hold_seconds,
                                       unsigned pages_max);
     Result<std::size_t> reclaim_rows(const std::vector<Ip>& addresses, std::uint32_t hold_seconds);
 
-    std::unique_ptr<Session> session_;
+    std::unique_ptr<Session> connection_;
     Random random_;
     StoreOptions options_;
-    SqlCalls calls_{*session_, options_.deadline};
+    std::unique_ptr<SqlFailoverGate> gate_;  ///< nullptr without StoreOptions::repair
+    Session& session_;                       ///< the connection, behind the gate if there is one
+    SqlCalls calls_{session_, options_.deadline};
     SqlSlots slots_{calls_, options_.skew_margin};
     SqlDnsStore dns_{calls_, random_};
     SqlEventStore events_{calls_, options_.subscribers.get()};

@@ -4,6 +4,7 @@
 #include "base/check.h"
 #include "domain/lease.h"
 #include "store/statements/statements_events.h"
+#include "store/statements/statements_repair.h"
 #include "store/statements/statements_slots.h"
 
 namespace leasehold {
@@ -275,6 +276,11 @@ std::string fragment(std::string_view name, Dialect dialect) {
     if (name == "now") return std::string(now_of(dialect));
     if (name == "columns") return "d.now, " + joined(0, kLeaseColumns.size(), name_of);
     if (name == "all") return joined(0, kLeaseColumns.size(), name_of);
+    if (name == "allofl") {
+        return joined(0, kLeaseColumns.size(), [](std::size_t at) { return "l." + name_of(at); });
+    }
+    if (name == "server") return server_fragment(dialect);
+    if (name == "synchronous") return synchronous_fragment(dialect);
     if (name == "nulls")
         return joined(0, kLeaseColumns.size(), [](std::size_t) { return std::string("NULL"); });
     if (name == "names") return joined(0, kClaimColumns, name_of);

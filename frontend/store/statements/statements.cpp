@@ -4,6 +4,7 @@
 #include "store/statements/statements_events.h"
 #include "store/statements/statements_hosts.h"
 #include "store/statements/statements_index.h"
+#include "store/statements/statements_repair.h"
 #include "store/statements/statements_reports.h"
 #include "store/statements/statements_slots.h"
 
@@ -22,6 +23,7 @@
 //   @now      the database's clock in microseconds (statement_fragments.cpp)
 //   @columns  now and all lease columns  @names  those that a claim brings
 //   @all      all lease columns          @nulls  as many NULLs
+//   @allofl   all lease columns of l
 //   @take     the assignments that let a claim take over the row it found
 //   @takeable may a claim have the row it found?
 //   @live     is the lease l somebody's at $4 microseconds before now?
@@ -146,7 +148,7 @@ const Statement kChange = {
        FROM unnest($1::bytea[], $2::bigint[], $3::smallint[], $4::smallint[], $5::bigint[],
                    $6::bigint[]) AS v(address, seen, state, keep, hold, write_id),
             (SELECT @now AS now) t
-       WHERE l.address = v.address AND l.write_id IN (v.seen, v.write_id) RETURNING l.address)",
+       WHERE l.address = v.address AND l.write_id IN (v.seen, v.write_id) RETURNING @allofl)",
     // The columns of v are those above, in their order.
     R"(UPDATE lease AS l SET owner = CASE WHEN v.column4 = 1 THEN l.owner END,
        hwaddr = CASE WHEN v.column4 = 1 THEN l.hwaddr ELSE x'' END,
@@ -158,7 +160,7 @@ const Statement kChange = {
        valid_lifetime = CASE WHEN v.column5 = 0 THEN l.valid_lifetime ELSE v.column5 END,
        changed_at = t.now, write_id = v.column6
        FROM (VALUES {($1,$2,$3,$4,$5,$6)}) v, (SELECT @now AS now) t
-       WHERE l.address = v.column1 AND l.write_id IN (v.column2, v.column6) RETURNING address)",
+       WHERE l.address = v.column1 AND l.write_id IN (v.column2, v.column6) RETURNING @all)",
     // Not VALUES, which MySQL wants as VALUES ROW(…) and MariaDB does not. STRAIGHT_JOIN: rows are
     // found, and locked, one by one, even in a table that is so small that a scan seems cheaper.
     R"(UPDATE (SELECT NULL AS address, 0 AS seen, 0 AS state, 0 AS keep, 0 AS hold, 0 AS write_id
@@ -173,7 +175,7 @@ const Statement kChange = {
                       ELSE @now + v.hold * 1000000 END,
        l.valid_lifetime = CASE WHEN v.hold = 0 THEN l.valid_lifetime ELSE v.hold END,
        l.changed_at = @now, l.write_id = v.write_id)",
-    "SELECT address FROM lease FORCE INDEX (PRIMARY) WHERE (address, write_id) IN ({($1,$6)})"};
+    "SELECT @all FROM lease FORCE INDEX (PRIMARY) WHERE (address, write_id) IN ({($1,$6)})"};
 
 // SQLite must be given two addresses at least. What others have written and not committed yet is
 // waited for: in PostgreSQL by kHold, in SQLite by being the only writer, in MySQL here.
@@ -425,7 +427,8 @@ std::span<const Statement* const> all() {
         &kObjectsInsert, &kObjectsChanged, &kRevisionAfterOldest, &kRevisionDelete,
         &kObjectsReplaced, &kObjectsDeleted, &kUseWrite, &kUses, &kUsesForget, &kNow, &kSamplesAdd,
         &kSamples, &kSamplesDue, &kSamplesForget, &kLinesAdd, &kLines, &kLinesBeyond, &kLinesForget,
-        &kHistory, &kScan};
+        &kHistory, &kScan, &kLedger, &kLedgerState, &kMemberAdd, &kMemberDelete, &kMemberBeat,
+        &kLedgerReset, &kMembersClear, &kRowsDelete, &kRowsInsert, &kIndexRewind};
     // clang-format on
     return kAll;
 }

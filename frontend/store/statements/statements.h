@@ -100,7 +100,7 @@ extern const Statement kClaimed;
 /// as of kClaim.
 extern const Statement kRenew;
 /// Lists, sorted by address: $1 address, $2 write_id seen, $3 state, $4 keep owner, $5 hold
-/// seconds, $6 new write_id. Returns the addresses changed.
+/// seconds, $6 new write_id. Returns the lease columns of the rows changed.
 extern const Statement kChange;
 /// What may be in the way of new leases of IPv6 (overlap.h). Lists: $1 after and $2 before which
 /// address, $3 addresses; $4 the skew margin. Rows: address, prefix length, and 1 if the lease is

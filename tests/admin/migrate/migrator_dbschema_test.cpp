@@ -146,12 +146,14 @@ std::vector<std::string> mysql_columns(const std::string& table) {
 TEST(Dialects, AreTwinsInEveryTable) {
     const Initialised sqlite(DatabaseType::Sqlite);
     const Initialised postgres(DatabaseType::Postgres);
-    for (const char* table :
-         {"lease",         "frontend",    "gossip_key",        "server_duid",    "configured_pool",
-          "lease_change",  "reservation", "reservation_ipv6",  "schema_version", "schema_statement",
-          "lease_index",   "lease_count", "lease_index_state", "lease_slot",     "duty",
-          "dns_record",    "dns_request", "subscriber",        "lease_event",    "config_revision",
-          "config_object", "config_use",  "pool_sample",       "cluster_log"}) {
+    for (
+        const char* table :
+        {"lease",          "frontend",    "gossip_key",        "server_duid",    "configured_pool",
+         "lease_change",   "reservation", "reservation_ipv6",  "schema_version", "schema_statement",
+         "lease_index",    "lease_count", "lease_index_state", "lease_slot",     "duty",
+         "dns_record",     "dns_request", "subscriber",        "lease_event",    "config_revision",
+         "config_object",  "config_use",  "pool_sample",       "cluster_log",    "failover_state",
+         "failover_member"}) {
         const auto columns = columns_of(postgres.database, table);
         EXPECT_FALSE(columns.empty());
         EXPECT_EQ(columns, columns_of(sqlite.database, table));
@@ -203,6 +205,8 @@ TEST(DbschemaReadme, ExplainsEveryColumn) {
                               "lease_slot",
                               "pool_sample",
                               "cluster_log",
+                              "failover_state",
+                              "failover_member",
                               "subscriber",
                               "lease_event",
                               "duty",

@@ -2,6 +2,7 @@
 // The one database of a run: leases, the `frontend` table, what is wrong with it at the moment, and
 // whether faults may still happen.
 
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -10,6 +11,7 @@
 #include "process.h"
 #include "store/frontend_registry.h"
 #include "store/memory/memory_lease_store.h"
+#include "store/repair/ledger.h"
 
 namespace leasehold::sim {
 
@@ -22,6 +24,11 @@ struct SimDatabase {
     bool slow = false;
     bool faults_on = true;
     Duration ahead{};  ///< of virtual time
+    // For the scenario `failover`.
+    unsigned primary = 0;  ///< counts the failovers, each of which breaks all connections
+    Ledger ledger{{}, 1, false, {}, {}};
+    std::function<void()> ledger_changed{};
+    std::function<void(const RepairMember&)> note_beat{};
 };
 
 }  // namespace leasehold::sim

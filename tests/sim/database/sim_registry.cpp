@@ -18,6 +18,7 @@ tl::unexpected<Error> lost() { return fail("the connection to the database was l
 }  // namespace
 
 Result<Registered> SimRegistry::beat(const FrontendRow& own) {
+    session_.reconnect();
     const auto answer = session_.attempt<Registered>([&database = database_, own] {
         FrontendRow& row = database.frontends[own.name];
         const bool another = row.instance != own.instance;
@@ -39,6 +40,7 @@ Result<Registered> SimRegistry::beat(const FrontendRow& own) {
 }
 
 Result<Registered> SimRegistry::read() {
+    session_.reconnect();
     const auto answer =
         session_.attempt<Registered>([&database = database_] { return all_of(database); });
     if (!answer) return lost();
@@ -46,6 +48,7 @@ Result<Registered> SimRegistry::read() {
 }
 
 Result<void> SimRegistry::leave(const FrontendRow& own) {
+    session_.reconnect();
     const auto answer = session_.attempt<bool>([&database = database_, own] {
         FrontendRow& row = database.frontends[own.name];
         if (row.instance == own.instance) row.state = FrontendState::Left;

@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <utility>
 
 #include "base/random.h"
 #include "database/sim_database.h"
@@ -25,6 +26,11 @@ class SimSession {
     /// One try: nothing means that the connection died, and that nothing is known.
     template <class Answer>
     std::optional<Answer> attempt(std::function<Answer()> at_the_database);
+    /// Connects to the current primary if the last attempt has failed, and returns whether it has.
+    bool reconnect() {
+        if (is_lost_) primary_ = database_.primary;
+        return std::exchange(is_lost_, false);
+    }
     void sleep(Duration duration) { process_.sleep(*fiber_, duration); }
     DatabaseTime now() const { return process_.timeline().now(); }
     Random& random() { return random_; }
@@ -42,6 +48,8 @@ class SimSession {
     const Scenario& scenario_;
     const std::shared_ptr<Fiber>& fiber_;
     std::function<void(bool)> connected_;
+    unsigned primary_ = 0;
+    bool is_lost_ = true;
 };
 
 template <class Answer>
@@ -51,13 +59,16 @@ std::optional<Answer> SimSession::attempt(std::function<Answer()> at_the_databas
     const Duration there = travel_time(), back = travel_time();
     // The request is on its way whether or not this frontend lives to hear the answer.
     const auto answer = std::make_shared<std::optional<Answer>>();
-    process_.timeline().after(there, [request_arrives, answer, run = std::move(at_the_database),
-                                      &database = database_, process = &process_] {
-        const bool heard = !database.down && !database.cut_off.contains(process);
-        if (request_arrives && heard) answer->emplace(run());
-    });
+    process_.timeline().after(
+        there, [request_arrives, answer, run = std::move(at_the_database), &database = database_,
+                process = &process_, primary = primary_] {
+            const bool heard = !database.down && !database.cut_off.contains(process) &&
+                               primary == database.primary;
+            if (request_arrives && heard) answer->emplace(run());
+        });
     sleep({there.us + back.us});
     if (!answer_arrives) answer->reset();
+    is_lost_ = !answer->has_value();
     connected_(answer->has_value());
     return *std::move(answer);
 }

@@ -99,8 +99,13 @@ Result<std::vector<Outcome>> SimStore::commit(std::span<const Writes> batch) {
                                                   session_.draw_stall()});
     const DatabaseTime started = session_.now();
     do {
-        auto answer = session_.attempt<std::optional<std::vector<Outcome>>>(
-            [transaction] { return transaction->run(); });
+        const Passage passage = pass();
+        if (passage == Passage::Barred) break;
+        std::optional<std::optional<std::vector<Outcome>>> answer;
+        if (passage == Passage::Open) {
+            answer = session_.attempt<std::optional<std::vector<Outcome>>>(
+                [transaction] { return transaction->run(); });
+        }
         if (answer && *answer) return **std::move(answer);
         if (!answer) counts_.add("in-doubt commits");
         session_.sleep(kReconnect);

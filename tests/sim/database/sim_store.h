@@ -21,22 +21,30 @@ class SimStore : public LeaseStore {
     Result<std::size_t> reclaim(Share share, std::size_t max, std::uint32_t hold_seconds) override;
 
   protected:
+    enum class Passage : std::uint8_t { Open, Barred, Lost };
+
+    /// Comes before every attempt.
+    virtual Passage pass() {
+        session_.reconnect();
+        return Passage::Open;
+    }
     template <class Answer>
     Result<Answer> answer_to(std::function<Answer()> at_the_database) {
+        if (pass() != Passage::Open) return tl::unexpected(connection_lost());
         auto answer = session_.attempt<Answer>(std::move(at_the_database));
         if (!answer) return tl::unexpected(connection_lost());
         return Result<Answer>(tl::in_place, *std::move(answer));
     }
 
-  private:
-    struct Transaction;
-
-    Error connection_lost();
-
     SimDatabase& database_;
     SimSession session_;
     Oracle& oracle_;
     Counts& counts_;
+
+  private:
+    struct Transaction;
+
+    Error connection_lost();
 };
 
 }  // namespace leasehold::sim

@@ -41,7 +41,12 @@ TEST(MySqlLint, EveryStatementOfTheTableIsInBothServers) {
     const Strings names = names_of_the_schema();
     for (const Statement* statement : statements::all()) {
         for (const std::string_view text : {statement->mysql, statement->mysql_read_back}) {
-            const std::string filled = fill_fragments(text, Dialect::MySql);
+            std::string filled = fill_fragments(text, Dialect::MySql);
+            // Both servers have this variable.
+            constexpr std::string_view kServerId = "@@GLOBAL.server_id";
+            if (const auto at = filled.find(kServerId); at != std::string::npos) {
+                filled.replace(at, kServerId.size(), "1");
+            }
             EXPECT_EQ(mysql_lint(statement->name, filled, names), Strings());
         }
     }

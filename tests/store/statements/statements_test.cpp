@@ -47,7 +47,8 @@ TEST(Statements, EveryTextOfTheTableHasItsFragmentsFilled) {
             const std::string text = statement->text(dialect);
             // What stands in for RETURNING, and what others do without.
             if (text.empty()) continue;
-            EXPECT_EQ(text.find('@'), std::string::npos) << statement->name;
+            // Two of them begin a variable of MySQL.
+            EXPECT_EQ(text.find('@'), text.find("@@")) << statement->name;
             EXPECT_GT(text.size(), 40U) << statement->name;
         }
     }

@@ -1,0 +1,36 @@
+#pragma once
+// The state of the repair after failovers (repair/failover_repair.h), for health and metrics.
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/time.h"
+
+namespace leasehold {
+
+inline constexpr char kMissingLeasesAdvice[] =
+    "Until their clients renew, those addresses may be given to others; leasehold-admin "
+    "after-restore prevents that (docs/failures.md, Failover)";
+
+/// The cluster's latest failover.
+struct LastFailover {
+    DatabaseTime noticed_at;
+    bool is_repairing = false;
+    std::int64_t restored = 0, conflicts = 0;
+    /// One sentence for each reason why leases may be missing.
+    std::vector<std::string> may_be_missing = {};
+    /// There is such a reason, and it is recent enough to impair the cluster's health.
+    bool needs_attention = false;
+};
+
+struct FailoverStatus {
+    std::optional<LastFailover> last = std::nullopt;
+    // These count the work of this frontend since its start.
+    std::uint64_t failovers = 0, restored = 0, conflicts = 0;
+    std::size_t memory_bytes = 0;
+};
+
+}  // namespace leasehold

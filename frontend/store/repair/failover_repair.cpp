@@ -1,0 +1,383 @@
+#include "store/repair/failover_repair.h"
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "base/text.h"
+#include "domain/fixed_offer.h"
+#include "domain/overlap.h"
+
+namespace leasehold {
+namespace {
+
+/// Shorter than a second, so that every other call of watch() beats.
+constexpr Duration kBeatPeriod = milliseconds(900);
+/// How often one admit() reads the ledger. Each write needs a round, and so does each lost race.
+constexpr unsigned kLedgerRoundsMax = 20;
+/// One admit() repeats at most so many batches, which keeps it well within a call's deadline.
+constexpr unsigned kRepeatBatchesMax = 8;
+constexpr std::size_t kRepeatBatchMax = 256;
+/// A single row is given up after so many failures.
+constexpr unsigned kRepeatFailuresMax = 8;
+/// A new session looks for so many of the latest writes: the last batch of each of several workers.
+constexpr std::int64_t kLastWrites = 256;
+
+bool ends_session(const SessionError& error) {
+    return error.kind == SessionError::Kind::Lost || error.kind == SessionError::Kind::InDoubt;
+}
+
+/// Whether or not this frontend wins the race for the ledger, it reads the result next.
+SessionResult<std::optional<Admission>> amend(RepairTables& tables, const Ledger& seen,
+                                              const Ledger& wanted) {
+    const auto written = tables.write_ledger(seen, wanted);
+    if (written || written.error().kind == SessionError::Kind::Retry) return std::nullopt;
+    return tl::unexpected(written.error());
+}
+
+std::string holder_of(const Lease& lease) {
+    if (!lease.client_id.empty() && (lease.kind != LeaseKind::V4 || lease.hwaddr.empty())) {
+        return "client " + to_hex(lease.client_id, ':');
+    }
+    if (!lease.hwaddr.empty()) return "client " + to_hex(lease.hwaddr, ':');
+    return "a client that declined it";
+}
+
+std::string conflict_text(const RestoreConflict& conflict) {
+    const auto leased = [](const Lease& lease) {
+        return lease.kind == LeaseKind::Pd ? space_of(lease).text() : lease.address.text();
+    };
+    return "the failover lost the lease of " + leased(conflict.lost) + " to " +
+           holder_of(conflict.lost) + ", and the database now has " + leased(conflict.holder) +
+           " for " + holder_of(conflict.holder) +
+           ". The first client may use it until its next renewal; restart that client to end this";
+}
+
+RestoreTerms terms_in(const Ledger& ledger, std::int64_t instance) {
+    const RepairMember* row = ledger.find(instance);
+    const bool owes = row != nullptr && row->owes_repair();
+    const bool is_awaited = owes && row->status == RepairStatus::Awaited;
+    return {ledger.now, owes ? row->seen_at : ledger.state.noticed_at,
+            ledger.state.barrier_ended || !is_awaited};
+}
+
+}  // namespace
+
+FailoverRepair::FailoverRepair(std::string frontend, Random random, RepairNotes notes,
+                               std::size_t memory_bytes)
+    : notes_(std::move(notes)), random_(random), memory_(memory_bytes) {
+    own_.row.instance = new_epoch();
+    own_.row.name = std::move(frontend);
+}
+
+Epoch FailoverRepair::new_epoch() {
+    const std::lock_guard lock(mutex_);
+    return static_cast<Epoch>(random_.next() >> 1U | 1U);
+}
+
+FailoverRepair::Before FailoverRepair::before() const {
+    const std::lock_guard lock(mutex_);
+    return {own_, memory_.last(), generation_, has_left_};
+}
+
+SessionResult<Admission> FailoverRepair::admit(RepairTables& tables, Visit visit) {
+    for (unsigned round = 0; round < kLedgerRoundsMax; ++round) {
+        const Before known = before();
+        const Step done = tables.read_ledger().and_then(
+            [&](const Ledger& ledger) { return step(tables, known, ledger, visit); });
+        if (done && *done) return **done;
+        if (done) continue;
+        const SessionError& error = done.error();
+        if (ends_session(error) || error.kind == SessionError::Kind::Retry) {
+            return tl::unexpected(error);
+        }
+        return unguarded(error.message);
+    }
+    return Admission{Admission::Kind::Barred, epoch()};
+}
+
+FailoverRepair::Step FailoverRepair::step(RepairTables& tables, const Before& before,
+                                          const Ledger& ledger, Visit& visit) {
+    const OwnRecord& own = before.own;
+    if (before.has_left) {
+        const bool is_open = ledger.state.server == ledger.server && !ledger.has_barrier();
+        return Admission{is_open ? Admission::Kind::Open : Admission::Kind::Barred, epoch()};
+    }
+    const Standing standing = standing_in(ledger, own);
+    {
+        const std::lock_guard lock(mutex_);
+        if (before.generation != generation_) return std::nullopt;
+        if (own.row.epoch != 0 && ledger.state.began_at > own.state.began_at) {
+            start_afresh(ledger);
+            return std::nullopt;
+        }
+        if (standing == Standing::Current) adopt(ledger);
+        if (standing != Standing::WentBack) publish(ledger);
+    }
+    switch (standing) {
+        case Standing::Outside:
+            return amend(tables, ledger, with_member(ledger, own, before.last_write, new_epoch()));
+        case Standing::WentBack:
+            visit.is_first = false;
+            return amend(tables, ledger, with_failover(ledger, own, new_epoch()));
+        case Standing::Behind:
+            visit.is_first = false;
+            return repeat_writes(tables, before, ledger);
+        case Standing::Current:
+            break;
+    }
+    return go_on(tables, before, ledger, visit);
+}
+
+FailoverRepair::Step FailoverRepair::go_on(RepairTables& tables, const Before& before,
+                                           const Ledger& ledger, Visit& visit) {
+    const OwnRecord& own = before.own;
+    if (visit.is_first) {
+        const auto misses = misses_last_writes(tables, before, ledger);
+        if (!misses) return tl::unexpected(misses.error());
+        if (*misses) return amend(tables, ledger, with_failover(ledger, own, new_epoch()));
+        visit.is_first = false;
+    }
+    if (visit.keeps_beat || ledger.has_barrier()) {
+        const Ledger wanted = with_deadlines(ledger, own);
+        if (wanted != ledger) {
+            const auto written = tables.write_ledger(ledger, wanted);
+            if (written.value_or(false)) return std::nullopt;
+            if (!written && written.error().kind != SessionError::Kind::Retry) {
+                return tl::unexpected(written.error());
+            }
+        }
+    }
+    const Duration age = ledger.now - ledger.find(own.row.instance)->seen_at;
+    if (age < Duration{} || age >= (visit.keeps_beat ? kBeatPeriod : kBeatAgeMax)) {
+        const auto beaten = beat(tables, before, ledger, RepairStatus::Running);
+        if (!beaten) return tl::unexpected(beaten.error());
+    }
+    return Admission{ledger.has_barrier() ? Admission::Kind::Barred : Admission::Kind::Open,
+                     ledger.state.epoch};
+}
+
+/// A server whose commits are not durable may lose less than a beat in a crash, and stay the same.
+SessionResult<bool> FailoverRepair::misses_last_writes(RepairTables& tables, const Before& before,
+                                                       const Ledger& ledger) {
+    const std::int64_t after =
+        std::max(written_in(ledger, before.own), before.last_write - kLastWrites);
+    if (after >= before.last_write) return false;
+    std::unique_lock lock(mutex_);
+    const auto last = memory_.read(after, static_cast<std::size_t>(before.last_write - after)).rows;
+    lock.unlock();
+    if (last.empty()) return false;
+    return tables.read_rows(rows_wanted_for(last)).map([&](const std::vector<Lease>& stored) {
+        const RestoreDecision decision = decide_restore(last, stored, {ledger.now, ledger.now});
+        return std::ranges::any_of(decision.swaps, [&](const RowSwap& swap) {
+            const bool is_older = !swap.before || written_at(*swap.before) < written_at(swap.after);
+            return is_older && swap.after.expires_at > ledger.now;
+        });
+    });
+}
+
+SessionResult<void> FailoverRepair::beat(RepairTables& tables, const Before& before,
+                                         const Ledger& ledger, RepairStatus status) {
+    RepairMember next = *ledger.find(before.own.row.instance);
+    ++next.beats;
+    next.status = status;
+    next.written = before.last_write;
+    next.seen_at = ledger.now;
+    next.synchronous = ledger.synchronous;
+    const auto written = tables.write_beat(ledger, next);
+    // A collision means that another session of this frontend is beating.
+    if (!written && written.error().kind != SessionError::Kind::Retry) {
+        return tl::unexpected(written.error());
+    }
+    const std::lock_guard lock(mutex_);
+    if (written.value_or(false) && before.generation == generation_) note_beat(next);
+    return {};
+}
+
+FailoverRepair::Step FailoverRepair::repeat_writes(RepairTables& tables, const Before& before,
+                                                   const Ledger& ledger) {
+    const Admission barred{Admission::Kind::Barred, ledger.state.epoch};
+    if (is_repeating_.exchange(true)) return barred;
+    const auto release = [](std::atomic<bool>* flag) { *flag = false; };
+    const std::unique_ptr<std::atomic<bool>, decltype(release)> turn(&is_repeating_);
+
+    std::unique_lock lock(mutex_);
+    if (before.generation != generation_) return std::nullopt;
+    if (own_.repeating != ledger.state.epoch) {
+        newest_epoch_ = own_.repeating = ledger.state.epoch;  // remember() refuses from here on
+        repeat_ = {};
+        ++generation_;
+        ++status_.failovers;
+        notes_(RepairNote::Noticed,
+               "the database has had a failover, or has lost commits: no client is served until "
+               "all frontends have repeated their latest writes, or for at most " +
+                   std::to_string(kBarrierMax.us / seconds(1).us) + " s");
+    }
+    const std::uint64_t generation = generation_;
+    Repeat repeat = repeat_;
+    lock.unlock();
+
+    const Ledger awaited = with_awaited(ledger, before.own);
+    if (awaited != ledger) return amend(tables, ledger, awaited);
+    if (!repeat.done_until) {
+        repeat.done_until = written_in(ledger, before.own);
+        repeat.batch_size = kRepeatBatchMax;
+        repeat.counts.conflicts = repeat.counts.refused = 0;
+    }
+    const RestoreTerms terms = terms_in(ledger, before.own.row.instance);
+    SessionResult<bool> is_done = false;
+    for (unsigned i = 0; i < kRepeatBatchesMax && !is_done.value_or(true); ++i) {
+        is_done = repeat_batch(tables, terms, repeat);
+    }
+    const std::int64_t written = repeat.done_until.value_or(0);
+    // The server may have crashed, and lost the batches so far.
+    if (!is_done) repeat.done_until.reset();
+    lock.lock();
+    if (generation != generation_) return std::nullopt;
+    repeat_ = repeat;
+    lock.unlock();
+    if (!is_done) return tl::unexpected(is_done.error());
+    if (!*is_done) return barred;
+    return amend(tables, ledger, with_repair(ledger, before.own, written, repeat.counts));
+}
+
+/// True if no write is left. A batch that fails is halved, so that one row cannot block the others.
+SessionResult<bool> FailoverRepair::repeat_batch(RepairTables& tables, const RestoreTerms& terms,
+                                                 Repeat& repeat) {
+    std::unique_lock lock(mutex_);
+    const WriteMemory::Rows batch = memory_.read(repeat.done_until.value_or(0), repeat.batch_size);
+    lock.unlock();
+    repeat.counts.has_gap = repeat.counts.has_gap || batch.has_gap;
+    if (batch.rows.empty()) {
+        repeat.done_until = batch.last;
+        return true;
+    }
+    RestoreDecision decision;
+    const SessionResult<bool> written =
+        tables.read_rows(rows_wanted_for(batch.rows)).and_then([&](const std::vector<Lease>& rows) {
+            decision = decide_restore(batch.rows, rows, terms);
+            return decision.swaps.empty() ? SessionResult<bool>(true)
+                                          : tables.swap_rows(decision.swaps);
+        });
+    if (!written && ends_session(written.error())) return written;
+    if (!written.value_or(false)) {
+        repeat.batch_size = std::max<std::size_t>(batch.rows.size() / 2, 1);
+        if (batch.rows.size() > 1 || ++repeat.failures < kRepeatFailuresMax) return false;
+        ++repeat.counts.refused;
+        decision = {};
+    }
+    repeat.done_until = batch.last;
+    repeat.batch_size = std::min(repeat.batch_size * 2, kRepeatBatchMax);
+    repeat.failures = 0;
+    repeat.counts.restored += std::ssize(decision.swaps);
+    repeat.counts.conflicts += std::ssize(decision.conflicts);
+    lock.lock();
+    status_.restored += decision.swaps.size();
+    status_.conflicts += decision.conflicts.size();
+    for (const RestoreConflict& each : decision.conflicts) {
+        notes_(RepairNote::Conflict, conflict_text(each));
+    }
+    return false;
+}
+
+Admission FailoverRepair::unguarded(const std::string& why) {
+    const std::lock_guard lock(mutex_);
+    if (!std::exchange(is_unguarded_, true)) {
+        notes_(RepairNote::Unavailable,
+               why +
+                   "; this frontend cannot repair a failover until it can read and write the "
+                   "tables failover_state and failover_member. Run leasehold-admin check");
+    }
+    return {Admission::Kind::Unguarded, newest_epoch_};
+}
+
+/// An operator has set the database back on purpose, so nothing that came before is repeated.
+void FailoverRepair::start_afresh(const Ledger& ledger) {
+    memory_.clear();
+    own_ = {.row = {.instance = own_.row.instance, .name = own_.row.name}, .state = ledger.state};
+    newest_epoch_ = 0;
+    ++generation_;
+}
+
+void FailoverRepair::adopt(const Ledger& ledger) {
+    const RepairMember& row = *ledger.find(own_.row.instance);
+    if (own_.repeating == row.epoch) {
+        const auto restored = static_cast<std::size_t>(repeat_.counts.restored);
+        notes_(RepairNote::Repaired, "this frontend has repeated its latest writes, and restored " +
+                                         counted(restored, "lease"));
+    }
+    if (std::exchange(own_.repeating, 0) != 0 || own_.row.epoch != row.epoch) ++generation_;
+    newest_epoch_ = row.epoch;
+    note_beat(row);
+    own_.row.epoch = row.epoch;
+    // Sessions may deliver their ledgers out of order.
+    if (own_.state.epoch == row.epoch && ledger.state.version < own_.state.version) return;
+    own_.state = ledger.state;
+    own_.members = ledger.members;
+}
+
+void FailoverRepair::note_beat(const RepairMember& row) {
+    if (row.beats <= own_.row.beats) return;
+    if (own_.row.seen_at + kSilenceMax < row.seen_at) own_.steady_since = row.seen_at;
+    own_.row = row;
+    is_unguarded_ = false;
+    memory_.confirm(row.written, row.seen_at, kWritesKept);
+}
+
+void FailoverRepair::publish(const Ledger& ledger) {
+    const std::optional<LastFailover> told = std::exchange(status_.last, last_failover(ledger));
+    if (!status_.last || !status_.last->needs_attention) return;
+    for (const std::string& reason : status_.last->may_be_missing) {
+        const auto times = [&](const LastFailover& in) {
+            return std::ranges::count(in.may_be_missing, reason);
+        };
+        if (told && times(*told) >= times(*status_.last)) continue;
+        notes_(RepairNote::Incomplete,
+               "leases may be missing after the failover: " + reason + ". " + kMissingLeasesAdvice);
+    }
+}
+
+bool FailoverRepair::accepts(Epoch epoch) const {
+    return !has_left_ && (is_unguarded_ || (own_.repeating == 0 && own_.row.epoch == epoch));
+}
+
+bool FailoverRepair::remember(Epoch epoch, std::span<const Outcome> outcomes) {
+    const std::lock_guard lock(mutex_);
+    if (!accepts(epoch)) return false;
+    for (const Outcome& outcome : outcomes) {
+        for (const Lease& row : outcome.changed) memory_.add(row);
+        for (const Lease& row : outcome.claimed) {
+            if (!is_open_offer(row) && !is_fixed_offer(row)) memory_.add(row);
+        }
+    }
+    return true;
+}
+
+bool FailoverRepair::remember(Epoch epoch, const Lease& confirmed) {
+    const std::lock_guard lock(mutex_);
+    if (!accepts(epoch)) return false;
+    // No standby that the memory can make up for lacks an older row.
+    if (written_at(confirmed) + kWritesKept > own_.row.seen_at) memory_.add(confirmed);
+    return true;
+}
+
+void FailoverRepair::leave(RepairTables& tables) {
+    {
+        const std::lock_guard lock(mutex_);
+        has_left_ = true;
+    }
+    const Before known = before();
+    const auto ledger = tables.read_ledger();
+    if (!ledger || standing_in(*ledger, known.own) != Standing::Current) return;
+    // If this fails, the frontend counts as one that has died.
+    (void)beat(tables, known, *ledger, RepairStatus::Left);
+}
+
+FailoverStatus FailoverRepair::status() const {
+    const std::lock_guard lock(mutex_);
+    FailoverStatus status = status_;
+    status.memory_bytes = memory_.bytes();
+    return status;
+}
+
+}  // namespace leasehold

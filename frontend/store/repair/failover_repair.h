@@ -1,0 +1,121 @@
+#pragma once
+// Keeps promise P11 for one frontend: it remembers the acknowledged writes, notices when the
+// database has lost commits, and writes them again. All sessions of the frontend share one object,
+// and ask admit() before they work. The first to reach the new primary does the repair.
+//
+// Thread-safe; the lock is never held during a call of the tables. There is no SQL or clock here,
+// so the simulator runs this code.
+
+#include <atomic>
+#include <functional>
+#include <mutex>
+#include <optional>
+#include <span>
+#include <string>
+
+#include "base/random.h"
+#include "domain/exchange.h"
+#include "store/repair/repair_tables.h"
+#include "store/repair/write_memory.h"
+
+namespace leasehold {
+
+/// A session asks admit() again after this time, because a proxy may hide a failover.
+inline constexpr Duration kAdmissionLasts = milliseconds(500);
+/// A write is remembered for this long after the primary has confirmed it.
+inline constexpr Duration kWritesKept = seconds(600);
+
+enum class RepairNote : std::uint8_t { Noticed, Repaired, Conflict, Incomplete, Unavailable };
+/// Called under the repair's lock, on any thread.
+using RepairNotes = std::function<void(RepairNote, const std::string&)>;
+
+struct Admission {
+    enum class Kind : std::uint8_t {
+        Open,
+        Barred,
+        Unguarded,  ///< the frontend cannot use the tables, and serves without the repair
+    };
+    Kind kind = Kind::Barred;
+    Epoch epoch = 0;
+};
+
+class FailoverRepair {
+  public:
+    struct Visit {
+        /// The session has just connected, so the server may have crashed.
+        bool is_first = false;
+        /// Beat every second. Other visits beat only if that has failed to happen.
+        bool keeps_beat = false;
+    };
+
+    FailoverRepair(std::string frontend, Random random, RepairNotes notes,
+                   std::size_t memory_bytes = kWriteMemoryMax);
+
+    /// Reads the ledger, and does what is due: joining, beating, raising or ending the barrier, or
+    /// repeating some thousand writes. An error is the session's.
+    SessionResult<Admission> admit(RepairTables& tables, Visit visit);
+    /// Call it before the clients are answered, with the epoch in which the session was admitted.
+    /// False: that epoch is over, or the frontend has left, and they must not be answered.
+    bool remember(Epoch epoch, std::span<const Outcome> outcomes);
+    bool remember(Epoch epoch, const Lease& confirmed);
+    /// Refuses further writes, and marks the frontend's row if the database has all earlier ones.
+    void leave(RepairTables& tables);
+
+    /// The newest epoch that any session has seen. Takes no lock.
+    Epoch epoch() const { return newest_epoch_; }
+    FailoverStatus status() const;
+
+  private:
+    /// The progress of repeating the writes for one epoch.
+    struct Repeat {
+        RepeatCounts counts;
+        std::optional<std::int64_t> done_until;  ///< nullopt: start from the ledger's number
+        std::size_t batch_size = 0;
+        unsigned failures = 0;  ///< of the current row alone
+    };
+    /// The frontend's state just before it read a ledger.
+    struct Before {
+        OwnRecord own;
+        std::int64_t last_write = 0;
+        std::uint64_t generation = 0;
+        bool has_left = false;
+    };
+    /// nullopt: read the ledger again.
+    using Step = SessionResult<std::optional<Admission>>;
+
+    Before before() const;
+    Step step(RepairTables& tables, const Before& before, const Ledger& ledger, Visit& visit);
+    Step go_on(RepairTables& tables, const Before& before, const Ledger& ledger, Visit& visit);
+    Step repeat_writes(RepairTables& tables, const Before& before, const Ledger& ledger);
+    SessionResult<bool> repeat_batch(RepairTables& tables, const RestoreTerms& terms,
+                                     Repeat& repeat);
+    SessionResult<bool> misses_last_writes(RepairTables& tables, const Before& before,
+                                           const Ledger& ledger);
+    SessionResult<void> beat(RepairTables& tables, const Before& before, const Ledger& ledger,
+                             RepairStatus status);
+    Admission unguarded(const std::string& why);
+    Epoch new_epoch();
+
+    // These need the lock.
+    void start_afresh(const Ledger& ledger);
+    void adopt(const Ledger& ledger);
+    void note_beat(const RepairMember& row);
+    void publish(const Ledger& ledger);
+    bool accepts(Epoch epoch) const;
+
+    const RepairNotes notes_;
+    std::atomic<Epoch> newest_epoch_ = 0;
+    std::atomic<bool> is_repeating_ = false;  ///< a session is in repeat_writes()
+
+    mutable std::mutex mutex_;
+    Random random_;
+    WriteMemory memory_;
+    OwnRecord own_;
+    Repeat repeat_;
+    /// Changes with the frontend's epoch, which outdates the ledgers that were read before.
+    std::uint64_t generation_ = 0;
+    bool has_left_ = false, is_unguarded_ = false;
+    FailoverStatus status_;
+};
+
+}  // namespace leasehold

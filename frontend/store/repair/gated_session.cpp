@@ -1,0 +1,99 @@
+#include "store/repair/gated_session.h"
+
+namespace leasehold {
+namespace {
+
+/// A barred session asks again after this time, and an unguarded one after the second.
+constexpr Duration kBarredLasts = milliseconds(50), kUnguardedLasts = seconds(10);
+
+}  // namespace
+
+Session::Deadline::duration GatedSession::admission_lasts() const {
+    Duration lasts = kAdmissionLasts;
+    if (admission_.kind == Admission::Kind::Barred) lasts = kBarredLasts;
+    if (admission_.kind == Admission::Kind::Unguarded) lasts = kUnguardedLasts;
+    return std::chrono::microseconds(lasts.us);
+}
+
+bool GatedSession::is_stale() const {
+    return is_active() && Deadline::clock::now() > admitted_at_ + 2 * admission_lasts();
+}
+
+SessionResult<void> GatedSession::pass() { return pass(false); }
+
+SessionResult<void> GatedSession::watch() { return pass(true); }
+
+SessionResult<void> GatedSession::pass(bool keeps_beat) {
+    using enum SessionError::Kind;
+    is_barred_ = false;
+    if (in_transaction_ || !inner_.connected() || !is_active()) return {};
+    const bool is_unguarded = admission_.kind == Admission::Kind::Unguarded;
+    if (is_admitted_ && admission_.epoch != repair_.epoch()) {
+        is_outdated_ = true;
+        return tl::unexpected(SessionError{Lost, "the session is from before a failover"});
+    }
+    const Deadline now = Deadline::clock::now();
+    if (!is_admitted_ || (keeps_beat && !is_unguarded) || now >= admitted_at_ + admission_lasts()) {
+        auto admission = repair_.admit(tables_, {!is_admitted_, keeps_beat});
+        if (!admission) {
+            // None of the caller's statements has been sent.
+            if (admission.error().kind == InDoubt) admission.error().kind = Lost;
+            return tl::unexpected(admission.error());
+        }
+        admission_ = *admission;
+        admitted_at_ = now;
+        is_admitted_ = true;
+    }
+    is_barred_ =
+        admission_.kind == Admission::Kind::Barred || (pinned_ != 0 && pinned_ != admission_.epoch);
+    if (!is_barred_) return {};
+    return tl::unexpected(SessionError{
+        Barred,
+        "the frontends are repeating their latest writes after a failover of the database"});
+}
+
+SessionResult<void> GatedSession::connect() {
+    is_admitted_ = is_outdated_ = is_barred_ = in_transaction_ = false;
+    return inner_.connect();
+}
+
+SessionResult<Answer> GatedSession::run(const Statement& statement,
+                                        std::span<const Argument> arguments) {
+    return pass().and_then([&] { return inner_.run(statement, arguments); });
+}
+
+SessionResult<Answer> GatedSession::run_together(std::span<const BoundStatement> steps) {
+    return pass().and_then([&] { return inner_.run_together(steps); });
+}
+
+SessionResult<Answer> GatedSession::run_raw(std::string_view sql) {
+    return pass().and_then([&] { return inner_.run_raw(sql); });
+}
+
+SessionResult<Answer> GatedSession::begin_with(std::span<const BoundStatement> steps) {
+    return pass().and_then([&] {
+        in_transaction_ = true;
+        return inner_.begin_with(steps);
+    });
+}
+
+SessionResult<void> GatedSession::begin() {
+    return pass().and_then([&] { return inner_.begin(); }).map([&] { in_transaction_ = true; });
+}
+
+SessionResult<void> GatedSession::commit() {
+    in_transaction_ = false;
+    return inner_.commit();
+}
+
+SessionResult<void> GatedSession::commit_with(std::span<const BoundStatement> steps) {
+    in_transaction_ = false;
+    return inner_.commit_with(steps);
+}
+
+void GatedSession::rollback() {
+    in_transaction_ = false;
+    if (!is_barred_) inner_.rollback();
+}
+
+}  // namespace leasehold

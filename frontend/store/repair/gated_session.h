@@ -1,0 +1,62 @@
+#pragma once
+// A Session that sends nothing while frontends repair a failover. Before a statement or a
+// transaction it asks FailoverRepair::admit(), if it has connected since it last asked, or if
+// kAdmissionLasts has passed. On Galera it never asks, because no node goes back in time. Belongs
+// to one thread.
+
+#include <memory>
+
+#include "store/repair/failover_repair.h"
+
+namespace leasehold {
+
+class GatedSession final : public Session {
+  public:
+    /// `tables` uses `inner`. All three outlive this object.
+    GatedSession(Session& inner, RepairTables& tables, FailoverRepair& repair)
+        : inner_(inner), tables_(tables), repair_(repair) {}
+
+    /// Fails with Barred while the barrier is up. Every call outside a transaction begins with it.
+    SessionResult<void> pass();
+    /// The same for FailoverGate::watch().
+    SessionResult<void> watch();
+    void pin(Epoch epoch) { pinned_ = epoch; }
+    /// The last pass() failed with Barred.
+    bool is_barred() const { return is_barred_; }
+    bool is_active() const { return inner_.sees_all_locks(); }
+    /// As of the last pass().
+    Epoch epoch() const { return admission_.epoch; }
+    /// The last admission is so old that a proxy may have moved a statement to another server.
+    bool is_stale() const;
+
+    Dialect dialect() const override { return inner_.dialect(); }
+    bool sees_all_locks() const override { return inner_.sees_all_locks(); }
+    SessionResult<void> connect() override;
+    bool connected() const override { return inner_.connected() && !is_outdated_; }
+    void set_deadline(Deadline deadline) override { inner_.set_deadline(deadline); }
+    SessionResult<Answer> run(const Statement& statement,
+                              std::span<const Argument> arguments) override;
+    SessionResult<Answer> run_together(std::span<const BoundStatement> steps) override;
+    SessionResult<Answer> begin_with(std::span<const BoundStatement> steps) override;
+    SessionResult<Answer> run_raw(std::string_view sql) override;
+    SessionResult<void> begin() override;
+    SessionResult<void> commit() override;
+    SessionResult<void> commit_with(std::span<const BoundStatement> steps) override;
+    void rollback() override;
+
+  private:
+    SessionResult<void> pass(bool keeps_beat);
+    Deadline::duration admission_lasts() const;
+
+    Session& inner_;
+    RepairTables& tables_;
+    FailoverRepair& repair_;
+    Admission admission_;
+    Deadline admitted_at_;
+    Epoch pinned_ = 0;
+    bool is_admitted_ = false;  ///< on this connection
+    bool is_outdated_ = false;  ///< the connection may lead to the old primary
+    bool is_barred_ = false, in_transaction_ = false;
+};
+
+}  // namespace leasehold

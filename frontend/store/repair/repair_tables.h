@@ -1,0 +1,32 @@
+#pragma once
+// The database as FailoverRepair needs it: SQL in a frontend, and a model in the simulator. No call
+// reconnects or is repeated. Belongs to one thread.
+
+#include <span>
+
+#include "store/repair/ledger.h"
+#include "store/repair/restore_rule.h"
+#include "store/session.h"
+
+namespace leasehold {
+
+class RepairTables {
+  public:
+    virtual ~RepairTables() = default;
+
+    virtual SessionResult<Ledger> read_ledger() = 0;
+    /// Writes the difference in one transaction, and increments the version. False: the server, the
+    /// state or a member that differs is no longer as in `seen`.
+    virtual SessionResult<bool> write_ledger(const Ledger& seen, const Ledger& wanted) = 0;
+    /// Replaces a Running member's row by its next beat, which changes neither its name nor its
+    /// epoch. False: the server or the row is no longer as in `seen`.
+    virtual SessionResult<bool> write_beat(const Ledger& seen, const RepairMember& next) = 0;
+
+    /// May return further rows, and a row twice.
+    virtual SessionResult<std::vector<Lease>> read_rows(const WantedRows& wanted) = 0;
+    /// Writes all rows exactly as given, with their events, or none. False: a stored row is no
+    /// longer as it was seen.
+    virtual SessionResult<bool> swap_rows(std::span<const RowSwap> swaps) = 0;
+};
+
+}  // namespace leasehold

@@ -1,0 +1,175 @@
+#include "store/repair/restore_rule.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "domain/fixed_offer.h"
+#include "domain/overlap.h"
+
+namespace leasehold {
+namespace {
+
+/// Applies remembered rows, one after the other, to a copy of the stored rows.
+class RestoreMerge {
+  public:
+    RestoreMerge(std::span<const Lease> stored, const RestoreTerms& terms) : terms_(terms) {
+        for (const Lease& row : stored) {
+            rows_.emplace(row.address, row);
+            if (!row.owner.empty()) owners_.emplace(row.owner, row.address);
+        }
+    }
+
+    void apply(Lease remembered) {
+        conflicts_.erase(remembered.address);
+        const Lease* row = at(remembered.address);
+        if (row != nullptr && !may_replace(*row, remembered)) return;
+        std::vector<Ip> ended = overlapping(remembered);
+        for (const Ip& address : ended) {
+            if (!may_replace(rows_.at(address), remembered)) return;
+        }
+        const auto owned = owners_.find(remembered.owner);
+        if (owned != owners_.end() && owned->second != remembered.address) {
+            if (written_at(rows_.at(owned->second)) <= written_at(remembered)) {
+                ended.push_back(owned->second);
+            } else if (is_lease(remembered)) {
+                return;  // the client has moved to another address since
+            } else {
+                remembered.owner.clear();
+            }
+        }
+        for (const Ip& address : ended) let_go(address);
+        put(std::move(remembered));
+    }
+
+    RestoreDecision finish() {
+        RestoreDecision decision;
+        for (auto& [address, before] : replaced_) {
+            const Lease& after = rows_.at(address);
+            if (before != after) decision.swaps.push_back({std::move(before), after});
+        }
+        decision.conflicts.reserve(conflicts_.size());
+        for (auto& entry : conflicts_) decision.conflicts.push_back(std::move(entry.second));
+        return decision;
+    }
+
+  private:
+    static bool is_lease(const Lease& row) {
+        return row.state == LeaseState::Assigned && !is_open_offer(row) && !is_fixed_offer(row);
+    }
+    bool is_live_lease(const Lease& row) const {
+        return is_lease(row) && row.expires_at > terms_.now;
+    }
+    bool is_after_failover(const Lease& row) const {
+        return terms_.is_late && written_at(row) >= terms_.failover;
+    }
+    const Lease* at(const Ip& address) const {
+        const auto found = rows_.find(address);
+        return found == rows_.end() ? nullptr : &found->second;
+    }
+
+    bool is_newer(const Lease& remembered, const Lease& row) const {
+        if (is_after_failover(row) && written_at(remembered) < terms_.failover) return false;
+        if (written_at(remembered) != written_at(row)) {
+            return written_at(remembered) > written_at(row);
+        }
+        // The row of an infinite lease does not show when it was renewed.
+        const bool renews_infinite =
+            remembered.owner == row.owner && remembered.expires_at == DatabaseTime::never();
+        return is_live_lease(remembered) && (renews_infinite || !is_live_lease(row));
+    }
+
+    /// `row` is at the same address, or overlaps. Notes a conflict if there is one.
+    bool may_replace(const Lease& row, const Lease& remembered) {
+        const bool is_newest = is_newer(remembered, row);
+        if (!terms_.is_late || (!row.owner.empty() && row.owner == remembered.owner)) {
+            return is_newest;
+        }
+        if (!is_newest && !(is_after_failover(row) && is_live_lease(remembered))) return false;
+        // A declined address counts too: the client that found it in use has met the lost lease.
+        const bool is_declined = row.state == LeaseState::Declined && row.expires_at > terms_.now;
+        if (is_live_lease(row) || (is_declined && !is_newest)) {
+            if (is_live_lease(remembered)) conflicts_[remembered.address] = {remembered, row};
+            return is_newest && remembered.owner.empty();
+        }
+        // Without an owner, a newer row may stem from the same client's move, or from a command.
+        return is_newest || !row.owner.empty();
+    }
+
+    /// The live prefixes that begin elsewhere and overlap this one.
+    std::vector<Ip> overlapping(const Lease& remembered) const {
+        std::vector<Ip> found;
+        if (remembered.kind != LeaseKind::Pd || !is_live_lease(remembered)) return found;
+        const Claim claim{remembered};
+        any_in_way(rows_, claim, [&](const Lease& row) {
+            if (row.kind == LeaseKind::Pd && is_live_lease(row) &&
+                is_in_way(space_of(row), claim)) {
+                found.push_back(row.address);
+            }
+            return false;
+        });
+        return found;
+    }
+
+    /// Ends a row just after its own write, so that any other write of the address still wins.
+    void let_go(const Ip& address) {
+        Lease row = rows_.at(address);
+        row.changed_at = written_at(row) + Duration{1};
+        row.expires_at = std::min(row.expires_at, row.changed_at);
+        row.state = LeaseState::Released;
+        row.write_id ^= 1U;
+        row.owner.clear();
+        row.hwaddr.clear();
+        row.client_id.clear();
+        row.hostname.clear();
+        put(std::move(row));
+    }
+
+    void put(Lease row) {
+        const Ip address = row.address;
+        const Lease* before = at(address);
+        replaced_.try_emplace(address, before != nullptr ? std::optional(*before) : std::nullopt);
+        if (before != nullptr) owners_.erase(before->owner);
+        if (!row.owner.empty()) owners_[row.owner] = address;
+        rows_[address] = std::move(row);
+    }
+
+    const RestoreTerms terms_;
+    std::map<Ip, Lease> rows_;
+    std::map<Bytes, Ip> owners_;
+    std::map<Ip, std::optional<Lease>> replaced_;  ///< as they are stored
+    std::map<Ip, RestoreConflict> conflicts_;
+};
+
+}  // namespace
+
+DatabaseTime written_at(const Lease& row) {
+    const bool was_reclaimed =
+        row.state == LeaseState::ExpiredReclaimed && row.expires_at < row.changed_at;
+    return was_reclaimed ? begun_at(row) : std::max(row.changed_at, begun_at(row));
+}
+
+WantedRows rows_wanted_for(std::span<const Lease> remembered) {
+    std::set<Ip> addresses;
+    WantedRows wanted;
+    for (const Lease& row : remembered) {
+        addresses.insert(row.address);
+        if (!row.owner.empty()) wanted.owners.push_back(row.owner);
+        if (row.kind != LeaseKind::Pd || row.state != LeaseState::Assigned) continue;
+        wanted.prefixes.push_back(space_of(row));
+        for (const Prefix& larger : prefixes_around(space_of(row)))
+            addresses.insert(larger.address);
+    }
+    wanted.addresses.assign(addresses.begin(), addresses.end());
+    return wanted;
+}
+
+RestoreDecision decide_restore(std::span<const Lease> remembered, std::span<const Lease> stored,
+                               const RestoreTerms& terms) {
+    RestoreMerge merge(stored, terms);
+    for (const Lease& row : remembered) merge.apply(row);
+    return merge.finish();
+}
+
+}  // namespace leasehold

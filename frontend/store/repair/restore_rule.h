@@ -1,0 +1,55 @@
+#pragma once
+// Decides which remembered rows are written again after a failover. Pure functions.
+//
+// A restored row keeps its original times, so the later of two writes wins, in whatever order the
+// frontends repeat them. If a lease in the table is older than another client's remembered one, it
+// had ended, or the old primary would have refused that claim. Once the barrier has ended, the
+// table also has leases that were given in ignorance of the lost ones. From then on no live lease
+// of another client is displaced.
+
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "domain/lease.h"
+
+namespace leasehold {
+
+struct RestoreTerms {
+    DatabaseTime now;
+    DatabaseTime failover;  ///< when it was noticed; later rows were written without the lost ones
+    bool is_late = false;   ///< clients have been served since
+};
+
+/// The stored rows that a decision needs.
+struct WantedRows {
+    std::vector<Ip> addresses;
+    std::vector<Bytes> owners;
+    std::vector<Prefix> prefixes;  ///< the leases inside these
+};
+
+struct RowSwap {
+    std::optional<Lease> before;  ///< nullopt: the address has no row
+    Lease after;
+};
+
+/// A lost lease that cannot be restored, because `holder` is in its way.
+struct RestoreConflict {
+    Lease lost, holder;
+};
+
+struct RestoreDecision {
+    std::vector<RowSwap> swaps;  ///< ascending by address
+    std::vector<RestoreConflict> conflicts;
+};
+
+/// When a client or a command last wrote the row. Reclaiming does not count.
+DatabaseTime written_at(const Lease& row);
+
+WantedRows rows_wanted_for(std::span<const Lease> remembered);
+
+/// `remembered` is in the order of its commits. `stored` has the rows that rows_wanted_for() names.
+RestoreDecision decide_restore(std::span<const Lease> remembered, std::span<const Lease> stored,
+                               const RestoreTerms& terms);
+
+}  // namespace leasehold

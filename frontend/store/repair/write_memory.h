@@ -1,0 +1,55 @@
+#pragma once
+// The lease rows that a frontend has committed lately, numbered from 1 in the order of their
+// arrival. A row takes about 100 bytes. When the memory is full, the oldest rows go. Not
+// thread-safe.
+
+#include <cstdint>
+#include <deque>
+#include <vector>
+
+#include "domain/lease.h"
+
+namespace leasehold {
+
+inline constexpr std::size_t kWriteMemoryMax = std::size_t{48} << 20;
+
+class WriteMemory {
+  public:
+    struct Rows {
+        std::vector<Lease> rows;
+        std::int64_t last = 0;  ///< the number of the last of them
+        bool has_gap = false;   ///< earlier rows that were asked for are gone
+    };
+
+    explicit WriteMemory(std::size_t bytes_max = kWriteMemoryMax);
+
+    void add(const Lease& row);
+    /// Up to `limit` rows with numbers above `after`, the oldest first.
+    Rows read(std::int64_t after, std::size_t limit) const;
+    /// Notes that the database had the rows up to `number` at `now`, and drops the rows that it has
+    /// had for `age`. Rows do not age while the database is away.
+    void confirm(std::int64_t number, DatabaseTime now, Duration age);
+    /// Numbers continue.
+    void clear();
+
+    /// The number of the newest row; 0 before the first.
+    std::int64_t last() const { return last_; }
+    std::size_t bytes() const { return bytes_; }
+
+  private:
+    /// Rows are allocated and dropped by the block.
+    struct Block {
+        std::int64_t first = 0, last = 0;
+        DatabaseTime confirmed_at = DatabaseTime::never();
+        Bytes data = {};
+    };
+
+    void drop_oldest();
+
+    const std::size_t bytes_max_, block_size_;
+    std::deque<Block> blocks_;
+    std::size_t bytes_ = 0;
+    std::int64_t last_ = 0;
+};
+
+}  // namespace leasehold

@@ -1,0 +1,299 @@
+#include "store/sql/sql_repair_tables.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "store/events/change_events.h"
+#include "store/sql/dns_row.h"
+#include "store/sql/lease_row.h"
+#include "store/sql/records.h"
+#include "store/sql/sql_calls.h"
+#include "store/sql/sql_event_store.h"
+#include "store/sql/sql_outbox.h"
+#include "store/statements/statements_dns.h"
+#include "store/statements/statements_events.h"
+#include "store/statements/statements_repair.h"
+
+namespace leasehold {
+namespace {
+
+std::vector<Argument> scalars_of(std::initializer_list<Scalar> values) {
+    std::vector<Argument> arguments;
+    arguments.reserve(values.size());
+    for (const Scalar& value : values) arguments.push_back(Argument::scalar(value));
+    return arguments;
+}
+
+std::int64_t flag_column(bool value) { return value ? 1 : 0; }
+
+bool touched_a_row(const Answer& answer) { return answer.affected > 0; }
+
+RepairState read_repair_state(const Row& row) {
+    const auto number = [&](std::size_t column) { return number_of(row.at(column)); };
+    RepairState state{number(3),    {number(4)}, number(5),      number(6),
+                      number(7),    {number(8)}, number(9) != 0, number(10) != 0,
+                      number(11),   number(12),  number(13),     {},
+                      {number(15)}, {number(16)}};
+    const std::string missing = string_of(row.at(14));
+    for (std::string_view rest = missing; !rest.empty();) {
+        const std::size_t end = std::min(rest.find('\n'), rest.size());
+        state.missing.emplace_back(rest.substr(0, end));
+        rest.remove_prefix(std::min(end + 1, rest.size()));
+    }
+    return state;
+}
+
+RepairMember read_repair_member(const Row& row) {
+    const auto number = [&](std::size_t column) { return number_of(row.at(column)); };
+    return {number(17),
+            string_of(row.at(18)),
+            static_cast<RepairStatus>(number(19)),
+            number(20),
+            number(21),
+            number(22),
+            {number(23)},
+            number(24) != 0};
+}
+
+std::vector<Argument> insert_arguments(std::span<const RowSwap> swaps) {
+    std::vector<ClaimRow> rows;
+    rows.reserve(swaps.size());
+    Argument expires_at = Argument::list({}), changed_at = Argument::list({});
+    for (const RowSwap& swap : swaps) {
+        rows.push_back({&swap.after, swap.after.write_id});
+        expires_at.values.emplace_back(swap.after.expires_at.us);
+        changed_at.values.emplace_back(swap.after.changed_at.us);
+    }
+    std::vector<Argument> arguments = claim_arguments(rows, Duration{});
+    arguments.resize(kClaimColumns);
+    arguments.push_back(std::move(expires_at));
+    arguments.push_back(std::move(changed_at));
+    return arguments;
+}
+
+/// The events of a swap, as if one exchange had written it.
+std::vector<LeaseEvent> events_of_swap(const RowSwap& swap) {
+    Writes writes;
+    if (swap.after.state == LeaseState::Assigned || swap.after.state == LeaseState::Registered) {
+        writes.claims.push_back({swap.after});
+    }
+    std::vector<LeaseEvent> events;
+    add_write_events(writes, swap.before ? &*swap.before : nullptr, swap.after,
+                     written_at(swap.after), events);
+    return events;
+}
+
+HistoryEvent history_event_of(const Lease& row) {
+    if (row.state == LeaseState::ExpiredReclaimed) return HistoryEvent::Expired;
+    return row.state == LeaseState::Released ? HistoryEvent::Released
+                                             : HistoryEvent::AssignedOrRenewed;
+}
+
+}  // namespace
+
+SqlRepairTables::SqlRepairTables(Session& session, Random& random, StoreOptions options)
+    : session_(session), random_(random), options_(std::move(options)) {
+    options_.listener = nullptr;  // local scripts have heard of these writes already
+}
+
+SessionResult<Ledger> SqlRepairTables::read_ledger() {
+    const auto answer = session_.run(statements::kLedger, {});
+    if (!answer) return tl::unexpected(answer.error());
+    if (answer->rows.empty()) {
+        return tl::unexpected(
+            SessionError{SessionError::Kind::Unusable, "the table failover_state has no row"});
+    }
+    const Row& first = answer->rows.front();
+    Ledger ledger{{number_of(first.at(0))},
+                  number_of(first.at(1)),
+                  number_of(first.at(2)) != 0,
+                  read_repair_state(first),
+                  {}};
+    for (const Row& row : answer->rows) {
+        if (std::holds_alternative<std::monostate>(row.at(17))) continue;
+        ledger.members.push_back(read_repair_member(row));
+    }
+    return ledger;
+}
+
+SessionResult<bool> SqlRepairTables::write_ledger(const Ledger& seen, const Ledger& wanted) {
+    const RepairState& state = wanted.state;
+    std::string missing;
+    for (const std::string& reason : state.missing) missing += reason + "\n";
+    const auto arguments = scalars_of(
+        {seen.state.version, seen.state.epoch, seen.server, state.epoch, state.server,
+         state.failovers, state.noticed_at.us, flag_column(state.barrier_ended),
+         flag_column(state.lost_writes), state.repaired_by, state.restored, state.conflicts,
+         std::string_view(missing), state.missing_at.us, state.pruned_until.us});
+    return in_transaction(session_, [&] {
+        const auto won = session_.run(statements::kLedgerState, arguments).map(touched_a_row);
+        return won.value_or(false) ? write_members(seen, wanted) : won;
+    });
+}
+
+SessionResult<bool> SqlRepairTables::write_members(const Ledger& seen, const Ledger& wanted) {
+    const auto is_in = [](const Ledger& ledger, const RepairMember& member) {
+        const RepairMember* found = ledger.find(member.instance);
+        return found != nullptr && *found == member;
+    };
+    for (const RepairMember& old : seen.members) {
+        if (is_in(wanted, old)) continue;
+        auto deleted =
+            session_.run(statements::kMemberDelete, scalars_of({old.instance, old.beats}))
+                .map(touched_a_row);
+        if (!deleted.value_or(false)) return deleted;
+    }
+    for (const RepairMember& row : wanted.members) {
+        if (is_in(seen, row)) continue;
+        const auto added =
+            session_.run(statements::kMemberAdd,
+                         scalars_of({row.instance, std::string_view(row.name),
+                                     static_cast<std::int64_t>(row.status), row.epoch, row.beats,
+                                     row.written, row.seen_at.us, flag_column(row.synchronous)}));
+        if (!added) return tl::unexpected(added.error());
+    }
+    return true;
+}
+
+SessionResult<bool> SqlRepairTables::write_beat(const Ledger& seen, const RepairMember& next) {
+    const auto arguments = scalars_of({next.instance, next.epoch, seen.server, next.beats,
+                                       static_cast<std::int64_t>(next.status), next.written,
+                                       next.seen_at.us, flag_column(next.synchronous)});
+    return session_.run(statements::kMemberBeat, arguments).map(touched_a_row);
+}
+
+SessionResult<std::vector<Lease>> SqlRepairTables::read_rows(const WantedRows& wanted) {
+    std::vector<Argument> keys(2, Argument::list({}));
+    for (const Bytes& owner : wanted.owners) keys[0].values.emplace_back(ByteView(owner));
+    for (const Ip& address : wanted.addresses) keys[1].values.emplace_back(address.bytes());
+    Answer inside;
+    if (!wanted.prefixes.empty()) {
+        std::vector<Bytes> ends;
+        ends.reserve(wanted.prefixes.size());
+        std::vector<Argument> ranges(3, Argument::list({}));
+        for (const Prefix& prefix : wanted.prefixes) {
+            ends.push_back(to_bytes(prefix.last().bytes()));
+            ends.back().push_back(0);  // sorts just after the last address
+            ranges[0].values.emplace_back(prefix.address.bytes());
+            ranges[1].values.emplace_back(ByteView(ends.back()));
+        }
+        ranges.push_back(Argument::scalar(options_.skew_margin.us));
+        auto found = session_.run(statements::kAround, ranges);
+        if (!found) return tl::unexpected(found.error());
+        inside = std::move(*found);
+    }
+    for (const Row& row : inside.rows) keys[1].values.emplace_back(ByteView(bytes_of(row.front())));
+    auto answer = session_.run(statements::kLookUp, keys);
+    if (!answer) return tl::unexpected(answer.error());
+    std::vector<Lease> rows;
+    for (Row& row : answer->rows) {
+        if (std::holds_alternative<std::monostate>(row.at(1))) continue;
+        if (auto lease = read_lease(std::move(row), 1)) rows.push_back(std::move(*lease));
+    }
+    return rows;
+}
+
+SessionResult<bool> SqlRepairTables::swap_rows(std::span<const RowSwap> swaps) {
+    // Not the frontend's cached list, because refreshing that would have to pass the gate.
+    SubscriberList subscribers;
+    if (options_.subscribers != nullptr) {
+        const auto answer = session_.run(statements::kSubscribers, {});
+        if (!answer && answer.error().kind != SessionError::Kind::Unusable) {
+            return tl::unexpected(answer.error());
+        }
+        if (answer) {
+            subscribers =
+                std::make_shared<const std::vector<Subscription>>(named_subscriptions(*answer));
+        }
+    }
+    SqlOutbox outbox(session_, options_, subscribers);
+    SessionResult<bool> done;
+    // If the outbox refuses the events, its second attempt leaves them out.
+    for (unsigned attempt = 0; attempt < 2; ++attempt) {
+        outbox.start_transaction();
+        if (auto begun = session_.begin(); !begun) return tl::unexpected(begun.error());
+        done = swap_locked_rows(swaps, outbox);
+        if (!done.value_or(false)) {
+            session_.rollback();
+            return done;
+        }
+        done = outbox.commit([&](auto steps) { return session_.commit_with(steps); }).map([] {
+            return true;
+        });
+        if (done || done.error().kind != SessionError::Kind::Retry) break;
+    }
+    if (done) announce(swaps);
+    return done;
+}
+
+/// Deletes and inserts, because an update could not move owners between the rows.
+SessionResult<bool> SqlRepairTables::swap_locked_rows(std::span<const RowSwap> swaps,
+                                                      SqlOutbox& outbox) {
+    std::vector<Argument> replaced = {Argument::list({})};
+    for (const RowSwap& swap : swaps) {
+        if (swap.before) replaced[0].values.emplace_back(swap.before->address.bytes());
+    }
+    if (!replaced[0].values.empty()) {
+        const auto locked =
+            session_.run(statements::kLockLeases, replaced).and_then(LockedLeases::from);
+        if (!locked) return tl::unexpected(locked.error());
+        for (const RowSwap& swap : swaps) {
+            const Lease* row = locked->find(swap.after.address);
+            if (swap.before && (row == nullptr || *row != *swap.before)) return false;
+        }
+        const auto deleted = session_.run(statements::kRowsDelete, replaced);
+        if (!deleted) return tl::unexpected(deleted.error());
+    }
+    const auto inserted = session_.run(statements::kRowsInsert, insert_arguments(swaps));
+    if (!inserted) return tl::unexpected(inserted.error());
+    for (const RowSwap& swap : swaps) outbox.add(events_of_swap(swap), swap.after);
+    return record(swaps).map([] { return true; });
+}
+
+SessionResult<void> SqlRepairTables::record(std::span<const RowSwap> swaps) {
+    if (!options_.recorded_as) return {};
+    for (const HistoryEvent event :
+         {HistoryEvent::AssignedOrRenewed, HistoryEvent::Released, HistoryEvent::Expired}) {
+        HistoryRecords records;
+        for (const RowSwap& swap : swaps) {
+            const Lease& row = swap.after;
+            if (history_event_of(row) == event) records.add(row.address, row.write_id);
+        }
+        if (records.empty()) continue;
+        const auto recorded =
+            session_.run(statements::kRecord, records.arguments(event, *options_.recorded_as));
+        if (!recorded) return tl::unexpected(recorded.error());
+    }
+    return {};
+}
+
+/// Errors do not matter: the index and the keeper also walk the whole table, slowly.
+void SqlRepairTables::announce(std::span<const RowSwap> swaps) {
+    const auto has_name = [](const Lease& row) { return row.fqdn_forward || row.fqdn_reverse; };
+    DatabaseTime oldest_change = DatabaseTime::never();
+    std::vector<DnsRecord> requests;
+    for (const RowSwap& swap : swaps) {
+        if (swap.before && swap.before->changed_at == swap.after.changed_at) continue;
+        // Not changed_at, which may be from long ago. It is 1 us before a renewal that moves it.
+        oldest_change = std::min(oldest_change, written_at(swap.after) - Duration{2});
+        if (has_name(swap.after) || (swap.before && has_name(*swap.before))) {
+            requests.push_back({{swap.after.address}, ""});
+        }
+    }
+    if (oldest_change == DatabaseTime::never()) return;
+    (void)session_.run(statements::kIndexRewind, scalars_of({oldest_change.us}));
+    if (requests.empty()) return;
+    const std::uint64_t first_id = (random_.next() >> 3U) + 1;
+    (void)session_.run(statements::kDnsRequestAdd, request_columns(requests, first_id).lists);
+}
+
+SessionResult<void> cancel_repair(Session& session) {
+    const auto reset = [&] {
+        return session.run(statements::kLedgerReset, {})
+            .and_then([&](const Answer&) { return session.run(statements::kMembersClear, {}); })
+            .map([](const Answer&) { return true; });
+    };
+    return in_transaction(session, reset).map([](bool) {});
+}
+
+}  // namespace leasehold

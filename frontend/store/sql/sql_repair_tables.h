@@ -1,0 +1,39 @@
+#pragma once
+// The RepairTables of every SQL database. Belongs to the session's thread.
+
+#include "base/random.h"
+#include "store/repair/repair_tables.h"
+#include "store/store_options.h"
+
+namespace leasehold {
+
+class SqlOutbox;
+
+class SqlRepairTables final : public RepairTables {
+  public:
+    /// `session` has no gate. It and `random` outlive this object.
+    SqlRepairTables(Session& session, Random& random, StoreOptions options);
+
+    SessionResult<Ledger> read_ledger() override;
+    SessionResult<bool> write_ledger(const Ledger& seen, const Ledger& wanted) override;
+    SessionResult<bool> write_beat(const Ledger& seen, const RepairMember& next) override;
+    SessionResult<std::vector<Lease>> read_rows(const WantedRows& wanted) override;
+    /// Also writes the history, and has the lease index and the DNS keeper look at the rows, whose
+    /// changed_at they may have passed.
+    SessionResult<bool> swap_rows(std::span<const RowSwap> swaps) override;
+
+  private:
+    SessionResult<bool> write_members(const Ledger& seen, const Ledger& wanted);
+    SessionResult<bool> swap_locked_rows(std::span<const RowSwap> swaps, SqlOutbox& outbox);
+    SessionResult<void> record(std::span<const RowSwap> swaps);
+    void announce(std::span<const RowSwap> swaps);
+
+    Session& session_;
+    Random& random_;
+    StoreOptions options_;
+};
+
+/// Makes all frontends forget the writes that they remember, and ends any repair.
+SessionResult<void> cancel_repair(Session& session);
+
+}  // namespace leasehold

@@ -1,0 +1,47 @@
+#pragma once
+// A SimStore behind the real FailoverRepair. It asks for admission as GatedSession does, and models
+// the SQL of the repair.
+
+#include "database/sim_store.h"
+#include "store/repair/failover_repair.h"
+
+namespace leasehold::sim {
+
+class GatedStore final : public SimStore, public FailoverGate, private RepairTables {
+  public:
+    /// Without `repair`, which must outlive the store, it is a plain SimStore.
+    GatedStore(SimDatabase& database, SimSession session, Oracle& oracle, Counts& counts,
+               FailoverRepair* repair)
+        : SimStore(database, std::move(session), oracle, counts), repair_(repair) {}
+
+    Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override;
+    FailoverGate* failover() override { return repair_ != nullptr ? this : nullptr; }
+
+    bool is_barred() const override { return admission_.kind == Admission::Kind::Barred; }
+    Result<Epoch> current_epoch() override;
+    void pin(Epoch epoch) override { pinned_ = epoch; }
+    Result<void> watch() override;
+    bool remember(const Lease& lease) override {
+        return repair_->remember(admission_.epoch, lease);
+    }
+    void leave() override { repair_->leave(*this); }
+
+  private:
+    Passage pass() override { return pass(false); }
+    Passage pass(bool keeps_beat);
+    template <class Answer>
+    SessionResult<Answer> ask(std::function<Answer()> at_the_database);
+
+    SessionResult<Ledger> read_ledger() override;
+    SessionResult<bool> write_ledger(const Ledger& seen, const Ledger& wanted) override;
+    SessionResult<bool> write_beat(const Ledger& seen, const RepairMember& next) override;
+    SessionResult<std::vector<Lease>> read_rows(const WantedRows& wanted) override;
+    SessionResult<bool> swap_rows(std::span<const RowSwap> swaps) override;
+
+    FailoverRepair* const repair_;
+    Admission admission_;
+    std::optional<DatabaseTime> admitted_at_;  ///< on this connection
+    Epoch pinned_ = 0;
+};
+
+}  // namespace leasehold::sim

@@ -1,0 +1,106 @@
+#include "store/repair/restore_rule.h"
+
+#include <algorithm>
+#include <map>
+
+#include "tests/store/contract.h"
+
+namespace leasehold::test {
+namespace {
+
+DatabaseTime at_second(int second) { return DatabaseTime{} + seconds(1'000'000 + second); }
+
+const RestoreTerms kInTime{at_second(101), at_second(100), false};
+const RestoreTerms kTooLate{at_second(120), at_second(100), true};
+
+Lease given_at(int second, unsigned n, const Ip& at) {
+    Lease row = wish(n, at);
+    row.changed_at = at_second(second);
+    row.expires_at = row.changed_at + seconds(kLifetime);
+    row.write_id = 2 * static_cast<std::uint64_t>(second);
+    return row;
+}
+
+Lease released_at(int second, Lease row) {
+    row.state = LeaseState::Released;
+    row.expires_at = row.changed_at = at_second(second);
+    return row;
+}
+
+Lease prefix_given_at(int second, unsigned n, const char* text) {
+    const Prefix prefix = *Prefix::from_text(text);
+    Lease row = given_at(second, n, prefix.address);
+    row.kind = LeaseKind::Pd;
+    row.prefix_length = prefix.length;
+    return row;
+}
+
+/// The live leases after each row was repeated by a frontend of its own.
+std::vector<Lease> live_after(const std::vector<Lease>& stored, const std::vector<Lease>& repeated,
+                              const RestoreTerms& terms) {
+    std::map<Ip, Lease> table;
+    for (const Lease& row : stored) table[row.address] = row;
+    std::vector<Lease> rows = stored;
+    for (const Lease& one : repeated) {
+        for (const RowSwap& swap : decide_restore({&one, 1}, rows, terms).swaps) {
+            table[swap.after.address] = swap.after;
+        }
+        rows.clear();
+        for (const auto& entry : table) rows.push_back(entry.second);
+    }
+    std::erase_if(rows, [](const Lease& row) { return row.state != LeaseState::Assigned; });
+    return rows;
+}
+
+TEST(RestoreRule, TheResultDoesNotDependOnTheOrderOfFrontends) {
+    const Lease old = given_at(1, 1, address(1));
+    std::vector<Lease> lost = {
+        released_at(2, old), given_at(3, 2, address(1)), given_at(4, 1, address(2)),
+        released_at(5, given_at(4, 1, address(2))), given_at(6, 1, address(3))};
+    const std::vector<Lease> expected = {lost[1], lost[4]};
+    do {
+        ASSERT_EQ(live_after({old}, lost, kInTime), expected);
+    } while (std::ranges::next_permutation(lost, {}, &Lease::changed_at).found);
+}
+
+TEST(RestoreRule, AWriteThatWasNotLostChangesNothingAndIsNoConflict) {
+    const std::vector<Lease> remembered = {given_at(1, 1, address(1)), given_at(2, 2, address(2))};
+    const std::vector<Lease> stored = {remembered[0], given_at(9, 3, address(2))};
+    for (const RestoreTerms& terms : {kInTime, kTooLate}) {
+        const RestoreDecision decision = decide_restore(remembered, stored, terms);
+        EXPECT_TRUE(decision.swaps.empty());
+        EXPECT_TRUE(decision.conflicts.empty());
+    }
+}
+
+TEST(RestoreRule, ALateFrontendDisplacesNoLiveLease) {
+    const Lease lost = given_at(50, 1, address(1));
+    for (const int second : {40, 110}) {
+        const Lease holder = given_at(second, 2, address(1));
+        const RestoreDecision decision = decide_restore({&lost, 1}, {&holder, 1}, kTooLate);
+        EXPECT_TRUE(decision.swaps.empty());
+        ASSERT_EQ(decision.conflicts.size(), 1U);
+        EXPECT_EQ(decision.conflicts.front().holder, holder);
+    }
+}
+
+TEST(RestoreRule, ALateRenewalReplacesTheMarkOfAReclaimButNotARelease) {
+    const Lease renewed = given_at(50, 1, address(1));
+    Lease reclaimed = given_at(-3500, 1, address(1));
+    reclaimed.state = LeaseState::ExpiredReclaimed;
+    reclaimed.changed_at = at_second(115);
+    EXPECT_EQ(live_after({reclaimed}, {renewed}, kTooLate), std::vector{renewed});
+    EXPECT_TRUE(live_after({released_at(115, renewed)}, {renewed}, kTooLate).empty());
+}
+
+TEST(RestoreRule, OfTwoOverlappingPrefixesTheLaterOneStays) {
+    const Lease large = prefix_given_at(1, 1, "2001:db8:100::/56");
+    const Lease small = prefix_given_at(2, 2, "2001:db8:100:10::/60");
+    EXPECT_EQ(live_after({large}, {small}, kInTime), std::vector{small});
+    EXPECT_EQ(live_after({small}, {large}, kInTime), std::vector{small});
+    const Lease since = prefix_given_at(110, 3, "2001:db8:100::/56");
+    EXPECT_EQ(decide_restore({&small, 1}, {&since, 1}, kTooLate).conflicts.size(), 1U);
+}
+
+}  // namespace
+}  // namespace leasehold::test
