@@ -1,0 +1,1 @@
+"""Tests of the ways to deploy Leasehold: replicated containers, Kubernetes, and backups."""
