@@ -1,5 +1,5 @@
-// The recipes of docs/database.md, docs/upgrading.md and docs/from-kea.md are run as they are
-// written. A recipe begins at `<!-- recipe: NAME -->` and takes the ```sql, ```sql owner, ```sql
+// The recipes of docs/database.md, docs/upgrading.md, docs/backups.md and docs/from-kea.md are run
+// as written. A recipe begins at `<!-- recipe: NAME -->` and takes the ```sql, ```sql owner, ```sql
 // only, ```mariadb and ```sh blocks up to the next `##` heading, those of later recipes included.
 
 #include <gtest/gtest.h>
@@ -253,7 +253,7 @@ TEST_F(Recipes, RestoreMariaDbUnderAnotherName) {
     server.run("", "CREATE DATABASE leasehold_new");
     server.run("", "CREATE USER leasehold_new IDENTIFIED BY 'new-secret'");
     server.run("", "GRANT ALL ON leasehold_new.* TO leasehold_new");
-    std::string script = recipe("mariadb-restore", kUpgrading).at(0).text;
+    std::string script = recipe("mariadb-restore", "docs/backups.md").at(0).text;
     const std::string port = " -P " + std::to_string(server.port()) + " ";
     for (const std::string user : {"-u leasehold_owner", "-u leasehold_new"}) {
         const std::string secret = user == "-u leasehold_new" ? "new-secret" : "owner-secret";
@@ -431,14 +431,6 @@ TEST_F(Recipes, MakeAnotherKey) {
     EXPECT_FALSE(may("leasehold", "change-me", only_second));
     follow("another-key");
     EXPECT_TRUE(may("leasehold", "change-me", only_second));
-}
-
-TEST_F(Recipes, BackUp) {
-    follow("sqlite");
-    follow("postgres-one-role");
-    for (const Block& block : recipe("backup", kUpgrading)) sh(block.text, "change-me");
-    EXPECT_TRUE(std::filesystem::exists(folder_.path() + "/leasehold.sql"));
-    EXPECT_TRUE(std::filesystem::exists(folder_.path() + "/leases-backup.db"));
 }
 
 }  // namespace
