@@ -8,7 +8,7 @@ RUN useradd --system --uid 468 --user-group --home-dir /var/lib/postgresql postg
  && mkdir -p /etc/postgresql-common && echo 'create_main_cluster = false' >/etc/postgresql-common/createcluster.conf \
  && apt-get update -q \
  && DEBIAN_FRONTEND=noninteractive apt-get install -q --yes --no-install-recommends -o Dpkg::Options::=--force-confold \
-        postgresql patroni python3-etcd etcd-server etcd-client openssl curl \
+        postgresql patroni python3-etcd etcd-server etcd-client openssl curl socat \
  && rm -rf /var/lib/apt/lists/* \
  && ln -s /usr/lib/postgresql/*/bin /usr/local/lib/postgresql-bin \
  && install --directory --owner=postgres --group=postgres /data /state /secrets/etcd /secrets/database /secrets/frontend

@@ -15,4 +15,9 @@ bootstrap:
     synchronous_mode_strict: true
     postgresql:
       use_pg_rewind: true
-      parameters: {max_slot_wal_keep_size: 4GB, wal_sender_timeout: 10s, wal_receiver_timeout: 10s}
+      parameters:
+        max_slot_wal_keep_size: 4GB
+        wal_sender_timeout: 10s
+        wal_receiver_timeout: 10s
+        # After a failover, commits wait until the remaining standby has reconnected.
+        wal_retrieve_retry_interval: 1s

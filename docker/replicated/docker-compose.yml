@@ -2,6 +2,7 @@
 # frontends. Any one container may fail. In this folder:
 #
 #   docker-compose up -d --build --scale frontend=3
+#   docker-compose logs page                           how to open the web page
 #
 # Both docker-compose 1.29 and docker compose 2 read this file. See docs/replicated-containers.md.
 
@@ -12,9 +13,9 @@ x-node: &node
   security_opt: ["no-new-privileges:true"]
   read_only: true
   tmpfs: ["/tmp:mode=1777"]
-  # Docker would forward the name of a stopped container to the host's DNS server. No server listens at this address,
-  # so the lookup fails at once.
-  dns: [127.0.0.1]
+  # Docker forwards the name of a stopped container to the host's DNS server. A slow one must not delay a failover.
+  dns_search: ["."]
+  dns_opt: &quick-lookups ["timeout:1", "attempts:1"]
   depends_on:
     secrets: {condition: service_completed_successfully}
 
@@ -48,9 +49,8 @@ x-leasehold: &leasehold
   # Not no-new-privileges: see docs/containers.md, Capabilities.
   cap_drop: [ALL]
   read_only: true
-  # Limits the wait for the host's DNS server while a database node is stopped.
   dns_search: ["."]
-  dns_opt: ["timeout:1", "attempts:1"]
+  dns_opt: *quick-lookups
 
 services:
   # Generates the passwords and certificates that are missing, and ends.
@@ -125,6 +125,22 @@ services:
       start_period: 10s
     restart: unless-stopped
     stop_grace_period: 10s
+
+  # The web page's address on this host. Frontends cannot share a published port, so this service forwards each
+  # connection to one that is running.
+  page:
+    <<: *node
+    command:
+      - sh
+      - -c
+      - |
+        echo "The page is at http://127.0.0.1:$$PORT/. Its user is admin. For the password, run:"
+        echo "docker-compose exec frontend cat /secrets/frontend/page"
+        exec socat TCP-LISTEN:8000,fork,reuseaddr,max-children=64 TCP4:frontend:8000,connect-timeout=3
+    environment: {PORT: "${PAGE_PORT:-8067}"}
+    ports: ["127.0.0.1:${PAGE_PORT:-8067}:8000"]
+    depends_on: [frontend]
+    restart: unless-stopped
 
   # PostgreSQL's tools, connected to the primary: `docker-compose run --rm sql`, or `… sql pg_dump`.
   sql:

@@ -14,8 +14,16 @@ Dhcp4:
     ssl-mode: verify-full
     trust-anchor: /secrets/frontend/database.pem
 
-  config-control:
-    use-lease-database: true
+  # The web page, and what it needs to change the whole cluster and to show a device's history.
+  control-sockets:
+    - socket-type: http
+      socket-address: 0.0.0.0
+      socket-port: 8000
+      authentication:
+        clients: [{user: admin, password-file: /secrets/frontend/page}]
+  config-control: {use-lease-database: true}
+  lease-history: {enabled: true}
+  store-extended-info: true
 
   valid-lifetime: 3600
   subnet4:
@@ -31,19 +39,3 @@ Dhcp4:
       severity: INFO
       output-options:
         - output: stdout
-
-# Takes effect in a network with IPv6.
-Dhcp6:
-  interfaces-config:
-    interfaces: ["*"]
-  config-control:
-    use-lease-database: true
-  preferred-lifetime: 3000
-  valid-lifetime: 3600
-  subnet6:
-    - id: 1
-      subnet: fd67:80::/64
-      pools:
-        - pool: fd67:80::1:0/112
-      pd-pools:
-        - {prefix: "fd67:80:100::", prefix-len: 40, delegated-len: 56}

@@ -3,7 +3,7 @@ import json
 import os
 from typing import Any
 
-from deploy.relays import Relay4, Relay6
+from deploy.relays import Relay, Relay4, Relay6
 from lab import images
 from lab.compose import PROJECT, Composition
 from lab.network import Namespace
@@ -15,30 +15,26 @@ DATABASES, MEMBERS = ("db1", "db2", "db3"), ("etcd1", "etcd2", "etcd3")
 
 
 class Replicated(Composition):
-    """A Composition of the other file. Its network has IPv6, and addresses from 10.67.`network`.0/24."""
-    network = 70
-
-    def __init__(self) -> None:
+    """A Composition of the other file. With `ipv6`, it serves both families."""
+    def __init__(self, ipv6: bool = True) -> None:
         super().__init__()
-        self.files = [os.path.join(FOLDER, "docker-compose.yml")]
+        os.environ["PAGE_PORT"] = "0"  # any free port
+        self.files = [os.path.join(FOLDER, name) for name in ("docker-compose.yml", *(["compose-ipv6.yml"] if ipv6 else []))]
 
     def write_overrides(self) -> str:
         arguments = {"args": {"BASE": images.debian()}}
-        context = os.path.join(self.folder, "context")
-        if not os.path.exists(context):
-            images.context_of_this_build(self.folder)
-        # No name lookup leaves the containers.
-        leasehold = {"image": f"{PROJECT}-replicated", "dns": ["127.0.0.1"]}
+        context = images.context_of_this_build(self.folder)
+        # No lookup leaves the containers. That of a stopped container's name times out, which is the worst case.
+        no_dns = {"dns": ["127.0.0.1"]}
+        leasehold = {"image": f"{PROJECT}-replicated", **no_dns}
         services: dict[str, dict[str, Any]] = {
-            **{name: {"image": f"{PROJECT}-patroni"} for name in ("secrets", "sql", *DATABASES, *MEMBERS)},
+            **{name: {"image": f"{PROJECT}-patroni", **no_dns} for name in ("secrets", "sql", "page", *DATABASES, *MEMBERS)},
             "db-init": {**leasehold, "build": {"context": context, **arguments}}, "frontend": leasehold,
             "relay": {**leasehold, "command": ["sleep", "infinity"], "stop_signal": "SIGKILL", "depends_on": ["db-init"]}}
         services["secrets"]["build"] = {"context": FOLDER, **arguments}
-        subnets = [{"subnet": f"10.67.{self.network}.0/24"}, {"subnet": f"fd67:{self.network}::/64"}]
         path = os.path.join(self.folder, "overrides.yml")
         with open(path, "w", encoding="utf-8") as file:
-            json.dump({"services": services, "networks": {"default": {"enable_ipv6": True, "ipam": {"config": subnets}}}},
-                      file)
+            json.dump({"services": services}, file)
         return path
 
     def start(self, *words: str) -> None:
@@ -72,10 +68,12 @@ class Replicated(Composition):
         key = "IPAddress" if family == 4 else "GlobalIPv6Address"
         return [one["NetworkSettings"]["Networks"][f"{PROJECT}_default"][key] for one in self.containers(service)]
 
-    def relays(self) -> tuple[Relay4, Relay6]:
+    def relays(self) -> list[Relay]:
+        """One for each family of the network, which sends to all frontends."""
         host = host_of(self.containers("relay")[0])
-        return (Relay4(host, self.addresses("relay", 4)[0], "10.80.0.1", self.addresses("frontend", 4)),
-                Relay6(host, self.addresses("relay", 6)[0], "fd67:80::1", self.addresses("frontend", 6)))
+        return [kind(host, address, link, self.addresses("frontend", family))
+                for kind, family, link in ((Relay4, 4, "10.80.0.1"), (Relay6, 6, "fd67:80::1"))
+                for address in self.addresses("relay", family) if address]
 
 
 def host_of(container: dict[str, Any]) -> Namespace:

@@ -1,5 +1,7 @@
 """The cluster of docs/replicated-containers.md loses no lease when containers die, move, or lose their volumes."""
 import concurrent.futures
+import itertools
+import os
 import threading
 import time
 from typing import Any, Sequence
@@ -68,6 +70,24 @@ def has_every_lease(cluster: Replicated, relays: Sequence[Relay]) -> int:
 
 
 @case(seconds=2400, suite="soak")
+def test_one_command_serves_on_a_host_without_ipv6() -> None:
+    with Replicated(ipv6=False) as cluster:
+        cluster.start("--build")
+        relay, = cluster.relays()
+        address, = relay.lease(0)
+        listed = cluster.compose("run", "--rm", "-T", "sql", "psql", "-c", "SELECT address FROM leasehold.lease4")
+        expect(address in listed, f"the service sql does not show {address}: {listed}")
+
+        published, = cluster.containers("page")[0]["NetworkSettings"]["Ports"]["8000/tcp"]
+        expect(published["HostIp"] == "127.0.0.1", f"the page is published at {published}")
+        password = cluster.inside("frontend", "cat", "/secrets/frontend/page").strip()
+        for tried, wanted in ((password, "200"), ("wrong", "401")):
+            status = run("curl", "--silent", "--noproxy", "*", "--output", os.devnull, "--write-out", "%{http_code}",
+                         "--user", f"admin:{tried}", f"http://127.0.0.1:{published['HostPort']}/metrics")
+            expect(status == wanted, f"the page's port answered {status}, not {wanted}")
+
+
+@case(seconds=2400, suite="soak")
 def test_each_container_is_killed_in_turn() -> None:
     with Replicated() as cluster:
         cluster.start("--build")
@@ -96,8 +116,7 @@ def test_leases_outlive_new_addresses_and_lost_volumes() -> None:
         cluster.compose("down")
         for name in lost:
             run("docker", "volume", "rm", f"{PROJECT}_{name}")
-        cluster.network += 1
-        cluster.write_overrides()
+        os.environ["IPV6_SUBNET"] = f"fd67:{next(networks)}::/64"
 
     def serves_as_before() -> None:
         cluster.is_whole()
@@ -109,6 +128,7 @@ def test_leases_outlive_new_addresses_and_lost_volumes() -> None:
             new.lease(len(new.held))
             new.clean_up()
 
+    networks = itertools.count(71)
     with Replicated() as cluster:
         cluster.start("--build")
         identifier = cluster.query("SELECT system_identifier FROM pg_control_system()")
