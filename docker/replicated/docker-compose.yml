@@ -24,7 +24,7 @@ x-etcd: &etcd
   command: [node, etcd]
   healthcheck:
     test: [CMD, etcdctl, "--endpoints=https://127.0.0.1:2379", endpoint, health]
-    interval: 10s
+    interval: 20s
     timeout: 8s
     start_period: 60s
   restart: unless-stopped
@@ -34,7 +34,7 @@ x-db: &db
   command: [node, patroni]
   healthcheck:
     test: [CMD, curl, --silent, --fail, "http://127.0.0.1:8008/readiness"]
-    interval: 5s
+    interval: 10s
     timeout: 5s
     start_period: 60s
   restart: unless-stopped
@@ -120,7 +120,7 @@ services:
       db-init: {condition: service_completed_successfully}
     healthcheck:
       test: [CMD, leasehold, --health, -c, /etc/leasehold/leasehold.yaml]
-      interval: 5s
+      interval: 10s
       timeout: 5s
       start_period: 10s
     restart: unless-stopped
