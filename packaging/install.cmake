@@ -5,6 +5,11 @@ install(FILES ${CMAKE_CURRENT_LIST_DIR}/tmpfiles.conf DESTINATION lib/tmpfiles.d
 install(FILES ${CMAKE_CURRENT_LIST_DIR}/sysctl.conf DESTINATION lib/sysctl.d RENAME 50-leasehold.conf)
 install(FILES ${CMAKE_CURRENT_LIST_DIR}/completion.bash
         DESTINATION share/bash-completion/completions RENAME leasehold)
+foreach(program leasehold-patroni leasehold-from-kea)
+    string(REPLACE - _ script ${program}.py)
+    install(PROGRAMS ${CMAKE_CURRENT_LIST_DIR}/replicated/${script} DESTINATION bin RENAME ${program})
+    install(FILES ${CMAKE_CURRENT_LIST_DIR}/replicated/${program}.8 DESTINATION share/man/man8)
+endforeach()
 install(CODE "set(PACKAGING [[${CMAKE_CURRENT_LIST_DIR}]])\nset(WORK [[${PROJECT_BINARY_DIR}]])")
 install(SCRIPT ${CMAKE_CURRENT_LIST_DIR}/install_service.cmake)
 
@@ -13,6 +18,7 @@ if(EXISTS ${PROJECT_SOURCE_DIR}/docs)
     install(FILES ${PROJECT_SOURCE_DIR}/README.md DESTINATION share/doc/leasehold)
     install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION share/doc/leasehold
             FILES_MATCHING PATTERN "*.md" PATTERN "*.png" PATTERN examples EXCLUDE)
+    install(FILES ${PROJECT_SOURCE_DIR}/docs/patroni-alerts.yaml DESTINATION share/doc/leasehold/docs)
     install(FILES ${PROJECT_SOURCE_DIR}/dbschema/README.md DESTINATION share/doc/leasehold/dbschema)
     file(GLOB examples ${PROJECT_SOURCE_DIR}/docs/example.*)
     install(FILES ${examples} DESTINATION share/doc/leasehold/examples)

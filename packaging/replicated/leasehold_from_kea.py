@@ -1,0 +1,206 @@
+#!/usr/bin/python3
+"""Moves this host from Debian's Kea with memfiles to Leasehold, on the database from leasehold-patroni.
+
+`prepare` takes over Kea's configuration and leases while Kea serves. `start` imports the leases again and starts
+Leasehold, after you have stopped Kea on all hosts. Kea's files are only read. The manual's page is two-hosts.md."""
+import argparse
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+from pathlib import Path
+from typing import NamedTuple
+
+CONFIGURATION = Path("/etc/leasehold/leasehold.yaml")
+DATABASE = Path("/etc/leasehold/database.json")
+KEA_DATA = Path("/var/lib/kea")
+SERVICES = {"Dhcp4": "kea-dhcp4-server", "Dhcp6": "kea-dhcp6-server"}
+INCLUDE_DEPTH_MAX = 10  # as in Kea
+# Kea's dialect of JSON has three kinds of comments, and includes.
+TOKEN = re.compile(r'''(?P<comment>(?:\#|//)[^\n]*|/\*.*?\*/)
+                     | <\?\s*include\s*"(?P<include>[^"]*)"\s*\?>
+                     | "(?:[^"\\]|\\.)*" | [\w.+-]+ | \S''', re.VERBOSE | re.DOTALL)
+
+
+class Refusal(Exception):
+    """Ends the program with this message."""
+
+
+class Member(NamedTuple):
+    """Offsets of a keyword and its value in the text of a map."""
+    start: int
+    value_start: int
+    value_end: int
+
+
+def read_with_includes(path: Path, depth: int = 0) -> str:
+    """Leasehold's user may not be allowed to read the files that Kea includes."""
+    if depth > INCLUDE_DEPTH_MAX:
+        raise Refusal(f"{path}: includes are nested more than {INCLUDE_DEPTH_MAX} deep")
+    return TOKEN.sub(lambda token: read_with_includes(path.parent / token["include"], depth + 1) + "\n"
+                     if token["include"] else token[0], path.read_text(encoding="utf-8", errors="surrogateescape"))
+
+
+def members_of(text: str) -> dict[str, Member]:
+    """The outermost keywords of a map. Working on the text keeps the operator's comments and layout."""
+    members: dict[str, Member] = {}
+    tokens: list[re.Match[str]] = []
+    depth = 0
+    for token in TOKEN.finditer(text):
+        if token["comment"]:
+            continue
+        if depth == 1 and token[0] in (",", "}"):
+            if len(tokens) >= 3:
+                members[tokens[0][0].strip('"')] = Member(tokens[0].start(), tokens[2].start(), tokens[-1].end())
+            tokens = []
+        elif depth >= 1:
+            tokens.append(token)
+        depth += (token[0] in ("{", "[")) - (token[0] in ("}", "]"))
+    return members
+
+
+def value_of(text: str, keyword: str, default: str = "") -> str:
+    member = members_of(text).get(keyword)
+    return text[member.value_start:member.value_end] if member else default
+
+
+def without(text: str, keyword: str) -> str:
+    """Removes a keyword and the comma after it. A comma before the closing brace may remain, which the dialect allows."""
+    member = members_of(text).get(keyword)
+    if not member:
+        return text
+    following = next(token for token in TOKEN.finditer(text, member.value_end) if not token["comment"])
+    return text[:member.start].rstrip(" \t") + text[following.end() if following[0] == "," else member.value_end:]
+
+
+def kea_section(name: str) -> str:
+    path = Path(f"/etc/kea/kea-{name.lower()}.conf")
+    section = value_of(read_with_includes(path), name)
+    if not section.startswith("{"):
+        raise Refusal(f"{path}: expected a map \"{name}\". Check the file with 'kea-{name.lower()} -t'")
+    return section
+
+
+def lease_file(name: str, section: str) -> Path:
+    database = value_of(section, "lease-database", "{}")
+    if value_of(database, "type", '"memfile"') != '"memfile"' or value_of(database, "persist") == "false":
+        raise Refusal(f"Kea's {name} keeps its leases in no file: follow /usr/share/doc/leasehold/docs/from-kea.md instead")
+    folder = KEA_DATA / json.loads(value_of(section, "data-directory", '""'))
+    return Path(folder / json.loads(value_of(database, "name", f'"kea-leases{name[-1]}.csv"')))
+
+
+def merged(sections: dict[str, str]) -> str:
+    """One process serves both families, so the first section's database and control socket apply to both."""
+    parts: list[str] = []
+    for name, section in sections.items():
+        for keyword in ("lease-database", "data-directory", *(("control-socket", "control-sockets") if parts else ())):
+            section = without(section, keyword)
+        database = "" if parts else f'\n    "lease-database": <?include "{DATABASE}"?>,'
+        parts.append(f'"{name}": {{{database}{section[1:]}')
+    return "{\n" + ",\n".join(parts) + "\n}\n"
+
+
+def succeeds(*argv: object) -> bool:
+    sys.stdout.flush()
+    return subprocess.run([str(word) for word in argv], stdin=subprocess.DEVNULL, check=False).returncode == 0
+
+
+def is_in_use(service: str) -> bool:
+    """Whether it runs now, or would after a reboot."""
+    return any(subprocess.run(["systemctl", question, service], capture_output=True, check=False).returncode == 0
+               for question in ("is-active", "is-enabled"))
+
+
+def is_prepared() -> bool:
+    return CONFIGURATION.exists() and str(DATABASE) in CONFIGURATION.read_text(errors="replace")
+
+
+def write_configuration() -> None:
+    sections = {name: kea_section(name) for name, service in SERVICES.items() if is_in_use(service)}
+    if not sections:
+        raise Refusal(f"neither {' nor '.join(SERVICES.values())} is enabled or running here: run this on Kea's hosts")
+    for name, section in sections.items():
+        lease_file(name, section)
+    # A reboot must not start Leasehold with Kea's pools while Kea serves them.
+    if not succeeds("systemctl", "disable", "--quiet", "--now", "leasehold"):
+        raise Refusal("could not stop the service leasehold")
+    if CONFIGURATION.exists():
+        shutil.copy2(CONFIGURATION, f"{CONFIGURATION}.before-kea")
+    with tempfile.NamedTemporaryFile("w", encoding="utf-8", errors="surrogateescape", dir=CONFIGURATION.parent,
+                                     delete=False) as new:
+        new.write(merged(sections))
+    shutil.chown(new.name, "root", "leasehold")
+    os.chmod(new.name, 0o640)
+    os.replace(new.name, CONFIGURATION)
+    print(f"Wrote Kea's {' and '.join(sections)} to {CONFIGURATION}.")
+
+
+def admin(command: list[str], *arguments: object) -> None:
+    database = json.loads(DATABASE.read_text())
+    where = [f"--{key}={value}" for key, value in database.items() if key != "type"]
+    if not succeeds("leasehold-admin", *command, database["type"], *where, *arguments):
+        raise Refusal(f"'leasehold-admin {' '.join(command)}' failed: correct what it reports above, and repeat this command")
+
+
+def check_and_import() -> None:
+    if not succeeds("leasehold", "-T", CONFIGURATION):
+        raise Refusal(f"correct the errors above in {CONFIGURATION}, and repeat this command")
+    served = CONFIGURATION.read_text(errors="replace")
+    for name in (name for name in SERVICES if re.search(rf'^\s*"?{name}"?\s*:', served, re.MULTILINE)):
+        section = kea_section(name)
+        admin(["import", "kea-csv"], "-i", lease_file(name, section), "--config", CONFIGURATION)
+        if name != "Dhcp6":
+            continue
+        duid = KEA_DATA / json.loads(value_of(section, "data-directory", '""')) / "kea-dhcp6-serverid"
+        if duid.exists():
+            admin(["duid-add"], "-i", duid)
+        else:
+            print(f"{duid} is missing. Clients renew only at T2, unless you add Kea's DUID: leasehold-admin duid-add --duid")
+
+
+def prepare() -> None:
+    if is_prepared():
+        print(f"Keeping {CONFIGURATION}, which names the new database already.")
+    else:
+        write_configuration()
+    check_and_import()
+    print("Next, stop Kea on all hosts. Then run on each: sudo leasehold-from-kea start")
+
+
+def start() -> None:
+    if not is_prepared():
+        raise Refusal(f"{CONFIGURATION} does not include {DATABASE}: first run 'sudo leasehold-from-kea prepare'")
+    # The control agent holds the port of this server's `url`.
+    if services := [service for service in (*SERVICES.values(), "kea-ctrl-agent") if is_in_use(service)]:
+        raise Refusal(f"Kea is still enabled or running. On all its hosts: sudo systemctl disable --now {' '.join(services)}")
+    check_and_import()
+    if not succeeds("systemctl", "enable", "--quiet", "--now", "leasehold"):
+        raise Refusal("Leasehold did not start: see 'journalctl -u leasehold'")
+    print("Leasehold runs, with Kea's leases.")
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(prog="leasehold-from-kea", description=__doc__)
+    commands = parser.add_subparsers(required=True, metavar="COMMAND")
+    commands.add_parser("prepare", help="take over Kea's configuration and leases, while Kea serves").set_defaults(run=prepare)
+    commands.add_parser("start", help="import the leases again, and start Leasehold").set_defaults(run=start)
+    options = parser.parse_args()
+    try:
+        if os.geteuid() != 0:
+            raise Refusal("needs root: run it with sudo")
+        if not DATABASE.exists():
+            raise Refusal(f"{DATABASE} is missing: first run 'sudo leasehold-patroni join' on this host")
+        options.run()
+    except (Refusal, OSError, json.JSONDecodeError) as error:
+        print(f"leasehold-from-kea: {error}", file=sys.stderr)
+        return 1
+    except KeyboardInterrupt:
+        return 130
+    return 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())
