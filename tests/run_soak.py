@@ -9,6 +9,7 @@ import sys
 import time
 from collections.abc import Iterator
 
+from runner import mysql_server
 from runner.counting import Tally, own_network
 from runner.process import BIN, ROOT, Command, interrupt_all, interrupt_by_signals, run
 from runner.suites import PYTHON, unit_folders
@@ -80,6 +81,20 @@ def system(options: Options) -> Iterator[Step]:
                environment={"LEASEHOLD_KEA_LEASES": "10000"})
 
 
+def replicas(options: Options) -> Iterator[Step]:
+    """Patroni, failovers to replicas that lag, and the recipe for two hosts; installs Patroni and etcd"""
+    cases = [*SYSTEM, "--jobs", "1", "--suite", "replicas"]
+    yield Step("install Patroni and etcd", ["./dev", "setup", "patroni", "etcd-server", "etcd-client"])
+    yield Step("build the package", ["./dev", "package"])
+    yield Step("the pages' commands", [*cases, "patroni_page.", "two_hosts."])
+    yield Step("replicas that lag", [*cases, "[patroni]", "[mariadb]"], HOUR + 300 * options.kills,
+               {"LAB_KILLS": str(options.kills)})
+    if why := mysql_server.install():
+        print(f"==> soak: replicas: skipped on MySQL: {why}", flush=True)
+    else:
+        yield Step("a replica of MySQL", [*cases, "[mysql]"], environment={"LEASEHOLD_MYSQL": str(mysql_server.folder())})
+
+
 def released(_: Options) -> Iterator[Step]:
     """the transcripts and configurations of each release on today's programs, and an upgrade of its serving cluster"""
     for commit in RELEASES:
@@ -131,7 +146,8 @@ def fuzz(options: Options) -> Iterator[Step]:
 
 
 PARTS = {part.__name__: part
-         for part in (stores, mutations, simulator, system, released, kea3, debian13, testing, image, sanitizers, tidy, fuzz)}
+         for part in (stores, mutations, simulator, system, replicas, released, kea3, debian13, testing, image, sanitizers,
+                      tidy, fuzz)}
 # These build what they need by themselves.
 WITHOUT_RELEASE_BUILD = {"debian13", "testing", "sanitizers", "tidy", "fuzz"}
 

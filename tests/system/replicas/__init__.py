@@ -1,0 +1,1 @@
+"""Cases with replicated databases: Patroni, replicas of MariaDB and MySQL, and the recipe for two hosts."""
