@@ -86,7 +86,7 @@ def replicas(options: Options) -> Iterator[Step]:
     cases = [*SYSTEM, "--jobs", "1", "--suite", "replicas"]
     yield Step("install Patroni and etcd", ["./dev", "setup", "patroni", "etcd-server", "etcd-client"])
     yield Step("build the package", ["./dev", "package"])
-    yield Step("the pages' commands", [*cases, "patroni_page.", "two_hosts."])
+    yield Step("the pages' commands", [*cases, "setup_scripts.", "patroni_page.", "two_hosts."])
     yield Step("replicas that lag", [*cases, "[patroni]", "[mariadb]"], HOUR + 300 * options.kills,
                {"LAB_KILLS": str(options.kills)})
     if why := mysql_server.install():

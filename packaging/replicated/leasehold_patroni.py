@@ -180,7 +180,8 @@ def patroni_settings(plan: Plan) -> dict[str, Any]:
     authority = f"{PATRONI}/database-ca.crt"
     return {
         "scope": "leasehold", "name": plan["name"],
-        "etcd3": {"protocol": "https", "hosts": [endpoint(at, ETCD_CLIENT_PORT) for at in plan["members"].values()],
+        # Only this host's etcd: Patroni takes 30 s to notice that a member which it watches has lost power.
+        "etcd3": {"protocol": "https", "hosts": [endpoint(address, ETCD_CLIENT_PORT)], "use_proxies": True,
                   "cacert": f"{PATRONI}/etcd-ca.crt", "cert": f"{PATRONI}/etcd-own.crt", "key": f"{PATRONI}/etcd-own.key"},
         # Reading takes a certificate. Changing anything takes the password too.
         "restapi": {"listen": endpoint(address, REST_PORT), "connect_address": endpoint(address, REST_PORT), **own,
@@ -211,11 +212,30 @@ CREATE DATABASE leasehold OWNER leasehold;
 SQL
 leasehold-admin db-init pgsql -h /var/run/postgresql -u leasehold -n leasehold
 """
+    start = f"""#!/usr/bin/python3
+# A new etcd cluster reports version 3.0 until all members have joined. Patroni would then choose an API that is gone.
+import json, os, ssl, time, urllib.request
+tls = ssl.create_default_context(cafile="{PATRONI}/etcd-ca.crt")
+tls.load_cert_chain("{PATRONI}/etcd-own.crt", "{PATRONI}/etcd-own.key")
+web = urllib.request.build_opener(urllib.request.ProxyHandler({{}}), urllib.request.HTTPSHandler(context=tls))
+print("Waiting for etcd", flush=True)
+while True:
+    try:
+        with web.open("https://{endpoint(plan["members"][plan["name"]], ETCD_CLIENT_PORT)}/version", timeout=5) as answer:
+            if json.load(answer)["etcdcluster"] not in ("not_decided", "3.0.0"):
+                break
+    except OSError:
+        pass
+    time.sleep(1)
+os.execv("/usr/bin/patroni", ["patroni", "{PATRONI_FILE}"])
+"""
     return [*(File(f"{PATRONI}/{kind}-{name}", text, "postgres")
               for kind in ("etcd", "database") for name, text in plan[kind].items()),
             File(f"{PATRONI}/create-database", create_database, "postgres", executable=True),
+            File(f"{PATRONI}/start", start, "postgres", executable=True),
             File(PATRONI_FILE, json.dumps(patroni_settings(plan), indent=2) + "\n", "postgres"),  # JSON is YAML too
-            File("/etc/systemd/system/patroni.service.d/leasehold.conf", UNIT.format(" etcd.service"))]
+            File("/etc/systemd/system/patroni.service.d/leasehold.conf",
+                 UNIT.format(" etcd.service") + f"ExecStart=\nExecStart={PATRONI}/start\n")]
 
 
 def frontend_files(plan: Plan, group: str) -> list[File]:
@@ -290,17 +310,16 @@ def free_postgres_port() -> None:
         print(f"Disabled PostgreSQL {version}/{name} in {start}: Patroni needs its port.")
 
 
-def has_majority(plan: Plan) -> bool:
-    """Whether enough other members of etcd run to form a majority with this one."""
-    running = 1
+def absent_members(plan: Plan) -> list[str]:
+    """The other hosts whose etcd does not accept a connection."""
+    absent = []
     for name, address in plan["members"].items():
         try:
             if name != plan["name"]:
                 socket.create_connection((address, ETCD_PEER_PORT), timeout=3).close()
-                running += 1
-        except OSError as error:
-            print(f"{name} has not joined yet, or a firewall blocks its port {ETCD_PEER_PORT} ({error}).")
-    return 2 * running > len(plan["members"])
+        except OSError:
+            absent.append(name)
+    return absent
 
 
 def wait_for_postgres(plan: Plan) -> None:
@@ -342,8 +361,9 @@ def join(options: argparse.Namespace) -> None:
     # etcd reports that it is ready only when it has a majority.
     run("systemctl", "restart", "--no-block", *services)
     print(f"Started {' and '.join(services)} as {plan['name']}.")
-    if not has_majority(plan):
-        print("The database starts when a majority of the hosts has joined.")
+    if absent := absent_members(plan):
+        print(f"A new database starts when all hosts have joined. No answer yet from TCP port {ETCD_PEER_PORT} of "
+              f"{' and '.join(absent)}.")
     elif has_database:
         wait_for_postgres(plan)
 

@@ -1,4 +1,5 @@
 """A relay with a steady stream of new clients of both families, and a record of what they heard."""
+import collections
 import contextlib
 import dataclasses
 import socket
@@ -18,6 +19,8 @@ from lab.relay_sockets import SO_RCVBUFFORCE
 TICK = 0.02
 # Every so many clients release their leases, two seconds after they got them.
 RELEASE_EVERY, RELEASE_AFTER = 11, 2.0
+# Every so many new clients ask for one of the latest leases of others. By chance, a lost lease is rarely given again.
+WISH_EVERY, LATEST_MAX = 5, 999
 DISCOVER, OFFER, REQUEST, ACK, RELEASE = (bytes([number]) for number in (1, 2, 3, 5, 7))
 RELAY_HEADER = b"\x0c\0" + b"".join(socket.inet_pton(socket.AF_INET6, one) for one in (f"{CLIENTS}2", "fe80::1"))
 LEASE_OPTIONS = dict(ASSOCIATIONS.values())
@@ -63,6 +66,7 @@ class Clients:
         self.given_twice: list[str] = []
         self.times: dict[int, list[float]] = {4: [], 6: []}  # of each acknowledged lease
         self.server_duids: set[bytes] = set()
+        self.latest: dict[int, collections.deque[Any]] = {family: collections.deque(maxlen=LATEST_MAX) for family in (4, 6)}
         self.requested: set[int] = set()
         self.leaving: dict[int, tuple[float, list[str], Any]] = {}
         self.releasing: dict[int, list[str]] = {}
@@ -90,12 +94,17 @@ class Clients:
                 due, before = due + self.asking * min(now - before, 0.5) * self.clients_per_second, now
                 while client + 1 <= due:
                     client += 1
-                    if client % 2:
-                        self.send4(client, DISCOVER)
-                    else:
-                        self.send6(client, "SOLICIT", dict.fromkeys(LEASE_OPTIONS, struct.pack("!III", 1, 0, 0)))
+                    self.begin(client)
                 while self.asking and self.leaving and next(iter(self.leaving.values()))[0] < now:
                     self.release(next(iter(self.leaving)))
+
+    def begin(self, client: int) -> None:
+        latest = self.latest[4 if client % 2 else 6]
+        wish = latest[client % len(latest)] if latest and client // 2 % WISH_EVERY == 0 else None
+        if client % 2:
+            self.send4(client, DISCOVER, *([(dhcp.REQUESTED, wish)] if wish else []))
+        else:
+            self.send6(client, "SOLICIT", wish or dict.fromkeys(LEASE_OPTIONS, struct.pack("!III", 1, 0, 0)))
 
     def server_of(self, client: int) -> int:
         return self.servers[client // 2 % len(self.servers)]
@@ -124,6 +133,7 @@ class Clients:
             self.requested.add(client)
             self.send4(client, REQUEST, (dhcp.REQUESTED, address), server)
         elif options[dhcp.TYPE] == ACK:
+            self.latest[4].append(address)
             self.record(4, client, [text_of(address)], server, now)
 
     def hear6(self, relayed: bytes, now: float) -> None:
@@ -135,6 +145,7 @@ class Clients:
             self.send6(client, "REQUEST", options)
         elif message[1] == TYPES["REQUEST"]:
             self.server_duids.add(options[SERVER_ID])
+            self.latest[6].append({code: options[code] for code in LEASE_OPTIONS})
             self.record(6, client, leases_in(options), options, now)
         elif message[1] == TYPES["RELEASE"]:
             self.released.update(dict.fromkeys(self.releasing.pop(client, ()), client))

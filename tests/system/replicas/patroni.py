@@ -54,10 +54,10 @@ class Member:
             self.proxy = LaggingProxy(self.host, self.address, 5432)
             environment["PATRONI_POSTGRESQL_CONNECT_ADDRESS"] = f"{self.address}:{PROXY_PORT}"
         etcd = dict(line.split("=", 1) for line in text_of(f"{self.root}/etc/etcd/leasehold/environment").splitlines())
-        programs = (("etcd", ["etcd"], etcd), ("postgres", ["patroni", "/etc/patroni/config.yml"], environment))
-        for user, argv, variables in programs:
-            self.host.start(argv[0], [*INSIDE, self.root, "setpriv", "--pdeathsig=keep", f"--reuid={user}", f"--regid={user}",
-                                      "--clear-groups", "--", "env", "HOME=/var/lib/postgresql", *argv], environment=variables)
+        for name, user, program, variables in (("etcd", "etcd", "etcd", etcd),
+                                               ("patroni", "postgres", "/etc/patroni/leasehold/start", environment)):
+            self.host.start(name, [*INSIDE, self.root, "setpriv", "--pdeathsig=keep", f"--reuid={user}", f"--regid={user}",
+                                   "--clear-groups", "--", "env", "HOME=/var/lib/postgresql", program], environment=variables)
         self.is_on = True
 
     def shell(self, command: str, **keywords: Any) -> str:

@@ -52,7 +52,7 @@ def only_members_get_in(lab: ReplicaLab, host: Namespace) -> None:
         # etcd accepts a peer's certificate only from that peer's address.
         source = lab.database.primary.host if ":2380" in url else host
         return str(source.run("curl", "--silent", "--cacert", f"{folder}/ca.crt", "--output", "/dev/null", "--max-time", PATIENCE,
-                              "--write-out", "%{http_code}", *options, url, check=False))
+                              "--http1.1", "--write-out", "%{http_code}", *options, url, check=False))
 
     etcd = f"{lab.database.primary.root}/etc/etcd/leasehold"
     member = ["--cacert", f"{etcd}/ca.crt", "--cert", f"{etcd}/own.crt", "--key", f"{etcd}/own.key"]

@@ -42,6 +42,7 @@ def configure_kea(lab: ReplicaLab, machine: Machine) -> None:
         subnets = f"/etc/kea/subnet{section[-1]}.json"
         machine.write(subnets, json.dumps(settings[f"subnet{section[-1]}"]))
         del settings["cache-threshold"]
+        settings["loggers"] = [{"name": f"kea-{section.lower()}", "severity": "WARN", "output_options": [{"output": "stdout"}]}]
         settings.update({
             f"subnet{section[-1]}": "SUBNETS", "multi-threading": THREADS,
             "control-socket": {"socket-type": "unix", "socket-name": f"/run/kea/kea{section[-1]}-ctrl-socket"},
@@ -117,6 +118,29 @@ def survives_without(machine: Machine, machines: dict[str, Machine], clients: Cl
     return f"{gap:.1f} s without service; whole {whole - on:.0f} s after its start, with a gap of {clients.longest_gap(on):.1f} s"
 
 
+def outdated_server_waits(machines: dict[str, Machine], clients: Clients) -> None:
+    """dhcp1 has the primary, and gives leases alone. Then it fails, and dhcp2 returns."""
+    dhcp1, dhcp2 = machines["dhcp1"], machines["dhcp2"]
+    dhcp2.switch_off()
+    clients.are_served(time.time() + 1)
+    dhcp1.switch_off()
+    dhcp2.switch_on()
+    until(lambda: dhcp2.shell("journalctl -b -u patroni").count("not the healthiest node") >= 3, 3 * PATIENCE,
+          "Patroni to refuse the outdated server", pause=2)
+    expect(dhcp2.rows("SELECT pg_is_in_recovery()") == [["t"]], "the outdated server was promoted")
+
+
+def survives_two_failures(machines: dict[str, Machine], clients: Clients) -> None:
+    outdated_server_waits(machines, clients)
+    machines["dhcp1"].switch_on()
+    primary, _ = roles(machines)
+    clients.are_served(time.time())
+    clients.lost_nothing(primary)
+    outdated_server_waits(machines, clients)
+    follow(machines, "force")
+    until(lambda: machines["dhcp2"].rows("SELECT pg_is_in_recovery()") == [["f"]], PATIENCE, "the forced promotion", pause=1)
+
+
 @case(suite="replicas", seconds=2400)
 def test_a_kea_pair_moves_and_survives_the_loss_of_each_host() -> None:
     count = sum(len(pages.commands(PAGE, block)) for block in ("database", "prepare", "switch"))
@@ -136,13 +160,17 @@ def test_a_kea_pair_moves_and_survives_the_loss_of_each_host() -> None:
         clients.are_served(time.time())
         switch, of_kea, duids = time.time(), clients.count(), {duid.hex() for duid in clients.server_duids}
         follow(machines, "switch")
+        clients.released.clear()  # the second import keeps a lease that was released at Kea after the first
         clients.are_served(time.time())
         primary, _ = roles(machines)
         clients.lost_nothing(primary)
         known = {row[0] for row in primary.rows("SELECT encode(duid, 'hex') FROM leasehold.server_duid")}
         expect(duids < known, f"Kea's clients know the DUIDs {duids}, the database {known}")
         print(f"{count} commands; {of_kea} leases of Kea; {clients.longest_gap(switch):.1f} s without service", flush=True)
-        # The fourth turn covers the remaining combination: dhcp2 has only standbys by then.
+        if primary is not dhcp1:
+            dhcp1.shell(f"{PATRONICTL} switchover --candidate dhcp1 --force")
+        # Each loss moves the primary, so dhcp2 is off once with the primary and once with the standby.
         for machine in (dhcp1, machines["dhcp2"], machines["witness"], machines["dhcp2"]):
             role = dict(zip(roles(machines), ("primary database", "standby database"))).get(machine, "etcd")
             print(f"{machine.name} ({role}) off: {survives_without(machine, machines, clients)}", flush=True)
+        survives_two_failures(machines, clients)

@@ -1,0 +1,51 @@
+"""The scripts in packaging/replicated, with input that the recipes do not have."""
+import glob
+import json
+import pathlib
+import runpy
+import tempfile
+
+from lab.cases import case
+from lab.claims import expect
+from lab.process import run
+from lab.programs import LEASEHOLD, ROOT
+from replicas.patroni import SCRIPT
+
+THREE = ["a=192.0.2.1", "b=192.0.2.2", "--witness", "c=192.0.2.3"]
+
+
+@case(suite="replicas")
+def test_prepare_refuses_wrong_hosts_and_keeps_secrets_from_the_witness() -> None:
+    with tempfile.TemporaryDirectory() as folder:
+        for words, reason in ((THREE[:2], "three or five"), ([*THREE[:3], "c=dhcp3"], "NAME=ADDRESS"),
+                              ([*THREE[:3], "../c=192.0.2.3"], "lower-case"), ([*THREE[:3], "c=192.0.2.1"], "of its own"),
+                              ([*THREE[:3], "c=127.0.0.1"], "reach c"), (THREE, "Wrote"), (THREE, "cluster exists")):
+            said = run(SCRIPT, "prepare", *words, cwd=folder, check=False)
+            expect(reason in said, f"prepare {words} says: {said}")
+        cluster = pathlib.Path(folder, "cluster")
+        expect(not any(path.stat().st_mode & 0o077 for path in (cluster, *cluster.iterdir())), "others can read the secrets")
+        expect(set(json.loads((cluster / "c.json").read_text())) == {"name", "members", "etcd"}, "the witness gets too much")
+        said = run(SCRIPT, "join", cluster / "ca.crt", "--root", folder, check=False)
+        expect("expected this host's file" in said, f"join says: {said}")
+
+
+@case(suite="replicas")
+def test_public_configurations_of_kea_still_load_with_the_new_database() -> None:
+    script = runpy.run_path(f"{ROOT}/packaging/replicated/leasehold_from_kea.py")
+    converted = 0
+    with tempfile.TemporaryDirectory() as folder:
+        database, result = pathlib.Path(folder, "database.json"), pathlib.Path(folder, "leasehold.yaml")
+        database.write_text('{"type": "postgresql", "name": "leasehold", "user": "leasehold"}')
+        for path in map(pathlib.Path, sorted(glob.glob(f"{ROOT}/tests/configurations*/**/*.*", recursive=True))):
+            if path.is_dir() or "no errors" not in run(LEASEHOLD, "-t", path, check=False):
+                continue
+            text = script["read_with_includes"](path)
+            sections = {name: section for name in ("Dhcp4", "Dhcp6") if (section := script["value_of"](text, name))}
+            if not sections or path.suffix in (".yaml", ".yml"):
+                continue
+            result.write_text(script["merged"](sections).replace(str(script["DATABASE"]), str(database)), errors="surrogateescape")
+            said = run(LEASEHOLD, "-t", result, check=False)
+            expect("no errors" in said, f"{path}: {said}")
+            converted += 1
+    expect(converted >= 50, f"only {converted} configurations were converted")
+    print(f"{converted} configurations")
