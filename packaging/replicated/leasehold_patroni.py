@@ -235,7 +235,7 @@ os.execv("/usr/bin/patroni", ["patroni", "{PATRONI_FILE}"])
             File(f"{PATRONI}/start", start, "postgres", executable=True),
             File(PATRONI_FILE, json.dumps(patroni_settings(plan), indent=2) + "\n", "postgres"),  # JSON is YAML too
             File("/etc/systemd/system/patroni.service.d/leasehold.conf",
-                 UNIT.format(" etcd.service") + f"ExecStart=\nExecStart={PATRONI}/start\n")]
+                 UNIT.format(" etcd.service") + f"SyslogIdentifier=patroni\nExecStart=\nExecStart={PATRONI}/start\n")]
 
 
 def frontend_files(plan: Plan, group: str) -> list[File]:

@@ -43,7 +43,8 @@ def test_public_configurations_of_kea_still_load_with_the_new_database() -> None
             sections = {name: section for name in ("Dhcp4", "Dhcp6") if (section := script["value_of"](text, name))}
             if not sections or path.suffix in (".yaml", ".yml"):
                 continue
-            result.write_text(script["merged"](sections).replace(str(script["DATABASE"]), str(database)), errors="surrogateescape")
+            merged = script["merged"](sections).replace(str(script["DATABASE"]), str(database))
+            result.write_text(merged, errors="surrogateescape")
             said = run(LEASEHOLD, "-t", result, check=False)
             expect("no errors" in said, f"{path}: {said}")
             converted += 1
