@@ -23,10 +23,9 @@ class ReportWriter {
     /// Does the work that is due. After an error it logs the reason once, and pauses.
     void tick(ReportStore& store, const std::vector<ServedFamily>& served,
               const LeaseCounts& counts, MonotonicTime now);
-    /// Writes the waiting lines, whether that is due or not.
-    Result<void> write_lines(ReportStore& store, MonotonicTime now);
 
   private:
+    Result<void> write_lines(ReportStore& store, MonotonicTime now);
     Result<void> sample(ReportStore& store, const std::vector<ServedFamily>& served,
                         const LeaseCounts& counts, MonotonicTime now);
     Result<void> forget(ReportStore& store, MonotonicTime now);
