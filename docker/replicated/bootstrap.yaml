@@ -7,6 +7,8 @@ bootstrap:
     ttl: 20
     loop_wait: 2
     retry_timeout: 9
+    # A primary that has crashed gets this long to recover, instead of five minutes.
+    primary_start_timeout: 20
     check_timeline: true
     # The primary goes on without etcd, as long as it reaches both standbys.
     failsafe_mode: true
