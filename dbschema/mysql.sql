@@ -883,10 +883,41 @@ CREATE TABLE IF NOT EXISTS cluster_log (
     logged_at bigint NOT NULL,
     line_id bigint NOT NULL,
     severity smallint NOT NULL,
-    frontend varchar(255) NOT NULL,
-    message_id varchar(255) NOT NULL,
-    client varchar(1024) NOT NULL,
-    hostname varchar(1024) NOT NULL,
-    message text NOT NULL,
+    frontend varchar(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL,
+    message_id varchar(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL,
+    client varchar(1024) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL,
+    hostname varchar(1024) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL,
+    message text CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL,
     PRIMARY KEY (topic, logged_at, line_id)
-) ENGINE=InnoDB DEFAULT CHARSET=utf8mb4 COLLATE=utf8mb4_bin;
+) ENGINE=InnoDB;
+
+CREATE TABLE IF NOT EXISTS failover_state (
+    id smallint NOT NULL,
+    version bigint NOT NULL,
+    began_at bigint NOT NULL,
+    epoch bigint NOT NULL,
+    server bigint NOT NULL,
+    failovers bigint NOT NULL,
+    noticed_at bigint NOT NULL,
+    barrier_ended smallint NOT NULL,
+    lost_writes smallint NOT NULL,
+    repaired_by bigint NOT NULL,
+    restored bigint NOT NULL,
+    conflicts bigint NOT NULL,
+    missing text CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL,
+    missing_at bigint NOT NULL,
+    pruned_until bigint NOT NULL,
+    PRIMARY KEY (id)
+) ENGINE=InnoDB;
+
+CREATE TABLE IF NOT EXISTS failover_member (
+    instance bigint NOT NULL,
+    name varchar(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL,
+    status smallint NOT NULL,
+    epoch bigint NOT NULL,
+    beats bigint NOT NULL,
+    written bigint NOT NULL,
+    seen_at bigint NOT NULL,
+    synchronous smallint NOT NULL,
+    PRIMARY KEY (instance)
+) ENGINE=InnoDB;

@@ -112,6 +112,37 @@ CREATE TABLE duty (
     CONSTRAINT duty_pkey PRIMARY KEY (name)
 );
 
+CREATE TABLE failover_member (
+    instance bigint NOT NULL,
+    name text NOT NULL,
+    status smallint NOT NULL,
+    epoch bigint NOT NULL,
+    beats bigint NOT NULL,
+    written bigint NOT NULL,
+    seen_at bigint NOT NULL,
+    synchronous smallint NOT NULL,
+    CONSTRAINT failover_member_pkey PRIMARY KEY (instance)
+);
+
+CREATE TABLE failover_state (
+    id smallint NOT NULL,
+    version bigint NOT NULL,
+    began_at bigint NOT NULL,
+    epoch bigint NOT NULL,
+    server bigint NOT NULL,
+    failovers bigint NOT NULL,
+    noticed_at bigint NOT NULL,
+    barrier_ended smallint NOT NULL,
+    lost_writes smallint NOT NULL,
+    repaired_by bigint NOT NULL,
+    restored bigint NOT NULL,
+    conflicts bigint NOT NULL,
+    missing text NOT NULL,
+    missing_at bigint NOT NULL,
+    pruned_until bigint NOT NULL,
+    CONSTRAINT failover_state_pkey PRIMARY KEY (id)
+);
+
 CREATE TABLE frontend (
     name character varying(255) NOT NULL,
     instance bigint NOT NULL,

@@ -118,6 +118,37 @@ CREATE TABLE duty (
     CONSTRAINT duty_row_check CHECK (length(name) BETWEEN 1 AND 255 AND instance >= 0 AND term >= 1)
 ) STRICT, WITHOUT ROWID;
 
+CREATE TABLE failover_member (
+    instance integer NOT NULL,
+    name text NOT NULL,
+    status integer NOT NULL,
+    epoch integer NOT NULL,
+    beats integer NOT NULL,
+    written integer NOT NULL,
+    seen_at integer NOT NULL,
+    synchronous integer NOT NULL,
+    PRIMARY KEY (instance)
+) STRICT, WITHOUT ROWID;
+
+CREATE TABLE failover_state (
+    id integer NOT NULL,
+    version integer NOT NULL,
+    began_at integer NOT NULL,
+    epoch integer NOT NULL,
+    server integer NOT NULL,
+    failovers integer NOT NULL,
+    noticed_at integer NOT NULL,
+    barrier_ended integer NOT NULL,
+    lost_writes integer NOT NULL,
+    repaired_by integer NOT NULL,
+    restored integer NOT NULL,
+    conflicts integer NOT NULL,
+    missing text NOT NULL,
+    missing_at integer NOT NULL,
+    pruned_until integer NOT NULL,
+    PRIMARY KEY (id)
+) STRICT, WITHOUT ROWID;
+
 CREATE TABLE frontend (
     name text NOT NULL,
     instance integer NOT NULL,
