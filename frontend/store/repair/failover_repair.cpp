@@ -35,6 +35,14 @@ SessionResult<std::optional<Admission>> amend(RepairTables& tables, const Ledger
     return tl::unexpected(written.error());
 }
 
+/// True for a member during a failover. It must not serve without the repair then, even if the
+/// database refuses its writes to the ledger.
+bool is_in_failover(const Ledger& ledger, const OwnRecord& own) {
+    if (own.row.epoch == 0) return false;
+    const Standing standing = standing_in(ledger, own);
+    return ledger.has_barrier() || standing == Standing::WentBack || standing == Standing::Behind;
+}
+
 std::string holder_of(const Lease& lease) {
     if (!lease.client_id.empty() && (lease.kind != LeaseKind::V4 || lease.hwaddr.empty())) {
         return "client " + to_hex(lease.client_id, ':');
@@ -83,12 +91,15 @@ FailoverRepair::Before FailoverRepair::before() const {
 SessionResult<Admission> FailoverRepair::admit(RepairTables& tables, Visit visit) {
     for (unsigned round = 0; round < kLedgerRoundsMax; ++round) {
         const Before known = before();
-        const Step done = tables.read_ledger().and_then(
-            [&](const Ledger& ledger) { return step(tables, known, ledger, visit); });
+        bool must_wait = known.own.repeating != 0;
+        const Step done = tables.read_ledger().and_then([&](const Ledger& ledger) {
+            must_wait = must_wait || is_in_failover(ledger, known.own);
+            return step(tables, known, ledger, visit);
+        });
         if (done && *done) return **done;
         if (done) continue;
         const SessionError& error = done.error();
-        if (ends_session(error) || error.kind == SessionError::Kind::Retry) {
+        if (must_wait || ends_session(error) || error.kind == SessionError::Kind::Retry) {
             return tl::unexpected(error);
         }
         return unguarded(error.message);
@@ -338,7 +349,7 @@ void FailoverRepair::publish(const Ledger& ledger) {
 }
 
 bool FailoverRepair::accepts(Epoch epoch) const {
-    return !has_left_ && (is_unguarded_ || (own_.repeating == 0 && own_.row.epoch == epoch));
+    return !has_left_ && own_.repeating == 0 && (is_unguarded_ || own_.row.epoch == epoch);
 }
 
 bool FailoverRepair::remember(Epoch epoch, std::span<const Outcome> outcomes) {

@@ -1,0 +1,51 @@
+#include "store/repair/failover_repair.h"
+
+#include <gtest/gtest.h>
+
+namespace leasehold {
+namespace {
+
+/// A ledger in memory, whose writes can be refused. There are no leases.
+class LedgerInMemory final : public RepairTables {
+  public:
+    Ledger ledger{.now = DatabaseTime{} + seconds(1'000'000), .server = 1};
+    bool is_full = false;
+
+    SessionResult<Ledger> read_ledger() override { return ledger; }
+    SessionResult<bool> write_ledger(const Ledger&, const Ledger& wanted) override {
+        return written().map([&](bool done) {
+            ledger = wanted;
+            return done;
+        });
+    }
+    SessionResult<bool> write_beat(const Ledger&, const RepairMember&) override {
+        return written();
+    }
+    SessionResult<std::vector<Lease>> read_rows(const WantedRows&) override { return {}; }
+    SessionResult<bool> swap_rows(std::span<const RowSwap>) override { return written(); }
+
+  private:
+    SessionResult<bool> written() const {
+        if (!is_full) return true;
+        return tl::unexpected(SessionError{SessionError::Kind::Unusable, "the disk is full"});
+    }
+};
+
+TEST(FailoverRepair, AMemberThatCannotRaiseTheBarrierDoesNotServe) {
+    LedgerInMemory tables;
+    FailoverRepair repair("one", Random(1), [](RepairNote, const std::string&) {});
+    ASSERT_EQ(repair.admit(tables, {}).value().kind, Admission::Kind::Open);
+
+    tables.ledger.server = 2;
+    tables.is_full = true;
+    const auto refused = repair.admit(tables, {});
+    ASSERT_FALSE(refused);
+    EXPECT_EQ(refused.error().message, "the disk is full");
+
+    tables.is_full = false;
+    EXPECT_EQ(repair.admit(tables, {}).value().kind, Admission::Kind::Open);
+    EXPECT_EQ(repair.status().failovers, 1U);
+}
+
+}  // namespace
+}  // namespace leasehold
