@@ -67,9 +67,10 @@ void write_own_row(Ledger& ledger, const OwnRecord& own, std::int64_t written) {
 void end_barrier_if_due(Ledger& ledger) {
     RepairState& state = ledger.state;
     const Duration age = barrier_age(ledger);
-    // The word of one member is needed, since an operator may have promoted the wrong standby.
-    const bool nothing_is_lost =
-        state.repaired_by > 0 && !state.lost_writes && age >= kSynchronousBarrier;
+    // An operator may have promoted the wrong standby, so the barrier ends early only after one
+    // member has checked its writes. If all frontends have restarted, there is no such member.
+    const Duration wait = state.repaired_by > 0 ? kSynchronousBarrier : kBarrierMax;
+    const bool nothing_is_lost = !state.lost_writes && age >= wait;
     for (RepairMember& member : ledger.members) {
         if (member.status != RepairStatus::Awaited) continue;
         if (member.synchronous && nothing_is_lost) {

@@ -73,6 +73,16 @@ TEST_F(LedgerRules, ASynchronousMemberIsNotReportedIfNobodyHasLostAnything) {
     EXPECT_TRUE(ledger_.state.missing.empty());
 }
 
+TEST_F(LedgerRules, ARestartOfAllSynchronousMembersIsNotReported) {
+    for (RepairMember& member : ledger_.members) member.synchronous = true;
+    own_ = {{.instance = 3, .name = "three"}, {}};
+    ledger_.server = 2;
+    ledger_ = with_failover(ledger_, own_, 22);
+    EXPECT_TRUE(has_barrier_after(seconds(9)));
+    EXPECT_FALSE(has_barrier_after(seconds(10)));
+    EXPECT_TRUE(ledger_.state.missing.empty());
+}
+
 TEST_F(LedgerRules, ASynchronousMemberIsReportedIfAnotherHasLostALease) {
     other().synchronous = true;
     fail_over_and_repair({.restored = 1});
