@@ -167,7 +167,8 @@ def shared_settings(plan: Plan) -> dict[str, Any]:
                           ("leasehold leasehold", servers + plan["frontends"])):
         access += [f"hostssl {who} {network} scram-sha-256" for network in networks]
     return {
-        "ttl": 20, "loop_wait": 2, "retry_timeout": 9, "check_timeline": True, "failsafe_mode": True,
+        "ttl": 20, "loop_wait": 2, "retry_timeout": 9, "primary_start_timeout": 20,
+        "check_timeline": True, "failsafe_mode": True,
         # With two servers, strict mode would stop all commits while either is away.
         "synchronous_mode": True, "synchronous_mode_strict": len(servers) > 2,
         "postgresql": {"use_pg_rewind": True, "pg_hba": access, "parameters": {
