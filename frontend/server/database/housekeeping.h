@@ -1,7 +1,7 @@
 #pragma once
 // Background work on the lease table: fills and refreshes the PoolViews, and reclaims expired rows.
-// It has its own database session, on which it also watches for failovers. Correctness does not
-// depend on it.
+// It has its own database session, on which it also watches for failovers. If it stalls, the
+// workers' sessions notice failovers instead, and no promise is broken.
 
 #include <atomic>
 #include <optional>

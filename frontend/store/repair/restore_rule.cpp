@@ -93,7 +93,8 @@ class RestoreMerge {
             if (is_live_lease(remembered)) conflicts_[remembered.address] = {remembered, row};
             return is_newest && remembered.owner.empty();
         }
-        // Without an owner, a newer row may stem from the same client's move, or from a command.
+        // A newer row without an owner stays: the client has moved, or a command has ended the
+        // lease.
         return is_newest || !row.owner.empty();
     }
 

@@ -274,7 +274,7 @@ void SqlRepairTables::announce(std::span<const RowSwap> swaps) {
     std::vector<DnsRecord> requests;
     for (const RowSwap& swap : swaps) {
         if (swap.before && swap.before->changed_at == swap.after.changed_at) continue;
-        // Not changed_at, which may be from long ago. It is 1 us before a renewal that moves it.
+        // A renewal may leave changed_at far in the past, or set it to 1 us before the write.
         oldest_change = std::min(oldest_change, written_at(swap.after) - Duration{2});
         if (has_name(swap.after) || (swap.before && has_name(*swap.before))) {
             requests.push_back({{swap.after.address}, ""});
