@@ -85,8 +85,8 @@ CommandAnswer pool_list(const CommandContext& context) {
     const SubnetMatch match(arguments.text("match", ""));
     const std::size_t limit = limit_in(arguments, 100, kPoolsListedMax);
     const std::size_t offset = arguments.number("offset", 0);
-    const auto kind =
-        arguments.has("type") ? std::optional(lease_type_in(arguments)) : std::nullopt;
+    const bool has_kind = arguments.has("type");
+    const LeaseKind kind = has_kind ? lease_type_in(arguments) : LeaseKind::V4;
     const std::uint32_t id = arguments.number("subnet-id", 0);
     const bool by_id = arguments.flag("by-id", false);
     if (arguments.wrong()) return *arguments.wrong();
@@ -98,7 +98,7 @@ CommandAnswer pool_list(const CommandContext& context) {
     std::int64_t leases = 0;
     for (const Family family : configs.families()) {
         for (const SubnetUsage& usage : usage_of(*configs.of(family), counts ? *counts : none)) {
-            if ((kind && usage.kind != kind) || (id != 0 && usage.subnet->id != id)) continue;
+            if ((has_kind && usage.kind != kind) || (id != 0 && usage.subnet->id != id)) continue;
             if (!match.holds(usage, configs)) continue;
             all.push_back(usage);
             leases += usage.assigned + usage.outside_pools;
