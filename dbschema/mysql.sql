@@ -912,7 +912,7 @@ CREATE TABLE IF NOT EXISTS failover_state (
 
 CREATE TABLE IF NOT EXISTS failover_member (
     instance bigint NOT NULL,
-    name varchar(255) CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL,
+    name text CHARACTER SET utf8mb4 COLLATE utf8mb4_bin NOT NULL,
     status smallint NOT NULL,
     epoch bigint NOT NULL,
     beats bigint NOT NULL,

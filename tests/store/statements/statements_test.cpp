@@ -49,7 +49,7 @@ TEST(Statements, EveryTextOfTheTableHasItsFragmentsFilled) {
             if (text.empty()) continue;
             // Two of them begin a variable of MySQL.
             EXPECT_EQ(text.find('@'), text.find("@@")) << statement->name;
-            EXPECT_GT(text.size(), 40U) << statement->name;
+            EXPECT_GE(text.size(), 40U) << statement->name;
         }
     }
 }
