@@ -8,7 +8,7 @@ namespace {
 /// A ledger in memory, whose writes can be refused. There are no leases.
 class LedgerInMemory final : public RepairTables {
   public:
-    Ledger ledger{.now = DatabaseTime{} + seconds(1'000'000), .server = 1};
+    Ledger ledger;
     bool is_full = false;
 
     SessionResult<Ledger> read_ledger() override { return ledger; }
@@ -33,6 +33,7 @@ class LedgerInMemory final : public RepairTables {
 
 TEST(FailoverRepair, AMemberThatCannotRaiseTheBarrierDoesNotServe) {
     LedgerInMemory tables;
+    tables.ledger.now = DatabaseTime{} + seconds(1'000'000);
     FailoverRepair repair("one", Random(1), [](RepairNote, const std::string&) {});
     ASSERT_EQ(repair.admit(tables, {}).value().kind, Admission::Kind::Open);
 
