@@ -1,16 +1,20 @@
 """The web page with a million leases in 5,000 subnets: how long each view takes in a fresh browser, how much it loads,
-and which part of the rate of new leases is left while ten pages are open. The browser shares this machine's processors."""
+and which part of the rate of new leases is left while ten pages are open.
+
+Ten real tabs would take a sixth of two processors from the servers, so the pages' commands are recorded and replayed."""
 import argparse
 import ipaddress
+import json
+import os
 import time
 from typing import Any
 
 from lab.control import ask
-from lab.process import run as call, until
+from lab.process import PYTHON, run as call, until
 from lab.programs import LEASEHOLD_ADMIN
 from named.leases import clients
 from page.browser import Browser, Tab
-from rig import prefill, table
+from rig import open_pages, prefill, table
 from rig.bench import Bench, say
 from rig.numbers import median, ratio
 from rig.pairs import headline
@@ -19,6 +23,8 @@ HELP = "the web page's views with a million leases, and what ten open pages take
 DATABASES = ["postgresql"]
 RUNS, SECONDS = 6, 10
 PORT, PAGES, LEASES_IN_SUBNET = 8000, 10, 200
+RECORDED_SECONDS = 30
+WATCHED = ("overview", "pools", "overview", "device", "subnet")
 FIRST = ipaddress.ip_address("64.0.0.0")
 MAC = "02:ee:00:00:00:c8"
 # Each view's link, and a text that it shows once it has its data.
@@ -78,6 +84,20 @@ def load_view(tab: Tab, link: str, text: str) -> tuple[float, float]:
     return took, size
 
 
+def record_commands(tabs: list[Tab]) -> list[Any]:
+    """Opens a view in each tab. Returns the [second, body] of the commands by which each then updates itself."""
+    for number, tab in enumerate(tabs):
+        link, text = VIEWS[WATCHED[number % len(WATCHED)]]
+        tab.go(link).shows(text)
+    for tab in tabs:
+        tab.do("evaluate", "{ const real = fetch, start = performance.now(); window.sent = []; window.fetch = (url, init) => "
+                           "{ sent.push([(performance.now() - start) / 1000, init.body]); return real(url, init); }; 0 }")
+    time.sleep(RECORDED_SECONDS)
+    pages = [tab.do("evaluate", f"sent.filter(([second]) => second < {RECORDED_SECONDS})") for tab in tabs]
+    assert all(pages), "a page does not update itself"
+    return pages
+
+
 def run(chosen: argparse.Namespace, bench: Bench) -> tuple[dict[str, Any], str]:
     kind = chosen.db[0]
     fill(bench, kind, chosen.subnets)
@@ -95,12 +115,21 @@ def run(chosen: argparse.Namespace, bench: Bench) -> tuple[dict[str, Any], str]:
         tabs = [browser.open(origin) for _ in range(PAGES)]
         views = {name: [load_view(tab, *view) for tab in tabs[:3]] for name, view in VIEWS.items()}
         say(", ".join(f"{name} {median([took for took, _ in loads]):.0f} ms" for name, loads in views.items()))
-        watched = [VIEWS[name] for name in ("overview", "pools", "overview", "device", "subnet")] * (PAGES // 5)
+        pages, file = record_commands(tabs), os.path.join(bench.wire.client.directory, "commands.json")
+        browser.clean_up()
+        say(f"{PAGES} pages send {sum(map(len, pages)) / RECORDED_SECONDS:.1f} commands a second")
+        with open(file, "w", encoding="utf-8") as recorded:
+            json.dump(pages, recorded)
+        replay = [*PYTHON, open_pages.__file__, servers[0].address, PORT, file, RECORDED_SECONDS, chosen.seconds + 600]
         for number in range(chosen.runs):
             for is_watched in (number % 2 == 1, number % 2 == 0):
-                for tab, (link, text) in zip(tabs, watched):
-                    tab.go(link).shows(text) if is_watched else tab.do("go", "about:blank")
+                if is_watched:
+                    watcher = bench.wire.client.start(f"pages{number}", replay)
+                    watcher.wait_for("open")
                 one = bench.measure(servers, chosen.seconds, mode="new", window=64, clients=clients(chosen))
+                if is_watched:
+                    watcher.stop()
+                    assert watcher.output().split() == ["open"], watcher.output()
                 rates[is_watched].append(one["per_second"])
                 say(f"run {number + 1} of {chosen.runs}: {PAGES if is_watched else 'no'} pages: {headline(one)}")
     rows = [[name, median([took for took, _ in loads]), max(size for _, size in loads)] for name, loads in views.items()]

@@ -35,6 +35,8 @@ class Browser:
         return Tab(self, self.call(action="open", value=origin, settings={"user": user, "password": password}), origin=origin)
 
     def clean_up(self) -> None:
+        if self.process.returncode is not None:
+            return
         try:
             self.process.communicate("", timeout=10)
         except subprocess.TimeoutExpired:
