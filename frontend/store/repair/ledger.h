@@ -87,7 +87,7 @@ struct Ledger {
     bool has_barrier() const;
 };
 
-/// What a frontend knows of its own part in the ledger.
+/// A frontend's own record of its part in the ledger.
 struct OwnRecord {
     RepairMember row;   ///< as last seen in the database; row.epoch is 0 before it has joined
     RepairState state;  ///< of that time

@@ -82,5 +82,5 @@ class ReplicaLab(Lab6):
 
 
 def last_failover(frontend: Frontend) -> dict[str, Any]:
-    """What cluster-status says of it; empty if there was none."""
+    """The field `failover` of cluster-status; empty if there was none."""
     return dict(command(frontend, "cluster-status")["arguments"].get("failover", {}))
