@@ -21,7 +21,8 @@ def give_ipv6(host, device, address=None, checked=False):
     host.settings({f"ipv6/conf/{name}/{setting}": value
                    for setting, value in (("accept_dad", int(checked)), ("disable_ipv6", 0)) for name in ("all", device)})
     if address:
-        host.address(device, f"{address}/64")
+        # Without nodad, the address is tentative for a moment even if the kernel does not check it.
+        host.address(device, f"{address}/64", *([] if checked else ["nodad"]))
 
 
 def configuration6(database, interfaces, lifetimes=(3600, 900, 1800)):

@@ -65,8 +65,8 @@ class Namespace:
         # /proc/sys/net shows the namespace of whoever opens it. A container may have mounted it read-only.
         self.run("sh", "-c", "; ".join(f"echo {value} > /proc/sys/net/{name} || true" for name, value in values.items()))
 
-    def address(self, device, address):
-        self.run("ip", "address", "add", address, "dev", device)
+    def address(self, device, address, *flags):
+        self.run("ip", "address", "add", address, "dev", device, *flags)
 
     def hwaddr(self, device):
         return json.loads(self.run("ip", "-json", "link", "show", "dev", device))[0]["address"]
