@@ -68,6 +68,7 @@ class Device:
     address: Optional[str] = None
     server: bytes = b""
     has_ipv6: bool = False
+    has_released: bool = False
     due: float = 0
 
     @property
@@ -141,8 +142,9 @@ class Campus:
         return next(device for device in self.devices.values() if device.name == name)
 
     def wait_until_served(self) -> None:
-        until(lambda: all(one.address and one.has_ipv6 == one.site.has_ipv6 for one in self.devices.values()), PATIENCE,
-              "every device of the campus to have its leases")
+        """On a slow machine, the first guests leave before the caller gets here."""
+        until(lambda: all(one.has_released or (one.address and one.has_ipv6 == one.site.has_ipv6)
+                          for one in self.devices.values()), PATIENCE, "every device of the campus to have its leases")
 
     def url(self, frontend: Frontend) -> str:
         return f"http://{frontend.address}:{PORT}"
@@ -156,7 +158,7 @@ class Campus:
         device.due = time.monotonic() + RETRY_SECONDS
         if device.address and device.site is GUESTS and self.random.random() < 0.05:
             self.relay(self.relay4, device.message4(RELEASE, self.relay4.address))
-            device.address, device.due = None, time.monotonic() + self.period
+            device.address, device.has_released, device.due = None, True, time.monotonic() + self.period
             return
         self.relay(self.relay4, device.message4(REQUEST if device.address else DISCOVER, self.relay4.address))
         if device.site.has_ipv6 and (not device.has_ipv6 or self.random.random() < 0.1):
