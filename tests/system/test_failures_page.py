@@ -63,7 +63,13 @@ TESTS = {
         PostgresServer.ATransactionThatIsLeftAloneLetsGoOfItsRows MariaDbServer.ATransactionThatIsLeftAloneLetsGoOfItsRows""",
     "the primary, with a synchronous standby": """failures_standby.a_promotion_after_a_minute_is_found_within_seconds
         failures_standby.no_ack_is_lost_when_the_primary_is_killed_and_its_standby_promoted_under_load""",
-    "the primary, with an asynchronous standby": "after_restore.nobody_is_given_an_address_that_the_backup_does_not_know",
+    "the primary, with an asynchronous standby": "repair.two_frontends_restore_what_a_promoted_standby_lacks",
+    "`LEASEHOLD_FAILOVER_NOTICED`": "RepairContract.TwoFrontendsRestoreEveryRowExactlyBehindTheBarrier",
+    "`LEASEHOLD_FAILOVER_REPAIRED`": "repair.no_lease_is_lost_when_a_replica_that_lags_takes_over",
+    "`LEASEHOLD_FAILOVER_INCOMPLETE`": """RepairContract.AMemoryThatDoesNotReachBackIsReported
+        repair.the_cluster_reports_a_possible_loss_when_a_frontend_dies_with_the_primary""",
+    "`LEASEHOLD_FAILOVER_CONFLICT`": "RepairContract.ALateFrontendIsReportedAndTakesNoAddressBack",
+    "`LEASEHOLD_FAILOVER_UNPROTECTED`": "RepairContract.AFrontendServesWithoutItsTablesAndWarnsOnce",
     "a Galera node": "galera.no_ack_is_lost_when_a_node_is_cut_off_and_another_killed_and_their_frontends_go_on",
 }
 
