@@ -11,6 +11,9 @@ seconds_max=300
 status() { "${client[@]}" --vertical --execute 'SHOW REPLICA STATUS' | sed -n "s/^ *$1: //p"; }
 sql() { "${client[@]}" --skip-column-names --execute "$1"; }
 
+# With both threads stopped, MariaDB would discard its relay log as soon as one of them starts.
+[[ $(status '[A-Za-z]*_SQL_Running') == Yes ]] ||
+    fail "this server applies no relay log: see SHOW REPLICA STATUS. On a replica, run START REPLICA SQL_THREAD first"
 version=$(sql 'SELECT VERSION()')
 if [[ $version == *MariaDB* ]]; then
     [[ $(status Using_Gtid) == *_Pos ]] || fail "this server is no replica with MASTER_USE_GTID"
