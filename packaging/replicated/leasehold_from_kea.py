@@ -18,6 +18,7 @@ CONFIGURATION = Path("/etc/leasehold/leasehold.yaml")
 DATABASE = Path("/etc/leasehold/database.json")
 KEA_DATA = Path("/var/lib/kea")
 SERVICES = {"Dhcp4": "kea-dhcp4-server", "Dhcp6": "kea-dhcp6-server"}
+CREDENTIAL = re.compile(r'"(trust-anchor|cert-file|key-file|[\w-]*(password|user|secret)-file)"')
 INCLUDE_DEPTH_MAX = 10  # as in Kea
 # Kea's dialect of JSON has three kinds of comments, and includes.
 TOKEN = re.compile(r'''(?P<comment>(?:\#|//)[^\n]*|/\*.*?\*/)
@@ -93,14 +94,26 @@ def lease_file(name: str, section: str) -> Path:
 
 
 def merged(sections: dict[str, str]) -> str:
-    """One process serves both families, so the first section's database and control socket apply to both."""
+    """One process serves both families, so the first database and the first control socket apply to both."""
     parts: list[str] = []
+    has_socket = False
     for name, section in sections.items():
-        for keyword in ("lease-database", "data-directory", *(("control-socket", "control-sockets") if parts else ())):
+        sockets = [keyword for keyword in ("control-socket", "control-sockets") if keyword in members_of(section)]
+        if sockets and has_socket:
+            print(f"The control socket of {name} is left out: the other one takes the commands of both families.")
+        for keyword in ("lease-database", "data-directory", *(sockets if has_socket else ())):
             section = without(section, keyword)
+        has_socket = has_socket or bool(sockets)
         database = "" if parts else f'\n    "lease-database": <?include "{DATABASE}"?>,'
         parts.append(f'"{name}": {{{database}{section[1:]}')
     return "{\n" + ",\n".join(parts) + "\n}\n"
+
+
+def credential_files(text: str) -> list[str]:
+    """The absolute paths of the certificates, keys and passwords that a configuration names."""
+    words = [token[0] for token in TOKEN.finditer(text) if not token["comment"]]
+    return sorted({value.strip('"') for keyword, colon, value in zip(words, words[1:], words[2:])
+                   if CREDENTIAL.fullmatch(keyword) and colon == ":" and value.startswith('"/')})
 
 
 def succeeds(*argv: object) -> bool:
@@ -108,10 +121,11 @@ def succeeds(*argv: object) -> bool:
     return subprocess.run([str(word) for word in argv], stdin=subprocess.DEVNULL, check=False).returncode == 0
 
 
-def is_in_use(service: str) -> bool:
-    """Whether it runs now, or would after a reboot."""
-    return any(subprocess.run(["systemctl", question, service], capture_output=True, check=False).returncode == 0
-               for question in ("is-active", "is-enabled"))
+def in_use(service: str) -> list[str]:
+    """The names, Debian's or ISC's, under which the service runs now, or would after a reboot."""
+    return [name for name in (service, f"isc-{service}")
+            if any(subprocess.run(["systemctl", question, name], capture_output=True, check=False).returncode == 0
+                   for question in ("is-active", "is-enabled"))]
 
 
 def is_prepared() -> bool:
@@ -119,7 +133,7 @@ def is_prepared() -> bool:
 
 
 def write_configuration() -> None:
-    sections = {name: kea_section(name) for name, service in SERVICES.items() if is_in_use(service)}
+    sections = {name: kea_section(name) for name, service in SERVICES.items() if in_use(service)}
     if not sections:
         raise Refusal(f"neither {' nor '.join(SERVICES.values())} is enabled or running here: run this on Kea's hosts")
     for name, section in sections.items():
@@ -149,6 +163,10 @@ def check_and_import() -> None:
     if not succeeds("leasehold", "-T", CONFIGURATION):
         raise Refusal(f"correct the errors above in {CONFIGURATION}, and repeat this command")
     served = CONFIGURATION.read_text(errors="replace")
+    for file in credential_files(served):
+        if not succeeds("runuser", "--user", "leasehold", "--", "test", "-r", file):
+            raise Refusal(f"{CONFIGURATION} names {file}, which the user leasehold cannot read. Copy it to "
+                          f"{CONFIGURATION.parent} for the group leasehold, change the path, and repeat this command")
     for name in (name for name in SERVICES if re.search(rf'^\s*"?{name}"?\s*:', served, re.MULTILINE)):
         section = kea_section(name)
         admin(["import", "kea-csv"], "-i", lease_file(name, section), "--config", CONFIGURATION)
@@ -174,7 +192,7 @@ def start() -> None:
     if not is_prepared():
         raise Refusal(f"{CONFIGURATION} does not include {DATABASE}: first run 'sudo leasehold-from-kea prepare'")
     # The control agent holds the port of this server's `url`.
-    if services := [service for service in (*SERVICES.values(), "kea-ctrl-agent") if is_in_use(service)]:
+    if services := [name for service in (*SERVICES.values(), "kea-ctrl-agent") for name in in_use(service)]:
         raise Refusal(f"Kea is still enabled or running. On all its hosts: sudo systemctl disable --now {' '.join(services)}")
     check_and_import()
     if not succeeds("systemctl", "enable", "--quiet", "--now", "leasehold"):

@@ -50,3 +50,15 @@ def test_public_configurations_of_kea_still_load_with_the_new_database() -> None
             converted += 1
     expect(converted >= 50, f"only {converted} configurations were converted")
     print(f"{converted} configurations")
+
+
+@case()
+def test_the_move_from_kea_keeps_a_control_socket_and_finds_the_credentials() -> None:
+    script = runpy.run_path(f"{ROOT}/packaging/replicated/leasehold_from_kea.py")
+    four, six = (f'{{"control-socket": {{"socket-name": "{name}"}}}}' for name in ("four", "six"))
+    expect('"six"' in script["merged"]({"Dhcp4": "{}", "Dhcp6": six}), "the only control socket is gone")
+    both = script["merged"]({"Dhcp4": four, "Dhcp6": six})
+    expect('"four"' in both and '"six"' not in both, both)
+    files = script["credential_files"]('''{"key-file": "/a.key", # "cert-file": "/old.pem",
+        "basic-auth-password-file" : "/secret", "boot-file-name": "/pxe", "password-file": "relative"}''')
+    expect(files == ["/a.key", "/secret"], f"{files}")
