@@ -77,8 +77,11 @@ Result<ClusterNews> Registration::beat() {
         pools_due_ = !pools_.empty();
         stored_pools_.reset();
     }
+    // A failover can bring back the row of a process that ended before this one started.
+    if (table->replaced && beaten_ && table->replaced->seen_at >= started_at_) {
+        tell_conflict(*table->replaced);
+    }
     started_at_ = news.started_at;
-    if (table->replaced && beaten_) tell_conflict(*table->replaced);
     if (table->replaced && !beaten_ && is_held(*table->replaced, table->now)) {
         news.replaced = table->replaced;
     }

@@ -243,6 +243,15 @@ TEST(Registration, SaysThatAnotherFrontendHasItsNameOnceAMinute) {
               1U);
 }
 
+TEST(Registration, ThePreviousProcessWhoseRowAFailoverBringsBackIsNoConflict) {
+    Office office;
+    Registration restarted = office.open(row("same", "192.0.2.1", 2));
+    ASSERT_TRUE(restarted.beat());
+    office.bed.sql().sql("UPDATE frontend SET instance = 1, seen_at = started_at - 1000000");
+    ASSERT_TRUE(restarted.beat());
+    EXPECT_EQ(office.lines("NAME_CONFLICT"), 0U);
+}
+
 TEST(Registration, SeedsNobodyWhoHasLeftOrWasNotSeenForAMinute) {
     Office office;
     Registration a = office.open(row("a", "192.0.2.1")), left = office.open(row("l", "192.0.2.2"));
