@@ -44,7 +44,8 @@ void await_member(RepairMember& row, const RepairState& state) {
 }
 
 std::string overdue_reason(const RepairMember& member) {
-    return "frontend " + member.name + " ran until the failover, and has not repeated its writes";
+    return "frontend " + member.name +
+           " ran until the failover, and that process has not repeated its writes";
 }
 
 void add_reason(Ledger& ledger, std::string reason) {
