@@ -83,7 +83,7 @@ class WithoutApt(unittest.TestCase):
                                   text=True, check=False)
 
     def test_it_goes_on_if_the_libraries_are_there(self) -> None:
-        done = self.setup_with("cmake", "ninja")
+        done = self.setup_with("cmake", "ninja", "npm")
         self.assertEqual(done.returncode, 0, done.stderr)
 
     def test_it_names_what_is_missing(self) -> None:
