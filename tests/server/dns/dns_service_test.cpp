@@ -46,8 +46,10 @@ TEST_F(DnsKeepers, AReloadSwitchesTheKeeperOnAndOff) {
     load(true);
     ASSERT_TRUE(test::eventually([&] { return keeper() == "a"; }));
     FrontendStatus on, off;
-    service.report(on);
-    EXPECT_TRUE(on.dns.contains(Family::V4));
+    EXPECT_TRUE(test::eventually([&] {
+        service.report(on);
+        return on.dns.contains(Family::V4);
+    }));
     load(true);
     load(false);
     service.report(off);
