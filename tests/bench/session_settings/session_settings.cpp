@@ -1,6 +1,8 @@
 // tidy: table
 // What decides whether a commit survives a crash, read through a session made as a frontend makes
 // its own, from the frontend's own configuration file. Prints one line of JSON.
+// With --pgbench it prints what pgbench needs to imitate a frontend on PostgreSQL instead: the
+// settings that a session makes, and the text of each statement.
 
 #include <array>
 #include <cstdlib>
@@ -13,6 +15,7 @@
 #include "config/load.h"
 #include "domain/settings/process_settings.h"
 #include "store/sql/session_factory.h"
+#include "store/statements/statements.h"
 
 namespace leasehold {
 namespace {
@@ -81,11 +84,25 @@ std::optional<std::string> environment(const std::string& name) {
     return value == nullptr ? std::nullopt : std::optional<std::string>(value);
 }
 
-Result<nlohmann::json> ask_all(const std::string& file) {
+Result<nlohmann::json> for_pgbench(Session& session) {
+    const auto answer =
+        session.run_raw("SELECT name, setting FROM pg_settings WHERE source = 'session'");
+    if (!answer) return fail("pg_settings: " + answer.error().message);
+    nlohmann::json said;
+    for (const Row& row : answer->rows) said["settings"][text(row.at(0))] = text(row.at(1));
+    for (const Statement* statement : statements::all()) {
+        // Variants of a statement share its name. The plain one comes first.
+        said["statements"].emplace(statement->name, statement->text(Dialect::Postgres));
+    }
+    return said;
+}
+
+Result<nlohmann::json> ask_all(const std::string& file, bool pgbench) {
     const LoadedConfig loaded = load_config(file, {read_file, environment});
     if (loaded.configs.empty()) return fail(loaded.errors.front().text());
     const auto session = open_session(loaded.configs.process->lease_database);
     if (!session) return tl::unexpected(session.error());
+    if (pgbench) return for_pgbench(**session);
     nlohmann::json said = nlohmann::json::object();
     for (const Setting& setting : settings((*session)->dialect())) {
         const auto answer = (*session)->run_raw(setting.question);
@@ -99,11 +116,12 @@ Result<nlohmann::json> ask_all(const std::string& file) {
 }  // namespace leasehold
 
 int main(int argc, char** argv) {
-    if (argc != 2) {
-        std::cerr << "session_settings FILE: a frontend's configuration\n";
+    const bool pgbench = argc == 3 && std::string_view(argv[2]) == "--pgbench";
+    if (argc != 2 && !pgbench) {
+        std::cerr << "session_settings FILE [--pgbench]: FILE is a frontend's configuration\n";
         return 2;
     }
-    const auto said = leasehold::ask_all(argv[1]);
+    const auto said = leasehold::ask_all(argv[1], pgbench);
     if (!said) {
         std::cerr << "session_settings: " << said.error().message << "\n";
         return 1;
