@@ -21,7 +21,7 @@ sys.dont_write_bytecode = True
 import named  # noqa: E402 (the path comes first)
 from lab.process import LabError  # noqa: E402
 from lab.programs import missing  # noqa: E402
-from rig import table  # noqa: E402
+from rig import profile  # noqa: E402
 from rig.bench import Bench, say  # noqa: E402
 
 KINDS = ("postgresql", "mariadb", "sqlite", "memfile")
@@ -74,18 +74,24 @@ def parse(arguments):
 def main(arguments):
     chosen = parse(arguments)
     module = modules()[chosen.name]
-    lacks = missing()
+    saved = getattr(chosen, "saved", None)
+    lacks = [] if saved else missing()
     if lacks:
         sys.exit("\n".join(lacks))
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))
     try:
+        if saved:
+            print(module.show_saved(chosen))
+            return 0
+        if getattr(chosen, "profile", False):
+            profile.require_perf()
         with Bench(getattr(module, "HOSTS", 1), chosen.workers, chosen.keep, getattr(chosen, "family", 4)) as bench:
             result, said = module.run(chosen, bench)
             print(f"{said}\n{bench.ending()}", flush=True)
-            if chosen.json:
-                table.write_json(chosen.json, {**result, "kea_version": bench.kea_version, "sessions": bench.settings,
-                                               "broken": bench.violations})
+            bench.write_json(chosen.json, result)
             bench.raise_if_unsafe()
+            if result.get("failed"):
+                raise LabError("some runs failed: see above")
     except (LabError, OSError, subprocess.SubprocessError) as error:
         say(f"FAILED: {error}")
         return 1

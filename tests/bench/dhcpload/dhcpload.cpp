@@ -6,6 +6,7 @@
 #include <map>
 
 #include "base/ip.h"
+#include "tests/bench/dhcpload/load_echo.h"
 #include "tests/bench/dhcpload/load_run.h"
 
 namespace leasehold::load {
@@ -20,6 +21,8 @@ struct Arguments {
     LoadOptions options;
     std::string local, server_duid;
     std::vector<std::string> servers;
+    std::uint32_t subnets = 0;
+    bool prefixes = false, echoes = false;
 };
 
 void define(CLI::App& program, Arguments& arguments) {
@@ -30,8 +33,15 @@ void define(CLI::App& program, Arguments& arguments) {
     LoadOptions& options = arguments.options;
     program.add_option("--local", arguments.local, "the relay's address")->required();
     program.add_option("--server", arguments.servers, "a server's address; up to 16")
-        ->required()
         ->expected(1, 16);
+    program.add_flag("--echo", arguments.echoes,
+                     "be a DHCPv4 server without state at --local, instead of the clients");
+    program.add_flag("--prefixes", arguments.prefixes, "DHCPv6: ask for /56 prefixes in 3fff::/32");
+    program
+        .add_option("--subnets", arguments.subnets,
+                    "DHCPv4: spread the clients over so many /19 networks, with host names, vendor "
+                    "classes and option 82")
+        ->check(CLI::Range(1, 1024));
     program.add_option("--server-duid", arguments.server_duid,
                        "of DHCPv6: that of all servers, in hexadecimal");
     program
@@ -56,7 +66,8 @@ void define(CLI::App& program, Arguments& arguments) {
                      "each client's relay knows one of the servers (else: all of them)");
     program.add_flag("--request-to-all", options.request_to_all,
                      "REQUEST goes to all servers, not only to the one that offered");
-    program.add_option("--held-in", options.held_in, "leases that clients hold: octets, address");
+    program.add_option("--held-in", options.held_in,
+                       "leases that clients hold, as --held-out writes them");
     program.add_option("--held-out", options.held_out, "where those held at the end are written");
 }
 
@@ -64,6 +75,7 @@ Result<void> resolve(Arguments& arguments) {
     const auto local = Ip::from_text(arguments.local);
     if (!local) return fail("--local: no IP address: " + arguments.local);
     arguments.options.local = *local;
+    if (arguments.servers.empty() && !arguments.echoes) return fail("--server is required");
     for (const std::string& text : arguments.servers) {
         const auto server = Ip::from_text(text);
         if (!server || server->is_v4() != local->is_v4()) {
@@ -78,10 +90,10 @@ Result<void> resolve(Arguments& arguments) {
 }
 
 Result<std::unique_ptr<Speech>> speech_of(const Arguments& arguments) {
-    if (arguments.options.local.is_v4()) return speech4();
+    if (arguments.options.local.is_v4()) return speech4(arguments.subnets);
     const auto duid = from_hex(arguments.server_duid);
     if (!duid || duid->empty()) return fail("IPv6 needs --server-duid, in hexadecimal");
-    return speech6(*duid);
+    return speech6(*duid, arguments.prefixes);
 }
 
 Result<std::string> play(const LoadOptions& options, const Speech& speech) {
@@ -103,11 +115,14 @@ int main_with(int argc, char** argv) {
     Arguments arguments;
     define(program, arguments);
     CLI11_PARSE(program, argc, argv);
-    const auto said = resolve(arguments)
-                          .and_then([&] { return speech_of(arguments); })
-                          .and_then([&](const std::unique_ptr<Speech>& speech) {
-                              return play(arguments.options, *speech);
-                          });
+    const auto said =
+        resolve(arguments)
+            .and_then(
+                [&] { return arguments.echoes ? echo(arguments.options.local) : Result<void>(); })
+            .and_then([&] { return speech_of(arguments); })
+            .and_then([&](const std::unique_ptr<Speech>& speech) {
+                return play(arguments.options, *speech);
+            });
     if (!said) {
         std::cerr << "dhcpload: " << said.error().message << "\n";
         return 1;

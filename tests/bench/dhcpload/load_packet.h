@@ -32,13 +32,12 @@ struct Outgoing {
     std::uint32_t xid = 0;  ///< of DHCPv6 the lower 24 bits, and the others in the IAID
     Hardware hardware;
     Ip relay;
-    std::uint32_t address = 0;            ///< offered to the client, or its own: the last 32 bits
+    std::uint32_t address = 0;            ///< offered to the client, or its own: Speech::number()
     std::uint32_t server_identifier = 0;  ///< of DHCPv4
 };
 
 struct Message {
-    /// BOOTP's smallest message: all of ours fit.
-    std::array<std::uint8_t, 300> bytes{};
+    std::array<std::uint8_t, 384> bytes{};
     std::size_t size = 0;
 };
 
@@ -46,7 +45,7 @@ struct Message {
 struct Incoming {
     Answers answers = Answers::Nak;
     std::uint32_t xid = 0;
-    std::uint32_t address = 0;  ///< the last 32 bits; 0: none
+    std::uint32_t address = 0;  ///< as Speech::number()
     std::uint32_t server_identifier = 0;
 };
 
@@ -60,13 +59,22 @@ class Speech {
     virtual std::optional<Incoming> read(std::span<const std::uint8_t> wire) const = 0;
     /// Of servers and relays.
     virtual std::uint16_t port() const = 0;
-    /// The whole address that ends so.
-    virtual Ip address(std::uint32_t last) const = 0;
+    /// The 32 bits that tell an address or prefix from the others of a run, and the reverse.
+    virtual std::uint32_t number(const Ip& address) const = 0;
+    virtual Ip address(std::uint32_t number) const = 0;
 };
 
-std::unique_ptr<Speech> speech4();
-/// `server_duid`: of every server. All addresses are in 2001:db8::/96.
-std::unique_ptr<Speech> speech6(Bytes server_duid);
+/// With `subnets`, clients are spread over that many /19 networks from 10.0.0.0 on, and each
+/// message has a host name, a vendor class and option 82. rig/realistic.py has the matching
+/// configuration.
+std::unique_ptr<Speech> speech4(std::uint32_t subnets = 0);
+/// `server_duid`: of every server. Clients ask for addresses in 2001:db8::/96, or with `prefixes`
+/// for /56 prefixes in 3fff::/32.
+std::unique_ptr<Speech> speech6(Bytes server_duid, bool prefixes);
+
+/// Makes an OFFER of a DISCOVER of speech4(), and an ACK of a REQUEST. The client's number decides
+/// its address.
+void turn_into_answer4(Message& message);
 
 // What both write.
 inline std::uint8_t* put32(std::uint8_t* at, std::uint32_t value) {

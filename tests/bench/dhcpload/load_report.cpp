@@ -38,13 +38,12 @@ Result<void> LoadRun::read_held() {
         const auto number =
             static_cast<std::uint32_t>(std::stoul(hardware.substr(4), nullptr, 16)) -
             options_.first;
-        const auto ip = Ip::from_text(address);
+        const auto ip = Ip::from_bytes(from_hex(address).value_or(Bytes()));
         if (!ip || ip->is_v4() != options_.local.is_v4() || number >= options_.clients) {
             return fail(options_.held_in + " has no client or no address in a line: " + address);
         }
-        const auto last_32_bits = [](const Ip& of) { return get32(&of.bytes().last(4).front()); };
-        clients_[number].address = last_32_bits(*ip);
-        clients_[number].server_identifier = last_32_bits(options_.servers.front());
+        clients_[number].address = speech_.number(*ip);
+        clients_[number].server_identifier = speech_.number(options_.servers.front());
         hold(number);
     }
     if (holders_.empty()) return fail(options_.held_in + " holds no lease");
@@ -55,7 +54,7 @@ Result<void> LoadRun::write_held() const {
     std::ofstream file(options_.held_out);
     for (const std::uint32_t number : holders_) {
         file << to_hex(octets({options_.series, options_.first + number})) << ' '
-             << speech_.address(clients_[number].address).text() << '\n';
+             << to_hex(speech_.address(clients_[number].address).bytes()) << '\n';
     }
     if (!file.flush()) return fail("cannot write " + options_.held_out);
     return {};

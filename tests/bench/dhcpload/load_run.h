@@ -58,7 +58,7 @@ class LoadRun {
     /// Reads the leases that clients hold from the beginning on.
     Result<void> read_held();
     void run();
-    /// One line for each lease that a client holds: hardware address and address.
+    /// One line for each lease that a client holds: hardware address and address, in hexadecimal.
     Result<void> write_held() const;
     /// One line of JSON. Sorts what was measured.
     std::string report();

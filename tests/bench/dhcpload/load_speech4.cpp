@@ -1,4 +1,5 @@
 #include <algorithm>
+#include <string_view>
 
 #include "tests/bench/dhcpload/load_packet.h"
 
@@ -10,6 +11,8 @@ constexpr std::size_t kXid = 4, kCiaddr = 12, kYiaddr = 16, kGiaddr = 24, kChadd
 constexpr std::array<std::uint8_t, 4> kMagic = {0x63, 0x82, 0x53, 0x63};
 constexpr std::array<std::uint8_t, 9> kWanted = {55, 7, 1, 28, 2, 3, 15, 6, 12};
 constexpr std::uint8_t kDiscover = 1, kOffer = 2, kRequest = 3, kAck = 5, kNak = 6, kRelease = 7;
+constexpr std::size_t kBootpSizeMin = 300;
+constexpr std::uint32_t kFirstNetwork = 0x0a000000, kSubnetSize = 8192;
 
 std::uint8_t type_of(Says says) {
     switch (says) {
@@ -41,12 +44,41 @@ std::uint8_t* put_address_option(std::uint8_t* at, std::uint8_t code, std::uint3
     return put32(at, address);
 }
 
+/// An option or sub-option with the text `pattern`, whose '#' become the digits of `number`.
+std::uint8_t* put_text_option(std::uint8_t* at, std::uint8_t code, std::string_view pattern,
+                              std::uint32_t number) {
+    *at++ = code;
+    *at++ = static_cast<std::uint8_t>(pattern.size());
+    for (std::size_t i = pattern.size(); i-- > 0;) {
+        at[i] = static_cast<std::uint8_t>(pattern[i]);
+        if (pattern[i] != '#') continue;
+        at[i] = static_cast<std::uint8_t>('0' + number % 10);
+        number /= 10;
+    }
+    return at + pattern.size();
+}
+
+/// Host name, vendor class, and option 82 with circuit id, remote id and link selection (RFC 3527).
+std::uint8_t* put_access_options(std::uint8_t* at, std::uint32_t client, std::uint32_t subnets) {
+    const std::uint32_t subnet = client % subnets, line = client / subnets;
+    at = put_text_option(at, 12, "host-########", client);
+    at = put_text_option(at, 60, "vendor-## router", (subnet + line) % 50);
+    *at++ = 82;
+    std::uint8_t* const size = at++;
+    at = put_text_option(at, 1, "slot-##/port-####", line % 20 * 10'000 + line / 20 % 10'000);
+    at = put_text_option(at, 2, "olt-##/########", subnet % 30 * 100'000'000 + client);
+    at = put_address_option(at, 5, kFirstNetwork + subnet * kSubnetSize + 1);
+    *size = static_cast<std::uint8_t>(at - size - 1);
+    return at;
+}
+
 class Speech4 final : public Speech {
   public:
+    explicit Speech4(std::uint32_t subnets) : subnets_(subnets) {}
+
     /// Options 53, 50, 54, 55 and 61, as perfdhcp sends them.
     void write(const Outgoing& outgoing, Message& message) const override {
-        std::array<std::uint8_t, 300>& bytes = message.bytes;
-        message.size = bytes.size();
+        auto& bytes = message.bytes;
         const std::array<std::uint8_t, 4> fixed = {1, 1, 6, 1};  // op, htype, hlen, hops
         std::ranges::copy(fixed, bytes.begin());
         put32(&bytes[kXid], outgoing.xid);
@@ -70,7 +102,9 @@ class Speech4 final : public Speech {
         *at++ = 7;
         *at++ = 1;
         at = std::ranges::copy(hardware, at).out;
-        *at = 255;
+        if (subnets_ > 0) at = put_access_options(at, outgoing.hardware.number, subnets_);
+        *at++ = 255;
+        message.size = std::max(kBootpSizeMin, static_cast<std::size_t>(at - bytes.data()));
     }
 
     std::optional<Incoming> read(std::span<const std::uint8_t> wire) const override {
@@ -97,11 +131,25 @@ class Speech4 final : public Speech {
     }
 
     std::uint16_t port() const override { return 67; }
-    Ip address(std::uint32_t last) const override { return Ip::v4(last); }
+    std::uint32_t number(const Ip& address) const override { return address.number(); }
+    Ip address(std::uint32_t number) const override { return Ip::v4(number); }
+
+  private:
+    std::uint32_t subnets_;
 };
 
 }  // namespace
 
-std::unique_ptr<Speech> speech4() { return std::make_unique<Speech4>(); }
+std::unique_ptr<Speech> speech4(std::uint32_t subnets) {
+    return std::make_unique<Speech4>(subnets);
+}
+
+void turn_into_answer4(Message& message) {
+    auto& bytes = message.bytes;
+    bytes[0] = 2;  // BOOTREPLY
+    put32(&bytes[kYiaddr], kFirstNetwork + get32(&bytes[kChaddr + 2]));
+    std::uint8_t& type = bytes[kOptions + 2];
+    type = type == kDiscover ? kOffer : kAck;
+}
 
 }  // namespace leasehold::load

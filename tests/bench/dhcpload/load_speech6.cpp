@@ -10,7 +10,8 @@ namespace {
 constexpr std::uint8_t kSolicit = 1, kAdvertise = 2, kRequest = 3, kRenew = 5, kReply = 7,
                        kRelease = 8, kRelayForward = 12, kRelayReply = 13;
 constexpr std::uint16_t kClientId = 1, kServerId = 2, kIaNa = 3, kIaAddress = 5, kWishes = 6,
-                        kElapsed = 8, kRelayMessage = 9;
+                        kElapsed = 8, kRelayMessage = 9, kIaPd = 25, kIaPrefix = 26;
+constexpr std::uint8_t kDelegatedLength = 56;
 constexpr std::size_t kRelayFixed = 34, kAddress = 16, kTimes = 8;
 constexpr std::array<std::uint8_t, 4> kHardwareDuid = {0, 3, 0, 1};
 constexpr std::array<std::uint8_t, 4> kWanted = {0, 23, 0, 24};
@@ -80,9 +81,10 @@ ByteView find(ByteView options, std::uint16_t wanted) {
 
 class Speech6 final : public Speech {
   public:
-    explicit Speech6(Bytes server_duid) : server_duid_(std::move(server_duid)) {}
+    Speech6(Bytes server_duid, bool prefixes)
+        : server_duid_(std::move(server_duid)), prefixes_(prefixes) {}
 
-    /// As perfdhcp asks for an address.
+    /// As perfdhcp asks for an address or a prefix.
     void write(const Outgoing& outgoing, Message& message) const override {
         const auto hardware = octets(outgoing.hardware);
         Cursor out(message);
@@ -95,7 +97,7 @@ class Speech6 final : public Speech {
         const std::size_t relayed = out.begin(kRelayMessage);
         out.u8(type_of(outgoing.says));
         out.u8(static_cast<std::uint8_t>(outgoing.xid >> 24));
-        out.u16(0);
+        out.u16(outgoing.says == Says::Release ? 1 : 0);  // lets read() skip the reply to it
         const std::size_t client = out.begin(kClientId);
         out.bytes(kHardwareDuid);
         out.bytes(hardware);
@@ -103,15 +105,10 @@ class Speech6 final : public Speech {
         if (outgoing.says != Says::Discover) out.option(kServerId, server_duid_);
         out.option(kElapsed, std::array<std::uint8_t, 2>{});
         out.option(kWishes, kWanted);
-        const std::size_t association = out.begin(kIaNa);
+        const std::size_t association = out.begin(prefixes_ ? kIaPd : kIaNa);
         out.u32(outgoing.xid & 0xffffff);
         out.bytes(std::array<std::uint8_t, kTimes>{});  // T1, T2
-        if (outgoing.says != Says::Discover) {
-            const std::size_t leased = out.begin(kIaAddress);
-            out.bytes(address(outgoing.address).bytes());
-            out.bytes(std::array<std::uint8_t, kTimes>{});  // preferred, valid
-            out.end(leased);
-        }
+        if (outgoing.says != Says::Discover) write_lease(address(outgoing.address), out);
         out.end(association);
         out.end(relayed);
     }
@@ -120,30 +117,58 @@ class Speech6 final : public Speech {
         if (wire.size() < kRelayFixed || wire[0] != kRelayReply) return {};
         const ByteView answer = find(wire.subspan(kRelayFixed), kRelayMessage);
         if (answer.size() < 4 || (answer[0] != kAdvertise && answer[0] != kReply)) return {};
-        const ByteView association = find(answer.subspan(4), kIaNa);
+        if (answer[3] != 0) return {};
+        const ByteView association = find(answer.subspan(4), prefixes_ ? kIaPd : kIaNa);
         if (association.size() < 4 + kTimes) return {};
-        const ByteView leased = find(association.subspan(4 + kTimes), kIaAddress);
+        const ByteView leased =
+            find(association.subspan(4 + kTimes), prefixes_ ? kIaPrefix : kIaAddress);
+        const std::size_t address_at = prefixes_ ? kTimes + 1 : 0,
+                          valid_at = prefixes_ ? 4 : kAddress + 4;
         Incoming incoming;
         incoming.xid = std::uint32_t{answer[1]} << 24 | get32(association.data());
         // Without an address, or with one that is over: none is given.
-        if (leased.size() < kAddress + kTimes || get32(&leased[kAddress + 4]) == 0) return incoming;
+        if (leased.size() < kAddress + kTimes || get32(&leased[valid_at]) == 0) return incoming;
         incoming.answers = answer[0] == kReply ? Answers::Ack : Answers::Offer;
-        incoming.address = get32(&leased[kAddress - 4]);
+        incoming.address = get32(&leased[address_at + number_at()]);
         return incoming;
     }
 
     std::uint16_t port() const override { return 547; }
-    Ip address(std::uint32_t last) const override { return kFirst.plus(last); }
+    std::uint32_t number(const Ip& address) const override {
+        return get32(&address.bytes()[number_at()]);
+    }
+    Ip address(std::uint32_t number) const override {
+        using Octets = std::array<std::uint8_t, kAddress>;
+        Octets bytes = prefixes_ ? Octets{0x3f, 0xff} : Octets{0x20, 0x01, 0x0d, 0xb8};
+        put32(&bytes[number_at()], number);
+        return *Ip::from_bytes(bytes);
+    }
 
   private:
-    inline static const Ip kFirst = *Ip::from_text("2001:db8::");
+    /// Where the last 32 bits of an address or a prefix begin.
+    std::size_t number_at() const { return (prefixes_ ? kDelegatedLength / 8 : kAddress) - 4; }
+
+    /// RFC 9915 §21.6 and §21.22.
+    void write_lease(const Ip& lease, Cursor& out) const {
+        const std::array<std::uint8_t, kTimes> lifetimes = {};
+        const std::size_t option = out.begin(prefixes_ ? kIaPrefix : kIaAddress);
+        if (prefixes_) {
+            out.bytes(lifetimes);
+            out.u8(kDelegatedLength);
+        }
+        out.bytes(lease.bytes());
+        if (!prefixes_) out.bytes(lifetimes);
+        out.end(option);
+    }
+
     Bytes server_duid_;
+    bool prefixes_;
 };
 
 }  // namespace
 
-std::unique_ptr<Speech> speech6(Bytes server_duid) {
-    return std::make_unique<Speech6>(std::move(server_duid));
+std::unique_ptr<Speech> speech6(Bytes server_duid, bool prefixes) {
+    return std::make_unique<Speech6>(std::move(server_duid), prefixes);
 }
 
 }  // namespace leasehold::load

@@ -1,7 +1,7 @@
 """Several frontends on one database: new leases in one pool, the same total window for any number of them.
 Kea's row is two Keas on one database and one pool."""
 from named.leases import clients
-from rig import table
+from rig import profile, table
 from rig.numbers import median, ratio
 from rig.pairs import headline
 from rig.bench import say
@@ -16,6 +16,7 @@ def options(parser):
     parser.add_argument("--counts", default="1,2,4,8", metavar="LIST", help="how many frontends, up to 8 (1,2,4,8)")
     parser.add_argument("--relay", choices=("one", "all"), default="one",
                         help="a client's relay knows one of them, or all: then one is elected (one)")
+    profile.add_option(parser)
 
 
 def run(chosen, bench):
@@ -27,7 +28,7 @@ def run(chosen, bench):
         bench.empty(kind)
         with bench.serving(who, kind, count, **(more if who == "ours" else {})) as servers:
             counted = bench.measure(servers, chosen.seconds, mode="new", window=chosen.window, clients=clients(chosen),
-                                    spread=spread)
+                                    spread=spread, profiled=chosen.profile)
         return {**counted, "told": [server.told for server in servers]}
 
     found = {}
@@ -51,10 +52,11 @@ def result(found):
         side = (who, kind, count)
         alone = ratio(rates[side], rates.get((who, kind, 1)))
         refused = total(side, "naks") / max(1, total(side, "started"))
+        behind = median([one.get("index_behind_s") for one in found[side]])
         rows.append([who, kind, count, rates[side], alone, median([one["cpu_per_1000"] for one in found[side]]),
                      total(side, "naks"), refused * 100, total(side, "offered_to_two"),
                      total(side, "offers_missed") + total(side, "acks_missed"), total(side, "second_offers_same"),
-                     total(side, "second_offers_other")])
+                     total(side, "second_offers_other"), behind])
         figures[who].setdefault(kind, {})[str(count)] = {
             "per_second": rates[side], "of_one_alone": alone, "naks": total(side, "naks"),
             "offered_to_two": total(side, "offered_to_two"),
@@ -62,5 +64,5 @@ def result(found):
         if who == "ours":
             figures["ratio"].setdefault(kind, {})[str(count)] = ratio(rates[side], rates.get(("kea", kind, count)))
     said = table.text(["", "database", "servers", "new leases/s", "of one alone", "CPU s/1000", "NAKs", "NAKs %",
-                       "offered to two", "missed", "2nd OFFER same", "2nd OFFER other"], rows)
+                       "offered to two", "missed", "2nd OFFER same", "2nd OFFER other", "search behind s"], rows)
     return figures, said

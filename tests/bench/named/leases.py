@@ -1,14 +1,16 @@
 """New leases: DISCOVER to ACK by clients that nobody has seen, a window of them at a time; of DHCPv6, SOLICIT to REPLY
 for an address."""
-from rig import table, trivial_hook, webhook
+from rig import profile, table, trivial_hook, webhook, workloads
 from rig.pairs import in_turn, middle, ratios, spreads
 
 HELP = "new leases a second, closed loop"
-MODE, UNIT = "new", "new leases/s"
+UNIT = "new leases/s"
 
 
 def load_options(parser):
     parser.add_argument("--family", type=int, choices=(4, 6), default=4, help="DHCPv4 or DHCPv6 (4)")
+    workloads.add_option(parser)
+    profile.add_option(parser)
     trivial_hook.add_option(parser)
     parser.add_argument("--window", type=int, default=64, metavar="N", help="exchanges under way at a time (64)")
 
@@ -20,25 +22,28 @@ def options(parser):
 
 
 def clients(chosen):
-    """Enough that no run ends for want of them."""
-    return min(1 << 24, int(chosen.seconds * 150_000) + 1000)
+    return workloads.clients(chosen.seconds)
 
 
 def run(chosen, bench):
+    def load(servers):
+        return workloads.new_leases(bench, chosen.workload, servers, chosen.seconds, window=chosen.window,
+                                    profiled=chosen.profile)
+
     def measure(who, kind):
-        bench.empty(kind)
-        with bench.serving(who, kind, **trivial_hook.settings(chosen.hook, who)) as servers:
-            counted = bench.measure(servers, chosen.seconds, mode=MODE, window=chosen.window, clients=clients(chosen))
+        settings = workloads.prepare(bench, chosen.workload, kind)
+        with bench.serving(who, kind, **settings, **trivial_hook.settings(chosen.hook, who)) as servers:
+            counted = load(servers)
         return {**counted, "told": servers[0].told}
 
     def measure_with_webhook(who, kind):
         if who != "ours":
             return measure(who, kind)
-        bench.empty(kind)
+        settings = workloads.prepare(bench, chosen.workload, kind)
         subscribers = [{**webhook.SUBSCRIBER, "max-batch": chosen.webhook_batch}]
         with webhook.receiving(bench.wire.servers[0]) as receiver:
-            with bench.serving(who, kind, event_subscribers=subscribers) as servers:
-                counted = bench.measure(servers, chosen.seconds, mode=MODE, window=chosen.window, clients=clients(chosen))
+            with bench.serving(who, kind, **settings, event_subscribers=subscribers) as servers:
+                counted = load(servers)
                 counted["webhook_behind_s"] = webhook.seconds_behind(receiver, counted["done"])
         return {**counted, "told": servers[0].told}
 
@@ -61,9 +66,9 @@ def result(found, unit):
                      middle({(who, kind): runs}, "ack.average_us")[who][kind],
                      middle({(who, kind): runs}, "ack.p99_us")[who][kind],
                      sum(one["naks"] for one in runs), sum(one["offers_missed"] + one["acks_missed"] for one in runs),
-                     sum(one["offered_to_two"] for one in runs)])
+                     sum(one["offered_to_two"] for one in runs), middle(found, "index_behind_s")[who][kind]])
     said = table.text(["", "database", unit, "spread", "ratio", "CPU s/1000", "ACK avg µs", "ACK p99 µs", "NAKs", "missed",
-                       "offered to two"], rows)
+                       "offered to two", "search behind s"], rows)
     if "memfile" in times:
         said += f"\nours on PostgreSQL is {times['memfile']:.2f} of Kea's memfile, which never flushes"
     return {**rates, "ratio": times, "cpu_s_per_1000": cpu, "runs": by_side(found)}, said

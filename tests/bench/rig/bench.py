@@ -8,6 +8,7 @@ import time
 
 from lab import kea_install
 from lab.process import LabError
+from rig import profile, table
 from rig.databases import DATABASES
 from rig.families import FAMILIES
 from rig.load import Load, read_held
@@ -41,7 +42,7 @@ class Bench:
         self.reads_all = True  # False: the table is too large; of it, those series alone are looked at
         # A Kea that LEASEHOLD_KEA names must be there; the machine's may be missing.
         self.has_kea = bool(kea_install.FOLDER) or kea_install.has(self.family.program)
-        self.kea_version = None  # until a Kea has run
+        self.kea_versions = set()  # of those that have run
 
     def __enter__(self):
         self.directory = tempfile.mkdtemp(prefix=f"leasehold-bench.{os.getpid()}.")
@@ -62,6 +63,18 @@ class Bench:
         else:
             shutil.rmtree(self.directory, ignore_errors=True)
 
+    @property
+    def kea_version(self):
+        return " and ".join(sorted(self.kea_versions)) or None
+
+    def use_family(self, number):
+        """The runs from here on are of DHCPv4 or DHCPv6."""
+        self.family = self.load.family = FAMILIES[number]
+        for database in self.databases.values():
+            database.family = number
+        if number == 6:
+            self.wire.add_ipv6()
+
     def database(self, kind):
         """The one of this kind; made when it is first asked for."""
         if kind not in self.databases:
@@ -81,7 +94,7 @@ class Bench:
         """`count` servers of `who` on this database, in use. Ends with their counters in `.told`."""
         database = self.database(kind)
         if who == "kea":
-            self.kea_version = kea_install.version()
+            self.kea_versions.add(kea_install.version())
             database.make_kea()
         elif self.workers:
             more["multi_threading"] = {"enable-multi-threading": True, "thread-pool-size": self.workers}
@@ -100,12 +113,19 @@ class Bench:
             for server in servers:
                 server.clean_up()
 
-    def measure(self, servers, seconds, series=None, **flags):
+    def measure(self, servers, seconds, series=None, profiled=False, **flags):
         """One run of the load against these; what it counted, with CPU in it. Then P1 to P4 are checked."""
         database = servers[0].database
         series = series or self.load.next_series()
-        with Meter(server=[server.pid for server in servers], database=database.cpu_pids()) as meter:
-            counted = self.load.run(servers, seconds, series=series, held_out=self.held_file, **flags)
+        samples = os.path.join(self.directory, "perf.data")
+        with profile.recording(samples) if profiled else contextlib.nullcontext():
+            with Meter(server=[server.pid for server in servers], database=database.cpu_pids()) as meter:
+                counted = self.load.run(servers, seconds, series=series, held_out=self.held_file, **flags)
+            counted["index_behind_s"] = database.index_behind_s() if servers[0].name == "ours" else None
+        if profiled:
+            print(f"{len(servers)} × {servers[0].name} on {database.kind}, {counted['per_second']:,.0f}/s:\n"
+                  f"{profile.report(samples)}\n", flush=True)
+        counted["idle_share"] = meter.idle_share
         counted["server_cpu_s"], counted["database_cpu_s"] = meter.seconds["server"], meter.seconds["database"]
         counted["cpu_per_1000"] = (meter.per_thousand("server", counted["done"]) or 0) + (
             meter.per_thousand("database", counted["done"]) or 0) if counted["done"] else None
@@ -125,6 +145,12 @@ class Bench:
         counted["promises_broken"] = found
         self.violations += [f"{server.name} on {server.database.kind}: {one}" for one in found if server.name == "ours"]
 
+    def write_json(self, path, result):
+        """The result and what the bench knows so far, if there is a path."""
+        if path:
+            table.write_json(path, {**result, "kea_version": self.kea_version, "sessions": self.settings,
+                                    "broken": self.violations})
+
     def not_durable(self):
         """What the frontends' sessions lack."""
         return [f"{kind}: {name} is {value}" for kind, said in self.settings.items() for name, value in said.items()
@@ -137,7 +163,7 @@ class Bench:
                   for kind, said in self.settings.items()]
         lines += [f"NOT DURABLE: {one}" for one in self.not_durable()]
         lines += [f"BROKEN: {one}" for one in self.violations]
-        if not self.violations:
+        if self.checks and not self.violations:
             lines.append(f"P1-P4 hold, looked at after {self.checks} runs: every ACK that a client saw is in the database, "
                          "no address and no client twice.")
         return "\n".join(lines)

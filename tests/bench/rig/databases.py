@@ -10,6 +10,7 @@ from lab import kea_install
 from lab.database import Postgres, Sqlite
 from lab.mariadb import MariaDb
 from lab.process import run
+from rig.promises import lease_line
 
 KEA_PASSWORD = "a secret of Kea"
 
@@ -21,15 +22,34 @@ LARGE_POSTGRES = {
 LARGE_MARIADB = ("--innodb-buffer-pool-size=4G", "--innodb-log-file-size=4G", "--innodb-log-buffer-size=64M",
                  "--innodb-io-capacity=2000", "--innodb-io-capacity-max=10000")
 
+# What a run may leave rows in, and the state of the search table after db-init.
+FILLED_TABLES = ("lease", "lease_change", "lease_index", "lease_count", "reservation")
+INDEX_AT_START = "version = 0, turned_at = 0, changed_at = 0, changed_address = '', walked_address = '', complete = 0"
 
-class BenchPostgres(Postgres):
-    kind, kea_type = "postgresql", "postgresql"
+
+class OurTables:
+    """What the three dialects have in common. `prefix` stands before the name of a table."""
+    prefix = ""
+
+    def index_behind_s(self):
+        """The age of the newest change that the search table has seen; None before its first turn. It leaves out the
+        last 10 s on purpose, so 10 to 13 s means that it keeps up."""
+        changed_at = int(self.rows(f"SELECT changed_at FROM {self.prefix}lease_index_state")[0][0])
+        return time.time() - changed_at / 1e6 if changed_at else None
+
+    def fill(self, name, make):
+        """Fills the empty database by `make()`, which must have the same effect whenever `name` is the same."""
+        make()
+
+
+class BenchPostgres(OurTables, Postgres):
+    kind, kea_type, prefix = "postgresql", "postgresql", "leasehold."
 
     def __init__(self, host):
         super().__init__(host, "", [])
         self.sql(f"CREATE USER kea PASSWORD '{KEA_PASSWORD}'", database="postgres")
         self.sql("CREATE DATABASE kea OWNER kea", database="postgres")
-        self.kea_made = False
+        self.kea_made, self.templates = False, set()
 
     def configuration(self):
         return {**super().configuration(), "host": self.directory}
@@ -71,10 +91,22 @@ class BenchPostgres(Postgres):
         self.sql("CHECKPOINT", seconds=600)
 
     def empty(self):
-        self.sql("TRUNCATE leasehold.lease, leasehold.lease_change")
+        self.sql(f"SET search_path TO leasehold; TRUNCATE {', '.join(FILLED_TABLES)}; "
+                 f"UPDATE lease_index_state SET {INDEX_AT_START}")
         if self.kea_made:
-            self.sql("TRUNCATE lease4, lease4_stat, lease6, lease6_stat", database="kea")
+            self.sql("TRUNCATE lease4, lease4_stat, lease6, lease6_stat CASCADE", database="kea")
         self.sql("CHECKPOINT")
+
+    def fill(self, name, make):
+        """Calls `make()` only once, and later copies the database that it left."""
+        if name in self.templates:
+            self.sql(f"DROP DATABASE {self.name} WITH (FORCE)", database="postgres")
+            self.sql(f'CREATE DATABASE {self.name} TEMPLATE "{name}" OWNER {self.user}', database="postgres", seconds=600)
+        else:
+            make()
+            self.sql(f'CREATE DATABASE "{name}" TEMPLATE {self.name}', database="postgres", seconds=600)
+            self.templates.add(name)
+        self.sql("CHECKPOINT", seconds=600)
 
     def use_large_settings(self):
         for name, value in LARGE_POSTGRES.items():
@@ -83,20 +115,20 @@ class BenchPostgres(Postgres):
         self.start()
 
     def used(self, series=None):
-        """(hardware address, address) of leases in use: all, or those of these series of clients."""
-        return pairs(self.rows(f"SELECT hwaddr, host(address) FROM leasehold.lease{self.family} WHERE state = 0 "
-                               f"{and_of(series)}", seconds=600))
+        """The leases in use, as rig/promises.py takes them: all, or those of these series of clients."""
+        query = in_use("encode(hwaddr, 'hex') || ' ' || encode(address, 'hex')", "leasehold.lease", series)
+        return self.sql(f"COPY ({query}) TO STDOUT", seconds=600).splitlines()
 
     def kea_used(self):
         address = {4: "host('0.0.0.0'::inet + address)", 6: "host(address::inet)"}[self.family]
         text = self.sql(f"SELECT encode(hwaddr, 'hex'), {address} FROM lease{self.family} WHERE state = 0", database="kea")
-        return pairs(line.split("\t") for line in text.splitlines())
+        return lease_lines(line.split("\t") for line in text.splitlines())
 
     def cpu_pids(self):
         return [self.process.pid]
 
 
-class BenchMariaDb(MariaDb):
+class BenchMariaDb(OurTables, MariaDb):
     kind, kea_type = "mariadb", "mysql"
 
     def __init__(self, host):
@@ -129,10 +161,11 @@ class BenchMariaDb(MariaDb):
         self.kea_made = True
 
     def empty(self):
-        for table in ("lease", "lease_change"):
-            self.sql(f"TRUNCATE {table}")
+        self.sql("".join(f"TRUNCATE {table}; " for table in FILLED_TABLES) + f"UPDATE lease_index_state SET {INDEX_AT_START}")
         if self.kea_made:
-            self.sql("DELETE FROM lease4_stat; TRUNCATE lease4; DELETE FROM lease6_stat; TRUNCATE lease6", database="kea")
+            # Since Kea 2.4, tables that stay empty here refer to lease6.
+            self.sql("SET foreign_key_checks = 0; DELETE FROM lease4_stat; TRUNCATE lease4; DELETE FROM lease6_stat; "
+                     "TRUNCATE lease6", database="kea")
 
     def admin(self):
         return ["mysql", "-h", self.socket, "-u", self.user, "-p", self.password, "-n", self.name]
@@ -145,19 +178,19 @@ class BenchMariaDb(MariaDb):
         self.start("--skip-networking", *LARGE_MARIADB)
 
     def used(self, series=None):
-        return pairs(self.rows(f"SELECT hwaddr, address FROM lease{self.family} WHERE state = 0 {and_of(series)}"))
+        return self.sql(in_use("lower(concat(hex(hwaddr), ' ', hex(address)))", "lease", series), seconds=600).splitlines()
 
     def kea_used(self):
         # Kea 2.4 changed the IPv6 address from text to 16 octets.
         address = {4: "INET_NTOA(address)", 6: "address" if kea_install.series() < (2, 4) else "INET6_NTOA(address)"}[self.family]
         text = self.sql(f"SELECT lower(hex(hwaddr)), {address} FROM lease{self.family} WHERE state = 0", database="kea")
-        return pairs(line.split("\t") for line in text.splitlines())
+        return lease_lines(line.split("\t") for line in text.splitlines())
 
     def cpu_pids(self):
         return [self.process.pid]
 
 
-class BenchSqlite(Sqlite):
+class BenchSqlite(OurTables, Sqlite):
     kind, kea_type = "sqlite", None
 
     def __init__(self, host):
@@ -169,7 +202,7 @@ class BenchSqlite(Sqlite):
                 os.unlink(name)
 
     def used(self, series=None):
-        return pairs(self.rows(f"SELECT hwaddr, address FROM lease{self.family} WHERE state = 0 {and_of(series)}"))
+        return [line for line, in self.rows(in_use("lower(hex(hwaddr) || ' ' || hex(address))", "lease", series))]
 
     def admin(self):
         return ["sqlite", "-n", self.file]
@@ -224,7 +257,7 @@ class KeaMemfile:
             for line in lines:
                 words = line.rstrip().split(",")
                 last[words[0]] = (words[hwaddr], words[state])
-        return pairs((client, address) for address, (client, state_now) in last.items() if state_now == "0")
+        return lease_lines((client, address) for address, (client, state_now) in last.items() if state_now == "0")
 
     def cpu_pids(self):
         return []
@@ -236,12 +269,11 @@ class KeaMemfile:
 DATABASES = {one.kind: one for one in (BenchPostgres, BenchMariaDb, BenchSqlite, KeaMemfile)}
 
 
-def and_of(series):
-    """For a WHERE: the clients of these series alone."""
-    if not series:
-        return ""
-    return "AND (" + " OR ".join(f"hwaddr LIKE '02:{number:02x}:%'" for number in sorted(series)) + ")"
+def in_use(line, table, series):
+    """The query for the expression `line` of each lease in use; with `series`, only of their clients."""
+    wanted = " OR ".join(f"{line} LIKE '02{number:02x}%'" for number in sorted(series or ()))
+    return f"SELECT {line} FROM {table} WHERE state = 0" + (f" AND ({wanted})" if wanted else "")
 
 
-def pairs(rows):
-    return [(hwaddr.replace(":", ""), address) for hwaddr, address in rows]
+def lease_lines(rows):
+    return [lease_line(hwaddr, address) for hwaddr, address in rows]

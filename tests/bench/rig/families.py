@@ -8,6 +8,14 @@ SERVER_ID = {"type": "EN", "enterprise-id": 32473, "identifier": "0a0b0c0d", "pe
 SERVER_DUID = "000200007ed90a0b0c0d"
 
 
+def pool_lists(pools: tuple[str, ...]) -> dict[str, Any]:
+    """The pools of a subnet. "FIRST - LAST" is one of addresses; an IPv6 network is one of /56 prefixes."""
+    networks = [pool.split("/") for pool in pools if ":" in pool and "/" in pool]
+    if networks:
+        return {"pd-pools": [{"prefix": prefix, "prefix-len": int(length), "delegated-len": 56} for prefix, length in networks]}
+    return {"pools": [{"pool": pool} for pool in pools]}
+
+
 @dataclasses.dataclass(frozen=True)
 class Family:
     """`first_server` is server 0; each further one is in the network before it. The relay is beside server 0."""
@@ -31,7 +39,7 @@ class Family:
         return f"kea-dhcp{self.number}"
 
     def configuration(self, lease_database: dict[str, Any], interfaces: list[str], pools: tuple[str, ...]) -> dict[str, Any]:
-        """One subnet, for both servers."""
+        """One subnet, for both servers. `pools` as in pool_lists()."""
         # A line for each lease is too much; that a server serves, and knows another one, is said at INFO.
         loggers = [{"name": name, "severity": severity, "output_options": [{"output": "stdout"}]}
                    for name, severity in ((self.program, "WARN"), (f"{self.program}.dhcp{self.number}", "INFO"),
@@ -40,7 +48,7 @@ class Family:
                6: {"interfaces-config": {"interfaces": interfaces}, "preferred-lifetime": 86400, "server-id": SERVER_ID}}
         return {f"Dhcp{self.number}": {
             "lease-database": lease_database, "valid-lifetime": 86400, "renew-timer": 43200, "rebind-timer": 75600,
-            f"subnet{self.number}": [{"id": 1, "subnet": self.subnet, "pools": [{"pool": pool} for pool in pools]}],
+            f"subnet{self.number}": [{"id": 1, "subnet": self.subnet, **pool_lists(pools)}],
             "loggers": loggers, **own[self.number]}}
 
 

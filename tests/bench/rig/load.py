@@ -48,5 +48,6 @@ class Load:
 
 
 def read_held(path):
+    """Leases as rig/promises.py takes them."""
     with open(path, encoding="ascii") as lines:
-        return [tuple(line.split()) for line in lines]
+        return lines.read().splitlines()

@@ -37,11 +37,12 @@ def cpu(pids, table=None):
     return seconds
 
 
-def machine_busy():
-    """CPU seconds that all processors together were at work, and the kernel for them."""
+def machine_seconds():
+    """Seconds that all processors together were busy, and idle. Waiting for the disk is idle."""
     with open("/proc/stat", encoding="ascii") as lines:
         words = list(map(int, lines.readline().split()[1:9]))
-    return (sum(words) - words[3] - words[4]) / TICKS  # all but idle and iowait
+    idle = words[3] + words[4]
+    return (sum(words) - idle) / TICKS, idle / TICKS
 
 
 def resident_mb(pid):
@@ -58,10 +59,10 @@ class Meter:
     def __init__(self, **groups):
         self.groups = {name: list(pids) for name, pids in groups.items()}
         self.seconds = {}
-        self.wall = self.foreign = 0.0
+        self.wall = self.foreign = self.idle_share = 0.0
 
     def __enter__(self):
-        self.started, self.busy = time.monotonic(), machine_busy()
+        self.started, self.machine = time.monotonic(), machine_seconds()
         table = processes()
         self.before = {name: cpu(pids, table) for name, pids in self.groups.items()}
         self.own = os.times()
@@ -75,7 +76,9 @@ class Meter:
         # The load is a child of ours that has ended, and this program is at work too.
         self.seconds["load"] = sum(now[2:4]) - sum(self.own[2:4])
         ours = sum(self.seconds.values()) + sum(now[:2]) - sum(self.own[:2])
-        self.foreign = max(0.0, machine_busy() - self.busy - ours) / self.wall
+        busy, idle = (after - before for after, before in zip(machine_seconds(), self.machine))
+        self.foreign = max(0.0, busy - ours) / self.wall
+        self.idle_share = idle / (busy + idle) if idle else 0.0
 
     def per_thousand(self, name, count):
         return self.seconds[name] * 1000 / count if count else None

@@ -1,6 +1,8 @@
 """Runs of ours and of the peer in turn, so that what the machine does meanwhile hits both."""
+from lab.process import LabError
 from rig.bench import say
 from rig.numbers import median, ratio, spread
+from rig.workloads import WORKLOADS
 
 # What Kea keeps its leases in, for each of ours; ours on PostgreSQL stands against memfile too.
 PEERS = {"postgresql": "postgresql", "mariadb": "mariadb"}
@@ -9,6 +11,8 @@ MEMFILE = "memfile"
 
 def sides(options, bench):
     """(who, kind) of every series, a pair beside each other."""
+    if WORKLOADS[getattr(options, "workload", "plain")].prefilled:
+        return [("ours", kind) for kind in options.db if kind in PEERS]
     wanted = []
     for kind in options.db:
         if kind != MEMFILE:
@@ -24,6 +28,8 @@ def in_turn(options, bench, measure):
     if not bench.has_kea and not options.no_kea:
         say("Kea is not installed (./dev setup): only ours is measured, there is no ratio")
     series = sides(options, bench)
+    if not series:
+        raise LabError("these options leave nothing to measure: see --db, --no-kea and --workload")
     found = {side: [] for side in series}
     for number in range(options.runs):
         for who, kind in series if number % 2 == 0 else series[::-1]:

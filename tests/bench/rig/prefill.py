@@ -6,6 +6,7 @@ import time
 from lab.process import run
 from lab.programs import LEASEHOLD_ADMIN
 from rig.bench import say
+from rig.promises import lease_line
 
 FIRST = int(ipaddress.ip_address("10.0.0.1"))
 HEADER = ("address,hwaddr,client_id,valid_lifetime,expire,subnet_id,fqdn_fwd,fqdn_rev,hostname,state,user_context\n")
@@ -27,7 +28,7 @@ def write(held, held_file, lease_file):
     with open(held_file, "w", encoding="ascii") as load, open(lease_file, "w", encoding="ascii") as file:
         file.write(HEADER)
         for hardware, address in held:
-            load.write(f"{hardware} {address}\n")
+            load.write(f"{lease_line(hardware, address)}\n")
             octets = ":".join(hardware[at:at + 2] for at in range(0, 12, 2))
             file.write(f"{address},{octets},01:{octets},86400,{ends},1,0,0,,0,\n")
 

@@ -4,6 +4,7 @@ import json
 import os
 import re
 import signal
+from unittest import mock
 
 from lab import kea_install
 from lab.control import ask_unix
@@ -13,6 +14,17 @@ from lab.programs import BIN
 
 # Threads and queue that served Kea 2.2 best on two cores, of those tried.
 KEA_THREADS = {"memfile": (2, 64), "postgresql": (4, 64), "mysql": (12, 792)}
+
+
+@contextlib.contextmanager
+def machines_kea():
+    """In this context the machine's Kea runs, if there is one, whatever LEASEHOLD_KEA says."""
+    with mock.patch.object(kea_install, "PROGRAMS", f"/usr/sbin:/usr/bin:{kea_install.PROGRAMS}"):
+        kea_install.version.cache_clear()
+        try:
+            yield
+        finally:
+            kea_install.version.cache_clear()
 
 
 class Ours:

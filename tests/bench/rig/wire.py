@@ -10,7 +10,7 @@ from rig.families import FAMILIES
 class Wire:
     """Everybody has IPv4, in which frontends talk; `family` may be the other one."""
     def __init__(self, directory, servers, stack, family):
-        self.family = family
+        self.has_ipv6 = False
         self.client = self.own(stack, Namespace("relay", directory))
         self.database = self.own(stack, Namespace("database", directory))
         self.client.setting("ipv4/ip_forward", 1)
@@ -18,6 +18,8 @@ class Wire:
         for number in range(servers):
             self.servers.append(self.own(stack, Namespace(f"server{number + 1}", directory)))
             self.join(number, self.servers[-1])
+        if family.number == 6:
+            self.add_ipv6()
 
     @staticmethod
     def own(stack, host):
@@ -36,7 +38,12 @@ class Wire:
         host.run("ip", "link", "set", "eth0", "up")
         self.client.run("ip", "link", "set", device, "up")
         host.route("default", str(address + 1))
-        if self.family.number == 6:
-            address = ipaddress.ip_address(self.family.server_address(number))
+
+    def add_ipv6(self):
+        if self.has_ipv6:
+            return
+        self.has_ipv6 = True
+        for number, host in enumerate(self.servers):
+            address = ipaddress.ip_address(FAMILIES[6].server_address(number))
             give_ipv6(host, "eth0", address)
-            give_ipv6(self.client, device, address + 1)
+            give_ipv6(self.client, f"to{number}", address + 1)
