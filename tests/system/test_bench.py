@@ -4,6 +4,7 @@ import os
 import sys
 import tempfile
 import types
+from xml.etree import ElementTree
 
 from lab.cases import case
 from lab.claims import expect
@@ -14,10 +15,10 @@ from lab.programs import BIN, ROOT
 BENCH = os.path.join(ROOT, "tests", "bench")
 sys.path.append(BENCH)
 
-from named import frontends, leases, memory, overload, pools  # noqa: E402 (the path comes first)
-from rig import numbers, prefill, table  # noqa: E402
+from named import floor, frontends, leases, memory, overload, pools, summary  # noqa: E402 (the path comes first)
+from rig import numbers, prefill, profile, realistic, table  # noqa: E402
 from rig.pairs import in_turn, pick, ratios, sides  # noqa: E402
-from rig.promises import broken  # noqa: E402
+from rig.promises import broken, lease_line  # noqa: E402
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 KINDS = ["postgresql", "mariadb", "sqlite", "memfile"]
@@ -35,6 +36,11 @@ def ran(rate, cpu=0.1):
     """What one run of the load counted."""
     return {"per_second": rate, "cpu_per_1000": cpu, "naks": 0, "offers_missed": 1, "acks_missed": 2, "offered_to_two": 0,
             "foreign_cores": 0.0, "done_by_second": [1], "ack": {"average_us": 5.0, "p99_us": 9.0}}
+
+
+def broken_by(held, rows, counted=None):
+    """broken() of pairs, whose hardware address may be shortened."""
+    return broken(*([lease_line(client.zfill(12), address) for client, address in pairs] for pairs in (held, rows)), counted)
 
 
 def equal(seen, wanted):
@@ -134,20 +140,59 @@ def test_growth_is_told_of_what_comes_after_the_first_part():
 def test_a_prefilled_pool_has_every_address_and_client_once_and_is_the_same_each_time():
     held = prefill.leases(1000, 999, 7)
     equal(held, prefill.leases(1000, 999, 7))
-    equal((len(set(held)), broken(held, held)), (999, []))
+    equal((len(set(held)), broken_by(held, held)), (999, []))
     equal((held[258][0], prefill.pool(1000)), ("020700000102", "10.0.0.1 - 10.0.3.232"))
 
 
 @case()
 def test_what_clients_hold_must_be_in_the_table_once():
     held = [("a", "10.0.0.1"), ("b", "10.0.0.2")]
-    equal(broken(held, held + [("c", "10.0.0.3")], {"acked_to_two": 0, "ack_other_address": 0}), [])
+    equal(broken_by(held, held + [("c", "10.0.0.3")], {"acked_to_two": 0, "ack_other_address": 0}), [])
     for rows, promise in ((held[:1], "P2"), ([("a", "10.0.0.1"), ("b", "10.0.0.9")], "P2"),
                           (held + [("c", "10.0.0.1")], "P1"), (held + [("a", "10.0.0.3")], "P4")):
-        found = broken(held, rows)
+        found = broken_by(held, rows)
         expect(len(found) == 1 and found[0].startswith(promise), f"{rows}: {found}")
-    expect(broken([("a", "10.0.0.1"), ("b", "10.0.0.1")], held), "two clients hold one address, and nobody minds")
-    expect(broken(held, held, {"acked_to_two": 1}), "a client saw an address taken twice, and nobody minds")
+    expect(broken_by([("a", "10.0.0.1"), ("b", "10.0.0.1")], held), "two clients hold one address, and nobody minds")
+    expect(broken_by(held, held, {"acked_to_two": 1}), "a client saw an address taken twice, and nobody minds")
+
+
+@case()
+def test_the_summary_compares_within_rounds_and_charts_the_sides_that_ran():
+    def one(rate, cpu=0.1):
+        return {**ran(rate, cpu), "server": "A & B", "done": 2000, "server_cpu_s": 1.0, "database_cpu_s": 3.0,
+                "idle_share": 0.25, "index_behind_s": None}
+
+    rounds = [{"new": one(10.0), "new-kea": one(5.0), "8-frontends": one(1.0, 0.3)}, {"new": one(40.0), "new-kea": one(10.0)},
+              {"new": one(90.0)}]
+    found = summary.figures(rounds)
+    equal([found["new"][key] for key in ("per_second", "ratios", "database_cpu_per_1000")], [40.0, {"new-kea": 3.0}, 1.5])
+    equal(round(found["8-frontends"]["ratios"]["new"], 6), 3.0)
+    with tempfile.TemporaryDirectory() as directory:
+        path = os.path.join(directory, "chart.svg")
+        said = summary.present(options(chart=path), {"rounds": rounds, "failed": ["new-kea in round 3"]})
+        widths = [int(bar.get("width")) for bar in ElementTree.parse(path).findall("{*}rect")]
+    equal(widths, [370, 69])
+    expect("3.00 × new-kea" in said and "FAILED: new-kea in round 3" in said, said)
+
+
+@case()
+def test_each_realistic_subnet_has_as_many_reservations_and_all_are_before_its_pool():
+    rows = list(realistic.reservations(1))
+    equal([len({row[column] for row in rows}) for column in range(3)], [1000, 100_000, 100_000])
+    equal([address for subnet_id, _, address in rows if subnet_id == 2], [f"10.0.32.{n}" for n in range(10, 110)])
+    equal(realistic.subnet(1)["pools"], [{"pool": "10.0.33.0 - 10.0.63.254"}])
+
+
+@case()
+def test_the_floor_tells_parameter_1_from_parameter_10():
+    equal(floor.with_parameters("$1::int, $10, $1", list("abcdefghij")), "(a)::int, (j), (a)")
+
+
+@case()
+def test_a_profile_adds_up_the_libraries_of_each_program():
+    said = profile.shares("a warning\n40%\t4\tswapper\t[kernel]\n35%\t4\tpostgres\tpostgres\n25%\t2\tpostgres\tlibc.so.6\n")
+    equal([line.split() for line in said.splitlines()[2:]],
+          [["postgres", "60"], ["postgres", "40"], ["libc.so.6", "20"], ["idle", "40"]])
 
 
 def played(offer, ack, timeout_ms=1000 * PATIENCE, **flags):
