@@ -22,6 +22,8 @@ x-node: &node
 x-etcd: &etcd
   <<: *node
   command: [node, etcd]
+  environment:
+    NEW_ETCD: ${NEW_ETCD:-}  # see "If etcd loses its majority" in docs/replicated-containers.md
   healthcheck:
     test: [CMD, etcdctl, "--endpoints=https://127.0.0.1:2379", endpoint, health]
     interval: 20s

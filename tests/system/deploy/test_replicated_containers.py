@@ -4,6 +4,7 @@ import itertools
 import os
 import threading
 import time
+import unittest.mock
 from typing import Any, Sequence
 
 from deploy.containers import DATABASES, MEMBERS, Replicated
@@ -151,9 +152,14 @@ def test_leases_outlive_new_addresses_and_lost_volumes() -> None:
         serves_as_before()
 
         # Without etcd's memory, only the volume `state` keeps an empty node from starting a second database.
-        empty = cluster.role("Replica")
+        empty, primary = cluster.role("Replica"), cluster.role("Leader")
+        expect("the leader with the lock" in cluster.said(primary), f"the log does not show that {primary} is the primary")
         restart(empty, *MEMBERS)
-        cluster.up(*MEMBERS, empty)
+        with unittest.mock.patch.dict(os.environ, NEW_ETCD="1"):
+            cluster.up(*MEMBERS)
+        cluster.up(empty)
         until(lambda: "waiting for leader to bootstrap" in cluster.said(empty), 120, f"{empty} to wait", pause=1)
+        cluster.up(primary)
+        expect(cluster.role("Leader") == primary, f"{primary} was not promoted")
         cluster.start()
         serves_as_before()
