@@ -25,7 +25,11 @@ tl::unexpected<Error> refused(const std::vector<std::string>& errors, const Log&
 }
 
 std::string needs_start(const std::string& keyword) {
-    return keyword + " has changed, which is read only at start: restart this frontend";
+    std::string text = keyword + " has changed, which is read only at start: restart this frontend";
+    if (!keyword.ends_with("/lease-database")) return text;
+    return text +
+           ". A restart loses the leases that it could restore after a failover, so if the "
+           "database has failed over, move the old address to the new primary instead";
 }
 
 /// The sender of a command finds an error by its path, not by a line.

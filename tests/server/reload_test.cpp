@@ -98,7 +98,8 @@ TEST(Reload, ChecksADocumentAsItWouldBeTaken) {
     EXPECT_TRUE(checked("lo]", "none9]").starts_with("refused: "));
     EXPECT_EQ(checked("name: leases", "name: others"),
               "Dhcp4/lease-database has changed, which is read only at start: restart this "
-              "frontend");
+              "frontend. A restart loses the leases that it could restore after a failover, so if "
+              "the database has failed over, move the old address to the new primary instead");
 }
 
 TEST(Reload, ListsEveryKeywordThatNeedsARestart) {
