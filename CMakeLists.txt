@@ -86,6 +86,7 @@ pkg_check_modules(PQXX REQUIRED IMPORTED_TARGET libpqxx)
 pkg_check_modules(PQ REQUIRED IMPORTED_TARGET libpq)  # connecting by a deadline
 pkg_check_modules(LDNS REQUIRED IMPORTED_TARGET ldns)
 pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)  # its server is not used
+pkg_check_modules(JEMALLOC REQUIRED IMPORTED_TARGET jemalloc)
 find_library(MYSQLCPPCONN mysqlcppconn REQUIRED)  # comes without a .pc file
 find_library(MARIADB libmariadb.so.3 REQUIRED)  # what the former is made of: mysql_greeting.cpp
 
@@ -148,6 +149,10 @@ configure_file(frontend/version.h.in ${PROJECT_BINARY_DIR}/generated/version.h @
 if(NOT LEASEHOLD_FUZZ)
     add_executable(leasehold frontend/main.cpp)
     target_link_libraries(leasehold PRIVATE leasehold_server leasehold_admin CLI11::CLI11)
+    # It saves a seventh of the frontend's processor time. A sanitizer brings its own allocator.
+    if(NOT LEASEHOLD_SANITIZE)
+        target_link_libraries(leasehold PRIVATE PkgConfig::JEMALLOC)
+    endif()
     target_include_directories(leasehold PRIVATE ${PROJECT_BINARY_DIR}/generated)
     # The names that tools for Kea start and look for.
     add_custom_command(TARGET leasehold POST_BUILD VERBATIM

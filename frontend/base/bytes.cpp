@@ -95,38 +95,6 @@ bool is_storable_text(std::string_view text) {
     return true;
 }
 
-void Reader::fail() {
-    ok_ = false;
-    rest_ = {};
-}
-
-ByteView Reader::bytes(std::size_t count) {
-    if (count > rest_.size()) {
-        fail();
-        return {};
-    }
-    const ByteView taken = rest_.first(count);
-    rest_ = rest_.subspan(count);
-    return taken;
-}
-
-ByteView Reader::rest() { return bytes(rest_.size()); }
-
-namespace {
-
-std::uint64_t big_endian(ByteView view) {
-    std::uint64_t value = 0;
-    for (const std::uint8_t byte : view) value = value << 8 | byte;
-    return value;
-}
-
-}  // namespace
-
-std::uint8_t Reader::u8() { return static_cast<std::uint8_t>(big_endian(bytes(1))); }
-std::uint16_t Reader::u16() { return static_cast<std::uint16_t>(big_endian(bytes(2))); }
-std::uint32_t Reader::u32() { return static_cast<std::uint32_t>(big_endian(bytes(4))); }
-std::uint64_t Reader::u64() { return big_endian(bytes(8)); }
-
 void Writer::u16(std::uint16_t value) {
     u8(static_cast<std::uint8_t>(value >> 8));
     u8(static_cast<std::uint8_t>(value & 0xff));

@@ -38,20 +38,38 @@ class Reader {
   public:
     explicit Reader(ByteView input) : rest_(input) {}
 
-    std::uint8_t u8();
-    std::uint16_t u16();
-    std::uint32_t u32();
-    std::uint64_t u64();
+    std::uint8_t u8() { return number<std::uint8_t>(); }
+    std::uint16_t u16() { return number<std::uint16_t>(); }
+    std::uint32_t u32() { return number<std::uint32_t>(); }
+    std::uint64_t u64() { return number<std::uint64_t>(); }
     /// The next `count` bytes, a view into the input.
-    ByteView bytes(std::size_t count);
-    ByteView rest();
+    ByteView bytes(std::size_t count) {
+        if (count > rest_.size()) {
+            fail();
+            return {};
+        }
+        const ByteView taken = rest_.first(count);
+        rest_ = rest_.subspan(count);
+        return taken;
+    }
+    ByteView rest() { return bytes(rest_.size()); }
     void skip(std::size_t count) { bytes(count); }
 
     std::size_t remaining() const { return rest_.size(); }
     bool ok() const { return ok_; }
-    void fail();
+    void fail() {
+        ok_ = false;
+        rest_ = {};
+    }
 
   private:
+    template <class Number>
+    Number number() {
+        std::uint64_t value = 0;
+        for (const std::uint8_t byte : bytes(sizeof(Number))) value = value << 8 | byte;
+        return static_cast<Number>(value);
+    }
+
     ByteView rest_;
     bool ok_ = true;
 };

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <string_view>
 
 #include "base/hash.h"
 #include "codec/option_defs.h"
@@ -14,6 +15,11 @@ namespace leasehold {
 namespace {
 
 constexpr std::uint32_t kMagicCookie = 0x63825363;  // RFC 2131 §3
+
+/// hash64() takes one byte at a time, which is too slow for whole messages.
+std::uint64_t hash_of_message(ByteView wire) {
+    return std::hash<std::string_view>()({reinterpret_cast<const char*>(wire.data()), wire.size()});
+}
 
 bool is_urgent(std::uint8_t type) {
     switch (static_cast<MessageType4>(type)) {
@@ -37,7 +43,7 @@ Peek peek4(ByteView wire) {
     reader.skip(24 - 3);
     Peek peek;
     peek.client_is_certain = true;
-    peek.message_hash = hash64(wire, HashSeed::Worker);
+    peek.message_hash = hash_of_message(wire);
     peek.relay = reader.u32();
     const ByteView chaddr = reader.bytes(16);
     reader.skip(64 + 128);
@@ -83,7 +89,7 @@ Peek peek6(ByteView wire) {
     constexpr std::size_t kAddress = 16;
     Peek peek;
     peek.client_is_certain = true;
-    peek.message_hash = hash64(wire, HashSeed::Worker);
+    peek.message_hash = hash_of_message(wire);
     for (std::size_t hops = 0; hops <= kRelaysMax6; ++hops) {
         Reader reader(wire);
         peek.type = reader.u8();
