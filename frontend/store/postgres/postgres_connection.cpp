@@ -45,12 +45,6 @@ void prepare_at_once(DriverConnection& connection, const std::string& name,
     connection.prepare_now(name);
 }
 
-pqxx::result run_with_binary(pqxx::nontransaction& direct, const std::string& name,
-                             const std::vector<std::string>& values) {
-    const std::vector<pqxx::binarystring> parameters(values.begin(), values.end());
-    return direct.exec_prepared(name, pqxx::prepare::make_dynamic_params(parameters));
-}
-
 #else
 
 using DriverConnection = pqxx::connection;
@@ -62,18 +56,6 @@ DriverConnection adopt(OwnedPGconn established) {
 void prepare_at_once(DriverConnection& connection, const std::string& name,
                      const std::string& sql) {
     connection.prepare(name, sql);
-}
-
-pqxx::result run_with_binary(pqxx::nontransaction& direct, const std::string& name,
-                             const std::vector<std::string>& values) {
-    pqxx::params parameters;
-    parameters.reserve(values.size());
-    for (const std::string& value : values) parameters.append(pqxx::binary_cast(value));
-#if PQXX_VERSION_MAJOR == 7 && PQXX_VERSION_MINOR < 10
-    return direct.exec_prepared(name, parameters);
-#else
-    return direct.exec(pqxx::prepped(name), parameters);
-#endif
 }
 
 #endif
@@ -100,11 +82,6 @@ void PostgresConnection::prepare(const std::string& name, const std::string& sql
     if (driver_->prepared.contains(name)) return;
     prepare_at_once(driver_->connection, name, sql);
     driver_->prepared.insert(name);
-}
-
-pqxx::result PostgresConnection::run_prepared(const std::string& name,
-                                              const std::vector<std::string>& parameters) {
-    return run_with_binary(driver_->direct, name, parameters);
 }
 
 std::string PostgresConnection::quote(const std::string& text) const {

@@ -7,7 +7,6 @@
 #include <memory>
 #include <pqxx/pqxx>
 #include <string>
-#include <vector>
 
 namespace leasehold {
 
@@ -25,13 +24,12 @@ class PostgresConnection {
     pqxx::result run(const std::string& sql);
     /// Sends the statement to the server at once, unless the server has one of that name already.
     void prepare(const std::string& name, const std::string& sql);
-    /// `parameters` are in the server's binary format.
-    pqxx::result run_prepared(const std::string& name, const std::vector<std::string>& parameters);
     /// The text as a string literal of SQL.
     std::string quote(const std::string& text) const;
     bool is_open() const;
 
-    /// The libpq handle, for what not every libpqxx offers: pipelines and notices.
+    /// The libpq handle, for what not every libpqxx offers: pipelines, binary results
+    /// and notices.
     PGconn& raw() const { return *raw_; }
 
   private:

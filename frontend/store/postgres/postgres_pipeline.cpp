@@ -14,7 +14,7 @@ void send(PGconn& connection, const PreparedCall& call) {
     }
     const std::vector<int> binary(values.size(), 1);
     if (PQsendQueryPrepared(&connection, call.name, static_cast<int>(values.size()), values.data(),
-                            lengths.data(), binary.data(), 0) == 0) {
+                            lengths.data(), binary.data(), call.binary_result ? 1 : 0) == 0) {
         throw pqxx::broken_connection(PQerrorMessage(&connection));
     }
 }
@@ -30,7 +30,30 @@ bool has_failed(const PGresult* result) {
     return status == PGRES_FATAL_ERROR || status == PGRES_BAD_RESPONSE;
 }
 
+[[noreturn]] void throw_failure(const PGresult* failed, const char* statement) {
+    const char* code = PQresultErrorField(failed, PG_DIAG_SQLSTATE);
+    const char* text = PQresultErrorMessage(failed);
+    if (code == nullptr) throw pqxx::broken_connection(text);
+    throw pqxx::sql_error(text, statement, code);
+}
+
 }  // namespace
+
+PostgresResult run_prepared(PGconn& connection, const PreparedCall& call) {
+    send(connection, call);
+    // The commit follows the rows, so its error comes as a second result. An error wins.
+    PostgresResult last(nullptr, PQclear);
+    while (PGresult* next = PQgetResult(&connection)) {
+        PostgresResult result(next, PQclear);
+        if (last == nullptr || !has_failed(last.get())) last = std::move(result);
+        if (PQstatus(&connection) != CONNECTION_OK) break;
+    }
+    if (last != nullptr && has_failed(last.get())) throw_failure(last.get(), call.name);
+    if (last == nullptr || PQstatus(&connection) != CONNECTION_OK) {
+        throw pqxx::broken_connection(PQerrorMessage(&connection));
+    }
+    return last;
+}
 
 PostgresResult run_pipeline(PGconn& connection, std::span<const PreparedCall> calls,
                             PipelinePart part) {
@@ -58,11 +81,8 @@ PostgresResult run_pipeline(PGconn& connection, std::span<const PreparedCall> ca
             last = std::move(result);
     }
     PQexitPipelineMode(&connection);
-    if (failed == nullptr) return last;
-    const char* code = PQresultErrorField(failed.get(), PG_DIAG_SQLSTATE);
-    const char* text = PQresultErrorMessage(failed.get());
-    if (code == nullptr) throw pqxx::broken_connection(text);
-    throw pqxx::sql_error(text, calls.front().name, code);
+    if (failed != nullptr) throw_failure(failed.get(), calls.front().name);
+    return last;
 }
 
 }  // namespace leasehold

@@ -1,7 +1,6 @@
 #pragma once
-// Several prepared statements in one round trip (libpq's pipeline mode, which libpqxx 6 lacks). The
-// server takes them for one transaction, which the end of the pipeline commits, and skips what
-// follows an error.
+// Runs prepared statements through libpq itself, because libpqxx offers no binary results, and
+// libpqxx 6 no pipelines. Throws as libpqxx does.
 
 #include <libpq-fe.h>
 
@@ -16,6 +15,7 @@ namespace leasehold {
 struct PreparedCall {
     const char* name = nullptr;
     std::vector<std::string> parameters;  ///< in binary
+    bool binary_result = false;
 };
 
 using PostgresResult = std::unique_ptr<PGresult, void (*)(PGresult*)>;
@@ -27,7 +27,11 @@ enum class PipelinePart : std::uint8_t {
     End,    ///< of an open transaction; COMMIT comes last
 };
 
-/// Returns the last statement's result. `calls` is not empty. Throws as libpqxx does.
+PostgresResult run_prepared(PGconn& connection, const PreparedCall& call);
+
+/// Runs `calls`, which is not empty, in one round trip, and returns the last one's result. The
+/// server treats them as one transaction, which the end of the pipeline commits, and skips what
+/// follows an error.
 PostgresResult run_pipeline(PGconn& connection, std::span<const PreparedCall> calls,
                             PipelinePart part);
 

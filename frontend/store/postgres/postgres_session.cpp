@@ -1,6 +1,7 @@
 #include "store/postgres/postgres_session.h"
 
 #include <algorithm>
+#include <charconv>
 #include <optional>
 #include <stdexcept>
 #include <unordered_map>
@@ -30,6 +31,11 @@ void keep_commit_warning(void* kept, const PGresult* notice) noexcept {
     }
 }
 
+struct Prepared {
+    std::vector<PostgresType> parameter_types;
+    bool binary_result = false;  ///< known once the statement has run
+};
+
 struct Connection {
     Connection(const std::string& conninfo, Session::Deadline deadline)
         : server(connect_postgres(conninfo, deadline)) {
@@ -38,8 +44,7 @@ struct Connection {
 
     std::string commit_warning;  ///< declared first, because `server` writes to it until its end
     PostgresConnection server;
-    /// The prepared statements, and the types of their parameters.
-    std::unordered_map<const Statement*, std::vector<PostgresType>> prepared;
+    std::unordered_map<const Statement*, Prepared> prepared;
 };
 
 /// This server has become a standby, or was told to take no writes: nothing was written.
@@ -104,21 +109,34 @@ Answer answer_of(const pqxx::result& result) {
     return answer;
 }
 
+std::vector<PostgresType> column_types(const PostgresResult& result) {
+    std::vector<PostgresType> types;
+    types.reserve(static_cast<std::size_t>(PQnfields(result.get())));
+    for (int i = 0; i < PQnfields(result.get()); ++i) types.push_back(PQftype(result.get(), i));
+    return types;
+}
+
 Answer answer_of(const PostgresResult& result) {
     Answer answer;
-    const int columns = PQnfields(result.get());
-    for (int i = 0; i < PQntuples(result.get()); ++i) {
+    const std::vector<PostgresType> types = column_types(result);
+    const auto read = PQbinaryTuples(result.get()) != 0 ? read_binary : read_text;
+    const int rows = PQntuples(result.get());
+    answer.rows.reserve(static_cast<std::size_t>(rows));
+    for (int i = 0; i < rows; ++i) {
         Row& row = answer.rows.emplace_back();
-        for (int column = 0; column < columns; ++column) {
-            const std::string_view text(
-                PQgetvalue(result.get(), i, column),
-                static_cast<std::size_t>(PQgetlength(result.get(), i, column)));
-            row.push_back(PQgetisnull(result.get(), i, column) != 0
-                              ? Cell()
-                              : read_text(text, PQftype(result.get(), column)));
+        row.reserve(types.size());
+        for (const PostgresType type : types) {
+            const auto column = static_cast<int>(row.size());
+            const auto size = static_cast<std::size_t>(PQgetlength(result.get(), i, column));
+            if (size == 0 && PQgetisnull(result.get(), i, column) != 0) {
+                row.emplace_back();
+            } else {
+                row.push_back(read({PQgetvalue(result.get(), i, column), size}, type));
+            }
         }
     }
-    answer.affected = answer.rows.size();
+    const std::string_view affected = PQcmdTuples(result.get());
+    std::from_chars(affected.data(), affected.data() + affected.size(), answer.affected);
     return answer;
 }
 
@@ -144,7 +162,10 @@ class PostgresSession final : public Session {
                               std::span<const Argument> arguments) override {
         const bool commits = statement.writes && !in_transaction_;
         return proven(commits, [&](Connection& to) {
-            return to.server.run_prepared(statement.name, parameters_of(to, statement, arguments));
+            auto result = run_prepared(to.server.raw(), call_of(to, statement, arguments));
+            bool& binary = to.prepared.at(&statement).binary_result;
+            binary = binary || std::ranges::all_of(column_types(result), can_read_binary);
+            return result;
         });
     }
 
@@ -214,26 +235,26 @@ class PostgresSession final : public Session {
                                               std::span<const BoundStatement> steps) {
         std::vector<PreparedCall> calls;
         for (const BoundStatement& step : steps) {
-            calls.push_back(
-                {step.statement->name, parameters_of(to, *step.statement, step.arguments)});
+            calls.push_back(call_of(to, *step.statement, step.arguments));
         }
         return calls;
     }
 
-    static std::vector<std::string> parameters_of(Connection& to, const Statement& statement,
-                                                  std::span<const Argument> arguments) {
-        const std::vector<PostgresType>& types = prepare(to, statement, arguments.size());
-        std::vector<std::string> parameters;
+    static PreparedCall call_of(Connection& to, const Statement& statement,
+                                std::span<const Argument> arguments) {
+        const Prepared& prepared = prepare(to, statement, arguments.size());
+        PreparedCall call{statement.name, {}, prepared.binary_result};
+        call.parameters.reserve(arguments.size());
         for (std::size_t i = 0; i < arguments.size(); ++i) {
-            parameters.push_back(postgres_parameter(arguments[i], types[i]));
+            call.parameters.push_back(
+                postgres_parameter(arguments[i], prepared.parameter_types[i]));
         }
-        return parameters;
+        return call;
     }
 
-    /// What the statement's parameters are: the server says so, once for a statement and
-    /// connection.
-    static const std::vector<PostgresType>& prepare(Connection& to, const Statement& statement,
-                                                    std::size_t parameters) {
+    /// Prepares the statement once for each connection, and asks for the types of its parameters.
+    static const Prepared& prepare(Connection& to, const Statement& statement,
+                                   std::size_t parameters) {
         const auto known = to.prepared.find(&statement);
         if (known != to.prepared.end()) return known->second;
         to.server.prepare(statement.name, statement.text(Dialect::Postgres));
@@ -249,7 +270,7 @@ class PostgresSession final : public Session {
                 "just prepared: connect to it directly, or by a pooler that "
                 "keeps sessions (docs/database.md, PgBouncer)");
         }
-        return to.prepared.emplace(&statement, std::move(types)).first->second;
+        return to.prepared.emplace(&statement, Prepared{std::move(types)}).first->second;
     }
 
     /// Runs a statement up to the deadline. `commits`: once it is sent it may be durable, whatever

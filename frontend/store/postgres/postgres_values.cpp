@@ -1,4 +1,3 @@
-// libpq itself, with answers in binary too, would save another 4 % of a new lease's processor time.
 #include "store/postgres/postgres_values.h"
 
 #include <algorithm>
@@ -129,6 +128,18 @@ Cell read_text(std::string_view text, PostgresType type) {
     if (width_of(type) == 0) return std::string(text);
     std::int64_t number = 0;
     std::from_chars(text.data(), text.data() + text.size(), number);
+    return number;
+}
+
+bool can_read_binary(PostgresType type) {
+    return width_of(type) > 0 || type == kBytea || type == kText || type == kVarchar;
+}
+
+Cell read_binary(std::string_view value, PostgresType type) {
+    if (type == kBytea) return to_bytes(as_bytes(value));
+    if (width_of(type) == 0) return std::string(value);
+    std::int64_t number = !value.empty() && static_cast<signed char>(value.front()) < 0 ? -1 : 0;
+    for (const std::uint8_t byte : as_bytes(value)) number = number << 8 | byte;
     return number;
 }
 

@@ -47,5 +47,16 @@ TEST(PostgresValues, CellsAreReadFromText) {
     EXPECT_EQ(read_text("t", 16), Cell(std::string("t")));
 }
 
+TEST(PostgresValues, CellsAreReadFromBinary) {
+    using namespace std::string_view_literals;
+    EXPECT_EQ(read_binary("\xff\xff\xff\xff\xff\xff\xff\xfe"sv, 20), Cell(std::int64_t{-2}));
+    EXPECT_EQ(read_binary("\x80\0\0\0"sv, 23), Cell(std::int64_t{-2147483648}));
+    EXPECT_EQ(read_binary("\0\xff"sv, 21), Cell(std::int64_t{255}));
+    EXPECT_EQ(read_binary("\0\xff"sv, 17), Cell(Bytes{0x00, 0xff}));
+    EXPECT_EQ(read_binary("hi", 1043), Cell(std::string("hi")));
+    EXPECT_FALSE(can_read_binary(16));    // boolean
+    EXPECT_FALSE(can_read_binary(1700));  // numeric
+}
+
 }  // namespace
 }  // namespace leasehold
