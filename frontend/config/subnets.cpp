@@ -316,6 +316,7 @@ void read_subnets(const Section& dhcp, const OptionSchema& schema, ReservationRe
         config.subnets.push_back(std::move(placed.subnet));
     }
     std::ranges::stable_sort(config.subnets, {}, &Subnet::id);
+    config.subnet_index = SubnetIndex(config.subnets);
 }
 
 }  // namespace leasehold

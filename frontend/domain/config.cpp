@@ -46,15 +46,38 @@ const Subnet* Config::subnet(std::uint32_t id) const {
     return found == subnets.end() || found->id != id ? nullptr : &*found;
 }
 
+/// Tests the subnets at these positions, or all subnets if there is no index.
+template <class Test>
+static const Subnet* first_subnet(const Config& config, std::span<const std::uint32_t> positions,
+                                  const Test& test) {
+    const std::vector<Subnet>& subnets = config.subnets;
+    if (config.subnet_index.empty()) {
+        const auto found = std::ranges::find_if(subnets, std::cref(test));
+        return found == subnets.end() ? nullptr : &*found;
+    }
+    for (const std::uint32_t position : positions) {
+        if (test(subnets.at(position))) return &subnets[position];
+    }
+    return nullptr;
+}
+
+const Subnet* Config::first_subnet_holding(const Ip& address, const SubnetTest& test) const {
+    return first_subnet(*this, subnet_index.holding(address), [&](const Subnet& subnet) {
+        return subnet.prefix.contains(address) && test(subnet);
+    });
+}
+
+const Subnet* Config::first_subnet_named(ByteView name, const SubnetTest& test) const {
+    return first_subnet(*this, subnet_index.named(name), test);
+}
+
 const Subnet* Config::subnet_of(const Ip& address) const {
-    const auto found = std::ranges::find_if(
-        subnets, [&](const Subnet& subnet) { return subnet.prefix.contains(address); });
-    if (found == subnets.end()) return nullptr;
-    if (!found->shares_prefix) return &*found;
-    const auto giving = std::find_if(found, subnets.end(), [&](const Subnet& subnet) {
+    const Subnet* found = first_subnet_holding(address, [](const Subnet&) { return true; });
+    if (found == nullptr || !found->shares_prefix) return found;
+    const Subnet* giving = first_subnet_holding(address, [&](const Subnet& subnet) {
         return subnet.prefix == found->prefix && subnet.gives(address);
     });
-    return giving == subnets.end() ? &*found : &*giving;
+    return giving != nullptr ? giving : found;
 }
 
 const DdnsRules& Config::ddns_of(const Lease& lease) const {

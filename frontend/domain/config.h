@@ -4,6 +4,7 @@
 // The settings of the whole process are in domain/settings/process_settings.h.
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -25,6 +26,7 @@
 #include "domain/option_set.h"
 #include "domain/pool.h"
 #include "domain/reservation.h"
+#include "domain/subnet_index.h"
 
 namespace leasehold {
 
@@ -298,6 +300,7 @@ struct Config {
     Family family = Family::V4;
     std::vector<Subnet> subnets;  ///< ascending by id
     std::vector<SharedNetwork> shared_networks;
+    SubnetIndex subnet_index;               ///< of `subnets`, or empty
     OptionSet options;                      ///< the global option-data
     NamedList<ClientClass> client_classes;  ///< in the order of the file, which matters
     Reservations reservations;              ///< those in the file
@@ -360,6 +363,12 @@ struct Config {
     /// True if any client could have a reservation.
     bool reserves() const { return asks_hosts_databases || !reservations.empty(); }
     const Subnet* subnet(std::uint32_t id) const;
+    using SubnetTest = std::function<bool(const Subnet&)>;
+    /// The first subnet that contains the address and passes the test; nullptr if there is none.
+    const Subnet* first_subnet_holding(const Ip& address, const SubnetTest& test) const;
+    /// The first that passes the test. The test must fail unless `name` is one of the subnet's
+    /// relay addresses, its interface or its interface-id. `name` is not empty.
+    const Subnet* first_subnet_named(ByteView name, const SubnetTest& test) const;
     /// The first subnet that contains the address. Among subnets with the same prefix, one whose
     /// pools or reservations have the address is preferred. nullptr: no subnet contains it.
     const Subnet* subnet_of(const Ip& address) const;

@@ -162,9 +162,9 @@ const Subnet* subnet_of_lease(const Request4& request) {
     const Config& config = *request.config;
     const Subnet* here = select_subnet4(request.packet, request.arrival, config, request.classes);
     if (here != nullptr && here->gives(*address)) return here;
-    const auto giving = std::ranges::find_if(
-        config.subnets, [&](const Subnet& subnet) { return subnet.gives(*address); });
-    if (giving != config.subnets.end()) return &*giving;
+    const Subnet* giving = config.first_subnet_holding(
+        *address, [&](const Subnet& subnet) { return subnet.gives(*address); });
+    if (giving != nullptr) return giving;
     // A hosts database may have reserved it, or a pool had it once.
     const bool is_here = here != nullptr && here->prefix.contains(*address);
     return is_here ? here : config.subnet_of(*address);

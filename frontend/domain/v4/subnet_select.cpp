@@ -13,36 +13,33 @@ namespace {
 class OpenSubnets {
   public:
     OpenSubnets(const Config& config, const ClassSet& classes)
-        : subnets_(config.subnets), classes_(classes) {}
+        : config_(config), classes_(classes) {}
 
     const Subnet* holding(const Ip& address) const {
-        return first([&](const Subnet& s) { return s.prefix.contains(address); });
+        return config_.first_subnet_holding(address, [&](const Subnet& s) { return is_open(s); });
     }
     /// Of those that hold a client's address the one that gives it, if any does.
     const Subnet* giving(const Ip& address) const {
-        const Subnet* found = first([&](const Subnet& s) { return s.gives(address); });
+        const Subnet* found = config_.first_subnet_holding(
+            address, [&](const Subnet& s) { return s.gives(address) && is_open(s); });
         return found != nullptr ? found : holding(address);
     }
     const Subnet* behind_relay(const Ip& giaddr) const {
-        return first([&](const Subnet& s) {
-            return std::ranges::find(s.relay_addresses, giaddr) != s.relay_addresses.end();
+        return config_.first_subnet_named(giaddr.bytes(), [&](const Subnet& s) {
+            return std::ranges::count(s.relay_addresses, giaddr) > 0 && is_open(s);
         });
     }
     const Subnet* on_interface(const std::string& interface) const {
         if (interface.empty()) return nullptr;
-        return first([&](const Subnet& s) { return s.interface == interface; });
+        return config_.first_subnet_named(as_bytes(interface), [&](const Subnet& s) {
+            return s.interface == interface && is_open(s);
+        });
     }
 
   private:
-    template <class Is>
-    const Subnet* first(Is is) const {
-        const auto found = std::ranges::find_if(subnets_, [&](const Subnet& subnet) {
-            return is(subnet) && lets_in(subnet, classes_);
-        });
-        return found == subnets_.end() ? nullptr : &*found;
-    }
+    bool is_open(const Subnet& subnet) const { return lets_in(subnet, classes_); }
 
-    const std::vector<Subnet>& subnets_;
+    const Config& config_;
     const ClassSet& classes_;
 };
 

@@ -18,18 +18,18 @@ bool is_link_local(const Ip& address) {
 
 const Subnet* select_subnet6(const Packet6& packet, const Arrival& arrival, const Config& config,
                              const ClassSet& classes) {
-    const auto first = [&](auto is) -> const Subnet* {
-        const auto found = std::ranges::find_if(config.subnets, [&](const Subnet& subnet) {
-            return is(subnet) && lets_in(subnet, classes);
-        });
-        return found == config.subnets.end() ? nullptr : &*found;
+    const auto is_open = [&](const Subnet& subnet) { return lets_in(subnet, classes); };
+    const auto first = [&](ByteView name, const auto& has_name) {
+        return config.first_subnet_named(
+            name, [&](const Subnet& subnet) { return has_name(subnet) && is_open(subnet); });
     };
     const auto holding = [&](const Ip& address) {
-        return first([&](const Subnet& subnet) { return subnet.prefix.contains(address); });
+        return config.first_subnet_holding(address, is_open);
     };
     const auto on_interface = [&]() -> const Subnet* {
         if (arrival.interface.empty()) return nullptr;
-        return first([&](const Subnet& subnet) { return subnet.interface == arrival.interface; });
+        return first(as_bytes(arrival.interface),
+                     [&](const Subnet& subnet) { return subnet.interface == arrival.interface; });
     };
     // The relay next to the client that says so counts: those that do not know the client's link
     // may leave its address out (RFC 9915 §19.1.1). A relay that names its interface means the
@@ -39,13 +39,13 @@ const Subnet* select_subnet6(const Packet6& packet, const Arrival& arrival, cons
         const Bytes* id = packet.relays[at].options.find(option6::kInterfaceId);
         if (id == nullptr || id->empty()) continue;
         const Subnet* named =
-            first([&](const Subnet& subnet) { return subnet.interface_id == *id; });
+            first(*id, [&](const Subnet& subnet) { return subnet.interface_id == *id; });
         if (named != nullptr) return named;
     }
     for (std::size_t i = packet.relays.size(); i-- > 0;) {
         const Ip& link = packet.relays[i].link;
         if (link.is_unspecified()) continue;
-        const Subnet* behind = first([&](const Subnet& subnet) {
+        const Subnet* behind = first(link.bytes(), [&](const Subnet& subnet) {
             return std::ranges::find(subnet.relay_addresses, link) != subnet.relay_addresses.end();
         });
         if (behind != nullptr) return behind;
