@@ -13,14 +13,15 @@ namespace {
 
 /// Puts the client into the class if its test says so. Of a template the spawned class comes first,
 /// so that its options are before those of the template.
-void evaluate(const ClientClass& tested, const ExpressionInput& input, ClassSet& classes) {
+void evaluate(const ClientClass& tested, const ExpressionInput& input, OptionMemo& memo,
+              ClassSet& classes) {
     if (!tested.test) return;
     if (tested.is_template) {
         const auto value = evaluate_text(*tested.test, input);
         if (!value || value->empty()) return;
         add_class(classes, "SPAWN_" + tested.name + "_" + *value);
         add_class(classes, tested.name);
-    } else if (evaluate_condition(*tested.test, input).value_or(false)) {
+    } else if (evaluate_condition(*tested.test, input, memo).value_or(false)) {
         add_class(classes, tested.name);
     }
 }
@@ -29,9 +30,10 @@ void evaluate_all(const Config& config, bool asks_if_known, AnyPacket packet,
                   const Arrival& arrival, ClassSet& classes) {
     const ExpressionInput input{packet, arrival, classes, &config.option_schema,
                                 /*early=*/!asks_if_known};
+    OptionMemo memo;
     for (const ClientClass& tested : config.client_classes) {
         if (tested.additional || tested.asks_if_known != asks_if_known) continue;
-        evaluate(tested, input, classes);
+        evaluate(tested, input, memo, classes);
     }
 }
 
@@ -153,13 +155,14 @@ ClassSet classes_of_answer(const Request& request, const PoolPlace& place) {
     ClassSet classes = request.classes;
     const ExpressionInput input{request.message(), request.arrival, classes,
                                 &request.config->option_schema};
+    OptionMemo memo;
     const auto evaluate_list = [&](const ClassNames& names) {
         for (const std::string& name : names) {
             const ClientClass* wanted = request.config->client_class(name);
             if (wanted == nullptr) continue;
             // Kea: who lists a class without a test wants it for everybody here.
             if (!wanted->test) add_class(classes, name);
-            evaluate(*wanted, input, classes);
+            evaluate(*wanted, input, memo, classes);
         }
     };
     if (place.pool != nullptr) evaluate_list(place.pool->additional_classes);

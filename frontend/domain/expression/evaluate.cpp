@@ -18,9 +18,10 @@ namespace {
 
 class Evaluator {
   public:
-    Evaluator(const Expression& expression, const ExpressionInput& input)
+    Evaluator(const Expression& expression, const ExpressionInput& input, OptionMemo& memo)
         : expression_(expression),
           input_(input),
+          memo_(memo),
           v4_(input.packet.v4()),
           v6_(input.packet.v6()),
           finder_(expression.family(), input.schema, input.early) {
@@ -44,7 +45,10 @@ class Evaluator {
     }
     bool any(const ExpressionNode& node, bool wanted);
     bool equal(const ExpressionNode& node);
-    std::optional<FoundOption> find(const ExpressionNode& node) const;
+    const std::optional<FoundOption>& find(const ExpressionNode& node) {
+        return memo_.at(node, [&] { return search(node); });
+    }
+    std::optional<FoundOption> search(const ExpressionNode& node) const;
     std::string_view option(const ExpressionNode& node, std::string& scratch);
     std::string_view field(const ExpressionNode& node, std::string& scratch);
     std::string_view field4(const ExpressionNode& node, std::string& scratch);
@@ -68,6 +72,7 @@ class Evaluator {
 
     const Expression& expression_;
     const ExpressionInput& input_;
+    OptionMemo& memo_;
     // One of the two.
     const Packet4* v4_;
     const Packet6* v6_;
@@ -166,7 +171,7 @@ void Evaluator::add_parts(const ExpressionNode& node, std::vector<TextPart>& par
     }
 }
 
-std::optional<FoundOption> Evaluator::find(const ExpressionNode& node) const {
+std::optional<FoundOption> Evaluator::search(const ExpressionNode& node) const {
     if (node.op == ExpressionOp::VendorOption) {
         const auto options = vendor(node.first);
         return options ? finder_.find(options->field(), node.second) : std::nullopt;
@@ -184,7 +189,7 @@ std::optional<FoundOption> Evaluator::find(const ExpressionNode& node) const {
 }
 
 std::string_view Evaluator::option(const ExpressionNode& node, std::string& scratch) {
-    const auto found = find(node);
+    const auto& found = find(node);
     if (!found) return "";
     if (node.form == OptionForm::Hex) return view(binary_of(*found));
     scratch = text_of(*found, finder_);
@@ -372,7 +377,13 @@ std::string_view Evaluator::number_text(const ExpressionNode& node, std::string&
 }  // namespace
 
 std::optional<bool> evaluate_condition(const Expression& expression, const ExpressionInput& input) {
-    Evaluator evaluator(expression, input);
+    OptionMemo memo;
+    return evaluate_condition(expression, input, memo);
+}
+
+std::optional<bool> evaluate_condition(const Expression& expression, const ExpressionInput& input,
+                                       OptionMemo& memo) {
+    Evaluator evaluator(expression, input, memo);
     const bool holds = evaluator.condition(expression.root());
     return evaluator.failed() ? std::nullopt : std::optional(holds);
 }
@@ -382,13 +393,15 @@ std::optional<std::vector<TextPart>> evaluate_parts(const Expression& expression
     // This finds every error, and limits the size of all parts together.
     if (!evaluate_text(expression, input)) return std::nullopt;
     std::vector<TextPart> parts;
-    Evaluator(expression, input).add_parts(expression.root(), parts);
+    OptionMemo memo;
+    Evaluator(expression, input, memo).add_parts(expression.root(), parts);
     return parts;
 }
 
 std::optional<std::string> evaluate_text(const Expression& expression,
                                          const ExpressionInput& input) {
-    Evaluator evaluator(expression, input);
+    OptionMemo memo;
+    Evaluator evaluator(expression, input, memo);
     std::string scratch;
     std::string text(evaluator.text(expression.root(), scratch));
     return evaluator.failed() ? std::nullopt : std::optional(std::move(text));

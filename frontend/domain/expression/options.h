@@ -1,15 +1,19 @@
 #pragma once
 // What expressions see of a message's options: as Kea reads them, views into the message.
 
+#include <algorithm>
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "base/bytes.h"
 #include "codec/option_defs.h"
 #include "codec/packet4.h"
+#include "domain/expression.h"
 #include "domain/option_schema.h"
 
 namespace leasehold {
@@ -54,6 +58,36 @@ class OptionFinder {
     const OptionSchema* schema_;
     bool early_;
 };
+
+/// The options that expressions have looked for in one message. Hundreds of classes usually test
+/// the same few, and finding an option with its type takes longer than the test.
+class OptionMemo {
+  public:
+    /// Returns the node's option, and calls `find` only if it is not known yet. The result is valid
+    /// until the next call.
+    template <class Find>
+    const std::optional<FoundOption>& at(const ExpressionNode& node, const Find& find) {
+        const Key key{node.op, node.first, node.second};
+        for (std::size_t i = 0; i < std::min(added_, kSize); ++i) {
+            if (keys_[i] == key) return options_[i];
+        }
+        const std::size_t place = added_++ % kSize;
+        keys_[place] = key;
+        return options_[place] = find();
+    }
+
+  private:
+    using Key = std::tuple<ExpressionOp, std::int64_t, std::int64_t>;
+    static constexpr std::size_t kSize = 8;
+
+    std::array<Key, kSize> keys_;
+    std::array<std::optional<FoundOption>, kSize> options_;
+    std::size_t added_ = 0;
+};
+
+/// As in expression.h. All calls with one memo must have the same packet, schema and `early`.
+std::optional<bool> evaluate_condition(const Expression& expression, const ExpressionInput& input,
+                                       OptionMemo& memo);
 
 ByteView without_final_nuls(ByteView text);
 /// .hex: texts are without the NULs at their end.
