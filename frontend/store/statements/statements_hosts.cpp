@@ -6,19 +6,21 @@
 // columns, addresses as text.
 namespace leasehold::statements {
 
+// "+ 0" keeps the subnets out of the index conditions. Otherwise the database would probe the index
+// for every identifier and address of the batch in every subnet of the batch.
 const Statement kReservations = {
     "reservations",
     false,
     R"(SELECT @host FROM reservation
        WHERE (identifier = ANY($1::text[]) OR address = ANY($3::text[]::inet[]))
-       AND subnet_id = ANY($2::bigint[]))",
+       AND subnet_id + 0 = ANY($2::bigint[]))",
     R"(SELECT @host FROM reservation
-       WHERE (identifier IN ($1*) OR address IN ($3*)) AND subnet_id IN ($2*))",
+       WHERE (identifier IN ($1*) OR address IN ($3*)) AND subnet_id + 0 IN ($2*))",
     // By force, as in look_up. Which one is found both ways comes twice.
     R"(SELECT @host FROM reservation FORCE INDEX (PRIMARY)
-       WHERE identifier IN ($1*) AND subnet_id IN ($2*)
+       WHERE identifier IN ($1*) AND subnet_id + 0 IN ($2*)
        UNION ALL SELECT @host FROM reservation FORCE INDEX (reservation_address_key)
-       WHERE address IN ($3*) AND subnet_id IN ($2*))",
+       WHERE address IN ($3*) AND subnet_id + 0 IN ($2*))",
     {},
     true};
 
@@ -26,13 +28,13 @@ const Statement kReservations6 = {"reservations6",
                                   false,
                                   R"(SELECT @hostsix FROM reservation_ipv6
        WHERE (identifier = ANY($1::text[]) OR address = ANY($3::text[]::inet[]))
-       AND subnet_id = ANY($2::bigint[]))",
+       AND subnet_id + 0 = ANY($2::bigint[]))",
                                   R"(SELECT @hostsix FROM reservation_ipv6
-       WHERE (identifier IN ($1*) OR address IN ($3*)) AND subnet_id IN ($2*))",
+       WHERE (identifier IN ($1*) OR address IN ($3*)) AND subnet_id + 0 IN ($2*))",
                                   R"(SELECT @hostsix FROM reservation_ipv6 FORCE INDEX (PRIMARY)
-       WHERE identifier IN ($1*) AND subnet_id IN ($2*)
+       WHERE identifier IN ($1*) AND subnet_id + 0 IN ($2*)
        UNION ALL SELECT @hostsix FROM reservation_ipv6 FORCE INDEX (reservation6_address_key)
-       WHERE address IN ($3*) AND subnet_id IN ($2*))",
+       WHERE address IN ($3*) AND subnet_id + 0 IN ($2*))",
                                   {},
                                   true};
 
