@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "server/runtime/clock.h"
-#include "store/lease_store.h"
 
 namespace leasehold {
 
@@ -45,7 +44,7 @@ std::array<double, 3> WorkerQueue::averages() const {
 }
 
 Batch WorkerQueue::pick(MonotonicTime now) {
-    Batch batch = lanes_.take(kBatchMax);
+    Batch batch = lanes_.take(gathering_.limit(lanes_.size(), connected_));
     if (batch.empty()) {
         stuck_ = !lanes_.empty();
     } else {
@@ -63,7 +62,9 @@ Batch WorkerQueue::take() {
         const MonotonicTime due = gathering_.due(lanes_.size(), lanes_.urgent());
         if (waits && (finishing_ || due <= now)) {
             Batch batch = pick(now);
-            if (!batch.empty()) return batch;
+            if (batch.empty()) continue;
+            if (!lanes_.empty()) work_.notify_one();  // another worker sees to the rest
+            return batch;
         } else if (waits) {
             wait_until(lock, due);
         } else if (!gathering_.idle()) {
@@ -101,7 +102,7 @@ void WorkerQueue::done(const Batch& batch, bool all_pools_exhausted) {
         const std::lock_guard lock(mutex_);
         const MonotonicTime now = monotonic_now();
         lanes_.done(batch);
-        gathering_.done(all_pools_exhausted, now);
+        gathering_.done(all_pools_exhausted, lanes_.size(), now);
         --under_way_;
         waiting_since_.reset();
         if (under_way_ > 0 || !lanes_.empty()) waiting_since_ = awake_now();

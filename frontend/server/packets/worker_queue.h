@@ -1,5 +1,5 @@
 #pragma once
-// The queue that feeds a frontend's workers. Any free worker takes as many datagrams as it may, so
+// The queue that feeds a frontend's workers. A free worker takes a batch when Gathering says so, so
 // that messages that arrive together share their database calls. Thread-safe.
 
 #include <array>

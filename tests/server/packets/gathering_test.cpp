@@ -12,7 +12,7 @@ Gathering used_to(std::size_t size) {
     Gathering gathering;
     for (int i = 0; i < 50; ++i) {
         gathering.taken(size, kBegin);
-        gathering.done(false, kBegin);
+        gathering.done(false, 0, kBegin);
     }
     return gathering;
 }
@@ -29,8 +29,36 @@ TEST(Gathering, ACrowdWaitsWhileABatchIsUnderWay) {
     gathering.taken(8, kBegin);
     EXPECT_EQ(gathering.due(1, true), kBegin + Gathering::kPatience);
     EXPECT_EQ(gathering.due(Gathering::kEnough - 1, true), kBegin + Gathering::kPatience);
-    gathering.done(false, kBegin);
+    gathering.done(false, 0, kBegin);
     EXPECT_LE(gathering.due(1, true), kBegin);
+}
+
+TEST(Gathering, ABusyFrontendWaitsForItsLastClientsAsLongAsTheDatabaseSuggests) {
+    for (const auto& [took, wait] : {std::pair(1, 2), std::pair(4, 8), std::pair(200, 10)}) {
+        Gathering gathering = used_to(4);
+        const MonotonicTime done = kBegin + milliseconds(took);
+        gathering.taken(5, kBegin);
+        gathering.done(false, 3, done);
+        EXPECT_EQ(gathering.due(7, true), done + milliseconds(wait));
+        EXPECT_LE(gathering.due(8, true), done);
+    }
+}
+
+TEST(Gathering, AQuietFrontendDoesNotWaitAfterAnOccasionalPair) {
+    Gathering gathering = used_to(1);
+    const MonotonicTime done = kBegin + milliseconds(1);
+    gathering.taken(2, kBegin);
+    gathering.done(false, 1, done);
+    EXPECT_LE(gathering.due(1, true), done);
+}
+
+TEST(Gathering, LeavesWorkForAFreeWorkerUnlessThereIsPlenty) {
+    Gathering gathering;
+    EXPECT_EQ(gathering.limit(64, 2), 32U);
+    EXPECT_EQ(gathering.limit(65, 2), 64U);
+    EXPECT_EQ(gathering.limit(64, 1), 64U);
+    gathering.taken(32, kBegin);
+    EXPECT_EQ(gathering.limit(64, 2), 64U);
 }
 
 TEST(Gathering, EnoughOfThemWaitForNobody) {
@@ -43,12 +71,12 @@ TEST(Gathering, WhoAsksAFullPoolWaitsForOthers) {
     Gathering gathering = used_to(1);
     gathering.taken(1, kBegin);
     const MonotonicTime done = kBegin + milliseconds(1);
-    gathering.done(true, done);
+    gathering.done(true, 0, done);
     EXPECT_EQ(gathering.due(1, false), done + Gathering::kPatience);
     EXPECT_LE(gathering.due(1, true), done);
     EXPECT_LE(gathering.due(Gathering::kEnough, false), done);
     gathering.taken(1, done);
-    gathering.done(false, done);
+    gathering.done(false, 0, done);
     EXPECT_LE(gathering.due(1, false), done);
 }
 
@@ -56,7 +84,7 @@ TEST(Gathering, ACrowdGoneIsForgotten) {
     Gathering gathering = used_to(64);
     for (int i = 0; i < 50; ++i) {
         gathering.taken(1, kBegin);
-        gathering.done(false, kBegin);
+        gathering.done(false, 0, kBegin);
     }
     gathering.taken(1, kBegin);
     EXPECT_LE(gathering.due(1, true), kBegin);
