@@ -97,7 +97,10 @@ void WorkerGroup::start() {
 template <class Rules>
 bool WorkerGroup::another_answers(const Datagram& datagram, const ServedFamily& family) const {
     const std::shared_ptr<const ClusterView> cluster = family.cluster.current();
-    if (cluster->election.alone() && cluster->relationships.empty()) return false;
+    // A frontend that serves alone need not decode and classify each message twice.
+    const bool is_only_candidate =
+        cluster->election.size() == 1 && cluster->election.answers(0, {});
+    if (is_only_candidate && !cluster->others_serve && cluster->relationships.empty()) return false;
     const std::shared_ptr<const Config> config = family.config.current();
     auto request = Rules::read(datagram, *config, cluster->identifiers);
     // The worker reports malformed datagrams.
