@@ -259,7 +259,7 @@ void Node::refresh_for(Fiber& fiber, Duration length) {
         // A reload may clear refreshed_ while this waits for the database.
         const DatabaseTime since = std::exchange(refreshed_, DatabaseTime::never());
         const auto mark = learn_changes(housekeeping_store_, views, {since, kRefreshOverlap});
-        refreshed_ = std::min(refreshed_, mark ? mark->seen : since);
+        refreshed_ = std::min(refreshed_, mark ? mark->next.seen : since);
         process_->sleep(fiber, kRefreshEvery);
     }
 }

@@ -24,7 +24,7 @@ constexpr std::size_t kReclaimRows = 1000;
 constexpr int kReclaimCalls = 10;
 /// Calls of forget_history() in one tick: frontends write 20,000 leases a second at most.
 constexpr int kForgetCalls = 20;
-/// Calls of count_leases() in one tick: few, so that counting hardly slows DHCP.
+/// Calls of count_leases() in one tick: few, so that the other work does not wait long.
 constexpr int kCountCalls = 4;
 /// How long the other frontends leave counting to the first in the election, whose release may not
 /// support it.
@@ -57,12 +57,18 @@ std::optional<LeaseFilter> Housekeeping::Kept::filter() const {
 }
 
 void Housekeeping::tick(MonotonicTime now) {
+    count_is_behind_ = false;
     if (!store_.connected()) store_.mend(now);
     const bool may_work = store_.connected() && store_.watch_failover();
     is_barred_ = !may_work && is_barred(store_);
     if (may_work) look_after(now);
     connected_ = store_.connected();
     gave_up_ = store_.gave_up();
+}
+
+Duration Housekeeping::pause() const {
+    if (is_barred_) return kRepairTick;
+    return count_is_behind_ ? kCatchUpTick : kHousekeepingTick;
 }
 
 void Housekeeping::leave() {
@@ -166,21 +172,29 @@ Result<std::size_t> Housekeeping::fill(const Kept& kept) {
 }
 
 /// Reads recent changes, with one second of overlap for slow commits. Every tenth call rereads the
-/// period of all ten, with the full overlap.
+/// period of all ten, with the full overlap. In a storm of new leases that would double what every
+/// frontend reads, so slow commits are then left to rescan(). That is safe while the views only
+/// order the search for addresses, but not if they confirm leases during an outage.
 Result<void> Housekeeping::refresh() {
     constexpr Duration kShortOverlap = seconds(1);
     constexpr unsigned kTurns = 10;
-    const bool whole = ++turn_ % kTurns == 0;
+    const auto confirms_leases = [](const ServedFamily& each) {
+        return each.config.current()->renewals_in_outage;
+    };
+    const bool settles = ++turn_ % kTurns == 0;
+    const bool rereads = settles && (unsettled_rows_ <= kTurns * kRescanRows ||
+                                     std::ranges::any_of(served_, confirms_leases));
     const auto read =
-        learn_changes(store_, views_, whole ? settled_ : Mark{mark_.seen, kShortOverlap});
+        learn_changes(store_, views_, rereads ? settled_ : Mark{mark_.seen, kShortOverlap});
     if (!read) return tl::unexpected(read.error());
-    if (read->seen + PoolView::kSetbackMin < mark_.seen) {
+    if (read->next.seen + PoolView::kSetbackMin < mark_.seen) {
         for (SharedPoolView* each : views_) {
-            each->with([&](PoolView& view) { view.set_back(read->seen); });
+            each->with([&](PoolView& view) { view.set_back(read->next.seen); });
         }
     }
-    mark_ = *read;
-    if (whole) settled_ = *read;
+    mark_ = read->next;
+    unsettled_rows_ = settles ? 0 : unsettled_rows_ + read->rows;
+    if (settles) settled_ = Mark{mark_.seen};
     return {};
 }
 
@@ -270,6 +284,8 @@ Result<void> Housekeeping::count() {
     }
     if (!more) return tl::unexpected(more.error());
     if (*more) count_due_ = {};
+    // The first walk through a large table stays slow, so that it hardly affects DHCP.
+    count_is_behind_ = *more && counts_.complete;
     for (const ServedFamily& each : served_) publish_subnet_counts(counts_, each);
     const auto told = told_counts_.current();
     if (told == nullptr || told->version != counts_.version) {

@@ -23,6 +23,8 @@ inline constexpr std::size_t kRescanRows = 5000;
 inline constexpr Duration kHousekeepingTick = milliseconds(500);
 /// How often while a failover is being repaired.
 inline constexpr Duration kRepairTick = milliseconds(50);
+/// How often while the search table and the counts are behind the changes.
+inline constexpr Duration kCatchUpTick = milliseconds(10);
 
 /// Runs on the caller's thread, and takes the time from the caller.
 class Housekeeping {
@@ -37,7 +39,7 @@ class Housekeeping {
     /// step that fails is retried when it is next due.
     void tick(MonotonicTime now);
     /// The wait until the next tick.
-    Duration pause() const { return is_barred_ ? kRepairTick : kHousekeepingTick; }
+    Duration pause() const;
     /// To be called after the last tick, when the frontend acknowledges no more leases.
     void leave();
 
@@ -88,11 +90,12 @@ class Housekeeping {
     ReportWriter reports_{log_};
     std::atomic<bool> connected_ = true, gave_up_ = false, fill_wanted_ = false;
     std::atomic<std::uint32_t> retention_s_ = 0;  ///< 0: delete no history
-    bool filled_ = false, is_barred_ = false;
+    bool filled_ = false, is_barred_ = false, count_is_behind_ = false;
     Epoch epoch_ = 0;
     unsigned setbacks_ = 0;  ///< of all views, when they were filled
     Mark mark_, settled_;
     unsigned turn_ = 0;
+    std::size_t unsettled_rows_ = 0;  ///< that refresh() has read since `settled_`
     MonotonicTime forget_slots_due_;
     std::size_t rescanned_ = 0;          ///< an index of kept_
     std::optional<Ip> rescanned_up_to_;  ///< nullopt at the start of each kind

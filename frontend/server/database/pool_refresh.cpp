@@ -138,12 +138,15 @@ Result<void> recheck_misfits(LeaseStore& store, const IpRange& range, bool spars
 
 }  // namespace
 
-Result<Mark> learn_changes(LeaseStore& store, std::span<SharedPoolView* const> views, Mark mark) {
+Result<LearntChanges> learn_changes(LeaseStore& store, std::span<SharedPoolView* const> views,
+                                    Mark mark) {
+    std::size_t rows = 0;
     for (bool last = false; !last;) {
         const auto changes = store.changed_since(mark);
         if (!changes) return tl::unexpected(changes.error());
         last = changes->last;
         mark = changes->next;
+        rows += changes->rows.size();
         for (SharedPoolView* view : views) {
             view->with([&](PoolView& v) {
                 if (last) {
@@ -156,7 +159,7 @@ Result<Mark> learn_changes(LeaseStore& store, std::span<SharedPoolView* const> v
             });
         }
     }
-    return mark;
+    return LearntChanges{mark, rows};
 }
 
 Result<void> look_at_changes(LeaseStore& store, SharedPoolView& view) {
@@ -164,7 +167,7 @@ Result<void> look_at_changes(LeaseStore& store, SharedPoolView& view) {
     const DatabaseTime seen =
         view.with([](PoolView& v) { return v.search_times().changes_seen(); });
     SharedPoolView* const views[] = {&view};
-    return learn_changes(store, views, {seen, kOverlap}).map([](const Mark&) {});
+    return learn_changes(store, views, {seen, kOverlap}).map([](const LearntChanges&) {});
 }
 
 Result<bool> learn_overlaps(LeaseStore& store, std::span<const Prefix> refused,

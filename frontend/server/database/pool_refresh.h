@@ -13,8 +13,14 @@ void learn(PoolView& view, const Question& question, const Facts& facts);
 void learn(PoolView& view, std::span<const Grant> grants, const Writes& writes,
            const Outcome& applied);
 
-/// Reads the rows changed since `mark` into the views, page by page. Returns the next call's Mark.
-Result<Mark> learn_changes(LeaseStore& store, std::span<SharedPoolView* const> views, Mark mark);
+struct LearntChanges {
+    Mark next;  ///< for the next call
+    std::size_t rows = 0;
+};
+
+/// Reads the rows changed since `mark` into the views, page by page.
+Result<LearntChanges> learn_changes(LeaseStore& store, std::span<SharedPoolView* const> views,
+                                    Mark mark);
 /// Reads the latest changes into the view, because another frontend may be getting every RELEASE.
 /// It overlaps the previous read slightly, for writes that committed meanwhile.
 Result<void> look_at_changes(LeaseStore& store, SharedPoolView& view);

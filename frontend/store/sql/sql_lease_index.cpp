@@ -149,54 +149,49 @@ SessionResult<std::optional<DatabaseTime>> SqlLeaseIndex::complete_until() {
     });
 }
 
-/// Where the next page begins; nothing: there are no more.
-SessionResult<std::optional<Bytes>> SqlLeaseIndex::read_leases(const Statement& statement,
-                                                               std::vector<Argument> arguments,
+/// Takes a row whose lease columns begin at `first`, and returns its address.
+const Bytes& SqlLeaseIndex::add_lease(Row row, std::size_t first) {
+    auto& [address, seen] = *rows_.try_emplace(bytes_of(row.at(first))).first;
+    // A row that nobody can read is no lease.
+    const auto lease = read_lease(std::move(row), first);
+    seen.after = lease ? std::optional(IndexedLease::of(*lease)) : std::nullopt;
+    return address;
+}
+
+/// Reads a page of the leases in (after, end]. Returns its last address if more may follow.
+SessionResult<std::optional<Bytes>> SqlLeaseIndex::read_leases(const Bytes& after, const Bytes& end,
                                                                std::int64_t page) {
-    auto answer = session_.run(statement, arguments);
+    auto answer =
+        session_.run(statements::kList, std::vector{scalar(-1), scalar(kLeast), scalar(after),
+                                                    scalar(end), scalar(-1), scalar(page)});
     if (!answer) return tl::unexpected(answer.error());
     std::optional<Bytes> last;
-    for (Row& row : answer->rows) {
-        if (std::holds_alternative<std::monostate>(row.at(1))) continue;
-        last = bytes_of(row.at(1));
-        // A row that nobody can read is no lease.
-        const auto lease = read_lease(std::move(row), 1);
-        rows_[*last].after = lease ? std::optional(IndexedLease::of(*lease)) : std::nullopt;
-    }
+    for (Row& row : answer->rows) last = add_lease(std::move(row), 1);
     if (std::ssize(answer->rows) < page) last.reset();
     return last;
 }
 
-/// Which leases changed. False: there are more.
+/// Reads the leases that have changed. Returns false if there are more.
 SessionResult<bool> SqlLeaseIndex::read_changes(State& state) {
-    const auto answer = session_.run(
-        statements::kChangedSince,
-        std::vector{scalar(state.changed_at.us), scalar(state.changed_address), scalar(kTurnRows)});
+    const DatabaseTime end = state.now - kChangesOverlap;
+    auto answer =
+        session_.run(statements::kIndexChanges,
+                     std::vector{scalar(state.changed_at.us), scalar(state.changed_address),
+                                 scalar(end.us), scalar(kTurnRows)});
     if (!answer) return tl::unexpected(answer.error());
-    const DatabaseTime end = DatabaseTime{number_of(answer->rows.at(0).at(0))} - kChangesOverlap;
-    for (const Row& row : answer->rows) {
-        const DatabaseTime changed_at{number_of(row.at(8))};
-        if (std::holds_alternative<std::monostate>(row.at(1)) || changed_at >= end) break;
-        state.changed_at = changed_at;
-        state.changed_address = bytes_of(row.at(1));
-        rows_.try_emplace(state.changed_address);
-    }
-    if (rows_.size() == kTurnRows) return false;
-    // Where the clock was set back it goes on from there.
-    state.changed_at = end;
-    state.changed_address.clear();
-    return true;
+    const bool is_all = std::ssize(answer->rows) < kTurnRows;
+    // If the clock was set back, the next turn goes on from the new time.
+    state.changed_at = is_all ? end : DatabaseTime{number_of(answer->rows.back().back())};
+    state.changed_address = is_all ? kLeast : bytes_of(answer->rows.back().front());
+    for (Row& row : answer->rows) add_lease(std::move(row), 0);
+    return is_all;
 }
 
-/// What the index has of them, and of the next part of the table if it is time to `walk`.
+/// Reads the index's rows for the changed leases. With `walk`, also reads the next part of both
+/// tables.
 SessionResult<void> SqlLeaseIndex::compare(State& state, bool walk) {
     Argument changed = Argument::list({});
     for (const auto& [address, seen] : rows_) changed.values.emplace_back(ByteView(address));
-    if (!rows_.empty()) {
-        const auto read =
-            read_leases(statements::kLookUp, {Argument::list({}), changed}, kTurnRows);
-        if (!read) return tl::unexpected(read.error());
-    }
     Bytes after = kGreatest, up_to;
     if (walk) {
         after = state.walked_address;
@@ -206,10 +201,7 @@ SessionResult<void> SqlLeaseIndex::compare(State& state, bool walk) {
             session_.run(statements::kIndexBound, std::vector{scalar(after), scalar(page - 1)});
         if (!bound) return tl::unexpected(bound.error());
         const Bytes end = bound->rows.empty() ? kGreatest : bytes_of(bound->rows[0].at(0));
-        const auto last = read_leases(
-            statements::kList,
-            {scalar(-1), scalar(kLeast), scalar(after), scalar(end), scalar(-1), scalar(page)},
-            page);
+        const auto last = read_leases(after, end, page);
         if (!last) return tl::unexpected(last.error());
         up_to = last->value_or(end);
         const bool is_end = up_to == kGreatest;

@@ -57,8 +57,8 @@ class SqlLeaseIndex {
     static SessionResult<State> state_in(const Answer& answer);
     SessionResult<State> read_state(LeaseCounts& counts);
     SessionResult<State> read_turn();
-    SessionResult<std::optional<Bytes>> read_leases(const Statement& statement,
-                                                    std::vector<Argument> arguments,
+    const Bytes& add_lease(Row row, std::size_t first);
+    SessionResult<std::optional<Bytes>> read_leases(const Bytes& after, const Bytes& end,
                                                     std::int64_t page);
     SessionResult<bool> read_changes(State& state);
     SessionResult<void> compare(State& state, bool walk);

@@ -17,6 +17,15 @@ const Statement kIndexState = {"index_state", false,
        FROM lease_index_state s LEFT JOIN lease_count c ON c.version > $1::bigint)",
                                kState, kState};
 
+constexpr std::string_view kChanges = R"(SELECT @all FROM lease
+       WHERE changed_at >= $1 AND (changed_at > $1 OR address > $2) AND changed_at < $3
+       ORDER BY changed_at, address LIMIT $4)";
+
+const Statement kIndexChanges = {"index_changes", false, R"(SELECT @all FROM lease
+       WHERE changed_at >= $1::bigint AND (changed_at > $1::bigint OR address > $2::bytea)
+       AND changed_at < $3::bigint ORDER BY changed_at, address LIMIT $4::bigint)",
+                                 kChanges, kChanges};
+
 constexpr std::string_view kRows = R"(SELECT @indexed FROM lease_index WHERE address IN ($1*)
        UNION ALL SELECT @indexed FROM lease_index WHERE address > $2 AND address <= $3)";
 
@@ -47,8 +56,9 @@ const Statement kIndexTurn = {"index_turn", true,
 const Statement kIndexWrite = {
     "index_write", true,
     R"(INSERT INTO lease_index (@indexed)
-       SELECT * FROM unnest($1::bytea[], $2::smallint[], $3::bigint[], $4::bigint[],
-                            $5::smallint[], $6::integer[], $7::integer[], $8::integer[]) AS v
+       SELECT unnest($1::bytea[]), unnest($2::smallint[]), unnest($3::bigint[]),
+              unnest($4::bigint[]), unnest($5::smallint[]), unnest($6::integer[]),
+              unnest($7::integer[]), unnest($8::integer[])
        ON CONFLICT (address) DO UPDATE SET kind = EXCLUDED.kind, subnet_id = EXCLUDED.subnet_id,
        pool_id = EXCLUDED.pool_id, state = EXCLUDED.state, hwaddr_hash = EXCLUDED.hwaddr_hash,
        client_id_hash = EXCLUDED.client_id_hash, hostname_hash = EXCLUDED.hostname_hash)",

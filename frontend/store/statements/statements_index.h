@@ -8,6 +8,9 @@ namespace leasehold::statements {
 /// $1 a version. Rows: now, the columns of `lease_index_state`, then those of a row of
 /// `lease_count` but its version, if one is newer than that.
 extern const Statement kIndexState;
+/// $1 changed_at and $2 the address there, after which to go on; $3 the changed_at before which to
+/// stop; $4 limit. Rows: the lease columns, by changed_at and address.
+extern const Statement kIndexChanges;
 /// $1 addresses; $2 after and $3 up to which address more. Rows of `lease_index`: address, kind,
 /// subnet, pool, state, and the hashes of hardware address, client identifier and host name.
 extern const Statement kIndexRows;

@@ -392,5 +392,58 @@ TEST_F(Archive, IsTheWorkOfOneFrontendOfACluster) {
     EXPECT_EQ(left(), 1U);
 }
 
+/// Every read of changes finds so many rows, and counting never catches up.
+struct StormyStore : DirectedStore {
+    struct Weather {
+        std::size_t rows = 0;
+        bool is_indexed = true;
+        std::size_t full_overlaps = 0;
+    };
+
+    StormyStore(LeaseStore& store, Weather& wanted) : DirectedStore(store), weather(wanted) {}
+    Result<Changes> changed_since(const Mark& mark) override {
+        if (mark.overlap == kChangesOverlap) ++weather.full_overlaps;
+        return Changes{std::vector(weather.rows, row("192.0.2.10")), {mark.seen, mark.overlap}};
+    }
+    Result<bool> count_leases(LeaseCounts& counts, const Configs&, Duration) override {
+        counts.complete = weather.is_indexed;
+        return weather.rows > 0;
+    }
+    Weather& weather;
+};
+
+/// Runs the ten refreshes of one period, and returns the pause after the last.
+Duration run_in(StormyStore::Weather& weather, Config config = small_config()) {
+    Lab lab(std::move(config));
+    const Log log = silent_log();
+    SharedValue<LeaseCounts> counts;
+    const auto open = [&]() -> Result<std::unique_ptr<LeaseStore>> {
+        return std::make_unique<StormyStore>(lab.memory, weather);
+    };
+    Housekeeping work(ReconnectingStore(open, {}, "housekeeping", log),
+                      {{lab.config, lab.view, lab.cluster}}, counts, log);
+    for (std::int64_t turn = 0; turn <= 10; ++turn) work.tick(MonotonicTime{} + seconds(3 * turn));
+    return work.pause();
+}
+
+TEST(Housekeeping, ReadsAStormOfChangesTwiceOnlyIfItServesDuringOutages) {
+    StormyStore::Weather calm{100}, storm{2 * kRescanRows}, storm_for_outages = storm;
+    Config serves_in_outage = small_config();
+    serves_in_outage.renewals_in_outage = true;
+    run_in(calm);
+    run_in(storm);
+    run_in(storm_for_outages, serves_in_outage);
+    EXPECT_EQ(calm.full_overlaps, 1U);
+    EXPECT_EQ(storm.full_overlaps, 0U);
+    EXPECT_EQ(storm_for_outages.full_overlaps, 1U);
+}
+
+TEST(Housekeeping, HurriesWhileTheCountsAreBehindButNotInTheFirstWalk) {
+    StormyStore::Weather calm, behind{1}, first_walk{1, false};
+    EXPECT_EQ(run_in(calm), kHousekeepingTick);
+    EXPECT_EQ(run_in(behind), kCatchUpTick);
+    EXPECT_EQ(run_in(first_walk), kHousekeepingTick);
+}
+
 }  // namespace
 }  // namespace leasehold
