@@ -252,6 +252,10 @@ struct Claim {
     std::vector<LeaseSlot> slots = {};
     /// All other slots that name this address are deleted.
     bool frees_other_slots = false;
+    /// If set, the claim is an extension: it changes only expires_at and write_id. It conflicts
+    /// unless the owner has a live lease here with this prefix length and finite lifetime, which
+    /// is at least so many seconds old. A store may also refuse it for reasons of its own.
+    std::optional<std::uint32_t> extends_from_age = std::nullopt;
 
     bool writes_slots() const { return frees_other_slots || !slots.empty(); }
     bool operator==(const Claim&) const = default;
@@ -283,11 +287,13 @@ struct Writes {
     std::shared_ptr<const EventCause> cause = nullptr;
 
     bool empty() const { return changes.empty() && claims.empty(); }
+    /// Extensions are never mixed with other writes, in an exchange or in a batch.
+    bool extends() const { return !claims.empty() && claims.front().extends_from_age; }
     bool operator==(const Writes&) const = default;
 };
 
-/// What became of the writes of one exchange. Never half: after a conflict in one of them none of
-/// them is done, so that a client whose move fails keeps what it had.
+/// The result of one exchange's writes. After a conflict in one of them none is done, so that a
+/// client whose move fails keeps what it had. Only extensions may be done in part.
 struct Outcome {
     enum class Kind : std::uint8_t {
         Applied,   ///< durable; `claimed` holds the rows as they are in the database

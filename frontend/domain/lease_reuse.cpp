@@ -4,9 +4,7 @@
 #include <tuple>
 
 namespace leasehold {
-namespace {
 
-/// Would a claim change more than when the lease ends?
 bool says_the_same(const Lease& row, const Lease& next) {
     const auto told = [](const Lease& lease) {
         return std::tie(lease.address, lease.owner, lease.pool_id, lease.hwaddr, lease.client_id,
@@ -16,8 +14,6 @@ bool says_the_same(const Lease& row, const Lease& next) {
     };
     return told(row) == told(next);
 }
-
-}  // namespace
 
 bool is_live(const Lease& own, const Facts& facts) {
     return own.state == LeaseState::Assigned && facts.now < own.expires_at;

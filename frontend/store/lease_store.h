@@ -131,6 +131,9 @@ class LeaseStore {
     /// anything is sent.
     virtual Result<std::vector<Outcome>> commit(std::span<const Writes> batch) = 0;
 
+    /// False if every extension (Claim::extends_from_age) would get a Conflict.
+    virtual bool extends_leases() const { return false; }
+
     /// A page of rows, live or remembered.
     virtual Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) = 0;
 

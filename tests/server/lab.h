@@ -65,6 +65,7 @@ class DirectedStore : public LeaseStore {
     bool fail_look_up = false, fail_commit = false, fail_list = false;
     /// Every commit is answered Conflict, as if another client were always first.
     bool always_conflict = false;
+    bool extends = false;
     /// Runs right before the next commit reaches the store, and once.
     std::function<void()> before_commit = [] {};
 
@@ -82,6 +83,7 @@ class DirectedStore : public LeaseStore {
         }
         return store_.commit(batch);
     }
+    bool extends_leases() const override { return extends; }
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override {
         ++lists;
         if (fail_list) return fail("the database is away");

@@ -16,7 +16,8 @@ constexpr const Statement* kStatements[] = {
     &statements::kReclaimMark,   &statements::kReclaimDelete, &statements::kRecord,
     &statements::kRecordChange,  &statements::kReclaimChoose, &statements::kReclaimChosen,
     &statements::kForgetChanges, &statements::kReservations,  &statements::kAround,
-    &statements::kIndexRows,     &statements::kFind};
+    &statements::kIndexRows,     &statements::kFind,          &statements::kExtend,
+    &statements::kIndexChanges};
 
 /// The highest N of the $N in a text.
 std::size_t parameters_of(std::string_view text) {

@@ -134,7 +134,14 @@ std::vector<Argument> PlanSample::hosts(std::size_t identifiers, std::size_t add
 std::vector<PlanSample::Call> PlanSample::calls() const {
     const std::int64_t second = 1'000'000;
     const Argument batch = addresses(kBatchMax);
+    const auto all = [](std::int64_t value) {
+        return Argument::list(std::vector<Scalar>(kBatchMax, value));
+    };
     return {
+        {&statements::kExtend,
+         {batch, owners(kBatchMax), all(32), all(3600), all(1), all(second), all(9)},
+         1000},
+        {&statements::kIndexChanges, {one(0), one(least_), one(1), one(100)}, 20},
         {&statements::kLookUp, {owners(1), addresses(3)}, 20},
         {&statements::kLookUp, {owners(64), addresses(192)}, 1500},
         {&statements::kLookUp, {owners(256), addresses(256)}, 3000},

@@ -49,6 +49,7 @@ class Frontends {
 
         Result<std::vector<Facts>> look_up(std::span<const Question> questions) override;
         Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override;
+        bool extends_leases() const override { return store_->extends_leases(); }
         Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override;
         Result<Changes> changed_since(const Mark& mark) override;
         Result<std::size_t> reclaim(Share share, std::size_t max,

@@ -63,6 +63,7 @@ class ReconnectingStore : public LeaseStore {
     bool busy() const override { return session_ && session_->busy(); }
     Result<std::vector<Facts>> look_up(std::span<const Question> questions) override;
     Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override;
+    bool extends_leases() const override { return session_ && session_->extends_leases(); }
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override;
     Result<Changes> changed_since(const Mark& mark) override;
     Result<std::size_t> move_leases(std::span<const LeaseMove> moves) override;

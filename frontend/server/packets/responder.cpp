@@ -39,9 +39,12 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
     Open open = decode(batch, *config, *cluster);  // step 1
     decide_without_store(open, *cluster);
     replies.flush(send);
+    remove_done(open);
+    Result<void> round = extend(open);
+    replies.flush(send);
     Open uncounted;
-    for (remove_done(open); !open.empty() || !uncounted.empty(); remove_done(open)) {
-        Result<void> round = look_up(open, uncounted, *cluster);  // step 2
+    for (remove_done(open); round && !(open.empty() && uncounted.empty()); remove_done(open)) {
+        round = look_up(open, uncounted, *cluster);  // step 2
         if (round) {
             decide(open);  // step 3
             replies.flush(send);
@@ -49,16 +52,14 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
             replies.flush(send);   // step 5
         }
         if (round) round = retry_full_pools(open);
-        if (!round) {
-            std::ranges::move(uncounted, std::back_inserter(open));
-            renew_known_leases(open, *cluster, context_);
-            replies.flush(send);
-            report_unserved(open, round.error(), context_);
-            return round;
-        }
         replies.flush(send);
     }
-    return {};
+    if (round) return {};
+    std::ranges::move(uncounted, std::back_inserter(open));
+    renew_known_leases(open, *cluster, context_);
+    replies.flush(send);
+    report_unserved(open, round.error(), context_);
+    return round;
 }
 
 template <class Rules>
@@ -99,6 +100,64 @@ auto ResponderBy<Rules>::decode(std::span<const Datagram> batch, const Config& c
     RateCheck<Rules>::drop_by_late_classes(open, cluster.identifiers, context_);
     for (const Exchange<Rules>& exchange : open) observer.understood(exchange.request);
     return open;
+}
+
+/// Any other message in the batch would wait for the extensions' commit, or need a second one.
+template <class Rules>
+Result<void> ResponderBy<Rules>::extend(Open& open) {
+    if (open.empty() || !context_.store.extends_leases() ||
+        !std::ranges::all_of(open, may_be_extended<Rules>) || extension_backoff_.skips_batch()) {
+        return {};
+    }
+    const Result<EventNeeds> needs = context_.store.event_needs(Rules::kFamily);
+    if (!needs) return tl::unexpected(needs.error());
+    if (*needs != EventNeeds::Nothing) return {};  // an event needs the row as it was before
+
+    std::vector<Exchange<Rules>*> guessed;
+    std::vector<GrantRef<Rules>> grants;
+    context_.view.with([&](const PoolView& view) {
+        for (Exchange<Rules>& exchange : open) {
+            if (!guess_leases(exchange, view)) continue;
+            guessed.push_back(&exchange);
+            for (std::size_t i = 0; i < exchange.grants.size(); ++i)
+                grants.push_back({exchange, i});
+        }
+    });
+    Result<void> done = HostLookup<Rules>::find_for_candidates(grants, context_).and_then([&] {
+        std::erase_if(guessed, [](Exchange<Rules>* each) { return !decide_extension(*each); });
+        return commit_extensions(guessed);
+    });
+    std::size_t failed = 0;
+    for (Exchange<Rules>& exchange : open) {
+        if (exchange.is_done()) continue;
+        forget_guess(exchange);
+        ++failed;
+    }
+    extension_backoff_.record(open.size(), failed);
+    return done;
+}
+
+template <class Rules>
+Result<void> ResponderBy<Rules>::commit_extensions(std::span<Exchange<Rules>* const> guessed) {
+    if (guessed.empty()) return {};
+    std::vector<Writes> writes;
+    writes.reserve(guessed.size());
+    for (const Exchange<Rules>* exchange : guessed) writes.push_back(exchange->writes);
+    const auto outcomes =
+        context_.timed(DatabaseCall::Write, [&] { return context_.store.commit(writes); });
+    if (!outcomes) return tl::unexpected(outcomes.error());
+    check(outcomes->size() == guessed.size(), "commit answers every exchange");
+    for (std::size_t i = 0; i < guessed.size(); ++i) {
+        Exchange<Rules>& exchange = *guessed[i];
+        const Outcome& outcome = (*outcomes)[i];
+        if (outcome.kind != Outcome::Kind::Applied) continue;
+        // No look-up shows the view the database's clock, so the lease's new start does.
+        context_.view.with([&](PoolView& view) {
+            view.observe(begun_at(outcome.claimed.front()), context_.asked_at, context_.now);
+        });
+        if (is_served_by(exchange, outcome.claimed)) after_commit(exchange, outcome);
+    }
+    return {};
 }
 
 template <class Rules>
@@ -260,13 +319,7 @@ Result<void> ResponderBy<Rules>::commit(Open& open) {
         const Outcome& outcome = (*outcomes)[i];
         switch (outcome.kind) {
             case Outcome::Kind::Applied:
-                context_.view.with([&](PoolView& view) {
-                    learn(view, exchange.grants, exchange.writes, outcome);
-                });
-                exchange.durable = true;
-                context_.observer.committed(exchange.request, exchange.writes);
-                queue_reply(exchange);
-                if (Rules::continues_after_commit(exchange)) exchange.start_next_round();
+                after_commit(exchange, outcome);
                 break;
             case Outcome::Kind::Refused:
                 exchange.next = NextStep::None;
@@ -280,6 +333,16 @@ Result<void> ResponderBy<Rules>::commit(Open& open) {
         }
     }
     return {};
+}
+
+template <class Rules>
+void ResponderBy<Rules>::after_commit(Exchange<Rules>& exchange, const Outcome& outcome) {
+    context_.view.with(
+        [&](PoolView& view) { learn(view, exchange.grants, exchange.writes, outcome); });
+    exchange.durable = true;
+    context_.observer.committed(exchange.request, exchange.writes);
+    queue_reply(exchange);
+    if (Rules::continues_after_commit(exchange)) exchange.start_next_round();
 }
 
 template <class Rules>

@@ -7,6 +7,7 @@
 #include <span>
 
 #include "server/packets/batch_context.h"
+#include "server/packets/extensions.h"
 #include "server/packets/rules4.h"
 #include "server/packets/rules6.h"
 #include "server/runtime/shared_value.h"
@@ -36,6 +37,9 @@ class ResponderBy {
 
     // Step 1
     Open decode(std::span<const Datagram> batch, const Config& config, const ClusterView& cluster);
+    /// The short path for a batch of renewals (extensions.h). It ends the exchanges that it serves.
+    Result<void> extend(Open& open);
+    Result<void> commit_extensions(std::span<Exchange<Rules>* const> guessed);
     // Step 2
     /// Moves exchanges that need a count of their client's leases to `uncounted`, and takes them
     /// back when `open` is empty.
@@ -47,6 +51,7 @@ class ResponderBy {
     void choose_next_step(Exchange<Rules>& exchange);
     // Step 4
     Result<void> commit(Open& open);
+    void after_commit(Exchange<Rules>& exchange, const Outcome& outcome);
     void after_conflict(Exchange<Rules>& exchange, const Outcome& outcome);
     /// Sends exchanges that found no address back to step 2 if a search finds one, or ends them.
     Result<void> retry_full_pools(Open& open);
@@ -56,6 +61,7 @@ class ResponderBy {
     const ConfigHolder& config_;
     const ClusterHolder& cluster_;
     BatchContext context_;
+    ExtensionBackoff extension_backoff_;
 };
 
 using Responder = ResponderBy<Rules4>;

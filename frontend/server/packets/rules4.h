@@ -35,6 +35,14 @@ struct Rules4 {
         return request.type == MessageType4::Inform;
     }
     static bool lets_server_choose(const Request4& request) { return asks_for_offer(request); }
+    /// True if the client only wants more time for the leases that it names.
+    static bool renews(const Request4& request) {
+        return request.recalls_from == nullptr && extended_address(request).has_value();
+    }
+    /// The prefix length that the client's lease at this address would have; nullopt if unknown.
+    static std::optional<std::uint8_t> length_of_lease_at(const Request4&, LeaseKind, const Ip&) {
+        return Lease().prefix_length;
+    }
     static bool is_reserved_for_sender(const Request4& request, const Ip& address);
     static std::optional<Ip> chosen_offer(const Request4& request, std::size_t index);
     static std::vector<OpenSubnet> open_subnets(const Request4& request, std::size_t index);

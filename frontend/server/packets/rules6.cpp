@@ -121,6 +121,20 @@ std::optional<Reply6> Rules6::renew_in_outage(const Request6& request, const Kno
 
 bool Rules6::lets_server_choose(const Request6& request) { return asks_for_leases(request); }
 
+bool Rules6::renews(const Request6& request) {
+    const MessageType6 type = request.packet.type;
+    const auto names_one = [](const Ia& ia) { return ia.addresses.size() == 1; };
+    return (type == MessageType6::Renew || type == MessageType6::Rebind) && !request.ias.empty() &&
+           std::ranges::all_of(request.ias, names_one);
+}
+
+std::optional<std::uint8_t> Rules6::length_of_lease_at(const Request6& request, LeaseKind kind,
+                                                       const Ip& address) {
+    if (kind == LeaseKind::Na) return 128;
+    const Pool* pool = place_of(request, kind, address).pool;
+    return pool != nullptr ? std::optional(pool->length()) : std::nullopt;
+}
+
 bool Rules6::is_reserved_for_sender(const Request6& request, const Ip& address) {
     return request.host != nullptr &&
            std::ranges::count(request.host->prefixes, address, &Prefix::address) > 0;

@@ -41,6 +41,9 @@ struct Rules6 {
         return request.packet.type == MessageType6::InformationRequest;
     }
     static bool lets_server_choose(const Request6& request);
+    static bool renews(const Request6& request);
+    static std::optional<std::uint8_t> length_of_lease_at(const Request6& request, LeaseKind kind,
+                                                          const Ip& address);
     static bool is_reserved_for_sender(const Request6& request, const Ip& address);
     /// Without a relay the subnet depends on the frontend's interfaces, so a frontend with the same
     /// configuration may know the link.

@@ -209,6 +209,23 @@ Lease MemoryDatabase::take(const Lease& wanted, DatabaseTime now, std::uint64_t 
     return row;
 }
 
+std::optional<Lease> MemoryDatabase::extend(const Claim& claim, DatabaseTime now,
+                                            std::uint64_t write_id) {
+    const Lease& wanted = claim.lease;
+    const auto there = rows_.find(wanted.address);
+    if (there == rows_.end()) return std::nullopt;
+    Lease row = there->second;
+    const bool is_old = begun_at(row) + seconds(*claim.extends_from_age) <= now;
+    if (!goes_on(row, wanted, now) || row.state != LeaseState::Assigned ||
+        row.valid_lifetime != wanted.valid_lifetime || !(is_old || row.write_id == write_id)) {
+        return std::nullopt;
+    }
+    row.expires_at = end_of(now, row.valid_lifetime);
+    row.write_id = write_id;
+    put(row);
+    return row;
+}
+
 std::vector<Outcome> MemoryDatabase::apply(std::span<const Writes> batch,
                                            std::span<const std::uint64_t> write_ids) {
     check(batch.size() == write_ids.size(), "a batch has one write_id per exchange");
@@ -273,12 +290,18 @@ bool MemoryDatabase::write_all(std::span<const Writes> batch,
     for_each_good([&](std::size_t i) {
         outcomes[i].claimed.clear();
         for (const Claim& claim : batch[i].claims) {
-            if (!may_take(claim, now, write_ids[i])) {
+            std::optional<Lease> row;
+            if (claim.extends_from_age) {
+                row = extend(claim, now, write_ids[i]);
+            } else if (may_take(claim, now, write_ids[i])) {
+                reclaim_overlapped(claim, now, write_ids[i]);
+                row = take(claim.lease, now, write_ids[i]);
+            }
+            if (!row) {
                 lost[i] = claim.lease.address;
                 continue;
             }
-            reclaim_overlapped(claim, now, write_ids[i]);
-            outcomes[i].claimed.push_back(take(claim.lease, now, write_ids[i]));
+            outcomes[i].claimed.push_back(std::move(*row));
             ++done[i];
         }
     });

@@ -69,6 +69,7 @@ class MemoryDatabase {
     bool overlaps(const Claim& claim, DatabaseTime now) const;
     bool may_take(const Claim& claim, DatabaseTime now, std::uint64_t write_id) const;
     Lease take(const Lease& wanted, DatabaseTime now, std::uint64_t write_id);
+    std::optional<Lease> extend(const Claim& claim, DatabaseTime now, std::uint64_t write_id);
     void put(Lease row);
     void erase(const Ip& address);
     void remove(const Ip& address);
@@ -108,6 +109,7 @@ class MemoryLeaseStore : public LeaseStore {
 
     Result<std::vector<Facts>> look_up(std::span<const Question> questions) override;
     Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override;
+    bool extends_leases() const override { return true; }
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override;
     Result<Changes> changed_since(const Mark& mark) override;
     Result<std::size_t> move_leases(std::span<const LeaseMove> moves) override;

@@ -6,6 +6,7 @@
 
 #include "base/check.h"
 #include "store/sql/records.h"
+#include "store/sql/sql_extension.h"
 #include "store/sql/sql_overlap.h"
 #include "store/sql/sql_slots.h"
 #include "store/sql/written_rows.h"
@@ -140,6 +141,11 @@ SessionResult<void> CommitWriter::write(std::vector<Pending>& batch) {
     events_.reset();
     if (std::ranges::any_of(batch, is_wanted)) events_.emplace(session_, outbox_);
     const bool writes_other_rows = options_.recorded_as.has_value() || events_.has_value();
+    if (batch.front().writes->extends()) {
+        if (!writes_other_rows) return write_extensions(session_, batch);
+        for (const Pending& each : batch) *each.outcome = {Outcome::Kind::Conflict, {}, {}};
+        return {};
+    }
     const BatchShape shape = shape_of(batch, writes_other_rows);
     CommitStrategy strategy = choose_strategy(session_.dialect(), shape, allow_fast_path_);
 

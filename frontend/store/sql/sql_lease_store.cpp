@@ -12,6 +12,7 @@
 #include "store/screening.h"
 #include "store/sql/lease_row.h"
 #include "store/sql/sql_commit.h"
+#include "store/sql/sql_extension.h"
 #include "store/sql/sql_lease_index.h"
 #include "store/sql/sql_reclaim.h"
 #include "store/statements/statements_index.h"
@@ -28,10 +29,6 @@ constexpr std::int64_t kReclaimPage = 2048;
 /// Pages per call of reclaim(), so that its cost does not grow with the table (promise P7). Falling
 /// behind is harmless, because an expired row can be claimed whether it is marked or not.
 constexpr unsigned kReclaimPagesMax = 16;
-/// Renewing an IPv6 lease that ends within this time takes the same locks as a new lease. Frontends
-/// of older releases do not reclaim expired leases before they overlap them (sql_overlap.h), so
-/// only these locks make them wait for the renewal's commit.
-constexpr Duration kEndsSoon = seconds(30);
 
 /// The result of kLookUp or kList: the database's time, and the leases found.
 struct LeasesRead {

@@ -29,6 +29,7 @@ class SqlLeaseStore final : public LeaseStore {
     bool busy() const override { return calls_.busy(); }
     Result<std::vector<Facts>> look_up(std::span<const Question> questions) override;
     Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override;
+    bool extends_leases() const override { return !options_.recorded_as; }
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override;
     Result<Changes> changed_since(const Mark& mark) override;
     Result<std::size_t> move_leases(std::span<const LeaseMove> moves) override;

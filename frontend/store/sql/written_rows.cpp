@@ -18,9 +18,13 @@ void WrittenRows::add(Answer answer) {
 }
 
 const Row* WrittenRows::find(const Ip& address) const {
-    const Bytes wanted = to_bytes(address.bytes());
-    const auto found = std::ranges::lower_bound(rows_, wanted, {}, written_address);
-    return found != rows_.end() && written_address(*found) == wanted ? &*found : nullptr;
+    const ByteView wanted = address.bytes();
+    const auto found = std::ranges::partition_point(rows_, [&](const Row& row) {
+        return std::ranges::lexicographical_compare(written_address(row), wanted);
+    });
+    const bool is_there =
+        found != rows_.end() && std::ranges::equal(written_address(*found), wanted);
+    return is_there ? &*found : nullptr;
 }
 
 Lease claimed_lease(const Claim& claim, std::uint64_t write_id, const Row& row) {

@@ -257,19 +257,25 @@ std::string keyed(Dialect dialect) {
            "WHEN 3 THEN relay_id = $9 WHEN 4 THEN remote_id = $9 ELSE TRUE END";
 }
 
-std::string arrays() {
-    const auto type = [](std::string_view name) -> std::string {
-        if (name == "hostname" || name == "user_context") return "text";
-        constexpr std::string_view kBytes[] = {"address",   "owner",    "hwaddr",
-                                               "client_id", "relay_id", "remote_id"};
-        if (std::ranges::find(kBytes, name) != std::end(kBytes)) return "bytea";
-        constexpr std::string_view kSmall[] = {"kind", "prefix_length", "state", "fqdn_forward",
-                                               "fqdn_reverse"};
-        return std::ranges::find(kSmall, name) != std::end(kSmall) ? "smallint" : "bigint";
+/// The parameter of a claim column, as a typed array of PostgreSQL.
+std::string array_of(std::size_t column) {
+    const auto is_in = [&](std::initializer_list<std::string_view> names) {
+        return std::ranges::count(names, kLeaseColumns[column]) > 0;
     };
-    return joined(0, kClaimColumns, [&](std::size_t column) {
-        return "$" + std::to_string(column + 1) + "::" + type(kLeaseColumns[column]) + "[]";
-    });
+    const char* type = "bigint";
+    if (is_in({"hostname", "user_context"})) type = "text";
+    if (is_in({"address", "owner", "hwaddr", "client_id", "relay_id", "remote_id"})) type = "bytea";
+    if (is_in({"kind", "prefix_length", "state", "fqdn_forward", "fqdn_reverse"}))
+        type = "smallint";
+    return "$" + std::to_string(column + 1) + "::" + type + "[]";
+}
+
+/// In a select list, unnest() yields its values directly. In FROM it would first store each array.
+std::string claims_table() {
+    const auto unnested = [](std::size_t column) {
+        return "unnest(" + array_of(column) + ") AS " + name_of(column);
+    };
+    return "(SELECT " + joined(0, kClaimColumns, unnested) + ")";
 }
 
 std::string fragment(std::string_view name, Dialect dialect) {
@@ -323,7 +329,8 @@ std::string fragment(std::string_view name, Dialect dialect) {
     }
     if (name == "eventpage") return event_page_fragment(dialect);
     if (name == "bring") return bring(dialect);
-    if (name == "arrays") return arrays();
+    if (name == "arrays") return joined(0, kClaimColumns, array_of);
+    if (name == "claims") return claims_table();
     if (name == "host") return host_columns(kHostColumns, dialect);
     if (name == "hostsix") return host_columns(kHostColumns6, dialect);
     if (name.starts_with("dns")) return dns_fragment(name);

@@ -17,6 +17,7 @@
 // - A client's own prefix is renewed only in the length that it has: after delegated-len changed, a
 //   slow renewal would shorten or lengthen the one that the client was given since.
 // kLookUp of MySQL is a UNION, because a table of its own for the clock cost a quarter of the time.
+// OFFSET 0 after @now makes PostgreSQL compute it once, not in every row and for every use.
 // kReclaim… walks the primary key: an index on expires_at costs PostgreSQL over a third of its
 // renewals, which are no HOT updates then.
 //
@@ -34,6 +35,7 @@
 //   @keyed    has it the key that is searched?
 //   @values   those of a claim that takes all of its rows, or none
 //   @arrays   PostgreSQL: the parameters of @names as typed arrays
+//   @claims   PostgreSQL: the same as a table
 // 4294967295 seconds is for ever. expires_at + margin could overflow, so margins are subtracted
 // from now. A write_id of one's own in kChange: the change was made already, and the answer was
 // lost (In doubt).
@@ -58,7 +60,7 @@ const Statement kClaim = {
     R"(INSERT INTO lease AS l (@names, expires_at, changed_at)
        SELECT v.*, CASE WHEN v.valid_lifetime = 4294967295 THEN 9223372036854775807
                    ELSE t.now + v.valid_lifetime * 1000000 END, t.now
-       FROM unnest(@arrays) AS v(@names), (SELECT @now AS now) t
+       FROM @claims v, (SELECT @now AS now OFFSET 0) t
        WHERE coalesce((SELECT o.address FROM lease o WHERE o.owner = v.owner), v.address)
              = v.address
        ON CONFLICT (address) DO UPDATE SET @take
@@ -95,13 +97,52 @@ const Statement kRenew = {"renew",
          changed_at = CASE WHEN @alike THEN l.changed_at ELSE t.now - 1 END,
          expires_at = CASE WHEN v.valid_lifetime = 4294967295 THEN 9223372036854775807
                       ELSE t.now + v.valid_lifetime * 1000000 END
-         FROM unnest(@arrays) AS v(@names), (SELECT @now AS now) t
+         FROM @claims v, (SELECT @now AS now OFFSET 0) t
          WHERE l.address = v.address AND l.owner = v.owner AND l.state = v.state
          AND l.prefix_length = v.prefix_length AND l.expires_at > t.now
          AND l.user_context = v.user_context
          RETURNING l.address, l.expires_at, l.changed_at)",
                           {},
                           {}};
+
+// A row with the new write_id was extended already, and the answer was lost.
+const Statement kExtend = {
+    "extend",
+    true,
+    R"(UPDATE lease AS l SET expires_at = t.now + l.valid_lifetime * 1000000, write_id = v.write_id
+       FROM (SELECT unnest($1::bytea[]) AS address, unnest($2::bytea[]) AS owner,
+                    unnest($3::smallint[]) AS prefix_length, unnest($4::bigint[]) AS valid_lifetime,
+                    unnest($5::bigint[]) AS least_left, unnest($6::bigint[]) AS most_left,
+                    unnest($7::bigint[]) AS write_id) v, (SELECT @now AS now OFFSET 0) t
+       WHERE l.address = v.address AND l.owner = v.owner AND l.state = 0
+       AND l.prefix_length = v.prefix_length AND l.valid_lifetime = v.valid_lifetime
+       AND l.expires_at >= t.now + v.least_left
+       AND (l.expires_at <= t.now + v.most_left OR l.write_id = v.write_id) RETURNING @allofl)",
+    // The columns of v are those above, in their order.
+    R"(UPDATE lease AS l SET expires_at = t.now + l.valid_lifetime * 1000000, write_id = v.column7
+       FROM (VALUES {($1,$2,$3,$4,$5,$6,$7)}) v, (SELECT @now AS now) t
+       WHERE l.address = v.column1 AND l.owner = v.column2 AND l.state = 0
+       AND l.prefix_length = v.column3 AND l.valid_lifetime = v.column4
+       AND l.expires_at >= t.now + v.column5
+       AND (l.expires_at <= t.now + v.column6 OR l.write_id = v.column7) RETURNING @all)",
+    // CASE instead of a join, which would need a temporary table.
+    R"(UPDATE lease FORCE INDEX (PRIMARY) SET expires_at = @now + valid_lifetime * 1000000,
+       write_id = CASE address {+ WHEN $1 THEN $7} END
+       WHERE address IN ($1*) AND state = 0
+       AND CASE address {+ WHEN $1 THEN owner = $2 AND prefix_length = $3 AND valid_lifetime = $4
+                           AND expires_at >= @now + $5
+                           AND (expires_at <= @now + $6 OR write_id = $7)} END)",
+    {},
+    true};
+
+const Statement kExtended = {
+    "extended",
+    false,
+    {},
+    {},
+    "SELECT @all FROM lease FORCE INDEX (PRIMARY) WHERE address IN ($1*) AND write_id IN ($2*)",
+    {},
+    true};
 
 const Statement kClaimAll = {
     "claim",
@@ -208,7 +249,7 @@ const Statement kClaimApart = {"claim_apart",
                                R"(INSERT INTO lease AS l (@names, expires_at, changed_at)
        SELECT v.*, CASE WHEN v.valid_lifetime = 4294967295 THEN 9223372036854775807
                    ELSE t.now + v.valid_lifetime * 1000000 END, t.now
-       FROM unnest(@arrays) AS v(@names), (SELECT @now AS now) t
+       FROM @claims v, (SELECT @now AS now OFFSET 0) t
        WHERE coalesce((SELECT o.address FROM lease o WHERE o.owner = v.owner), v.address)
              = v.address
        AND (SELECT count(*) = 0 FROM (
@@ -300,7 +341,7 @@ const Statement kSearch = {"search", false,
        AND $5 IN (-1, subnet_id) AND $7 IN (-1, state) AND @keyed ORDER BY address LIMIT $6)"};
 
 const Statement kChangedSince = {"changed_since", false,
-                                 R"(SELECT d.now, page.* FROM (SELECT @now AS now) d
+                                 R"(SELECT d.now, page.* FROM (SELECT @now AS now OFFSET 0) d
        LEFT JOIN (SELECT address, kind, prefix_length, owner, state, valid_lifetime, expires_at,
                          changed_at, write_id
                   FROM lease
@@ -428,7 +469,8 @@ std::span<const Statement* const> all() {
         &kObjectsReplaced, &kObjectsDeleted, &kUseWrite, &kUses, &kUsesForget, &kNow, &kSamplesAdd,
         &kSamples, &kSamplesDue, &kSamplesForget, &kLinesAdd, &kLines, &kLinesBeyond, &kLinesForget,
         &kHistory, &kScan, &kLedger, &kLedgerState, &kMemberAdd, &kMemberDelete, &kMemberBeat,
-        &kLedgerReset, &kMembersClear, &kRowsDelete, &kRowsInsert, &kIndexRewind};
+        &kLedgerReset, &kMembersClear, &kRowsDelete, &kRowsInsert, &kIndexRewind,
+        &kExtend, &kExtended, &kIndexChanges};
     // clang-format on
     return kAll;
 }

@@ -99,6 +99,13 @@ extern const Statement kClaimed;
 /// PostgreSQL only. $1…$19 as of kClaim: renews those of these leases that go on as they are. Rows
 /// as of kClaim.
 extern const Statement kRenew;
+/// Lists, sorted by address: $1 address, $2 owner, $3 prefix length, $4 valid lifetime, $5 the
+/// least and $6 the most microseconds that may be left of the lease, $7 new write_id. Starts the
+/// lifetime of these leases anew, and returns their lease columns. MySQL only tells how many there
+/// are.
+extern const Statement kExtend;
+/// MySQL only. $1 addresses, $2 write_ids. Rows as of kExtend.
+extern const Statement kExtended;
 /// Lists, sorted by address: $1 address, $2 write_id seen, $3 state, $4 keep owner, $5 hold
 /// seconds, $6 new write_id. Returns the lease columns of the rows changed.
 extern const Statement kChange;

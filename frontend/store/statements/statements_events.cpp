@@ -128,7 +128,7 @@ const Statement kClaimWatched = {"claim_watched",
                                  R"(INSERT INTO lease AS l (@names, expires_at, changed_at)
        SELECT v.*, CASE WHEN v.valid_lifetime = 4294967295 THEN 9223372036854775807
                    ELSE t.now + v.valid_lifetime * 1000000 END, t.now
-       FROM unnest(@arrays) AS v(@names), (SELECT @now AS now) t
+       FROM @claims v, (SELECT @now AS now OFFSET 0) t
        WHERE coalesce((SELECT o.address FROM lease o WHERE o.owner = v.owner), v.address)
              = v.address
        ON CONFLICT (address) DO UPDATE SET @take

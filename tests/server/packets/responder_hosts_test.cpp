@@ -90,6 +90,17 @@ struct HostsLab {
 
 using Texts = std::vector<std::string>;
 
+TEST(ResponderHosts, ALeaseThatWasReservedForAnotherSinceIsNotExtended) {
+    HostsLab lab;
+    ASSERT_EQ(lab.hear({request_of(1, "192.0.2.10")}), Texts{"192.0.2.10"});
+    const std::vector<Lease> before = lab.database->rows();
+    lab.now = lab.now + seconds(500);
+    lab.hosts.hosts = {host_of(2, "192.0.2.10")};
+    lab.hear({datagram(extending("192.0.2.10"))});
+    EXPECT_EQ(types_of(lab.sent), Types{MessageType4::Nak});
+    EXPECT_EQ(lab.database->rows(), before);
+}
+
 TEST(ResponderHosts, AsksOnceForTheWholeBatchWhoTheyAre) {
     HostsLab lab;
     lab.hosts.hosts = {host_of(1, "192.0.2.200"), host_of(2, "192.0.2.201")};
