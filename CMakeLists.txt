@@ -86,7 +86,6 @@ pkg_check_modules(PQXX REQUIRED IMPORTED_TARGET libpqxx)
 pkg_check_modules(PQ REQUIRED IMPORTED_TARGET libpq)  # connecting by a deadline
 pkg_check_modules(LDNS REQUIRED IMPORTED_TARGET ldns)
 pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)  # its server is not used
-pkg_check_modules(JEMALLOC REQUIRED IMPORTED_TARGET jemalloc)
 find_library(MYSQLCPPCONN mysqlcppconn REQUIRED)  # comes without a .pc file
 find_library(MARIADB libmariadb.so.3 REQUIRED)  # what the former is made of: mysql_greeting.cpp
 
@@ -149,8 +148,12 @@ configure_file(frontend/version.h.in ${PROJECT_BINARY_DIR}/generated/version.h @
 if(NOT LEASEHOLD_FUZZ)
     add_executable(leasehold frontend/main.cpp)
     target_link_libraries(leasehold PRIVATE leasehold_server leasehold_admin CLI11::CLI11)
-    # It saves a seventh of the frontend's processor time. A sanitizer brings its own allocator.
-    if(NOT LEASEHOLD_SANITIZE)
+    # jemalloc saves a seventh of the frontend's processor time. It is built for one page size, which only x86-64
+    # guarantees. A sanitizer brings its own allocator.
+    string(COMPARE EQUAL "${CMAKE_SYSTEM_PROCESSOR}" x86_64 LEASEHOLD_X86_64)
+    option(LEASEHOLD_JEMALLOC "Link the frontend with jemalloc" ${LEASEHOLD_X86_64})
+    if(LEASEHOLD_JEMALLOC AND NOT LEASEHOLD_SANITIZE)
+        pkg_check_modules(JEMALLOC REQUIRED IMPORTED_TARGET jemalloc)
         target_link_libraries(leasehold PRIVATE PkgConfig::JEMALLOC)
     endif()
     target_include_directories(leasehold PRIVATE ${PROJECT_BINARY_DIR}/generated)
