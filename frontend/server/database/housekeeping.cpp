@@ -57,7 +57,11 @@ std::optional<LeaseFilter> Housekeeping::Kept::filter() const {
 }
 
 void Housekeeping::tick(MonotonicTime now) {
-    count_is_behind_ = false;
+    if (std::exchange(count_is_behind_, false) && now < full_tick_due_) {
+        (void)count();
+        return;
+    }
+    full_tick_due_ = now + kHousekeepingTick;
     if (!store_.connected()) store_.mend(now);
     const bool may_work = store_.connected() && store_.watch_failover();
     is_barred_ = !may_work && is_barred(store_);
@@ -173,8 +177,8 @@ Result<std::size_t> Housekeeping::fill(const Kept& kept) {
 
 /// Reads recent changes, with one second of overlap for slow commits. Every tenth call rereads the
 /// period of all ten, with the full overlap. In a storm of new leases that would double what every
-/// frontend reads, so slow commits are then left to rescan(). That is safe while the views only
-/// order the search for addresses, but not if they confirm leases during an outage.
+/// frontend reads, so slow commits are then left to rescan(). Until then they cost a probe, or are
+/// missing from a client's limits. Views that confirm leases during an outage must not miss them.
 Result<void> Housekeeping::refresh() {
     constexpr Duration kShortOverlap = seconds(1);
     constexpr unsigned kTurns = 10;

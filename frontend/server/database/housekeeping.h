@@ -23,7 +23,7 @@ inline constexpr std::size_t kRescanRows = 5000;
 inline constexpr Duration kHousekeepingTick = milliseconds(500);
 /// How often while a failover is being repaired.
 inline constexpr Duration kRepairTick = milliseconds(50);
-/// How often while the search table and the counts are behind the changes.
+/// How often while the search table and the counts are behind. The extra ticks do nothing else.
 inline constexpr Duration kCatchUpTick = milliseconds(10);
 
 /// Runs on the caller's thread, and takes the time from the caller.
@@ -96,7 +96,7 @@ class Housekeeping {
     Mark mark_, settled_;
     unsigned turn_ = 0;
     std::size_t unsettled_rows_ = 0;  ///< that refresh() has read since `settled_`
-    MonotonicTime forget_slots_due_;
+    MonotonicTime full_tick_due_, forget_slots_due_;
     std::size_t rescanned_ = 0;          ///< an index of kept_
     std::optional<Ip> rescanned_up_to_;  ///< nullopt at the start of each kind
     MonotonicTime refresh_due_, reclaim_due_, forget_due_, count_due_, fill_again_due_;

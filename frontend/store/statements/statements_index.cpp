@@ -17,13 +17,17 @@ const Statement kIndexState = {"index_state", false,
        FROM lease_index_state s LEFT JOIN lease_count c ON c.version > $1::bigint)",
                                kState, kState};
 
-constexpr std::string_view kChanges = R"(SELECT @all FROM lease
-       WHERE changed_at >= $1 AND (changed_at > $1 OR address > $2) AND changed_at < $3
-       ORDER BY changed_at, address LIMIT $4)";
+// The upper bound stays outside. With both bounds PostgreSQL would expect few rows, and might sort
+// the whole backlog for each page.
+constexpr std::string_view kChanges = R"(SELECT * FROM (SELECT @all FROM lease
+         WHERE changed_at >= $1 AND (changed_at > $1 OR address > $2)
+         ORDER BY changed_at, address LIMIT $4) page
+       WHERE changed_at < $3 ORDER BY changed_at, address)";
 
-const Statement kIndexChanges = {"index_changes", false, R"(SELECT @all FROM lease
-       WHERE changed_at >= $1::bigint AND (changed_at > $1::bigint OR address > $2::bytea)
-       AND changed_at < $3::bigint ORDER BY changed_at, address LIMIT $4::bigint)",
+const Statement kIndexChanges = {"index_changes", false, R"(SELECT * FROM (SELECT @all FROM lease
+         WHERE changed_at >= $1::bigint AND (changed_at > $1::bigint OR address > $2::bytea)
+         ORDER BY changed_at, address LIMIT $4::bigint) page
+       WHERE changed_at < $3::bigint ORDER BY changed_at, address)",
                                  kChanges, kChanges};
 
 constexpr std::string_view kRows = R"(SELECT @indexed FROM lease_index WHERE address IN ($1*)
