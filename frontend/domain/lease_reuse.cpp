@@ -7,9 +7,9 @@ namespace leasehold {
 
 bool says_the_same(const Lease& row, const Lease& next) {
     const auto told = [](const Lease& lease) {
-        return std::tie(lease.address, lease.owner, lease.pool_id, lease.hwaddr, lease.client_id,
-                        lease.hostname, lease.fqdn_forward, lease.fqdn_reverse, lease.relay_id,
-                        lease.remote_id, lease.user_context, lease.valid_lifetime,
+        return std::tie(lease.address, lease.owner, lease.subnet_id, lease.pool_id, lease.hwaddr,
+                        lease.client_id, lease.hostname, lease.fqdn_forward, lease.fqdn_reverse,
+                        lease.relay_id, lease.remote_id, lease.user_context, lease.valid_lifetime,
                         lease.preferred_lifetime);
     };
     return told(row) == told(next);

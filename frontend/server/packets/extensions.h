@@ -2,8 +2,8 @@
 // Renews leases without reading them first. The rules decide on a guess: that the client has the
 // lease that it names. The store then moves the end of that lease if the guess was right, and
 // returns its row (Claim::extends_from_age). If the row has more in it, such as a stored name, the
-// rules decide again. A message that needs anything but a new end takes the usual path. One
-// worker's thread uses this.
+// rules decide again. A message that needs anything but a new end takes the usual path, which
+// treats any lease that was extended on the way as young. One worker's thread uses this.
 
 #include <algorithm>
 #include <span>
@@ -41,7 +41,7 @@ bool may_be_extended(const Exchange<Rules>& exchange) {
     return request.subnet != nullptr && request.network == nullptr && Rules::renews(request);
 }
 
-/// Makes `row` the grant's only lease, and so old that its renewal needs a write.
+/// Makes `row` the only lease in the facts, and so old that its renewal needs a write.
 inline void assume_lease(Lease row, Facts& facts) {
     row.expires_at = facts.now + Duration{1};
     facts.at_candidates = {row};
@@ -86,9 +86,11 @@ bool decide_extension(Exchange<Rules>& exchange) {
         return false;
     }
     for (Claim& claim : writes.claims) {
-        const std::uint32_t lifetime = claim.lease.valid_lifetime;
-        if (lifetime == kInfiniteLifetime) return false;
-        claim.extends_from_age = exchange.request.subnet->lease_cache.age_limit(lifetime);
+        const Lease& lease = claim.lease;
+        if (lease.valid_lifetime == kInfiniteLifetime) return false;
+        // An IPv6 lease must stay preferred too, so the shorter lifetime decides when it is old.
+        claim.extends_from_age = exchange.request.subnet->lease_cache.age_limit(
+            lease.kind == LeaseKind::V4 ? lease.valid_lifetime : lease.preferred_lifetime);
     }
     return true;
 }
@@ -97,10 +99,7 @@ bool decide_extension(Exchange<Rules>& exchange) {
 template <class Rules>
 bool is_served_by(Exchange<Rules>& exchange, std::span<const Lease> rows) {
     const auto are_claimed = [&] {
-        return std::ranges::equal(
-            rows, exchange.writes.claims, [](const Lease& row, const Claim& claim) {
-                return row.subnet_id == claim.lease.subnet_id && says_the_same(row, claim.lease);
-            });
+        return std::ranges::equal(rows, exchange.writes.claims, says_the_same, {}, &Claim::lease);
     };
     if (are_claimed()) return true;
     for (std::size_t i = 0; i < rows.size(); ++i) assume_lease(rows[i], exchange.grants[i].facts);

@@ -2,9 +2,9 @@
 // Decides when a worker may take the next batch, and how large it is. The fixed cost of a batch
 // equals that of fifteen datagrams, so under load datagrams accumulate while another batch is in
 // progress, and for a moment after it. That moment grows with the time that the database takes, so
-// many frontends do not flood it with small commits. A lone datagram is served at once. After a
-// batch that found all its pools exhausted, requests for offers also wait briefly. It reads no
-// clock and takes no lock.
+// many frontends do not flood it with small commits. Without load a datagram is served at once.
+// After a batch that found all its pools exhausted, requests for offers also wait briefly. It reads
+// no clock and takes no lock.
 
 #include <cstddef>
 
@@ -37,7 +37,7 @@ class Gathering {
     unsigned under_way_ = 0;
     bool all_pools_exhausted_ = false;  ///< in the last batch
     MonotonicTime taken_at_{}, done_at_{};
-    std::size_t taken_size_ = 0;
+    std::size_t taken_size_ = 0;  ///< like taken_at_, of the batch that was taken last
     /// The datagrams that the last batch left waiting, and one from each of its clients.
     std::size_t expected_ = 0;
     double average_size_ = 0;  ///< of about the last eight batches

@@ -102,7 +102,8 @@ auto ResponderBy<Rules>::decode(std::span<const Datagram> batch, const Config& c
     return open;
 }
 
-/// Any other message in the batch would wait for the extensions' commit, or need a second one.
+/// Only for a batch of nothing but renewals: any other message would wait for the extensions'
+/// commit, or need a second one.
 template <class Rules>
 Result<void> ResponderBy<Rules>::extend(Open& open) {
     if (open.empty() || !context_.store.extends_leases() ||

@@ -1,6 +1,7 @@
 #pragma once
 // Chooses how a batch of lease writes is sent to an SQL database. Every strategy writes each
-// exchange completely or not at all, and may be repeated with the same write_ids. Pure functions.
+// exchange completely or not at all, and may be repeated with the same write_ids. Extensions need
+// no strategy (sql_extension.h). Pure functions.
 
 #include <cstdint>
 #include <optional>

@@ -39,13 +39,6 @@ Result<void> SqlCommit::commit(std::span<const Pending> batch, unsigned tries_ma
         const auto done = writer_.write(rest);
         if (done) return {};
         const SessionError& error = done.error();
-        const bool is_rejected =
-            error.kind == SessionError::Kind::Retry || error.kind == SessionError::Kind::Refused;
-        if (is_rejected && rest.front().writes->extends()) {
-            // The responder falls back on ordinary claims, which isolate the row at fault.
-            set_conflict(rest, error.message);
-            return {};
-        }
         switch (error.kind) {
             case SessionError::Kind::Lost:
             case SessionError::Kind::InDoubt:

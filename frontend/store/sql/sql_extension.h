@@ -9,9 +9,9 @@
 
 namespace leasehold {
 
-/// Renewing an IPv6 lease that ends within this time takes the same locks as a new lease. Frontends
-/// of older releases do not reclaim expired leases before they overlap them (sql_overlap.h), so
-/// only these locks make them wait for the renewal's commit.
+/// An IPv6 lease that ends within this time is not extended, and its claim takes the same locks as
+/// a new lease. Frontends of older releases do not reclaim expired leases before they overlap them
+/// (sql_overlap.h), so only these locks make them wait for the renewal's commit.
 inline constexpr Duration kEndsSoon = seconds(30);
 
 /// Sets every outcome. After an error it may be repeated with the same write_ids.

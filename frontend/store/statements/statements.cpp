@@ -105,7 +105,8 @@ const Statement kRenew = {"renew",
                           {},
                           {}};
 
-// A row with the new write_id was extended already, and the answer was lost.
+// A row that has the new write_id already is written again, because the answer to the first attempt
+// was lost and only a write proves it durable.
 const Statement kExtend = {
     "extend",
     true,

@@ -52,6 +52,16 @@ TEST(Extensions, ANewNameIsWrittenBeforeTheAck) {
     EXPECT_EQ(lab.lease().hostname, "scanner");
 }
 
+TEST(Extensions, ARenewalStillCorrectsTheSubnetId) {
+    RenewalLab lab;
+    Lease of_former_subnet = lab.lease();
+    of_former_subnet.subnet_id = 9;
+    lab.database->overwrite({&of_former_subnet, 1});
+    ASSERT_TRUE(lab.hear({datagram(extending(kLeased))}));
+    EXPECT_EQ(types_of(lab.sent), Types{MessageType4::Ack});
+    EXPECT_EQ(lab.lease().subnet_id, 1U);
+}
+
 TEST(Extensions, AYoungLeaseIsConfirmedWithoutAWrite) {
     RenewalLab lab;
     lab.now = lab.now - seconds(400);
@@ -112,7 +122,10 @@ TEST(Extensions, AreHardlyTriedWhileTheyFail) {
 }
 
 TEST(Extensions, RenewAnIpv6AddressAndPrefixTogether) {
-    Lab lab(small_config6());
+    Config config = small_config6();
+    config.subnets.front().lifetimes = {86400, 86400, 86400};
+    config.subnets.front().preferred = {3600, 3600, 3600};
+    Lab lab(std::move(config));
     lab.store.extends = true;
     lab.cluster.publish(
         std::make_shared<const ClusterView>(ClusterView{{{kServer}, {kServerDuid}}, {}}));
@@ -132,7 +145,7 @@ TEST(Extensions, RenewAnIpv6AddressAndPrefixTogether) {
     };
     send(MessageType6::Request);
     ASSERT_EQ(lab.rows(), 2U);
-    lab.now = lab.now + seconds(lab.database->rows().at(0).valid_lifetime / 2);
+    lab.now = lab.now + seconds(1800);
     lab.store.look_ups = 0;
     send(MessageType6::Renew);
     EXPECT_EQ(lab.sent.size(), 2U);
