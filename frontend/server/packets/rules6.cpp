@@ -123,7 +123,9 @@ bool Rules6::lets_server_choose(const Request6& request) { return asks_for_lease
 
 bool Rules6::renews(const Request6& request) {
     const MessageType6 type = request.packet.type;
-    const auto names_one = [](const Ia& ia) { return ia.addresses.size() == 1; };
+    const auto names_one = [](const Ia& ia) {
+        return ia.addresses.size() == 1 && !ia.addresses.front().address.is_unspecified();
+    };
     return (type == MessageType6::Renew || type == MessageType6::Rebind) && !request.ias.empty() &&
            std::ranges::all_of(request.ias, names_one);
 }
