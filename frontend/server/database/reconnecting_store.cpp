@@ -129,7 +129,11 @@ Result<std::vector<Facts>> ReconnectingStore::look_up(std::span<const Question> 
 
 Result<std::vector<Outcome>> ReconnectingStore::commit(std::span<const Writes> batch) {
     if (!session_) return fail(why_none_);
-    return checked(Call::Write, session_->commit(batch));
+    Result<std::vector<Outcome>> outcomes = session_->commit(batch);
+    // A locked table yields conflicts too, so those do not show that the lock is gone.
+    const auto conflicts = [](const Outcome& one) { return one.kind == Outcome::Kind::Conflict; };
+    if (held_up_ && outcomes && std::ranges::all_of(*outcomes, conflicts)) return outcomes;
+    return checked(Call::Write, std::move(outcomes));
 }
 
 Result<Page<Lease>> ReconnectingStore::list(const LeaseFilter& filter, const Cursor& cursor) {

@@ -32,6 +32,7 @@ struct Sessions {
         }
         Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override {
             fail_commit = all_.away || all_.full;
+            always_conflict = all_.locked;
             return DirectedStore::commit(batch);
         }
         bool busy() const override { return all_.locked && !all_.away; }
@@ -169,6 +170,7 @@ TEST(ReconnectingStore, KeepsItsSessionWhileOthersHoldTheTable) {
     sessions.locked = true;
     for (int i = 0; i < 30; ++i) {
         EXPECT_FALSE(sessions.asks(store));
+        EXPECT_EQ(store.commit(std::vector<Writes>(1))->front().kind, Outcome::Kind::Conflict);
         EXPECT_TRUE(store.connected());
     }
     sessions.locked = false;
