@@ -189,7 +189,7 @@ TEST(NamedSeeds, AClientAsksForAMinuteInAStorm) {
 }
 
 TEST(NamedSeeds, TheLivingAreCalledDeadOverAndOver) {
-    const RunResult result = run(*find_scenario("storm"), 58, {});
+    const RunResult result = run(*find_scenario("storm"), 122, {});
     EXPECT_FALSE(result.broken) << *result.broken;
     EXPECT_GT(result.counts.of("false deaths told"), 40U);
 }

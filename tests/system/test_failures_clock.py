@@ -23,7 +23,8 @@ def with_a_clock(frontend, *settings):
     libraries = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
     if not libraries:
         raise LabError("libfaketime is not installed: run ./dev setup")
-    frontend.prefix = ["env", f"LD_PRELOAD={libraries[0]}", "FAKETIME_DONT_FAKE_MONOTONIC=1", *settings]
+    # libfaketime and jemalloc call each other while they start, so the standard allocators must come first.
+    frontend.prefix = ["env", f"LD_PRELOAD={libraries[0]} libstdc++.so.6 libc.so.6", "FAKETIME_DONT_FAKE_MONOTONIC=1", *settings]
     return frontend
 
 
