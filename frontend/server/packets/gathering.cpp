@@ -1,20 +1,18 @@
+// Gathering makes larger batches, which saves a quarter of a lease's processor time with one busy
+// frontend, and a third with four.
 #include "server/packets/gathering.h"
-
-#include <algorithm>
 
 #include "store/lease_store.h"
 
 namespace leasehold {
 
 MonotonicTime Gathering::due(std::size_t waiting, bool urgent) const {
-    constexpr double kAverageUnderLoad = 1.5;
+    // Gather only under load, when batches average three datagrams or more.
+    constexpr std::size_t kBusyEighths{24};
+    const bool busy = average_eighths_ >= kBusyEighths;
     if (waiting >= kEnough) return {};
     if (all_pools_exhausted_ && !urgent) return done_at_ + kPatience;
-    if (average_size_ < kAverageUnderLoad) return {};
-    if (!idle()) return taken_at_ + kPatience;
-    if (waiting >= expected_) return {};
-    const Duration took = done_at_ - taken_at_;
-    return done_at_ + std::min(took + took, kPatience);
+    return idle() || !busy ? MonotonicTime{} : taken_at_ + kPatience;
 }
 
 /// If one batch took every client, they would all return together. Frontend, database and network
@@ -27,15 +25,13 @@ std::size_t Gathering::limit(std::size_t waiting, unsigned workers) const {
 void Gathering::taken(std::size_t size, MonotonicTime now) {
     ++under_way_;
     taken_at_ = now;
-    taken_size_ = size;
-    average_size_ += (static_cast<double>(size) - average_size_) / 8;
+    average_eighths_ = average_eighths_ - average_eighths_ / 8 + size;
 }
 
-void Gathering::done(bool all_pools_exhausted, std::size_t waiting, MonotonicTime now) {
+void Gathering::done(bool all_pools_exhausted, MonotonicTime now) {
     --under_way_;
     all_pools_exhausted_ = all_pools_exhausted;
     done_at_ = now;
-    expected_ = taken_size_ + waiting;
 }
 
 }  // namespace leasehold

@@ -1,10 +1,8 @@
 #pragma once
-// Decides when a worker may take the next batch, and how large it is. The fixed cost of a batch
-// equals that of fifteen datagrams, so under load datagrams accumulate while another batch is in
-// progress, and for a moment after it. That moment grows with the time that the database takes, so
-// many frontends do not flood it with small commits. Without load a datagram is served at once.
-// After a batch that found all its pools exhausted, requests for offers also wait briefly. It reads
-// no clock and takes no lock.
+// Decides when a worker may take the next batch. The fixed cost of a batch equals that of fifteen
+// datagrams, so under load datagrams accumulate while another batch is in progress. A lone datagram
+// is served at once. After a batch that found all its pools exhausted, requests for offers also
+// wait briefly. It reads no clock and takes no lock.
 
 #include <cstddef>
 
@@ -16,8 +14,8 @@ class Gathering {
   public:
     /// With this many datagrams waiting, a batch is due at once.
     static constexpr std::size_t kEnough = 32;
-    /// The longest that datagrams wait for a batch in progress, and the longest after it. A batch
-    /// may take longer, for example behind a database lock.
+    /// The longest delay. The batch in progress may take longer, for example behind a database
+    /// lock.
     static constexpr Duration kPatience = milliseconds(10);
 
     /// True if no batch is in progress.
@@ -29,18 +27,14 @@ class Gathering {
     std::size_t limit(std::size_t waiting, unsigned workers) const;
 
     void taken(std::size_t size, MonotonicTime now);
-    /// `all_pools_exhausted`: no client of the batch could get an address. `waiting` datagrams are
-    /// in the queue.
-    void done(bool all_pools_exhausted, std::size_t waiting, MonotonicTime now);
+    /// `all_pools_exhausted`: no client of the batch could get an address.
+    void done(bool all_pools_exhausted, MonotonicTime now);
 
   private:
     unsigned under_way_ = 0;
     bool all_pools_exhausted_ = false;  ///< in the last batch
     MonotonicTime taken_at_{}, done_at_{};
-    std::size_t taken_size_ = 0;  ///< like taken_at_, of the batch that was taken last
-    /// The datagrams that the last batch left waiting, and one from each of its clients.
-    std::size_t expected_ = 0;
-    double average_size_ = 0;  ///< of about the last eight batches
+    std::size_t average_eighths_ = 0;  ///< moving average of the batch size, times eight
 };
 
 }  // namespace leasehold

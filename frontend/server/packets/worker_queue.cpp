@@ -102,7 +102,7 @@ void WorkerQueue::done(const Batch& batch, bool all_pools_exhausted) {
         const std::lock_guard lock(mutex_);
         const MonotonicTime now = monotonic_now();
         lanes_.done(batch);
-        gathering_.done(all_pools_exhausted, lanes_.size(), now);
+        gathering_.done(all_pools_exhausted, now);
         --under_way_;
         waiting_since_.reset();
         if (under_way_ > 0 || !lanes_.empty()) waiting_since_ = awake_now();

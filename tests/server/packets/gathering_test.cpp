@@ -12,7 +12,7 @@ Gathering used_to(std::size_t size) {
     Gathering gathering;
     for (int i = 0; i < 50; ++i) {
         gathering.taken(size, kBegin);
-        gathering.done(false, 0, kBegin);
+        gathering.done(false, kBegin);
     }
     return gathering;
 }
@@ -29,27 +29,8 @@ TEST(Gathering, ACrowdWaitsWhileABatchIsUnderWay) {
     gathering.taken(8, kBegin);
     EXPECT_EQ(gathering.due(1, true), kBegin + Gathering::kPatience);
     EXPECT_EQ(gathering.due(Gathering::kEnough - 1, true), kBegin + Gathering::kPatience);
-    gathering.done(false, 0, kBegin);
+    gathering.done(false, kBegin);
     EXPECT_LE(gathering.due(1, true), kBegin);
-}
-
-TEST(Gathering, ABusyFrontendWaitsForItsLastClientsAsLongAsTheDatabaseSuggests) {
-    for (const auto& [took, wait] : {std::pair(1, 2), std::pair(4, 8), std::pair(200, 10)}) {
-        Gathering gathering = used_to(4);
-        const MonotonicTime done = kBegin + milliseconds(took);
-        gathering.taken(5, kBegin);
-        gathering.done(false, 3, done);
-        EXPECT_EQ(gathering.due(7, true), done + milliseconds(wait));
-        EXPECT_LE(gathering.due(8, true), done);
-    }
-}
-
-TEST(Gathering, AQuietFrontendDoesNotWaitAfterAnOccasionalPair) {
-    Gathering gathering = used_to(1);
-    const MonotonicTime done = kBegin + milliseconds(1);
-    gathering.taken(2, kBegin);
-    gathering.done(false, 1, done);
-    EXPECT_LE(gathering.due(1, true), done);
 }
 
 TEST(Gathering, LeavesWorkForAFreeWorkerUnlessThereIsPlenty) {
@@ -71,12 +52,12 @@ TEST(Gathering, WhoAsksAFullPoolWaitsForOthers) {
     Gathering gathering = used_to(1);
     gathering.taken(1, kBegin);
     const MonotonicTime done = kBegin + milliseconds(1);
-    gathering.done(true, 0, done);
+    gathering.done(true, done);
     EXPECT_EQ(gathering.due(1, false), done + Gathering::kPatience);
     EXPECT_LE(gathering.due(1, true), done);
     EXPECT_LE(gathering.due(Gathering::kEnough, false), done);
     gathering.taken(1, done);
-    gathering.done(false, 0, done);
+    gathering.done(false, done);
     EXPECT_LE(gathering.due(1, false), done);
 }
 
@@ -84,7 +65,7 @@ TEST(Gathering, ACrowdGoneIsForgotten) {
     Gathering gathering = used_to(64);
     for (int i = 0; i < 50; ++i) {
         gathering.taken(1, kBegin);
-        gathering.done(false, 0, kBegin);
+        gathering.done(false, kBegin);
     }
     gathering.taken(1, kBegin);
     EXPECT_LE(gathering.due(1, true), kBegin);
