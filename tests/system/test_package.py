@@ -85,7 +85,7 @@ def ends_when_it_stands_still(systemd):
     until(lambda: last_sign_of_life() > first + 6, 60, "the frontend to keep the watchdog quiet", pause=1)
     before = main_process(systemd)
     expect(systemd.run("systemctl", "show", "--value", "--property=NRestarts", SERVICE).strip() == "0", "restarted")
-    systemd.run("systemctl", "kill", "--signal=STOP", SERVICE)
+    systemd.run("systemctl", "kill", "--kill-whom=main", "--signal=STOP", SERVICE)
     until(lambda: main_process(systemd) not in ("0", before), 90, "systemd to restart a frontend that stands still", pause=1)
     until(lambda: systemd.run("systemctl", "is-active", SERVICE, check=False).strip() == "active", 60, "its start", pause=1)
 
