@@ -79,6 +79,10 @@ class ServerPair:
         """From now on the standby receives nothing."""
         raise NotImplementedError
 
+    def wait_for_standby(self) -> None:
+        """Until it has caught up with the primary."""
+        raise NotImplementedError
+
     def boot_old_primary(self) -> None:
         raise NotImplementedError
 
@@ -117,6 +121,9 @@ class PostgresPair(ServerPair):
 
     def follow(self, host: Namespace, address: str) -> None:
         self.other = self.lab.own(PostgresCopy(host, address, self.primary))
+        self.wait_for_standby()
+
+    def wait_for_standby(self) -> None:
         until(lambda: self.primary.rows("SELECT state FROM pg_stat_replication") == [["streaming"]], PATIENCE, "the standby")
 
     def make_writable(self) -> None:
@@ -178,6 +185,9 @@ class MariaDbPair(ServerPair):
     def follow(self, host: Namespace, address: str) -> None:
         self.other = self.new_server(host, address, "--read-only")
         self.other.client(MariaDbServer.FOLLOW.format(self.primary.address, 3306))
+        self.wait_for_standby()
+
+    def wait_for_standby(self) -> None:
         position = self.primary.client(MariaDbServer.POSITION).strip()
         until(lambda: self.other.client(MariaDbServer.WAIT.format(position)).strip() == "0", 5 * PATIENCE, "the replica")
 

@@ -40,6 +40,8 @@ def add_subnet(story: Story) -> int | None:
     if done is None:
         return None
     story.audit.subnets[family, number] = True
+    with story.crowd.lock:
+        story.crowd.not_switched |= {(frontend.name, family, number) for frontend in story.site.frontends}
     story.pass_time(1)
     for _ in range(3):
         story.crowd.add(family, number)

@@ -13,6 +13,7 @@ import time
 from lab.dns.servers import DOMAIN
 from lab.dns.site import addresses_of
 from lab.relay_sockets import SO_RCVBUFFORCE
+from week.conditions import NOT_SWITCHED
 from week.ledger import Ledger
 from week.messages import Answer, Identity, Message, decode4, decode6, encode4, encode6
 from week.site import BRIEF_SUBNET, LASTING_SUBNET, LINE_LIMIT, Site
@@ -52,6 +53,8 @@ class Crowd:
         self.closed: set[tuple[int, int]] = set()  # the families and subnets whose clients need not be served
         self.era = 0  # of the lines' names
         host, self.relay = site.host("relay2", 3), addresses_of(3)
+        # A frontend, a family and a new subnet, until that frontend has shown that it serves the subnet.
+        self.not_switched: set[tuple[str, int, int]] = set()
         self.servers = {frontend.name: addresses_of(11 + index) for index, frontend in enumerate(site.frontends)}
         self.names = {address: name for name, both in self.servers.items() for address in (both.v4, both.v6)}
         self.sockets = {4: host.open_socket(socket.AF_INET, socket.SOCK_DGRAM),
@@ -193,14 +196,16 @@ class Crowd:
 
     def bind(self, client: Client, answer: Answer, frontend: str) -> None:
         identity, now = client.identity, time.time()
+        served = frontend, identity.family, identity.subnet
         for lease in client.leases.keys() - answer.lifetimes.keys():
-            self.ledger.refused(lease, identity.number, frontend)
+            self.ledger.refused(lease, identity.number, frontend, NOT_SWITCHED if served in self.not_switched else None)
         # RFC 2131 §4.4.1: a lease counts from the first request.
         client.leases = {lease: client.first_sent + lifetime for lease, lifetime in answer.lifetimes.items()}
         for lease, end in client.leases.items():
             self.ledger.acknowledged(lease, identity.number, end, frontend)
         client.message, client.server_id, client.due = None, answer.server_id, now + 1
         if client.leases:
+            self.not_switched.discard(served)
             self.latest[identity.family, identity.subnet].append(tuple(client.leases))
             client.wants_since = None
             client.due = now + (self.random.uniform(3, 10) if identity.subnet == BRIEF_SUBNET else self.random.uniform(2, 60))

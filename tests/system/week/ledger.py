@@ -66,12 +66,12 @@ class Ledger:
             believers[client] = Belief(client, own.began if own and own.ends > now else now, now, ends, by, risk)
             self.acknowledgements += 1
 
-    def refused(self, lease: str, client: int, by: str) -> None:
+    def refused(self, lease: str, client: int, by: str, excuse: Condition | None = None) -> None:
         with self.lock:
             self.note(lease, f"{by} refuses it to client {client}")
             own = self.beliefs[lease].pop(client, None)
             if own and own.ends > time.time() + LATE_SECONDS:
-                self.judge(lease, f"P3: {by} refuses to renew {lease} of client {client}", self.why_lost(lease, own))
+                self.judge(lease, f"P3: {by} refuses to renew {lease} of client {client}", excuse or self.why_lost(lease, own))
 
     def why_lost(self, lease: str, belief: Belief) -> Condition | None:
         """A reservation takes its address from other clients, and other addresses from its client."""

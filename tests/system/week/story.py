@@ -184,10 +184,13 @@ class Story:
         self.wait_for_agreement()
         self.tell("clients, table, zones and events agree")
         self.killed.clear()
+        self.crowd.not_switched.clear()
         self.may_be_incomplete = self.had_full_disk = self.reported_lost_events = False
         if self.lacks_standby:
             self.site.database.rebuild_standby()
             self.lacks_standby = False
+        # The next failover's excuses assume a standby that has kept up, also after a restart of the primary.
+        self.site.database.wait_for_standby()
 
     def short_timeline(self, lease: str = "") -> str:
         with self.ledger.lock:
