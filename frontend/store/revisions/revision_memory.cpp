@@ -1,7 +1,7 @@
 #include "store/revisions/revision_memory.h"
 
 #include <algorithm>
-#include <set>
+#include <map>
 #include <utility>
 
 namespace leasehold {
@@ -126,33 +126,72 @@ Result<CaughtUp> RevisionMemory::repair(const ConfigState& known, const ConfigTr
     return fail("other writers kept this frontend from repeating what the failover has lost");
 }
 
+/// A frontend that started later remembers only the last steps, and may have written them first.
+/// The earlier steps must not undo them.
+void RevisionMemory::drop_superseded_changes(const std::set<std::uint64_t>& stored_ids) {
+    std::set<ObjectKey> changed_later;
+    for (auto step = steps_.rbegin(); step != steps_.rend(); ++step) {
+        if (stored_ids.contains(step->revision.write_id)) {
+            for (const auto& change : step->after) changed_later.insert(change.first);
+        } else {
+            std::erase_if(step->after,
+                          [&](const auto& change) { return changed_later.contains(change.first); });
+        }
+    }
+}
+
+/// The changes of the revisions that were written after the failover and are not in this memory.
+/// One of them may have set an object back to its old value, which no comparison would notice.
+Result<ConfigObjects> RevisionMemory::changes_of_others(const std::vector<Revision>& stored) {
+    if (steps_.empty()) return ConfigObjects{};
+    std::map<std::uint64_t, std::uint64_t> numbers;  // of the steps, by write_id
+    for (const Step& step : steps_) numbers[step.revision.write_id] = step.revision.number;
+    ConfigObjects all;
+    for (const Revision& revision : stored) {  // the newest comes first
+        const auto own = numbers.find(revision.write_id);
+        const bool has_survived = own != numbers.end() && own->second == revision.number;
+        if (has_survived || revision.number < steps_.front().revision.number) break;
+        if (own != numbers.end()) continue;
+        auto changes = store_.changes(revision.number - 1, revision.number);
+        if (!changes) return changes;
+        all.merge(*changes);
+    }
+    return all;
+}
+
 Result<bool> RevisionMemory::repeat_lost_steps(ConfigState& head, const ConfigTree& file,
                                                const CompileTree& compile, CaughtUp& outcome) {
     const auto stored = store_.revisions(head.revision.number, 2 * kStepsMax);
     if (!stored) return tl::unexpected(stored.error());
+    const auto others = changes_of_others(*stored);
+    if (!others) return tl::unexpected(others.error());
     std::set<std::uint64_t> write_ids;
     for (const Revision& revision : *stored) write_ids.insert(revision.write_id);
+    drop_superseded_changes(write_ids);
     // Housekeeping may have deleted the revisions before this one.
     const std::uint64_t oldest = stored->empty() ? 1 : stored->back().number;
     const auto obstacle = [&](const Step& step) -> std::string {
         if (!step.follows) return "this frontend does not remember its changes";
-        if (*step.follows == head.revision.write_id) return "";
-        // A revision with only this change would replace all that the frontends still serve.
-        if (head.revision.number == 0) return "the database has no revision";
         Draft draft(head.objects);
         for (const auto& [key, object] : step.after) {
             const ObjectPtr present = find_object(head.objects, key);
-            if (!is_same_version(present, step.before.at(key)) &&
-                !is_same_version(present, object)) {
+            const bool has_changed =
+                others->contains(key) || !is_same_version(present, step.before.at(key));
+            if (has_changed && !is_same_version(present, object)) {
                 return key.text() + " has changed meanwhile";
             }
             draft.put(key, object);
         }
+        if (*step.follows == head.revision.write_id) return "";
+        // A revision with only this change would replace all that the frontends still serve.
+        if (head.revision.number == 0) return "the database has no revision";
         const auto checked = check_change(file, head.objects, draft, compile);
         return checked ? "" : checked.error().message;
     };
     for (auto step = steps_.begin(); step != steps_.end();) {
-        if (step->revision.number < oldest || write_ids.contains(step->revision.write_id)) {
+        const bool is_superseded = step->after.empty() && !step->before.empty();
+        if (step->revision.number < oldest || write_ids.contains(step->revision.write_id) ||
+            is_superseded) {
             ++step;
         } else if (std::string why = obstacle(*step); !why.empty()) {
             bytes_ -= step->bytes;

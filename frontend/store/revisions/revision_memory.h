@@ -5,10 +5,12 @@
 //
 // The database has failed over if another server answers, and `after-restore` has not run since.
 // A repeated revision keeps its write_id, so that it is written once however many frontends
-// remember it.
+// remember it. Frontends remember different stretches and repair in any order, so a repeated
+// revision never overwrites what a later one has changed.
 
 #include <deque>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -60,6 +62,8 @@ class RevisionMemory {
     void remember(const ConfigState& known, const ConfigState& read);
     Result<CaughtUp> repair(const ConfigState& known, const ConfigTree& file,
                             const CompileTree& compile);
+    void drop_superseded_changes(const std::set<std::uint64_t>& stored_ids);
+    Result<ConfigObjects> changes_of_others(const std::vector<Revision>& stored);
     /// False: another writer was first.
     Result<bool> repeat_lost_steps(ConfigState& head, const ConfigTree& file,
                                    const CompileTree& compile, CaughtUp& outcome);

@@ -65,16 +65,20 @@ class LostRevisions : public testing::Test {
     }
 
     /// The subnet 10.0.NET.0/24. Net 0 deletes it.
-    void write(std::uint32_t id, int net) {
-        const std::string body = R"({"id":)" + std::to_string(id) + R"(,"subnet":"10.0.)" +
-                                 std::to_string(net) + R"(.0/24"})";
-        const ObjectPtr object =
-            net == 0 ? nullptr : std::make_shared<ConfigObject>(ConfigObject{all_servers(), body});
+    void write(std::uint32_t id, int net) { write({{id, net}}); }
+    void write(const std::map<std::uint32_t, int>& nets) {
+        ConfigObjects changes;
+        for (const auto& [id, net] : nets) {
+            const std::string body = R"({"id":)" + std::to_string(id) + R"(,"subnet":"10.0.)" +
+                                     std::to_string(net) + R"(.0/24"})";
+            changes[subnet_key(Family::V4, id)] =
+                net == 0 ? nullptr
+                         : std::make_shared<ConfigObject>(ConfigObject{all_servers(), body});
+        }
         const Revision base = head();
-        ASSERT_TRUE(store_.data
-                        .append(base, {base.number + 1, ++writes_, {}, "ann", "a reason"},
-                                {{subnet_key(Family::V4, id), object}})
-                        .value());
+        ASSERT_TRUE(
+            store_.data.append(base, {base.number + 1, ++writes_, {}, "ann", "a reason"}, changes)
+                .value());
     }
     void fail_over() {
         store_.data = standby_;
@@ -154,6 +158,52 @@ TEST_F(LostRevisions, AreReportedByALateStarterUntilAnotherWritesThem) {
     early.look();
     EXPECT_EQ(late.subnets(), "12");
     EXPECT_EQ(late.memory.loss(), nullptr);
+}
+
+TEST_F(LostRevisions, DoNotUndoARevertThatALateStarterHasWrittenFirst) {
+    for (const bool saw_revert : {true, false}) {
+        standby_ = store_.data;
+        RememberingFrontend early(store_);
+        write(2, 2);
+        early.look();
+        RememberingFrontend late(store_);
+        write(2, 0);
+        late.look();
+        if (saw_revert) early.look();
+        fail_over();
+        EXPECT_EQ(late.subnets(), "1");
+        EXPECT_EQ(early.subnets(), "1");
+        EXPECT_EQ(late.subnets(), "1");
+        EXPECT_EQ(early.memory.loss() == nullptr, saw_revert);
+    }
+}
+
+TEST_F(LostRevisions, KeepTheChangesThatARevertHasSpared) {
+    RememberingFrontend early(store_);
+    write({{2, 2}, {3, 3}});
+    RememberingFrontend late(store_);
+    write(2, 0);
+    late.look();
+    early.look();
+    fail_over();
+    EXPECT_EQ(late.subnets(), "1");
+    EXPECT_EQ(early.subnets(), "13");
+    EXPECT_EQ(late.subnets(), "13");
+    EXPECT_FALSE(early.memory.loss() || late.memory.loss());
+}
+
+TEST_F(LostRevisions, DoNotOverwriteANewerOneThatCameBeforeTheirPredecessor) {
+    RememberingFrontend frontend(store_);
+    write(2, 2);
+    write(3, 3);
+    frontend.look();
+    fail_over();
+    write(3, 9);
+    EXPECT_EQ(frontend.subnets(), "123");
+    EXPECT_NE(frontend.state->objects.at(subnet_key(Family::V4, 3))->body.find("10.0.9.0"),
+              std::string::npos);
+    ASSERT_NE(frontend.memory.loss(), nullptr);
+    EXPECT_EQ(frontend.memory.loss()->why, "DHCPv4 subnet 3 has changed meanwhile");
 }
 
 TEST_F(LostRevisions, StayLostAfterARestore) {
