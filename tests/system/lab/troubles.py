@@ -1,6 +1,7 @@
 """What stands between frontends and a good database: a slow line, a disk that fills up."""
 import ctypes
 import os
+import shutil
 import sys
 
 from lab.process import LabError, run
@@ -31,14 +32,19 @@ class SmallDisk:
     now on; the kernel takes it away with the last of them."""
     def __init__(self, folder, megabytes, user):
         self.folder, self.ballast = folder, os.path.join(folder, "ballast")
+        self.megabytes = megabytes
         if ctypes.CDLL(None, use_errno=True).unshare(CLONE_NEWNS) != 0:
             raise LabError(f"no mount namespace: {os.strerror(ctypes.get_errno())}")
         # In a chroot there is nothing to be made private: then clean_up takes the mount away.
         run("mount", "--make-rprivate", "/", check=False)
         run("mount", "-t", "tmpfs", "-o", f"size={megabytes}m,uid={user},gid={user},mode=0700", "tmpfs", folder)
 
+    def resize(self, megabytes):
+        run("mount", "-o", f"remount,size={megabytes}m", self.folder)
+
     def fill(self):
-        """Until not a block is left."""
+        """Until not a block is left. A large disk shrinks first, because the ballast takes memory."""
+        self.resize(min(self.megabytes, (shutil.disk_usage(self.folder).used >> 20) + 64))
         with open(self.ballast, "wb", buffering=0) as file:
             try:
                 while True:
@@ -48,6 +54,7 @@ class SmallDisk:
 
     def free(self):
         os.remove(self.ballast)
+        self.resize(self.megabytes)
 
     def clean_up(self):
         run("umount", "-l", self.folder, check=False)

@@ -22,7 +22,7 @@ from replicas.server_pair import PAIRS
 BRIEF_SUBNET, LASTING_SUBNET = 1, 2
 BRIEF_SECONDS, LASTING_SECONDS = 30, 7200
 LINE_LIMIT = 2
-DISK_MEGABYTES = 512
+DISK_MEGABYTES = 8192  # a new replica of MariaDB stores the whole binary log twice, which grows by 15 MB a minute
 # It fails on the host whose network namespace the file of its argument names.
 HOOK = """import json, os, pathlib, sys
 for question in map(json.loads, sys.stdin):
