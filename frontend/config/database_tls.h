@@ -4,6 +4,7 @@
 #include <optional>
 #include <string_view>
 
+#include "base/result.h"
 #include "domain/settings/database_settings.h"
 
 namespace leasehold {

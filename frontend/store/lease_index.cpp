@@ -3,6 +3,7 @@
 #include <limits>
 
 #include "base/hash.h"
+#include "domain/config.h"
 
 namespace leasehold {
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/check.h"
+#include "domain/hostname.h"
 
 namespace leasehold {
 

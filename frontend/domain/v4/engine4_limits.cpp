@@ -38,9 +38,7 @@ bool bypassed_relay(const Request4& request) {
     return request.packet.giaddr.is_unspecified() && !to.is_unspecified() && !to.is_broadcast();
 }
 
-}  // namespace
-
-static SlotWish slot_wish(const Request4& request, const Ip& address, const Facts& facts) {
+SlotWish slot_wish(const Request4& request, const Ip& address, const Facts& facts) {
     const bool passed_relay =
         !request.packet.giaddr.is_unspecified() && has_relay_information(request);
     const bool is_local = request.packet.ciaddr.is_unspecified() && !bypassed_relay(request);
@@ -49,6 +47,8 @@ static SlotWish slot_wish(const Request4& request, const Ip& address, const Fact
             .live = continued_lease(request, address, facts),
             .shows_all_classes = (passed_relay || is_local) && !lacks_verdict(request)};
 }
+
+}  // namespace
 
 SlotChoice slots_for(const Request4& request, const Ip& address, const Facts& facts) {
     if (is_unlimited(facts)) return {};

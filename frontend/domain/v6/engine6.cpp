@@ -1,5 +1,4 @@
 #include "domain/v6/engine6.h"
-#include "domain/late_messages.h"
 
 #include <algorithm>
 #include <iterator>
@@ -9,6 +8,7 @@
 #include "domain/clients/classify.h"
 #include "domain/clients/dns_name.h"
 #include "domain/clients/network.h"
+#include "domain/late_messages.h"
 #include "domain/lease_reuse.h"
 #include "domain/limits/limits.h"
 #include "domain/v6/candidates6.h"

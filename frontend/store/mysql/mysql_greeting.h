@@ -5,6 +5,7 @@
 // which such a library keeps, and it is loosened only after the server's greeting, the first thing
 // on a connection, has said what the server can.
 
+#include "base/bytes.h"
 #include "domain/settings/database_settings.h"
 
 namespace leasehold {

@@ -4,6 +4,7 @@
 
 #include "base/check.h"
 #include "base/hash.h"
+#include "store/cells.h"
 #include "store/report_store.h"
 #include "store/sql/host_row.h"
 #include "store/statements/statements_config.h"
