@@ -6,6 +6,7 @@
 #include "config/objects/merge.h"
 #include "config/written.h"
 #include "control/command.h"
+#include "domain/settings/process_settings.h"
 #include "store/revisions/history.h"
 
 namespace leasehold {
