@@ -14,8 +14,9 @@ using Kind = SessionError::Kind;
 
 /// SQLite's own waiting for other processes, however far the deadline is.
 constexpr std::chrono::milliseconds kBusyMax(1000);
-/// Many batch sizes of one statement; beyond that all are prepared anew.
-constexpr std::size_t kStatementsMax = 400;
+/// Memory for the prepared statements of a session. Each size of a batch is a statement of its own,
+/// and one of a thousand rows takes half a megabyte.
+constexpr std::size_t kPreparedBytesMax = std::size_t{8} << 20;
 
 Kind kind_of(int code, bool writes) {
     switch (code & 0xff) {
@@ -93,8 +94,9 @@ SqliteSession::SqliteSession(SqliteSettings settings) : settings_(std::move(sett
 SqliteSession::~SqliteSession() { close(); }
 
 void SqliteSession::close() {
-    for (const auto& [text, statement] : statements_) sqlite3_finalize(statement);
+    for (const auto& [text, each] : statements_) sqlite3_finalize(each.statement);
     statements_.clear();
+    prepared_bytes_ = 0;
     sqlite3_close_v2(database_);
     database_ = nullptr;
     give_turn_back();
@@ -162,16 +164,22 @@ void SqliteSession::give_turn_back() {
 
 SessionResult<sqlite3_stmt*> SqliteSession::prepared(const std::string& sql) {
     const auto known = statements_.find(sql);
-    if (known != statements_.end()) return known->second;
-    if (statements_.size() >= kStatementsMax) {
-        for (const auto& [text, statement] : statements_) sqlite3_finalize(statement);
-        statements_.clear();
+    if (known != statements_.end()) return known->second.statement;
+    while (prepared_bytes_ > kPreparedBytesMax) {
+        const auto largest = std::ranges::max_element(
+            statements_, {}, [](const auto& each) { return each.second.bytes; });
+        sqlite3_finalize(largest->second.statement);
+        prepared_bytes_ -= largest->second.bytes;
+        statements_.erase(largest);
     }
     sqlite3_stmt* statement = nullptr;
     const int code = sqlite3_prepare_v3(database_, sql.c_str(), static_cast<int>(sql.size() + 1),
                                         SQLITE_PREPARE_PERSISTENT, &statement, nullptr);
     if (code != SQLITE_OK) return failed(code, false);
-    statements_.emplace(sql, statement);
+    const std::size_t bytes = sql.size() + static_cast<std::size_t>(sqlite3_stmt_status(
+                                               statement, SQLITE_STMTSTATUS_MEMUSED, 0));
+    statements_.emplace(sql, Prepared{statement, bytes});
+    prepared_bytes_ += bytes;
     return statement;
 }
 

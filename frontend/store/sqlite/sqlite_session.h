@@ -44,6 +44,11 @@ class SqliteSession final : public Session {
     void rollback() override;
 
   private:
+    struct Prepared {
+        sqlite3_stmt* statement = nullptr;
+        std::size_t bytes = 0;
+    };
+
     SessionResult<void> take_turn();
     void give_turn_back();
     SessionResult<void> check_file();
@@ -61,7 +66,8 @@ class SqliteSession final : public Session {
     SqliteCheckpoint checkpoint_;
     sqlite3* database_ = nullptr;
     std::unordered_map<const Statement*, std::string> texts_;
-    std::unordered_map<std::string, sqlite3_stmt*> statements_;
+    std::unordered_map<std::string, Prepared> statements_;
+    std::size_t prepared_bytes_ = 0;  ///< of all of them
     /// Held from begin() to commit() or rollback().
     bool has_turn_ = false;
 };

@@ -1,9 +1,12 @@
-// What only a file can do to a store: be taken away.
+// What is special about SQLite: its file can be taken away, and it uses the frontend's memory.
 
 #include "store/sqlite/sqlite_session.h"
 
+#include <sqlite3.h>
+
 #include <filesystem>
 
+#include "store/statements/statements.h"
 #include "tests/store/contract.h"
 
 namespace leasehold::test {
@@ -36,6 +39,24 @@ TEST_F(SqliteFile, ThatIsRemovedWhileItIsOpenTakesNoMoreLeases) {
     EXPECT_FALSE(takes(2)) << "the row would end with this process";
     EXPECT_NE(said_.find(file_), said_.npos) << said_;
     EXPECT_FALSE(store_->look_up(std::vector{question(1)}));
+}
+
+TEST_F(SqliteFile, BatchesOfManySizesTakeBoundedMemory) {
+    static constexpr Statement kCount =
+        in_all_dialects("count", false, "SELECT count(*) FROM (VALUES {($1,$1,$1,$1)})");
+    SqliteSession session({.file = file_});
+    session.set_deadline(std::chrono::steady_clock::now() + std::chrono::minutes(10));
+    ASSERT_TRUE(session.connect());
+    const sqlite3_int64 before = sqlite3_memory_used();
+    for (std::size_t rows = 1000; rows < 1200; ++rows) {
+        const std::vector arguments{Argument::list(std::vector<Scalar>(rows, std::int64_t{1}))};
+        const auto answer = session.run(kCount, arguments);
+        ASSERT_TRUE(answer) << answer.error().message;
+        ASSERT_EQ(std::get<std::int64_t>(answer->rows.at(0).at(0)), rows);
+    }
+    const sqlite3_int64 growth = sqlite3_memory_used() - before;
+    EXPECT_GT(growth, 0) << "this SQLite does not count its memory";
+    EXPECT_LT(growth, 10'000'000);
 }
 
 TEST_F(SqliteFile, ThatIsReplacedByABackupIsOpenedAnew) {
