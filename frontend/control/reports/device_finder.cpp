@@ -96,6 +96,11 @@ void DeviceFinder::find_range(const IpRange& range) {
 }
 
 void DeviceFinder::find_client(const HostIdentifier& client) {
+    find_leases_of(client);
+    for (const Family family : {Family::V4, Family::V6}) find_hosts(family, {.identifier = client});
+}
+
+void DeviceFinder::find_leases_of(const HostIdentifier& client) {
     using By = LeaseKey::By;
     for (const Family family : {Family::V4, Family::V6}) {
         const auto own_id = family == Family::V4 ? IdentifierType::ClientId : IdentifierType::Duid;
@@ -104,7 +109,6 @@ void DeviceFinder::find_client(const HostIdentifier& client) {
             filter.key = {client.type == own_id ? By::ClientId : By::HwAddress, client.value};
             walk(family, filter);
         }
-        find_hosts(family, {.identifier = client});
     }
 }
 

@@ -21,6 +21,7 @@ class DeviceFinder {
     void find_address(const Ip& address);
     void find_range(const IpRange& range);
     void find_client(const HostIdentifier& client);
+    void find_leases_of(const HostIdentifier& client);
     /// These two read all reservations, and all leases, until the limit is reached.
     void find_reserved_name(const std::string& prefix);
     void scan_leases(LeaseScan scan);

@@ -1,10 +1,13 @@
 // Commands that tell a person or a page what is going on: cluster-log, features-get and
 // option-list.
 #include <algorithm>
+#include <set>
 
+#include "codec/option_value.h"
 #include "config/document/section.h"
 #include "config/document/tree_json.h"
 #include "config/written.h"
+#include "control/reports/device_finder.h"
 #include "control/reports/report_parts.h"
 #include "domain/settings/process_settings.h"
 
@@ -12,6 +15,10 @@ namespace leasehold {
 namespace {
 
 constexpr std::uint32_t kLinesListedMax = 1000;
+/// cluster-log looks up leases for this many refusals, and at most this many for each.
+constexpr std::size_t kRefusalsLookedUp = 50, kLeasesLookedUp = 20;
+/// One message may get an address and be refused a prefix, and a line's time is an estimate.
+constexpr Duration kSameMessage = seconds(1);
 
 LineTopic topic_in(Arguments& arguments) {
     const std::string topic = arguments.text("topic", "events");
@@ -19,6 +26,26 @@ LineTopic topic_in(Arguments& arguments) {
     if (topic == "refusals") return LineTopic::Refusal;
     if (topic != "events") arguments.complain("'topic' must be events, refusals or trace");
     return LineTopic::Event;
+}
+
+/// The families in which the client of a refusal has got a lease since, as 4 and 6. A frontend logs
+/// only the end of its own refusals, so the log lacks that line if another one served the client.
+std::set<int> families_leased_since(const CommandContext& context, const SharedLine& refusal) {
+    DeviceFinder finder(context, kLeasesLookedUp);
+    for (const auto type :
+         {IdentifierType::HwAddress, IdentifierType::ClientId, IdentifierType::Duid}) {
+        const std::string start = HostIdentifier{type, {}}.text();
+        if (!refusal.client.starts_with(start)) continue;
+        const auto value = option_from_hex(refusal.client.substr(start.size()));
+        if (value && !value->empty()) finder.find_leases_of({type, *value});
+    }
+    std::set<int> families;
+    for (const auto& [address, lease] : finder.leases()) {
+        if (lease.state == LeaseState::Assigned && begun_at(lease) > refusal.at + kSameMessage) {
+            families.insert(lease.kind == LeaseKind::V4 ? 4 : 6);
+        }
+    }
+    return families;
 }
 
 CommandAnswer cluster_log(const CommandContext& context) {
@@ -33,7 +60,15 @@ CommandAnswer cluster_log(const CommandContext& context) {
     if (arguments.wrong()) return *arguments.wrong();
     const SharedLines found = shared_lines(context, query);
     Json json{{"lines", Json::array()}};
-    for (const SharedLine& line : found.lines) json["lines"].push_back(line_to_json(line));
+    std::size_t lookups_left =
+        query.topic == LineTopic::Refusal && found.error.empty() ? kRefusalsLookedUp : 0;
+    for (const SharedLine& line : found.lines) {
+        Json& listed = json["lines"].emplace_back(line_to_json(line));
+        if (lookups_left == 0 || line.severity == LogSeverity::Info) continue;
+        --lookups_left;
+        const std::set<int> families = families_leased_since(context, line);
+        if (!families.empty()) listed["leased-since"] = families;
+    }
     if (!found.error.empty()) json["only-own-lines"] = found.error;
     return found_some(found.lines.size(), "line", std::move(json));
 }

@@ -116,6 +116,30 @@ def test_a_refusal_names_the_class_or_the_link(database: str) -> None:
 
 
 @case("sqlite", soak=("postgres", "mariadb"))
+def test_a_refusal_tells_of_a_later_lease_from_elsewhere(database: str) -> None:
+    """The frontend that has refused a client may be dead when another one serves it. Here a command gives the lease."""
+    with site_of(database) as site:
+        site.lease4(2, "192.0.2.12")
+        for client in (1, 2):
+            site.say(4, f"DISCOVER client={client} o.118=0a000901")
+        site.say(6, "SOLICIT client=3 na.1= relay=fd09::1")
+
+        def leased_since() -> dict[str, Any]:
+            lines = site.ask("cluster-log", {"topic": "refusals"})["lines"]
+            return {line["client"].removeprefix("hw-address="): line.get("leased-since") for line in lines}
+
+        until(lambda: leased_since() == {mac(1): None, mac(2): None, mac(3): None}, PATIENCE, "three refusals")
+
+        def is_told() -> bool:
+            site.ask("lease4-update", {"ip-address": "192.0.2.11", "hw-address": mac(1), "force-create": True})
+            site.ask("lease6-update", {"ip-address": ADDRESS6, "hw-address": mac(3), "duid": f"00:03:00:01:{mac(3)}",
+                                       "iaid": 1, "force-create": True})
+            return leased_since() == {mac(1): [4], mac(2): None, mac(3): [6]}
+
+        until(is_told, PATIENCE, "the refusals to tell of the new leases, and not of the older one", pause=0.5)
+
+
+@case("sqlite", soak=("postgres", "mariadb"))
 def test_reserved_addresses_are_not_free(database: str) -> None:
     first4 = {"option-data": [{"name": "routers", "data": "192.0.2.19"}], "reservations": [
         {"hw-address": mac(client), "ip-address": f"192.0.2.{client}"} for client in (10, 11, 12, 200)]}

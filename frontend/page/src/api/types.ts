@@ -70,6 +70,8 @@ export interface LogLine {
   title?: string;
   client?: string;
   hostname?: string;
+  /** Of a refusal: the families in which its client has got a lease since. */
+  "leased-since"?: number[];
 }
 
 export interface Log {

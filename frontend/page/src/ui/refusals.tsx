@@ -9,11 +9,13 @@ import { Text, Time } from "./basics";
 import { NameLink } from "./lease_table";
 import { type Column, Table } from "./table";
 
-/** `lines` are the newest first. Omits the clients whose latest line reports a lease. */
+/** `lines` are the newest first. Omits the clients that have got a lease since. */
 export function latestOfEachClient(lines: LogLine[]): LogLine[] {
   const seen = new Set<string>();
   const latest = lines.filter((line) => !seen.has(keyOf(line)) && seen.add(keyOf(line)));
-  return latest.filter(({ severity }) => severity !== "INFO");
+  return latest.filter(
+    (line) => line.severity !== "INFO" && !line["leased-since"]?.includes(familyOfLine(line)),
+  );
 }
 
 const keyOf = (line: LogLine) => `${line.client} ${familyOfLine(line)}`;
