@@ -68,7 +68,8 @@ def test_frontends_refuse_the_old_primary_and_fail_back_to_it_once_it_is_rebuilt
         restart(lab.frontends[1])
         for frontend in lab.frontends:
             frontend.process.wait_for(f"LEASEHOLD_DB_REPLACED .*{pair.other.address}.*failover accept")
-            frontend.host.run(LEASEHOLD, "--health", "-c", frontend.file, "--name", frontend.name)
+            until(lambda one=frontend: one.host.start("health", [LEASEHOLD, "--health", "-c", one.file, "--name", one.name])
+                  .wait() == 0, PATIENCE, f"--health of {frontend.name} to succeed", pause=0.2)
         wait_for_health(lab, "Impaired", "old primary")
         clients.are_served(time.time(), leases=LEASES_PER_SECOND)
 
