@@ -1,8 +1,6 @@
 #include "admin/command/options.h"
 
-#include <CLI/App.hpp>
-#include <CLI/Config.hpp>
-#include <CLI/Formatter.hpp>
+#include <CLI/CLI.hpp>
 #include <limits>
 #include <map>
 

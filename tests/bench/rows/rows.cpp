@@ -3,9 +3,7 @@
 // over the full table side by side, sizes, the plans of the packet path's statements, and how long
 // views and reports take.
 
-#include <CLI/App.hpp>
-#include <CLI/Config.hpp>
-#include <CLI/Formatter.hpp>
+#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <atomic>
 #include <cstdio>
