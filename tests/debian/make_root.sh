@@ -34,6 +34,15 @@ rm "$root.log" "$root"/var/cache/apt/archives/*.deb
 # Reach the mirror as this machine does: names, proxies and other settings of downloads.
 cp /etc/hosts /etc/resolv.conf "$root/etc/"
 apt-config dump | grep -E '^Acquire::(https?::|Check-|Retries|Languages)' >"$root/etc/apt/apt.conf.d/90host" || true
+# The same for npm: its registry, and the authorities that it trusts there.
+if command -v npm >/dev/null; then
+    echo "registry=$(npm config get registry)" >"$root/root/.npmrc"
+    authorities=$(npm config get cafile)
+    if [[ -f $authorities ]]; then
+        cp "$authorities" "$root/etc/npm-authorities.crt"
+        echo "cafile=/etc/npm-authorities.crt" >>"$root/root/.npmrc"
+    fi
+fi
 # The folder is scratch, so dpkg need not wait for the disk.
 echo force-unsafe-io >"$root/etc/dpkg/dpkg.cfg.d/scratch"
 chroot "$root" apt-get update --quiet=2
