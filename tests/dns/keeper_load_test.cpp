@@ -12,6 +12,8 @@ class KeeperLoad : public KeeperBed, public testing::Test {
 
     void share_one_name(ConflictMode mode) {
         const unsigned clients = test::is_soak() ? 10'000 : 500;
+        // The walk and the scan read at a limited rate, which only large tables reach.
+        const unsigned rows_per_client = test::is_soak() ? 450 : 300;
         rules.conflict_mode = mode;
         reload();
         for (unsigned i = 1; i <= clients; ++i) give(address(i), i, "phone.example.org");
@@ -19,13 +21,13 @@ class KeeperLoad : public KeeperBed, public testing::Test {
         EXPECT_LT(drain(limit), limit);
         EXPECT_EQ(server.node("phone.example.org")[DnsType::A].data.size(), 1U);
         EXPECT_LE(network.messages, 3 * clients);
-        EXPECT_LT(store.rows_read, 300 * clients);
+        EXPECT_LT(store.rows_read, rows_per_client * clients);
         database.clear();
         run(seconds(6 + clients / 1000));
         EXPECT_LT(drain(limit), limit);
         EXPECT_TRUE(is_clean());
         EXPECT_LE(network.messages, 7 * clients);
-        EXPECT_LT(store.rows_read, 600 * clients);
+        EXPECT_LT(store.rows_read, 2 * rows_per_client * clients);
     }
 
     WatchedStore& store = frontends[0].store;
