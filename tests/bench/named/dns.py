@@ -158,7 +158,7 @@ class DnsBench:
 
     def kea_backlog(self) -> Figures:
         self.empty_zones()
-        self.bench.kea_version = kea_install.version()
+        self.bench.kea_versions.add(kea_install.version())
         sent = 0
         with self.ddns.host.open_socket(socket.AF_INET, socket.SOCK_DGRAM) as channel, contextlib.ExitStack() as stack:
             def feed(done: int) -> None:
