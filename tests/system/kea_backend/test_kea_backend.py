@@ -96,7 +96,7 @@ def expect_importable(lab: Lab, answer: Settings) -> None:
     empty = ["sqlite", "-n", os.path.join(lab.directory, "empty.sqlite")]
     if not os.path.exists(empty[-1]):
         run(LEASEHOLD_ADMIN, "db-init", *empty)
-    said = run(LEASEHOLD_ADMIN, "config", "diff", *empty, "-", input=json.dumps(answer))
+    said = run(LEASEHOLD_ADMIN, "config", "diff", *empty, "--tag", "all", "-", input=json.dumps(answer))
     expect("shared network 'floor'" in said and PASSWORD not in said, f"config diff of config-get said:\n{said}")
 
 
