@@ -1,4 +1,4 @@
-// What is special about SQLite: its file can be taken away, and it uses the frontend's memory.
+// SQLite differs from the servers: its file can be taken away, and it uses the frontend's memory.
 
 #include "store/sqlite/sqlite_session.h"
 
