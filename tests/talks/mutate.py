@@ -182,11 +182,19 @@ def fault_of_run(mutation, build, entry, rest):
     return ""
 
 
+def fault_or_timeout(mutation: dict[str, str], build: Path, entry: dict[str, str], rest: Path) -> str:
+    """A test that hangs has not shown what it found, so that is a fault too."""
+    try:
+        return fault_of_run(mutation, build, entry, rest)
+    except subprocess.TimeoutExpired as error:
+        return f"trying the {test_of(mutation)[0]} took more than {error.timeout:.0f} s; bound its loops"
+
+
 def faults_of_runs(mutations, build):
     sources = sorted({source_of(mutation) for mutation in mutations})
     with tempfile.TemporaryDirectory() as folder, concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
         batches = dict(zip(sources, pool.map(lambda source: rest_of_batch(build, source, Path(folder)), sources)))
-        return list(pool.map(lambda mutation: fault_of_run(mutation, build, *batches[source_of(mutation)]), mutations))
+        return list(pool.map(lambda mutation: fault_or_timeout(mutation, build, *batches[source_of(mutation)]), mutations))
 
 
 def of_changed_files(mutations, count):

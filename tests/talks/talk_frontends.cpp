@@ -189,7 +189,9 @@ std::string Frontends::hear_one(std::size_t index, const Datagram& datagram,
                                 std::vector<Outgoing>& answers) {
     Frontend& frontend = *frontends_[index];
     std::vector<Datagram> next{datagram};
-    while (!next.empty()) {
+    constexpr int kRoundsMax = 100;
+    for (int round = 0; !next.empty(); ++round) {
+        if (round == kRoundsMax) return "the frontend keeps pinging or asking its hook";
         const auto answered = frontend.respond(next, [&](std::span<const Outgoing> all) {
             answers.insert(answers.end(), all.begin(), all.end());
         });
