@@ -39,8 +39,10 @@ TEST(ResponderLimits, ServesABatchUpToTheLimitInOneCommit) {
 TEST(ResponderLimits, BlamesTheLimitIfADiscoverAsksForTheAddressThatHasTheSlot) {
     Lab lab(ten_addresses_limited_to(1));
     ASSERT_TRUE(lab.hear({request_of(1, "192.0.2.11")}));
+    lab.store.look_ups = 0;
     ASSERT_TRUE(lab.hear({datagram(wishing(message(MessageType4::Discover, 2), "192.0.2.11"))}));
     EXPECT_EQ(lab.observer.events, (std::vector{EventKind::Allocated, EventKind::ClassLimit}));
+    EXPECT_EQ(lab.store.look_ups, 1U) << "the frontend has searched the pool in vain";
 }
 
 TEST(ResponderLimits, BlamesTheLimitIfARequestAsksForTheAddressThatHasTheSlot) {
