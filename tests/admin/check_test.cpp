@@ -10,6 +10,7 @@
 #include "tests/support/mariadb_install.h"
 #include "tests/support/private_mariadb.h"
 #include "tests/support/private_postgres.h"
+#include "tests/support/scratch_folder.h"
 
 namespace leasehold {
 namespace {
@@ -81,12 +82,18 @@ class CheckServer : public CheckTest {};
 
 // The program's clock alone is a day ahead.
 TEST_P(CheckServer, TellsAClockThatIsWrong) {
+    const test::ScratchFolder folder;
+    const std::string library = folder.path() + "/monotonic_clock.so";
+    const ProgramResult compiled =
+        run_program({"cc", "-shared", "-fPIC", "tests/support/monotonic_clock.c", "-o", library});
+    ASSERT_EQ(compiled.exit_code, 0) << compiled;
     auto words = command("check", config());
     words[0] = program_folder() + "/" + words[0];
     words.insert(words.begin(),
                  {"sh", "-c",
-                  "LD_PRELOAD=$(echo /usr/lib/*/faketime/libfaketimeMT.so.1) FAKETIME=+1d "
-                  "FAKETIME_DONT_FAKE_MONOTONIC=1 exec \"$0\" \"$@\""});
+                  "LD_PRELOAD=$(echo \"$0\" /usr/lib/*/faketime/libfaketimeMT.so.1) FAKETIME=+1d "
+                  "FAKETIME_DONT_FAKE_MONOTONIC=1 exec \"$@\"",
+                  library});
     const ProgramResult result = run_program(words, {{"LEASEHOLD_DB_PASSWORD", config().password}});
     EXPECT_EQ(result.exit_code, 1) << result;
     expect_says(result.output, {"not ok  clock", "s behind this host's", "NTP"});

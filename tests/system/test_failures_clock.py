@@ -10,6 +10,7 @@ from lab.claims import acks, expect, nothing_lost
 from lab.lab import SLOW_TO_SUSPECT
 from lab.load import statistics
 from lab.process import LabError, run
+from lab.programs import ROOT
 from lab.sanitizers import sanitized
 from lab.service import wait_for_every_answer
 from lab.trial import ENDLESS, WIDE
@@ -17,19 +18,6 @@ from lab.trial import ENDLESS, WIDE
 DAY = 86400
 # Seconds between two rounds of housekeeping.
 REFRESH = 3
-# A sanitizer's allocator reads the monotonic clock under its lock, and libfaketime allocates memory when it is first
-# called. This library keeps that clock away from libfaketime.
-MONOTONIC_CLOCK = """
-#include <dlfcn.h>
-#include <sys/syscall.h>
-#include <time.h>
-#include <unistd.h>
-int clock_gettime(clockid_t clock, struct timespec* time) {
-    if (clock == CLOCK_MONOTONIC) return syscall(SYS_clock_gettime, clock, time);
-    int (*faked)(clockid_t, struct timespec*) = dlsym(RTLD_NEXT, "clock_gettime");
-    return faked(clock, time);
-}
-"""
 
 
 def with_a_clock(frontend, *settings):
@@ -41,7 +29,7 @@ def with_a_clock(frontend, *settings):
     preloaded = f"{libraries[0]} libstdc++.so.6 libc.so.6"
     if sanitized():
         first = f"{frontend.file}.so"
-        run("cc", "-D_GNU_SOURCE", "-shared", "-fPIC", "-x", "c", "-", "-o", first, input=MONOTONIC_CLOCK)
+        run("cc", "-shared", "-fPIC", f"{ROOT}/tests/support/monotonic_clock.c", "-o", first)
         preloaded = f"{first} {libraries[0]}"
     frontend.prefix = ["env", f"LD_PRELOAD={preloaded}", "FAKETIME_DONT_FAKE_MONOTONIC=1", *settings]
     return frontend
