@@ -1,5 +1,6 @@
 #include "tests/admin/program.h"
 
+#include <gtest/gtest.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -64,7 +65,10 @@ ProgramResult run_program(const std::vector<std::string>& command,
     int status = 0;
     check(waitpid(process, &status, 0) == process, "the program was lost");
     const int code = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
-    return {code, contents(output), contents(errors)};
+    ProgramResult result{code, contents(output), contents(errors)};
+    // A sanitizer may exit with 1, which many tests expect for a reason of their own.
+    EXPECT_EQ(result.errors.find("Sanitizer: "), std::string::npos) << result;
+    return result;
 }
 
 }  // namespace leasehold

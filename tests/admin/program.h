@@ -21,7 +21,7 @@ std::ostream& operator<<(std::ostream& out, const ProgramResult& result);
 std::string program_folder();
 
 /// `command[0]` is looked up in program_folder(), then in PATH. The environment is this program's
-/// with `variables`.
+/// with `variables`. A sanitizer's report fails the running test.
 ProgramResult run_program(const std::vector<std::string>& command,
                           const std::map<std::string, std::string>& variables = {});
 
