@@ -43,7 +43,8 @@ endif()
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wconversion)
 # Only in the build that the tests use: other compilers warn of other things.
 if(BUILD_TESTING AND NOT LEASEHOLD_SANITIZE)
-    add_compile_options(-Werror)
+    # Even a stable Debian may update a library that deprecates a function. That must not stop a newcomer's demo.
+    add_compile_options(-Werror -Wno-error=deprecated-declarations)
 endif()
 if(LEASEHOLD_SANITIZE)
     add_compile_options(-fsanitize=${LEASEHOLD_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)

@@ -12,6 +12,14 @@ namespace {
 /// Export-DhcpServer nests its elements some ten deep.
 constexpr std::size_t kXmlDepthMax = 64;
 
+std::size_t xml_line(XML_Parser parser) {
+#if XML_MAJOR_VERSION > 2 || XML_MINOR_VERSION >= 9
+    return static_cast<std::size_t>(XML_GetCurrentLineNumber64(parser));
+#else
+    return XML_GetCurrentLineNumber(parser);
+#endif
+}
+
 class WindowsXml {
   public:
     WindowsXml(XML_Parser parser, const TakeWindowsRecord& take) : parser_(parser), take_(take) {}
@@ -31,7 +39,7 @@ class WindowsXml {
         text_.clear();
         if (record_depth_ != 0 || (name != "lease" && name != "reservation")) return;
         record_depth_ = depth_;
-        record_ = {XML_GetCurrentLineNumber(parser_), {}};
+        record_ = {xml_line(parser_), {}};
         if (name == "reservation") record_.fields["addressstate"] = "InactiveReservation";
     }
 
@@ -84,7 +92,7 @@ Result<void> read_windows_xml(std::string_view text, const TakeWindowsRecord& ta
                                    });
     const int size = static_cast<int>(text.size());
     if (XML_Parse(parser.get(), text.data(), size, XML_TRUE) == XML_STATUS_OK) return {};
-    const std::string line = std::to_string(XML_GetCurrentLineNumber(parser.get())) + ": ";
+    const std::string line = std::to_string(xml_line(parser.get())) + ": ";
     if (!reader.refusal().empty()) return fail(line + reader.refusal());
     return fail(line + "the XML is damaged (" + XML_ErrorString(XML_GetErrorCode(parser.get())) +
                 "): export it again");

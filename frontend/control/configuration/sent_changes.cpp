@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <string_view>
 #include <utility>
 
 #include "config/document/section.h"
@@ -15,7 +16,7 @@ namespace leasehold {
 namespace {
 
 /// The entry of a map. Null if it is missing, or `map` is not a map.
-const Json& entry_or_null(const Json& map, const std::string& key) {
+const Json& entry_or_null(const Json& map, std::string_view key) {
     static const Json kNull;
     const auto found = map.find(key);
     return found == map.end() ? kNull : *found;
