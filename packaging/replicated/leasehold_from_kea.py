@@ -7,6 +7,7 @@ import argparse
 import json
 import os
 import re
+import shlex
 import shutil
 import subprocess
 import sys
@@ -108,12 +109,23 @@ def kea_section(name: str) -> str:
     return section
 
 
+def data_folder(name: str, section: str) -> Path:
+    """Since 2.6.3, Kea takes this folder from its environment. Older versions have only a keyword for it."""
+    folder = KEA_DATA
+    for service in (SERVICES[name], f"isc-{SERVICES[name]}"):
+        shown = subprocess.run(["systemctl", "show", service, "--property=Environment", "--value"],
+                               capture_output=True, text=True, errors="surrogateescape", check=False)
+        for setting in shlex.split(shown.stdout):
+            if setting.startswith("KEA_DHCP_DATA_DIR="):
+                folder = Path(setting.partition("=")[2])
+    return Path(folder / json.loads(value_of(section, "data-directory", '""')))
+
+
 def lease_file(name: str, section: str) -> Path:
     database = value_of(section, "lease-database", "{}")
     if value_of(database, "type", '"memfile"') != '"memfile"' or value_of(database, "persist") == "false":
         raise Refusal(f"Kea's {name} keeps its leases in no file: follow /usr/share/doc/leasehold/docs/from-kea.md instead")
-    folder = KEA_DATA / json.loads(value_of(section, "data-directory", '""'))
-    return Path(folder / json.loads(value_of(database, "name", f'"kea-leases{name[-1]}.csv"')))
+    return Path(data_folder(name, section) / json.loads(value_of(database, "name", f'"kea-leases{name[-1]}.csv"')))
 
 
 def socket_keywords(section: str) -> list[str]:
@@ -237,11 +249,14 @@ def import_leases() -> list[str]:
                             "their leases, those clients may get other addresses.")
         if name != "Dhcp6":
             continue
-        duid = KEA_DATA / json.loads(value_of(section, "data-directory", '""')) / "kea-dhcp6-serverid"
-        if duid.exists():
+        # data_folder() cannot see an EnvironmentFile, but a Kea that has one keeps its DUID beside its leases.
+        usual = data_folder(name, section) / "kea-dhcp6-serverid"
+        duids = [duid for duid in dict.fromkeys((usual, file.with_name(usual.name))) if duid.exists()]
+        for duid in duids:
             admin(["duid-add"], "-i", duid)
-        else:
-            print(f"{duid} is missing. Clients renew only at T2, unless you add Kea's DUID: leasehold-admin duid-add --duid")
+        if not duids:
+            warnings.append(f"{usual} is missing. Clients renew only at T2, unless you add Kea's DUID: "
+                            "leasehold-admin duid-add --duid")
     return warnings
 
 

@@ -237,3 +237,27 @@ def test_the_move_goes_on_after_damaged_lines_but_not_without_the_file() -> None
             expect(code == 0 and "kea.csv:3: NULs" in said and "kea.csv:4" in said and "warning: the lines of" in said, said)
         expect(host.has_started_leasehold() and "with Kea's leases" not in said, said)
         expect([row[0] for row in target.rows()] == ["192.0.2.1", "192.0.2.2"], f"{target.rows()}")
+
+
+@case()
+def test_the_move_finds_keas_files_in_the_folder_of_its_environment() -> None:
+    duid = "00:01:00:01:32:c4:ea:d9:02:00:00:00:00:99"
+    # systemctl does not show the variables of an EnvironmentFile. Then only a lease file's full path names the folder.
+    for in_unit in (True, False):
+        with new_target() as target:
+            host = KeaHost(target.folder / "etc", {"type": "sqlite", "name": str(target.file)})
+            file = target.folder / "kea data" / "leases.csv"
+            file.parent.mkdir()
+            file.write_text(HEADERS[6] + line(6, 1, 1, int(time.time())), "ascii")
+            if in_unit:
+                host.set_environment("kea-dhcp6-server", f'KEA_PIDFILE_DIR=/run/kea "KEA_DHCP_DATA_DIR={file.parent}"')
+            host.configure_kea({"Dhcp6": {"lease-database": {"type": "memfile", "name": file.name if in_unit else str(file)},
+                                          "interfaces-config": {"interfaces": ["lo"]},
+                                          "subnet6": [{"id": 6, "subnet": "2001:db8::/64"}]}})
+            if in_unit:
+                code, said = host.run("prepare")
+                expect(code == 0 and f"warning: {file.parent}/kea-dhcp6-serverid is missing" in said, said)
+            file.with_name("kea-dhcp6-serverid").write_text(duid, "ascii")
+            code, said = host.run("prepare")
+            expect(code == 0 and duid in said and "from-kea: warning" not in said, said)
+            expect(target.rows("SELECT count(*) FROM lease6") == [(1,)], said)
