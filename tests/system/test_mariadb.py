@@ -24,8 +24,9 @@ def test_check_and_the_log_warn_of_a_replica_without_semi_sync(database: str) ->
         replica = lab.own(MariaDb(lab.host("replica", 6), str(SERVER_NETWORK[6])))
         replica.start("--server-id=2", "--rpl-semi-sync-slave-enabled")
         expect(checked_standbys(frontend, primary) == "" and WARNING not in frontend.output(), "there is no replica yet")
-        # It need not apply what it receives.
-        replica.client(f"CHANGE MASTER TO MASTER_HOST = '{primary.address}', MASTER_USER = 'replicator'; START SLAVE IO_THREAD")
+        # It need not apply what it receives. Without a password, MariaDB 11 cannot verify the primary's own certificate.
+        replica.client(f"CHANGE MASTER TO MASTER_HOST = '{primary.address}', MASTER_USER = 'replicator', "
+                       "MASTER_SSL_VERIFY_SERVER_CERT = 0; START SLAVE IO_THREAD")
         frontend.process.wait_for(f"{WARNING}.*1 standby.*semi-synchronous")
         line = checked_standbys(frontend, primary)
         expect(line.startswith("warning"), f"check says: {line}")

@@ -3,6 +3,7 @@ services run as systemd would start them."""
 import configparser
 import contextlib
 import os
+import secrets
 import shlex
 import time
 
@@ -34,9 +35,10 @@ class Unit(configparser.RawConfigParser):
 class Booted:
     """Its systemd, in namespaces of its own (systemd-nspawn)."""
     def __init__(self, machine, host):
+        # systemd-nspawn 257 refuses a second machine of the same name, which by default is that of the folder.
         self.process = host.start("systemd", ["systemd-nspawn", "--quiet", f"--directory={machine.folder}", "--boot",
                                               "--register=no", "--keep-unit", "--console=pipe", "--capability=CAP_NET_ADMIN",
-                                              f"--network-namespace-path={host.path}"])
+                                              f"--network-namespace-path={host.path}", f"--machine=lab-{secrets.token_hex(6)}"])
 
     def init(self):
         """The number of its first process; nothing: not yet."""

@@ -17,7 +17,7 @@ class MariaDbServer(MariaDb):
     """Its binary log has the whole history of the database, so a replica can begin empty."""
     name = "leasehold"
     FOLLOW = ("CHANGE MASTER TO MASTER_HOST = '{}', MASTER_PORT = {}, MASTER_USER = 'replicator', "
-              "MASTER_CONNECT_RETRY = 1, MASTER_USE_GTID = slave_pos; START REPLICA")
+              "MASTER_SSL_VERIFY_SERVER_CERT = 0, MASTER_CONNECT_RETRY = 1, MASTER_USE_GTID = slave_pos; START REPLICA")
     POSITION, WAIT = "SELECT @@gtid_binlog_pos", "SELECT MASTER_GTID_WAIT('{}', 1)"
 
     def options(self) -> list[str]:
