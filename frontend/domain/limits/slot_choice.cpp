@@ -29,6 +29,17 @@ const LeaseSlot* first_unused(std::span<const LeaseSlot> slots, std::span<const 
     return found == slots.end() ? nullptr : &*found;
 }
 
+/// A renewal that raced with another request of its client may have left a second slot in a class.
+void keep_one_slot_per_class(std::span<const LeaseSlot> held, SlotChoice& choice) {
+    for (const LeaseSlot& slot : held) {
+        if (std::ranges::count(choice.slots, slot.class_hash, &LeaseSlot::class_hash) == 0) {
+            choice.slots.push_back(slot);
+        } else {
+            choice.frees_other_slots = choice.changes = true;
+        }
+    }
+}
+
 }  // namespace
 
 void ask_about_slots(const Request& request, std::span<const std::uint32_t> subnet_ids,
@@ -72,12 +83,13 @@ SlotChoice choose_slots(const SlotWish& wish, const Facts& facts) {
         choice.changes = true;
     }
     if (wish.live != nullptr && !wish.shows_all_classes) {
-        choice.slots.insert(choice.slots.end(), held.begin(), held.end());
+        keep_one_slot_per_class(held, choice);
         return choice;
     }
     choice.changes = choice.changes || !held.empty();
-    // This also removes the slots of an earlier lease, which the new one would revive.
-    choice.frees_other_slots = choice.changes || (wish.live == nullptr && !choice.slots.empty());
+    // The address may have slots that the look-up did not show: those of an earlier lease, which
+    // this one would revive, and one that another frontend took for a copy of this request.
+    choice.frees_other_slots = choice.changes || !choice.slots.empty();
     return choice;
 }
 

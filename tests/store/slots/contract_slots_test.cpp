@@ -15,6 +15,12 @@ class Slots : public Contract {
     std::optional<Writes> plan(unsigned n, std::vector<LimitedClass> classes) {
         return claim_with_slots(n, facts(slot_question(n, std::move(classes))));
     }
+    /// The first lease of client 1, on an empty line of two.
+    Writes plan_with_slot(std::uint16_t number) {
+        Writes writes = plan(1, {kLineOfTwo}).value();
+        writes.claims.front().slots.front().number = number;
+        return writes;
+    }
     /// False: a limit is reached.
     bool gets_lease(unsigned n, std::vector<LimitedClass> classes) {
         const auto writes = plan(n, std::move(classes));
@@ -51,6 +57,28 @@ TEST_P(Slots, TheLoserOfARaceWritesNothing) {
     EXPECT_EQ(outcomes[1].kind, kApplied);
     EXPECT_EQ(row_at(address(2)), std::nullopt);
     EXPECT_TRUE(gets_lease(4, {kOtherLineOfOne}));
+}
+
+// Three frontends answer copies of one request. The third reads the slot that the first has
+// written, and writes it again after the second has replaced it.
+TEST_P(Slots, CopiesOfARequestLeaveTheirLeaseOneSlot) {
+    const Writes second = plan_with_slot(1);
+    ASSERT_EQ(kind_of(plan_with_slot(0)), kApplied);
+    const Writes third = plan(1, {kLineOfTwo}).value();
+    ASSERT_EQ(kind_of(second), kApplied);
+    ASSERT_EQ(kind_of(third), kApplied);
+    EXPECT_TRUE(gets_lease(2, {kLineOfTwo}));
+    EXPECT_FALSE(gets_lease(3, {kLineOfTwo}));
+}
+
+TEST_P(Slots, ARenewalPastTheRelayFreesASecondSlotInTheSameClass) {
+    Writes both = plan_with_slot(0);
+    both.claims.front().slots.push_back({kLineOfTwo.class_hash, 1});
+    ASSERT_EQ(kind_of(both), kApplied);
+    ASSERT_FALSE(gets_lease(2, {kLineOfTwo}));
+    ASSERT_TRUE(gets_lease(1, {}));
+    EXPECT_TRUE(gets_lease(2, {kLineOfTwo}));
+    EXPECT_FALSE(gets_lease(3, {kLineOfTwo}));
 }
 
 TEST_P(Slots, AClaimThatLosesItsAddressTakesNoSlot) {
