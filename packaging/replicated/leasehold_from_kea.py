@@ -4,6 +4,7 @@
 `prepare` takes over Kea's configuration and leases while Kea serves. `start` takes over what has changed since and starts
 Leasehold, after you have stopped Kea on all hosts. Kea's files are only read. The manual's page is two-hosts.md."""
 import argparse
+import glob
 import json
 import os
 import re
@@ -22,6 +23,7 @@ DATABASE = Path("/etc/leasehold/database.json")
 KEA_DATA = Path("/var/lib/kea")
 SERVICES = {"Dhcp4": "kea-dhcp4-server", "Dhcp6": "kea-dhcp6-server"}
 CREDENTIAL = re.compile(r'"(trust-anchor|cert-file|key-file|[\w-]*(password|user|secret)-file)"')
+ASSIGNMENT = re.compile(r"""^[ \t]*(?P<name>\w+)[ \t]*=[ \t]*(["']?)(?P<value>.*?)\2[ \t]*$""", re.MULTILINE)
 INCLUDE_DEPTH_MAX = 10  # as in Kea
 # Kea's dialect of JSON has three kinds of comments, and includes.
 TOKEN = re.compile(r'''(?P<comment>(?:\#|//)[^\n]*|/\*.*?\*/)
@@ -109,15 +111,26 @@ def kea_section(name: str) -> str:
     return section
 
 
+def environment_of(service: str) -> list[str]:
+    """The unit's assignments, as NAME=value. Later ones count, and systemd.exec(5) lets the files override the unit."""
+    def shown(setting: str) -> str:
+        return subprocess.run(["systemctl", "show", service, f"--property={setting}", "--value"],
+                              capture_output=True, text=True, errors="surrogateescape", check=False).stdout
+
+    assignments = shlex.split(shown("Environment"))
+    for pattern in re.findall(r"^(/.*) \(ignore_errors=\w+\)$", shown("EnvironmentFiles"), re.MULTILINE):
+        for file in sorted(glob.glob(pattern)):
+            assignments += [f"{line['name']}={line['value']}" for line in ASSIGNMENT.finditer(read(Path(file)))]
+    return assignments
+
+
 def data_folder(name: str, section: str) -> Path:
     """Since 2.6.3, Kea takes this folder from its environment. Older versions have only a keyword for it."""
     folder = KEA_DATA
-    for service in (SERVICES[name], f"isc-{SERVICES[name]}"):
-        shown = subprocess.run(["systemctl", "show", service, "--property=Environment", "--value"],
-                               capture_output=True, text=True, errors="surrogateescape", check=False)
-        for setting in shlex.split(shown.stdout):
-            if setting.startswith("KEA_DHCP_DATA_DIR="):
-                folder = Path(setting.partition("=")[2])
+    for service in in_use(SERVICES[name]) or (SERVICES[name], f"isc-{SERVICES[name]}"):
+        for assignment in environment_of(service):
+            if assignment.startswith("KEA_DHCP_DATA_DIR="):
+                folder = Path(assignment.partition("=")[2])
     return Path(folder / json.loads(value_of(section, "data-directory", '""')))
 
 
@@ -249,7 +262,7 @@ def import_leases() -> list[str]:
                             "their leases, those clients may get other addresses.")
         if name != "Dhcp6":
             continue
-        # data_folder() cannot see an EnvironmentFile, but a Kea that has one keeps its DUID beside its leases.
+        # A script that starts Kea may set the folder too. Kea then keeps its DUID beside its leases.
         usual = data_folder(name, section) / "kea-dhcp6-serverid"
         duids = [duid for duid in dict.fromkeys((usual, file.with_name(usual.name))) if duid.exists()]
         for duid in duids:

@@ -9,12 +9,12 @@ from typing import Any
 from lab import PATIENCE
 from lab.programs import LEASEHOLD, ROOT
 
-# The file services.in-use lists the services that are in use, and SERVICE.environment has the variables of one.
+# The file services.in-use lists the services that are in use, and SERVICE.PROPERTY has a property of one.
 SYSTEMCTL = """#!/bin/sh
 case "$1" in
 is-*) grep -qx "$2" /etc/services.in-use;;
 enable) echo leasehold >>/etc/services.in-use;;
-show) cat "/etc/$2.environment";;
+show) cat "/etc/$2.${3#--property=}";;
 esac
 """
 
@@ -38,8 +38,8 @@ class KeaHost:
             (self.etc / f"kea/kea-{section.lower()}.conf").write_text(text, "utf-8")
         (self.etc / "services.in-use").write_text("".join(f"kea-{name.lower()}-server\n" for name in settings), "utf-8")
 
-    def set_environment(self, service: str, variables: str) -> None:
-        (self.etc / f"{service}.environment").write_text(variables + "\n", "utf-8")
+    def set_property(self, service: str, name: str, value: str) -> None:
+        (self.etc / f"{service}.{name}").write_text(value + "\n", "utf-8")
 
     def disable_kea(self) -> None:
         (self.etc / "services.in-use").write_text("", "utf-8")

@@ -242,15 +242,23 @@ def test_the_move_goes_on_after_damaged_lines_but_not_without_the_file() -> None
 @case()
 def test_the_move_finds_keas_files_in_the_folder_of_its_environment() -> None:
     duid = "00:01:00:01:32:c4:ea:d9:02:00:00:00:00:99"
-    # systemctl does not show the variables of an EnvironmentFile. Then only a lease file's full path names the folder.
-    for in_unit in (True, False):
+    # systemctl does not know the variables of a start script. Then only a lease file's full path names the folder.
+    for source in ("unit", "file", "script"):
+        in_unit = source != "script"
         with new_target() as target:
             host = KeaHost(target.folder / "etc", {"type": "sqlite", "name": str(target.file)})
             file = target.folder / "kea data" / "leases.csv"
             file.parent.mkdir()
             file.write_text(HEADERS[6] + line(6, 1, 1, int(time.time())), "ascii")
-            if in_unit:
-                host.set_environment("kea-dhcp6-server", f'KEA_PIDFILE_DIR=/run/kea "KEA_DHCP_DATA_DIR={file.parent}"')
+            if source == "unit":
+                host.set_property("kea-dhcp6-server", "Environment", f'A=b "KEA_DHCP_DATA_DIR={file.parent}"')
+                host.set_property("isc-kea-dhcp6-server", "Environment", "KEA_DHCP_DATA_DIR=/unused")
+            if source == "file":
+                variables = file.with_name("variables")
+                variables.write_text(f'KEA_DHCP_DATA_DIR="{file.parent}"\n#KEA_DHCP_DATA_DIR=/old\n', "utf-8")
+                host.set_property("kea-dhcp6-server", "Environment", "KEA_DHCP_DATA_DIR=/overridden")
+                host.set_property("kea-dhcp6-server", "EnvironmentFiles",
+                                  f"/missing (ignore_errors=yes)\n{variables} (ignore_errors=no)")
             host.configure_kea({"Dhcp6": {"lease-database": {"type": "memfile", "name": file.name if in_unit else str(file)},
                                           "interfaces-config": {"interfaces": ["lo"]},
                                           "subnet6": [{"id": 6, "subnet": "2001:db8::/64"}]}})
