@@ -11,7 +11,6 @@ namespace {
 /// State datagrams in answer to one Join, and to all of a period: a Join is not worth more.
 constexpr std::size_t kStatesPerJoin = 64;
 constexpr std::size_t kStatesPerPeriod = 256;
-constexpr Duration kConflictEvery = seconds(60);
 
 }  // namespace
 
@@ -84,9 +83,7 @@ void Membership::State::take_updates(const GossipMessage& message, const Endpoin
 }
 
 void Membership::State::conflict(const Endpoint& other, MonotonicTime now) {
-    if (now - conflict_told_at < kConflictEvery) return;
-    conflict_told_at = now;
-    tell(MemberEvent::Kind::NameConflict, self, other);
+    if (conflicts.happened(now)) tell(MemberEvent::Kind::NameConflict, self, other);
 }
 
 void Membership::State::hear_of_self(const Member& news, const Endpoint& from, bool directly,

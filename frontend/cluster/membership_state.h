@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "base/log_limiter.h"
 #include "cluster/indirect_probes.h"
 #include "cluster/member_table.h"
 #include "cluster/membership.h"
@@ -105,7 +106,7 @@ struct Membership::State {
     unsigned periods = 0;          ///< since the last Join to somebody lost
     std::size_t states_sent = 0;   ///< State datagrams in this period
     bool stranger_called = false;  ///< a Join to somebody unknown in this period
-    MonotonicTime conflict_told_at = MonotonicTime{} - seconds(3600);
+    LogLimiter conflicts;
 };
 
 }  // namespace leasehold

@@ -6,8 +6,8 @@
 namespace leasehold {
 namespace {
 
-/// Lets the updates that the keeper has just planned reach DNS. It doubles after a failed check.
-constexpr Duration kCheckPause = seconds(2), kCheckPauseMax = seconds(3600);
+/// Lets the updates that the keeper has just planned reach DNS.
+constexpr Duration kCheckPause = seconds(2);
 /// About ten hours in all.
 constexpr unsigned kChecksMax = 20;
 
@@ -22,6 +22,7 @@ bool FailoverWatch::enter(Epoch epoch) {
     saw_failover_ = std::exchange(epoch_, epoch) != 0;
     stage_ = Stage::Entered;
     failed_checks_ = 0;
+    backoff_.reset();
     return saw_failover_;
 }
 
@@ -61,7 +62,7 @@ void FailoverWatch::end_check(const CheckOutcome& outcome, MonotonicTime now) {
     if (++failed_checks_ == kChecksMax) {
         return events_(DnsEvent::CheckFailed, failure + ". The keeper gives up: run dns-repair");
     }
-    const Duration pause = std::min(Duration{kCheckPause.us << failed_checks_}, kCheckPauseMax);
+    const Duration pause = backoff_.next();
     stage_ = Stage::Waiting;
     check_due_ = now + pause;
     events_(DnsEvent::CheckFailed, failure + ". The keeper tries again in " +

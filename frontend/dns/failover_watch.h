@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <string>
 
+#include "base/backoff.h"
 #include "dns/events.h"
 #include "store/dns_store.h"
 #include "store/failover_gate.h"
@@ -47,6 +48,7 @@ class FailoverWatch {
     Stage stage_ = Stage::Idle;
     bool saw_failover_ = false;
     unsigned failed_checks_ = 0;
+    Backoff backoff_{seconds(4), seconds(3600)};
     MonotonicTime check_due_;
 };
 

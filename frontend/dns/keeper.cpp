@@ -6,7 +6,6 @@
 namespace leasehold {
 namespace {
 
-constexpr Duration kRenewPeriod = seconds(2), kTakePeriod = seconds(1);
 /// The holder stops sending well before its duty ends, so that its last updates have arrived by the
 /// time another frontend starts.
 constexpr Duration kSendsFor = seconds(7);
@@ -14,33 +13,28 @@ constexpr Duration kSendsFor = seconds(7);
 constexpr Duration kPauseAfterError = milliseconds(500), kPauseAfterErrorMax = seconds(4);
 /// Errors of the database that go on for this long are not a passing outage.
 constexpr Duration kErrorsLast = seconds(10);
-/// If no frontend reaches a server, stepping down does not help, so each one waits longer next
-/// time.
-constexpr Duration kPatienceMin = seconds(30), kPatienceMax = seconds(960);
-constexpr Duration kPauseAfterSteppingDown = seconds(3);
 
 }  // namespace
 
 DnsKeeper::DnsKeeper(DutyClaim claim, DnsSender& sender, std::function<MonotonicTime()> clock,
                      DnsEvents events)
-    : claim_(std::move(claim)),
+    : duty_(std::move(claim), kSendsFor),
       clock_(std::move(clock)),
       events_(std::move(events)),
       publisher_(sender, events_),
-      failover_(claim_, events_),
-      patience_(kPatienceMin) {}
+      failover_(duty_.claim(), events_) {}
 
 void DnsKeeper::configure(std::shared_ptr<const Config> config,
                           std::shared_ptr<const DnsSettings> zones) {
     config_ = std::move(config);
     zones_ = std::move(zones);
     needs_review_ = true;
-    patience_ = kPatienceMin;
+    duty_.reset_patience();
 }
 
 MonotonicTime DnsKeeper::due() const {
     const MonotonicTime next =
-        working_ ? std::min({duty_due_, follower_->due(), publisher_.due()}) : duty_due_;
+        working_ ? std::min({duty_.due(), follower_->due(), publisher_.due()}) : duty_.due();
     return std::max(next, paused_until_);
 }
 
@@ -63,12 +57,13 @@ void DnsKeeper::note_store_error(const Error& error) {
     events_(DnsEvent::StoreFailed, error.message);
     paused_until_ =
         now + std::clamp(Duration{(now - since).us / 4}, kPauseAfterError, kPauseAfterErrorMax);
-    duty_due_ = {};
+    duty_.make_due();
     if (!holds_duty() || now - since < kErrorsLast) return;
     // It can renew the duty but not do the work, as when it lacks the rights on one table.
     events_(DnsEvent::SteppedDown,
             "the database keeps refusing this frontend, so it lets another frontend try");
     stop_working();
+    duty_.abandon();
     paused_until_ = now + kDutyLength + kPauseAfterSteppingDown;
 }
 
@@ -102,7 +97,7 @@ Result<void> DnsKeeper::work(LeaseStore& store) {
     const MonotonicTime now = clock_();
     const KeeperContext context{store,
                                 records,
-                                claim_,
+                                duty_.claim(),
                                 *config_,
                                 zones_.get(),
                                 now,
@@ -135,23 +130,18 @@ void DnsKeeper::follow_epoch(LeaseStore& store) {
 }
 
 Result<void> DnsKeeper::keep_duty(DnsStore& store) {
-    const MonotonicTime asked = clock_();
-    if (asked < duty_due_) return {};
-    const auto state = store.take_duty(claim_, kDutyLength);
-    if (!state) return tl::unexpected(state.error());
-    duty_due_ = asked + (state->held ? kRenewPeriod : kTakePeriod);
-    if (!state->held || state->term != term_) {
-        held_until_ = {};
-        check_duty();
+    if (clock_() < duty_.due()) return {};
+    const auto renewal = duty_.keep(store, clock_());
+    if (!renewal) return tl::unexpected(renewal.error());
+    if (!renewal->is_unbroken) {
+        if (working_) lose_duty();
         follower_.reset();
     }
-    if (!state->held) return {};
-    term_ = state->term;
-    held_until_ = asked + kSendsFor;
-    renewed_at_ = state->now;
+    if (!duty_.is_held()) return {};
+    renewed_at_ = renewal->now;
     renewed_locally_ = clock_();
     // If no other frontend has had the duty in between, the follower's position is still right.
-    if (!follower_) follower_.emplace(state->now);
+    if (!follower_) follower_.emplace(renewal->now);
     if (!std::exchange(working_, true)) {
         events_(DnsEvent::DutyTaken, "this frontend now sends the DNS updates of the cluster");
     }
@@ -159,17 +149,19 @@ Result<void> DnsKeeper::keep_duty(DnsStore& store) {
 }
 
 bool DnsKeeper::check_duty() {
-    if (!working_ || holds_duty()) return working_;
+    if (working_ && !holds_duty()) lose_duty();
+    return working_;
+}
+
+void DnsKeeper::lose_duty() {
     events_(
         DnsEvent::DutyLost,
         "this frontend could not renew its duty in the database, and stops sending DNS updates");
     stop_working();
-    return false;
 }
 
 void DnsKeeper::stop_working() {
     working_ = false;
-    held_until_ = {};
     publisher_.abandon(clock_());
 }
 
@@ -185,20 +177,17 @@ Result<void> DnsKeeper::report_unnoted(DnsStore& store) {
 
 bool DnsKeeper::should_step_down() {
     // Successes in other zones do not count, or one dead zone would move the duty twice a minute.
-    if (publisher_.take_recovery()) patience_ = kPatienceMin;
+    if (publisher_.take_recovery()) duty_.reset_patience();
     const auto since = publisher_.failing_since();
-    if (!since || clock_() - *since < patience_) return false;
-    patience_ = std::min(patience_ + patience_, kPatienceMax);
-    return true;
+    return since && duty_.loses_patience(clock_() - *since);
 }
 
 void DnsKeeper::resign(LeaseStore& store) {
     if (!working_) return;
     stop_working();
-    duty_due_ = {};
-    // If this fails, the duty ends by itself, and the pending rows are sent again anyway.
+    // If this fails, the pending rows are sent again anyway.
     (void)report_unnoted(*store.dns());
-    (void)store.dns()->release_duty(claim_);
+    duty_.resign(*store.dns());
 }
 
 }  // namespace leasehold

@@ -12,14 +12,12 @@
 #include "dns/failover_watch.h"
 #include "dns/follower.h"
 #include "dns/publisher.h"
+#include "store/duties/duty.h"
 
 namespace leasehold {
 
 /// The name of the duty in the table `duty`.
 inline std::string dns_duty(Family family) { return family == Family::V4 ? "dns4" : "dns6"; }
-
-/// Another frontend takes over this long after the holder's last renewal.
-inline constexpr Duration kDutyLength = seconds(10);
 
 class DnsKeeper {
   public:
@@ -46,7 +44,7 @@ class DnsKeeper {
     const std::shared_ptr<const Config>& config() const { return config_; }
     const std::shared_ptr<const DnsSettings>& zones() const { return zones_; }
 
-    bool holds_duty() const { return clock_() < held_until_; }
+    bool holds_duty() const { return duty_.may_work(clock_()); }
     /// The last error, if the database has failed every tick for some seconds. Otherwise empty.
     std::string lasting_store_error() const;
 
@@ -61,11 +59,12 @@ class DnsKeeper {
     Result<void> keep_duty(DnsStore& store);
     /// Stops sending if the duty may have passed to another frontend. False: it has stopped.
     bool check_duty();
+    void lose_duty();
     void stop_working();
     bool should_step_down();
     Result<void> report_unnoted(DnsStore& store);
 
-    const DutyClaim claim_;
+    Duty duty_;
     const std::function<MonotonicTime()> clock_;
     const DnsEvents events_;
     std::shared_ptr<const Config> config_;
@@ -78,10 +77,8 @@ class DnsKeeper {
 
     std::optional<StoreError> store_error_;
     bool working_ = false;
-    std::uint64_t term_ = 0;
     DatabaseTime renewed_at_;
-    MonotonicTime renewed_locally_, held_until_, duty_due_, paused_until_;
-    Duration patience_;  ///< how long every update may fail before this frontend steps down
+    MonotonicTime renewed_locally_, paused_until_;
 };
 
 }  // namespace leasehold

@@ -8,7 +8,7 @@
 namespace leasehold {
 namespace {
 
-constexpr Duration kDutyRenewal = seconds(2), kDutyAttempt = seconds(1);
+constexpr Duration kPauseAfterStoreError = seconds(1);
 /// No delivery starts later than this after a renewal, so that it rarely overlaps with a successor.
 constexpr Duration kDeliversFor = seconds(6);
 /// The backlog is read often for a while after an event, and less often otherwise.
@@ -16,12 +16,7 @@ constexpr Duration kBusyPoll = milliseconds(50), kIdlePoll = milliseconds(250);
 constexpr Duration kBusyFor = seconds(5);
 /// A command or a limit may delete events, so the queue is read again when it is this old.
 constexpr Duration kQueueLasts = seconds(1);
-constexpr Duration kBackOffMin = milliseconds(250), kBackOffMax = seconds(10);
 constexpr Duration kRetryAfterMax = seconds(300);
-/// If no frontend reaches the receiver, stepping down does not help, so each waits longer next
-/// time.
-constexpr Duration kHolderPatienceMin = seconds(30), kHolderPatienceMax = seconds(960);
-constexpr Duration kStandsBackFor = seconds(3);
 
 }  // namespace
 
@@ -29,23 +24,22 @@ Deliverer::Deliverer(DurableSubscriber subscriber, Receiver& receiver, DutyClaim
                      std::function<MonotonicTime()> clock, DeliveryNotes notes)
     : subscriber_(std::move(subscriber)),
       receiver_(&receiver),
-      claim_(std::move(claim)),
+      duty_(std::move(claim), kDeliversFor),
       clock_(std::move(clock)),
       notes_(std::move(notes)),
-      queue_(subscriber_.settings->batch_max),
-      patience_(kHolderPatienceMin) {}
+      queue_(subscriber_.settings->batch_max) {}
 
 void Deliverer::configure(DurableSubscriber subscriber, Receiver& receiver) {
     subscriber_ = std::move(subscriber);
     receiver_ = &receiver;
-    patience_ = kHolderPatienceMin;
+    duty_.reset_patience();
     start_afresh();
 }
 
 void Deliverer::start_afresh() {
     queue_ = SendQueue(subscriber_.settings->batch_max);
     read_due_ = send_due_ = {};
-    pause_ = {};
+    backoff_.reset();
     failing_since_.reset();
 }
 
@@ -53,16 +47,16 @@ MonotonicTime Deliverer::tick(LeaseStore& store) {
     if (clock_() < store_due_) return store_due_;
     if (const auto done = work(store); !done) {
         note_failure(DeliveryNote::StoreFailed, done.error().message);
-        store_due_ = clock_() + kDutyAttempt;
+        store_due_ = clock_() + kPauseAfterStoreError;
     }
     if (should_step_down()) {
         say(DeliveryNote::DutyLost, "nothing gets through, so this frontend lets another one try");
         resign(store);
-        store_due_ = clock_() + kStandsBackFor;
+        store_due_ = clock_() + kPauseAfterSteppingDown;
     }
     if (clock_() < store_due_) return store_due_;
     if (!subscriber_.has_duty()) return send_due_;
-    return holds_duty_ ? std::min(send_due_, duty_due_) : duty_due_;
+    return duty_.is_held() ? std::min(send_due_, duty_.due()) : duty_.due();
 }
 
 Result<void> Deliverer::work(LeaseStore& store) {
@@ -71,12 +65,12 @@ Result<void> Deliverer::work(LeaseStore& store) {
     if (auto erased = erase_settled(store); !erased) return erased;
     if (subscriber_.has_duty()) {
         // The caller learns of a new duty before the first, possibly long, call of the receiver.
-        const bool held = holds_duty_;
-        if (auto kept = keep_duty(*store.dns()); !kept || !held || !holds_duty_) return kept;
+        const bool held = duty_.is_held();
+        if (auto kept = keep_duty(*store.dns()); !kept || !held || !duty_.is_held()) return kept;
     }
     if (clock_() < send_due_) return {};
     if (auto filled = read(*events); !filled) return filled;
-    if (subscriber_.has_duty() && clock_() >= sends_until_) return {};
+    if (subscriber_.has_duty() && !duty_.may_work(clock_())) return {};
     if (const auto attempt = queue_.next(clock_())) {
         send(*attempt);
         return erase_settled(store);
@@ -86,25 +80,24 @@ Result<void> Deliverer::work(LeaseStore& store) {
 }
 
 Result<void> Deliverer::keep_duty(DnsStore& store) {
-    const MonotonicTime asked = clock_();
-    if (asked < duty_due_) return {};
-    const auto state = store.take_duty(claim_, kDeliveryDutyLength);
-    if (!state) return tl::unexpected(state.error());
-    duty_due_ = asked + (state->held ? kDutyRenewal : kDutyAttempt);
-    if (std::exchange(holds_duty_, state->held) != state->held) {
-        say(state->held ? DeliveryNote::DutyTaken : DeliveryNote::DutyLost,
-            state->held ? "this frontend now delivers its events"
-                        : "another frontend has taken over, because this one could not renew its "
-                          "duty in the database");
+    if (clock_() < duty_.due()) return {};
+    const bool was_held = duty_.is_held();
+    const auto renewal = duty_.keep(store, clock_());
+    if (!renewal) return tl::unexpected(renewal.error());
+    if (duty_.is_held() != was_held) {
+        say(duty_.is_held() ? DeliveryNote::DutyTaken : DeliveryNote::DutyLost,
+            duty_.is_held()
+                ? "this frontend now delivers its events"
+                : "another frontend has taken over, because this one could not renew its "
+                  "duty in the database");
     }
-    if (!state->held) {
+    if (!duty_.is_held()) {
         failing_since_.reset();
         tally_.is_failing = false;
         return {};
     }
-    sends_until_ = asked + kDeliversFor;
     // Another frontend has delivered meanwhile, so the queue is out of date.
-    if (std::exchange(term_, state->term) != state->term) start_afresh();
+    if (!renewal->is_unbroken) start_afresh();
     return {};
 }
 
@@ -121,7 +114,8 @@ Result<void> Deliverer::read(EventStore& store) {
     }
     // The command that makes a test event does not know its frontend's name.
     for (StoredEvent& stored : *events) {
-        if (stored.event.kind == LeaseEventKind::Test) stored.event.frontend = claim_.frontend;
+        if (stored.event.kind == LeaseEventKind::Test)
+            stored.event.frontend = duty_.claim().frontend;
     }
     queue_.refill(std::move(*events));
     const Duration poll = read_at_ < busy_at_ + kBusyFor ? kBusyPoll : kIdlePoll;
@@ -137,8 +131,8 @@ void Deliverer::send(const SendQueue::Attempt& attempt) {
     tally_.delivered += delivered_.size();
     if (delivery.taken > 0) {
         busy_at_ = clock_();
-        pause_ = {};
-        patience_ = kHolderPatienceMin;
+        backoff_.reset();
+        duty_.reset_patience();
         failing_since_.reset();
         if (!settled.failed && std::exchange(tally_.is_failing, false)) {
             say(DeliveryNote::Recovered, "events are delivered again");
@@ -193,17 +187,14 @@ void Deliverer::note_failure(DeliveryNote note, const std::string& error) {
 }
 
 void Deliverer::back_off(Duration at_least) {
-    pause_ = std::clamp(pause_ + pause_, kBackOffMin, kBackOffMax);
-    send_due_ = clock_() + std::max(pause_, at_least);
+    send_due_ = clock_() + std::max(backoff_.next(), at_least);
     // A receiver that asks for a pause is reachable, and a successor would not know of the pause.
     if (at_least > Duration{}) failing_since_.reset();
 }
 
 bool Deliverer::should_step_down() {
-    if (!holds_duty_ || !failing_since_ || tally_.failed_at - *failing_since_ < patience_) {
-        return false;
-    }
-    patience_ = std::min(patience_ + patience_, kHolderPatienceMax);
+    if (!duty_.is_held() || !failing_since_) return false;
+    if (!duty_.loses_patience(tally_.failed_at - *failing_since_)) return false;
     failing_since_.reset();
     return true;
 }
@@ -211,9 +202,7 @@ bool Deliverer::should_step_down() {
 void Deliverer::resign(LeaseStore& store) {
     // If these fail, the duty ends by itself, and the events are delivered again.
     if (store.events() != nullptr) (void)erase_settled(store);
-    if (!std::exchange(holds_duty_, false)) return;
-    duty_due_ = {};
-    (void)store.dns()->release_duty(claim_);
+    if (duty_.is_held()) duty_.resign(*store.dns());
 }
 
 void Deliverer::say(DeliveryNote note, const std::string& text) const {

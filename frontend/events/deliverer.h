@@ -10,14 +10,11 @@
 #include "events/send_queue.h"
 #include "events/status.h"
 #include "events/subscriptions.h"
-#include "store/dns_store.h"
+#include "store/duties/duty.h"
 #include "store/failover_gate.h"
 #include "store/lease_store.h"
 
 namespace leasehold {
-
-/// Another frontend takes over this long after the holder's last renewal.
-inline constexpr Duration kDeliveryDutyLength = seconds(10);
 
 class Deliverer {
   public:
@@ -36,7 +33,7 @@ class Deliverer {
     void resign(LeaseStore& store);
 
     /// Always false for delivery everywhere, which needs none.
-    bool holds_duty() const { return holds_duty_; }
+    bool holds_duty() const { return duty_.is_held(); }
     const DeliveryTally& tally() const { return tally_; }
 
   private:
@@ -54,7 +51,7 @@ class Deliverer {
 
     DurableSubscriber subscriber_;
     Receiver* receiver_;
-    const DutyClaim claim_;
+    Duty duty_;
     const std::function<MonotonicTime()> clock_;
     const DeliveryNotes notes_;
 
@@ -63,14 +60,9 @@ class Deliverer {
     Epoch epoch_ = 0;                                 ///< in which those ids were read
     bool read_was_full_ = false;
     MonotonicTime read_at_, read_due_, busy_at_, send_due_, store_due_;
-    Duration pause_;  ///< after the last failure
+    Backoff backoff_{milliseconds(250), seconds(10)};
     std::optional<MonotonicTime> failing_since_;
     DeliveryTally tally_;
-
-    bool holds_duty_ = false;
-    std::uint64_t term_ = 0;
-    MonotonicTime duty_due_, sends_until_;
-    Duration patience_;  ///< how long everything may fail before this frontend steps down
 };
 
 }  // namespace leasehold

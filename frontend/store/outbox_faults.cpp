@@ -18,9 +18,7 @@ void OutboxFaults::report(OutboxFault fault, std::uint64_t events, const std::st
     record.total += events;
     record.detail = detail;
     record.reported_at = now;
-    if (!log_ || (record.logged_at && now - *record.logged_at < kRemembered)) return;
-    record.logged_at = now;
-    log_(fault, text_of(fault));
+    if (log_ && record.limiter.happened(now)) log_(fault, text_of(fault));
 }
 
 std::uint64_t OutboxFaults::total(OutboxFault fault) const {

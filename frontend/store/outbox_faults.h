@@ -9,7 +9,7 @@
 #include <optional>
 #include <string>
 
-#include "base/time.h"
+#include "base/log_limiter.h"
 
 namespace leasehold {
 
@@ -41,7 +41,8 @@ class OutboxFaults {
     struct Record {
         std::uint64_t total = 0;
         std::string detail;
-        std::optional<MonotonicTime> reported_at, logged_at;
+        std::optional<MonotonicTime> reported_at;
+        LogLimiter limiter{1, kRemembered};
     };
 
     std::string text_of(OutboxFault fault) const;

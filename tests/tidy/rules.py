@@ -26,7 +26,7 @@ ROOMS = (
     "domain/dns", "domain", "domain/settings", "domain/events", "domain/hooks",
     "domain/expression", "domain/pools", "domain/limits", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
     "config/keywords", "config/document", "config/dns", "config/subscribers", "config", "config/libraries", "config/objects",
-    "store", "store/events", "store/statements", "store/obstacles", "store/slots", "store/repair", "store/servers",
+    "store", "store/duties", "store/events", "store/statements", "store/obstacles", "store/slots", "store/repair", "store/servers",
     "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/sql",
     "store/revisions",
     "cluster", "cluster/health",

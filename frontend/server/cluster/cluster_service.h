@@ -141,7 +141,7 @@ class ClusterService final : public Service {
     std::function<void()> other_revision_;
     std::map<std::string, ServedRevision> revisions_;
 
-    RareLine no_keys_;
+    LogLimiter no_keys_;
     /// The frontend with our name that ask_holder() has probed last.
     std::uint64_t asked_instance_ = 0;
     bool name_taken_ = false;

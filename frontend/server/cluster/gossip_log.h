@@ -7,9 +7,9 @@
 #include <set>
 #include <string>
 
+#include "base/log_limiter.h"
 #include "cluster/member.h"
 #include "server/observer/observer_log.h"
-#include "server/runtime/rare_line.h"
 
 namespace leasehold {
 
@@ -30,7 +30,7 @@ class GossipLog {
     const Log& log_;
     std::map<std::string, std::uint64_t> told_;  ///< the differing hash last logged, by member
     std::set<std::string> not_compared_;
-    RareLine skews_, wrong_keys_, send_failures_;
+    LogLimiter skews_, wrong_keys_, send_failures_;
 };
 
 }  // namespace leasehold

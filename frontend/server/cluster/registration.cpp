@@ -31,7 +31,7 @@ Registration::Registration(std::unique_ptr<FrontendRegistry> registry, FrontendR
       now_(std::move(now)),
       log_(log),
       slot_(std::move(slot)),
-      retry_wait_(plan.wait_min) {}
+      backoff_(plan.backoff()) {}
 
 Result<std::optional<FrontendRow>> Registration::holder_of_name() {
     const MonotonicTime asked = now_();
@@ -151,7 +151,7 @@ std::optional<ClusterNews> Registration::tick(bool serving) {
                   "the frontend table is kept up again");
         slot_.found(Proof::Writes);
     }
-    retry_wait_ = plan_.wait_min;
+    backoff_.reset();
     if (pools_due_) write_pools();
     return std::move(*news);
 }
@@ -176,8 +176,7 @@ void Registration::failed(const Error& error) {
         beat_due_ = now_() + seconds(1);
     } else {
         answered_at_us_ = 0;
-        beat_due_ = plan_.next_try(slot_, now_(), retry_wait_);
-        retry_wait_ = plan_.after(retry_wait_);
+        beat_due_ = plan_.next_try(slot_, now_(), backoff_.next());
     }
     if (std::exchange(last_error_, error.message) == error.message) return;
     log_.warn(LogTopic::Database, "LEASEHOLD_REGISTRATION_FAILED",

@@ -11,11 +11,11 @@
 #include <string>
 #include <vector>
 
+#include "base/log_limiter.h"
 #include "cluster/member.h"
 #include "server/cluster/cluster_clock.h"
 #include "server/database/reconnecting_store.h"
 #include "server/observer/observer_log.h"
-#include "server/runtime/rare_line.h"
 #include "store/frontend_registry.h"
 
 namespace leasehold {
@@ -116,8 +116,8 @@ class Registration {
     std::string settings_;      ///< the settings that lose commits, as last logged
     std::string asynchronous_;  ///< why no standby is synchronous, as last logged
     std::string last_error_;    ///< empty if the last heartbeat succeeded
-    Duration retry_wait_;
-    RareLine conflicts_;
+    Backoff backoff_;
+    LogLimiter conflicts_;
     std::atomic<bool> hurried_ = false;
     std::atomic<bool> outdated_ = false;
     std::atomic<bool> is_locked_out_ = false;

@@ -18,7 +18,7 @@ void RefusedCallers::could_not_use_tls(const std::string& address,
     log_refusal(handshakes_, address, socket, "could not connect by TLS (" + why + ") to");
 }
 
-void RefusedCallers::log_refusal(RareLine& line, const std::string& address,
+void RefusedCallers::log_refusal(LogLimiter& line, const std::string& address,
                                  const ControlSocketConfig& socket, const std::string& what) const {
     const auto count = line.happened(monotonic_now());
     if (!count) return;

@@ -15,11 +15,11 @@
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/thread_pool.hpp>
 
+#include "base/log_limiter.h"
 #include "control/http/credentials.h"
 #include "server/control/control_memory.h"
 #include "server/control/control_server.h"
 #include "server/runtime/clock.h"
-#include "server/runtime/rare_line.h"
 
 namespace leasehold {
 
@@ -52,11 +52,11 @@ class RefusedCallers {
                            const std::string& why);
 
   private:
-    void log_refusal(RareLine& line, const std::string& address, const ControlSocketConfig& socket,
-                     const std::string& what) const;
+    void log_refusal(LogLimiter& line, const std::string& address,
+                     const ControlSocketConfig& socket, const std::string& what) const;
 
     const Log& log_;
-    RareLine passwords_, handshakes_;
+    LogLimiter passwords_, handshakes_;
 };
 
 /// The settings and shared state of one control socket. A reload creates new ones, and closes the

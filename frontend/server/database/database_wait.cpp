@@ -49,7 +49,7 @@ WaitEnd wait_for_database(const std::function<DatabaseState()>& look,
                           const Log& log) {
     const ReconnectPlan plan = ReconnectPlan::of(database);
     const bool once = database.retry_on_startup == false;
-    Duration wait = plan.wait_min;
+    Backoff backoff = plan.backoff();
     for (std::uint32_t tries = 1;; ++tries) {
         const auto found = look_and_listen(look, stop_asked, log);
         if (const auto* end = std::get_if<WaitEnd>(&found)) return *end;
@@ -61,6 +61,7 @@ WaitEnd wait_for_database(const std::function<DatabaseState()>& look,
             log.error(LogTopic::Database, "DHCP4_INIT_FAIL", state.message);
             return WaitEnd::GivenUp;
         }
+        const Duration wait = backoff.next();
         log.warn(LogTopic::Database, "DHCP4_DB_NOT_READY",
                  state.message + "; not serving, next try in " +
                      std::to_string(wait.us / 1'000'000) + " s");
@@ -68,7 +69,6 @@ WaitEnd wait_for_database(const std::function<DatabaseState()>& look,
         for (Duration left = wait; left > Duration{}; left = next - monotonic_now()) {
             if (stop_asked(left)) return WaitEnd::Stopped;
         }
-        wait = plan.after(wait);
     }
 }
 

@@ -17,15 +17,14 @@ HostWatch::HostWatch(std::string name, ReconnectPlan plan, const Log& log,
       plan_(plan),
       log_(log),
       gave_up_(std::move(gave_up)),
-      wait_(plan.wait_min) {}
+      backoff_(plan.backoff()) {}
 
 std::optional<Error> HostWatch::away(MonotonicTime now) {
     const std::lock_guard lock(mutex_);
     if (!why_) return std::nullopt;
     if (now < next_try_) return why_;
     // This caller retries. The others keep getting the error until it succeeds.
-    next_try_ = now + wait_;
-    wait_ = plan_.after(wait_);
+    next_try_ = now + backoff_.next();
     return std::nullopt;
 }
 
@@ -33,7 +32,7 @@ void HostWatch::answered() {
     const std::lock_guard lock(mutex_);
     if (!why_) return;
     why_.reset();
-    wait_ = plan_.wait_min;
+    backoff_.reset();
     tries_ = 0;
     log_.info(LogTopic::Database, "DHCP4_DB_RECONNECT_SUCCEEDED", name_ + " answers again");
 }
@@ -44,8 +43,7 @@ Error HostWatch::failed(const Error& error, MonotonicTime now) {
     const bool news = !why_;
     why_ = named;
     if (news) {
-        next_try_ = now + wait_;
-        wait_ = plan_.after(wait_);
+        next_try_ = now + backoff_.next();
         log_.warn(LogTopic::Database, "DHCP4_DB_RECONNECT_LOST_CONNECTION",
                   named.message + "; clients that are looked for there are not answered");
     } else {

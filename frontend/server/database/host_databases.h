@@ -9,11 +9,11 @@
 #include <string>
 #include <vector>
 
+#include "base/log_limiter.h"
 #include "base/trouble.h"
 #include "server/database/database_wait.h"
 #include "server/database/reconnecting_store.h"
 #include "server/observer/observer_log.h"
-#include "server/runtime/rare_line.h"
 #include "store/sql/sql_host_store.h"
 
 namespace leasehold {
@@ -42,9 +42,9 @@ class HostWatch {
     std::mutex mutex_;
     std::optional<Error> why_;  ///< set while the database is down
     MonotonicTime next_try_;
-    Duration wait_;
+    Backoff backoff_;
     std::uint32_t tries_ = 0;
-    RareLine rows_;
+    LogLimiter rows_;
 };
 
 class HostDatabases final : public HostStore {

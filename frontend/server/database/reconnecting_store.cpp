@@ -30,7 +30,7 @@ ReconnectingStore::ReconnectingStore(OpenStore open, ReconnectPlan plan, std::st
       owner_(std::move(owner)),
       log_(log),
       slot_(std::move(slot)),
-      wait_(plan.wait_min) {}
+      backoff_(plan.backoff()) {}
 
 void ReconnectingStore::mend(MonotonicTime now) {
     const bool called = slot_.take_call();
@@ -60,8 +60,7 @@ void ReconnectingStore::mend(MonotonicTime now) {
 }
 
 void ReconnectingStore::plan_next(MonotonicTime now) {
-    next_try_ = plan_.next_try(slot_, now, wait_);
-    wait_ = plan_.after(wait_);
+    next_try_ = plan_.next_try(slot_, now, backoff_.next());
     if (started_) ++tries_;
     started_ = true;
 }
@@ -98,7 +97,7 @@ Result<Answer> ReconnectingStore::checked(Call call, Result<Answer> answer) {
     }
     if (!owes_write_) {
         tries_ = 0;
-        wait_ = plan_.wait_min;
+        backoff_.reset();
         next_try_ = {};
     }
     return answer;

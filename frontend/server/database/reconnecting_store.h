@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 
+#include "base/backoff.h"
 #include "base/time.h"
 #include "domain/settings/database_settings.h"
 #include "server/database/reconnect_schedule.h"
@@ -37,8 +38,7 @@ struct ReconnectPlan {
     bool takes_turns = true;
 
     static ReconnectPlan of(const DatabaseConfig& database);
-    /// The wait that follows `wait`.
-    Duration after(Duration wait) const { return std::min(Duration{2 * wait.us}, wait_max); }
+    Backoff backoff() const { return {wait_min, wait_max}; }
     /// When to look again, if looking now is in vain.
     MonotonicTime next_try(ReconnectSlot& slot, MonotonicTime now, Duration wait) const;
 };
@@ -158,7 +158,7 @@ class ReconnectingStore : public LeaseStore {
     Events events_;
     std::string why_none_ = "no session with the database yet";
     MonotonicTime next_try_;
-    Duration wait_;
+    Backoff backoff_;
     std::uint32_t tries_ = 0;  ///< since the last proven session; the very first is none
     bool started_ = false;
     bool lost_ = false;

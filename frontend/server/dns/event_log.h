@@ -3,10 +3,10 @@
 
 #include <string>
 
+#include "base/log_limiter.h"
 #include "dns/events.h"
 #include "server/observer/counters.h"
 #include "server/observer/repeated_lines.h"
-#include "server/runtime/rare_line.h"
 
 namespace leasehold {
 
@@ -26,7 +26,7 @@ class DnsEventLog {
     const Log& log_;
     Counters& counters_;
     RepeatedLines repeated_;
-    RareLine no_zone_, database_;
+    LogLimiter no_zone_, database_;
 };
 
 }  // namespace leasehold

@@ -5,9 +5,9 @@
 #include <map>
 #include <string>
 
+#include "base/log_limiter.h"
 #include "events/status.h"
 #include "server/observer/observer_log.h"
-#include "server/runtime/rare_line.h"
 
 namespace leasehold {
 
@@ -19,8 +19,8 @@ class DeliveryLog {
 
   private:
     const Log& log_;
-    std::map<std::string, RareLine> rare_;  ///< by id and subscriber
-    bool owes_recovery_ = false;            ///< a failure was logged, and its end was not
+    std::map<std::string, LogLimiter> rare_;  ///< by id and subscriber
+    bool owes_recovery_ = false;              ///< a failure was logged, and its end was not
 };
 
 }  // namespace leasehold

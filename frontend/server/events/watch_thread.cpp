@@ -64,7 +64,7 @@ Duration WatchThread::watch() {
     store_->mend(monotonic_now());
     // If this fails, the deliverer notices at its own next renewal.
     for (const DutyClaim& claim : duties_to_renew_()) {
-        (void)store_->dns()->take_duty(claim, kDeliveryDutyLength);
+        (void)store_->dns()->take_duty(claim, kDutyLength);
     }
     const MonotonicTime due = watch_.tick(*store_);
     rests_until_ = monotonic_now() + kIdleLookPeriod;

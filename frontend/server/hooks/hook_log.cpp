@@ -1,7 +1,6 @@
 #include "server/hooks/hook_log.h"
 
 #include <optional>
-#include <utility>
 
 #include "base/text.h"
 
@@ -34,24 +33,16 @@ std::string hook_name(Family family) {
 }
 
 void HookLog::report(HookIncident incident, const std::string& text, MonotonicTime now) {
-    const auto index = static_cast<std::size_t>(incident);
-    const IncidentRow& row = kIncidents[index];
+    const IncidentRow& row = kIncidents[static_cast<std::size_t>(incident)];
     if (row.counter) counters_.add(*row.counter);
-    std::uint64_t omitted = 0;
-    {
-        const std::lock_guard lock(mutex_);
-        Budget& budget = budgets_.at(index);
-        if (now >= budget.minute_end) budget = {now + seconds(60), 0, budget.omitted};
-        if (budget.written == kLinesPerMinute) {
-            ++budget.omitted;
-            return;
-        }
-        ++budget.written;
-        omitted = std::exchange(budget.omitted, 0);
-    }
+    std::unique_lock lock(mutex_);
+    const auto limiter = limiters_.try_emplace(incident, kLinesPerMinute, seconds(60)).first;
+    const auto times = limiter->second.happened(now);
+    lock.unlock();
+    if (!times) return;
     log_.write(LogTopic::Server, row.severity, row.id,
                hook_name(family_) + ": " + text +
-                   (omitted == 0 ? "" : " (" + counted(omitted, "similar line") + " omitted)"));
+                   (*times == 1 ? "" : " (" + counted(*times - 1, "similar line") + " omitted)"));
 }
 
 }  // namespace leasehold

@@ -2,11 +2,12 @@
 // Counts and logs what goes wrong with packet-hook. Each cause has its own budget of lines, so a
 // flood of one hides no other. Thread-safe.
 
-#include <array>
 #include <cstdint>
+#include <map>
 #include <mutex>
 #include <string>
 
+#include "base/log_limiter.h"
 #include "server/observer/counters.h"
 #include "server/observer/observer_log.h"
 
@@ -38,17 +39,11 @@ class HookLog {
     Counters& counters() const { return counters_; }
 
   private:
-    struct Budget {
-        MonotonicTime minute_end = {};
-        std::uint32_t written = 0;
-        std::uint64_t omitted = 0;
-    };
-
     const Family family_;
     const Log& log_;
     Counters& counters_;
     std::mutex mutex_;
-    std::array<Budget, static_cast<std::size_t>(HookIncident::Ready) + 1> budgets_{};
+    std::map<HookIncident, LogLimiter> limiters_;
 };
 
 /// "packet-hook of Dhcp4"

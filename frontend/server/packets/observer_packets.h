@@ -9,6 +9,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/log_limiter.h"
 #include "cluster/client_traces.h"
 #include "server/observer/counters.h"
 #include "server/observer/full_pools.h"
@@ -16,7 +17,6 @@
 #include "server/observer/repeated_lines.h"
 #include "server/packets/lanes.h"
 #include "server/packets/observer.h"
-#include "server/runtime/rare_line.h"
 
 namespace leasehold {
 
@@ -94,7 +94,7 @@ class PacketObserver : public Observer {
     ClientTraces* traces_;
     Ended on_ended_;
     std::mutex queue_full_mutex_;
-    RareLine queue_full_;
+    LogLimiter queue_full_;
     RepeatedLines repeated_;
     FullPools full_pools_;
 };

@@ -42,19 +42,14 @@ std::string ErrorOutput::without_passwords(std::string text) const {
 }
 
 void ErrorOutput::read(int descriptor, MonotonicTime now) {
-    if (now >= period_end_) {
-        if (lines_in_period_ > kLinesPerPeriod) {
-            write("omitted " + counted(lines_in_period_ - kLinesPerPeriod, "more line") +
-                  " of its standard error");
-        }
-        period_end_ = now + kPeriod;
-        lines_in_period_ = 0;
+    if (const std::uint64_t omitted = limiter_.take_omitted(now); omitted > 0) {
+        write("omitted " + counted(omitted, "more line") + " of its standard error");
     }
     lines_.read(descriptor);
     while (auto line = lines_.next()) {
         if (trimmed(line->text).empty()) continue;
         last_line_ = without_passwords(std::move(line->text)) + (line->is_cut ? "..." : "");
-        if (++lines_in_period_ <= kLinesPerPeriod) write(last_line_);
+        if (limiter_.happened(now)) write(last_line_);
     }
 }
 

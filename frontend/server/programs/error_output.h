@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "base/time.h"
+#include "base/log_limiter.h"
 #include "server/observer/repeated_lines.h"
 #include "server/programs/line_reader.h"
 
@@ -46,8 +46,7 @@ class ErrorOutput {
     const std::vector<std::string> passwords_;  ///< the longest first
     LineReader lines_{kLineSizeMax};
     std::string last_line_;
-    MonotonicTime period_end_;
-    std::uint64_t lines_in_period_ = 0;
+    LogLimiter limiter_{kLinesPerPeriod, kPeriod};
 };
 
 }  // namespace leasehold

@@ -7,11 +7,11 @@
 #include <string>
 #include <utility>
 
+#include "base/log_limiter.h"
 #include "domain/queries/lease_query.h"
 #include "server/database/served_family.h"
 #include "server/database/store_thread.h"
 #include "server/observer/counters.h"
-#include "server/runtime/rare_line.h"
 
 namespace leasehold {
 
@@ -38,15 +38,15 @@ class QueryContext {
 
   private:
     const ServedFamily& of(Family family) const { return family == Family::V4 ? v4_ : v6_; }
-    void tell(RareLine& line, std::string_view id, const std::string& text);
+    void tell(LogLimiter& line, std::string_view id, const std::string& text);
 
     const ServedFamily v4_, v6_;
     StoreThread& desk_;
     Counters& counters_;
     const Log& log_;
     std::mutex mutex_;
-    std::array<RareLine, kCounters> not_answered_;  ///< indexed by Counter
-    RareLine rejected_;
+    std::array<LogLimiter, kCounters> not_answered_;  ///< indexed by Counter
+    LogLimiter rejected_;
 };
 
 }  // namespace leasehold

@@ -8,9 +8,9 @@
 #include <string>
 #include <thread>
 
+#include "base/log_limiter.h"
 #include "events/kea/script_status.h"
 #include "server/runtime/descriptor.h"
-#include "server/runtime/rare_line.h"
 #include "server/scripts/script_process.h"
 #include "server/scripts/script_queue.h"
 
@@ -62,7 +62,7 @@ class ScriptRunner {
     bool advance(Slot& slot, bool may_take);
     void count(const ScriptEnd& end);
     /// Needs the lock.
-    void report(RareLine& line, std::string_view id, std::string text);
+    void report(LogLimiter& line, std::string_view id, std::string text);
     void wake() const;
 
     const std::string name_;
@@ -74,7 +74,7 @@ class ScriptRunner {
     ScriptLimits limits_;
     ScriptQueue queue_;
     ScriptCounts counts_;
-    RareLine failures_, overflows_;
+    LogLimiter failures_, overflows_;
     std::string trouble_;
     MonotonicTime trouble_at_;
     bool stopping_ = false;

@@ -95,8 +95,8 @@ TEST_F(DnsKeepers, CountsEveryEventButLimitsTheLines) {
         events.note(DnsEvent::NoZone, "pc", start);
         events.note(DnsEvent::Added, "pc", start);
     }
-    events.note(DnsEvent::NoZone, "pc", start + kRareLine);
-    events.tick(start + kRareLine);
+    events.note(DnsEvent::NoZone, "pc", start + kLogLimitPeriod);
+    events.tick(start + kLogLimitPeriod);
     EXPECT_EQ(counters.value(Counter::DnsNoZone), 101U);
     EXPECT_EQ(counters.value(Counter::DnsRecordsAdded), 100U);
     const std::string text = file.text();

@@ -93,7 +93,7 @@ TEST_F(EventsAsService, RestartsAReceiverOnlyIfItsEntryChangesAndNeverWaitsForIt
 
 TEST_F(EventsAsService, RenewsTheDutyDuringASlowDeliveryAndReleasesItAtTheEnd) {
     start_with_a_blocked_delivery();
-    ahead_us = kDeliveryDutyLength.us;
+    ahead_us = kDutyLength.us;
     EXPECT_TRUE(comes_true([&] { return holder() == "a"; }));
     EXPECT_EQ(calls, 1U);
     EXPECT_TRUE(service.stop(kPatience));
