@@ -125,15 +125,17 @@ function(leasehold_floor name folder)
 endfunction()
 
 leasehold_floor(base frontend/base)
+leasehold_floor(threads frontend/threads leasehold_base Threads::Threads)
 leasehold_floor(codec frontend/codec leasehold_base nlohmann_json::nlohmann_json)
 leasehold_floor(domain frontend/domain leasehold_codec OpenSSL::Crypto)
 leasehold_floor(config frontend/config leasehold_domain yaml-cpp::yaml-cpp)
-leasehold_floor(store frontend/store leasehold_config PkgConfig::SQLITE PkgConfig::PQXX PkgConfig::PQ ${MYSQLCPPCONN} ${MARIADB})
+leasehold_floor(store frontend/store leasehold_config leasehold_threads PkgConfig::SQLITE PkgConfig::PQXX PkgConfig::PQ
+    ${MYSQLCPPCONN} ${MARIADB})
 leasehold_floor(cluster frontend/cluster leasehold_domain OpenSSL::Crypto)
 leasehold_floor(dns frontend/dns leasehold_store PkgConfig::LDNS OpenSSL::Crypto)
 leasehold_floor(events frontend/events leasehold_store OpenSSL::Crypto)
 leasehold_floor(control frontend/control leasehold_dns leasehold_events leasehold_cluster PkgConfig::PROMETHEUS)
-leasehold_floor(server frontend/server leasehold_control spdlog::spdlog OpenSSL::SSL Threads::Threads)
+leasehold_floor(server frontend/server leasehold_control spdlog::spdlog OpenSSL::SSL)
 leasehold_floor(admin admin leasehold_store CLI11::CLI11 EXPAT::EXPAT)
 
 # Migration steps are embedded: every program carries the whole history of the schema.

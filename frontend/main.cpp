@@ -14,7 +14,6 @@
 
 #include "admin/import/kea/kea_advice.h"
 #include "admin/migrate/migrator.h"
-#include "base/thread_start.h"
 #include "dbschema/schema_version.h"
 #include "domain/settings/process_settings.h"
 #include "server/built_in_config.h"
@@ -28,6 +27,7 @@
 #include "server/runtime/clock.h"
 #include "server/runtime/within_memory.h"
 #include "server/startup_control.h"
+#include "threads/thread.h"
 #include "version.h"
 
 namespace leasehold {

@@ -61,6 +61,7 @@ target_link_libraries(test_beds PUBLIC leasehold_admin test_support GTest::gtest
 leasehold_unoptimised(test_beds)
 
 leasehold_tests(base leasehold_base)
+leasehold_tests(threads leasehold_threads)
 leasehold_tests(codec leasehold_codec)
 leasehold_tests(domain leasehold_domain)
 leasehold_tests(config leasehold_config)

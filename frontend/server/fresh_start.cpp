@@ -6,7 +6,7 @@
 
 #include "server/folders.h"
 #include "server/reload.h"
-#include "server/runtime/descriptor.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 

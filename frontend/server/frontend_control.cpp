@@ -17,6 +17,7 @@
 #include "server/runtime/config_file.h"
 #include "server/sockets/host_interfaces.h"
 #include "server/sockets/socket_address.h"
+#include "threads/name_lookup.h"
 
 namespace leasehold {
 
@@ -26,13 +27,16 @@ constexpr Duration kClusterWaitMax = seconds(3);
 
 /// Debian lists a host's own name under 127.0.1.1, which no partner can reach.
 Result<Ip> own_address_of(const std::string& name) {
-    return addresses_of_name(name).and_then([](std::vector<Ip> all) -> Result<Ip> {
-        std::stable_partition(all.begin(), all.end(),
-                              [](const Ip& one) { return !is_loopback(one); });
-        const auto own = std::ranges::find_if(all, is_own_address);
-        if (own == all.end()) return fail("the name has no address of this host");
-        return *own;
-    });
+    const auto texts = look_up_name(name);
+    if (!texts) return fail("the name cannot be resolved (" + texts.error().message + ")");
+    Result<Ip> own = fail("the name has no address of this host");
+    for (const std::string& text : *texts) {
+        const auto address = Ip::from_text(text.substr(0, text.find('%')));
+        if (!address || !is_own_address(*address)) continue;
+        if (!is_loopback(*address)) return *address;
+        if (!own) own = address;
+    }
+    return own;
 }
 
 /// The global counters. It omits those of subnets, which may be many.

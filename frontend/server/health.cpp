@@ -3,14 +3,12 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <future>
 #include <iostream>
-#include <thread>
 #include <utility>
 
-#include "base/thread_start.h"
 #include "domain/settings/process_settings.h"
 #include "server/runtime/clock.h"
+#include "threads/task.h"
 
 namespace leasehold {
 
@@ -62,17 +60,13 @@ ExitCode check_health(const ConfigSource& source, const std::string& given_name)
         return ill("lease-database is in the memory of the frontend: nobody else can ask it");
     }
     // Query on another thread, because a stuck database may block it forever.
-    std::packaged_task<Result<Registered>()> asking([database] { return ask(database); });
-    std::future<Result<Registered>> answer = asking.get_future();
-    std::thread asker;
-    const auto started = try_starting_threads([&] { asker = std::thread(std::move(asking)); });
-    if (!started) return ill(started.error().message);
-    if (answer.wait_for(to_chrono(kHealthPatience)) != std::future_status::ready) {
+    Task<Registered> asking("health", [database] { return ask(database); });
+    const auto answer = asking.wait(kHealthPatience);
+    if (!answer) {
         std::cerr << "the database does not answer" << std::endl;
         _exit(static_cast<int>(ExitCode::Failed));
     }
-    asker.join();  // OpenSSL must not be torn down by the exit while that thread still ends
-    const Result<Registered> table = answer.get();
+    const Result<Registered>& table = *answer;
     if (!table) return ill(table.error().message);
     const std::string name = name_of_node(given_name, *configs.process);
     const auto healthy = judge_health(*table, name);

@@ -26,10 +26,10 @@
 #include "server/host_facts.h"
 #include "server/runtime/clock.h"
 #include "server/runtime/config_file.h"
-#include "server/runtime/descriptor.h"
 #include "server/runtime/family_names.h"
 #include "server/session_count.h"
 #include "server/sockets/socket_address.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 

@@ -1,52 +1,14 @@
 #include "store/connect_order.h"
 
-#include <netdb.h>
-#include <sys/socket.h>
-
 #include <algorithm>
-#include <array>
-#include <future>
-#include <memory>
-#include <thread>
 
-#include "base/thread_start.h"
+#include "threads/name_lookup.h"
 
 namespace leasehold {
 namespace {
 
 using Clock = Session::Deadline::clock;
 using Kind = SessionError::Kind;
-using Addresses = Result<std::vector<std::string>>;
-
-Addresses resolve(const std::string& name, int flags) {
-    addrinfo hints{};
-    hints.ai_socktype = SOCK_STREAM;
-    hints.ai_flags = flags;
-    addrinfo* found = nullptr;
-    if (const int error = getaddrinfo(name.c_str(), nullptr, &hints, &found); error != 0) {
-        return fail("could not translate host name \"" + name + "\": " + gai_strerror(error));
-    }
-    const std::unique_ptr<addrinfo, void (*)(addrinfo*)> owned(found, freeaddrinfo);
-    std::vector<std::string> all;
-    for (const addrinfo* one = found; one != nullptr; one = one->ai_next) {
-        std::array<char, NI_MAXHOST> text{};
-        const int error = getnameinfo(one->ai_addr, one->ai_addrlen, text.data(), text.size(),
-                                      nullptr, 0, NI_NUMERICHOST);
-        if (error == 0) all.emplace_back(text.data());
-    }
-    return all;
-}
-
-/// The resolver has no deadline, so it runs beside us, and may be left behind.
-Addresses resolve_by(const std::string& name, Session::Deadline deadline) {
-    if (auto numeric = resolve(name, AI_NUMERICHOST); numeric) return numeric;
-    std::packaged_task<Addresses()> asking([name] { return resolve(name, AI_ADDRCONFIG); });
-    std::future<Addresses> answer = asking.get_future();
-    const auto started = try_starting_threads([&] { std::thread(std::move(asking)).detach(); });
-    if (!started) return tl::unexpected(started.error());
-    if (answer.wait_until(deadline) == std::future_status::ready) return answer.get();
-    return fail("could not translate host name \"" + name + "\" in time: the resolver is silent");
-}
 
 /// What one of `sharers` gets of the time that is left.
 Session::Deadline share_of(Session::Deadline deadline, std::uint32_t timeout_s,
@@ -96,12 +58,14 @@ SessionResult<void> connect_in_order(const DatabaseConfig& database, std::uint16
     for (std::size_t i = 0; i < hosts->size(); ++i) {
         const DatabaseHost& host = (*hosts)[i];
         const auto until = share_of(deadline, database.connect_timeout_s, hosts->size() - i);
-        Addresses addresses = std::vector<std::string>{""};
+        Result<HostAddresses> addresses = HostAddresses{""};
         if (!host.name.starts_with('/') && host.name != drivers_own) {
-            addresses = resolve_by(host.name, until);
+            const auto left = std::chrono::ceil<std::chrono::microseconds>(until - Clock::now());
+            addresses = look_up_server(host.name, {left.count()});
         }
         if (!addresses) {
-            failures.add({Kind::Lost, addresses.error().message});
+            failures.add({Kind::Lost, "could not translate host name \"" + host.name +
+                                          "\": " + addresses.error().message});
             continue;
         }
         std::stable_partition(addresses->begin(), addresses->end(),

@@ -1,6 +1,6 @@
 #pragma once
 // Which sockets of this process are connected to a server: for a driver that does not say which
-// one is its own, and that has to be ended at a deadline (SocketWatchdog).
+// one is its own, and that has to be ended at a deadline (threads/watchdog.h).
 
 #include <chrono>
 #include <compare>

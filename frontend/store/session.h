@@ -98,7 +98,7 @@ class Session {
     virtual SessionResult<void> connect() = 0;
     virtual bool connected() const = 0;
     /// Calls from now on end at this point in time: the connection is dropped, nothing is cancelled
-    /// (socket_watchdog.h). A session starts without a deadline.
+    /// (threads/watchdog.h). A session starts without a deadline.
     virtual void set_deadline(Deadline deadline) = 0;
 
     /// Runs a row of the table, which outlives the session, with $1, $2 … bound: a transaction of

@@ -14,12 +14,12 @@
 #include <string>
 
 #include "server/control/control_server.h"
-#include "server/runtime/descriptor.h"
 #include "tests/control/small_frontend.h"
 #include "tests/server/log_file.h"
 #include "tests/server/patience.h"
 #include "tests/support/private_process.h"
 #include "tests/support/scratch_folder.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 

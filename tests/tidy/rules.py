@@ -9,15 +9,16 @@ import re
 # never sideways: store and cluster do not know each other.
 FLOORS = {
     "base": (),
+    "threads": ("base",),
     "codec": ("base",),
     "domain": ("base", "codec"),
     "config": ("base", "codec", "domain"),
-    "store": ("base", "codec", "domain", "config"),
+    "store": ("base", "threads", "codec", "domain", "config"),
     "cluster": ("base", "codec", "domain"),
     "dns": ("base", "codec", "domain", "store"),
     "events": ("base", "codec", "domain", "config", "store"),
     "control": ("base", "codec", "domain", "config", "store", "cluster", "dns", "events"),
-    "server": ("base", "codec", "domain", "config", "store", "cluster", "dns", "events", "control"),
+    "server": ("base", "threads", "codec", "domain", "config", "store", "cluster", "dns", "events", "control"),
     "admin": ("base", "codec", "domain", "config", "store", "cluster"),
 }
 
@@ -56,8 +57,7 @@ THIRD_PARTY = {
     r"spdlog/": r"frontend/server/(observer|packets)/observer\w*\.(h|cpp)",
     r"CLI/": r"(frontend|admin)/main\.cpp|admin/command/options\.cpp",
     # And the simulator's fibers.
-    r"boost/": r"frontend/server/(cluster/gossip_loop\.cpp|(control/control|queries/bulk)_\w+\.(h|cpp)"
-               r"|receivers/http_client\.cpp)",
+    r"boost/": r"frontend/server/(cluster/gossip_loop\.cpp|(control/control|queries/bulk)_\w+\.(h|cpp)|receivers/http_client\.cpp)",
     r"prometheus/": r"frontend/control/monitoring/exposition\.(h|cpp)",
     r"openssl/": r"frontend/domain/limits/limits\.cpp|"
                  r"frontend/(cluster/gossip_seal|control/configuration/config_hash|dns/dhcid|dns/wire/\w+"
@@ -108,8 +108,8 @@ BANS = [
     # A session measures how long its server may take to answer: a deadline, not the time.
     # And the memory database that a factory makes has the host's clock for its own; `check` compares it.
     ("clock", r"(frontend|admin)/",
-     r"frontend/server/|frontend/main\.cpp|frontend/store/(\w+/)?(\w*session|session_factory|socket_watchdog|own_sockets|fair_lock)\."
-     r"|admin/check\.",
+     r"frontend/server/|frontend/main\.cpp|frontend/store/(\w+/)?(\w*session|session_factory|own_sockets|fair_lock)\."
+     r"|frontend/threads/watchdog\.|admin/check\.",
      ANY_CLOCK, "time enters as Facts.now or tick(now); the only clock is server/runtime/clock.h"),
     ("clock", r"frontend/(server/|main|store/(\w+/)?\w*session\.)", r"frontend/server/runtime/clock", WALL_CLOCK,
      "wall time is the database's (Facts.now), or server/runtime/clock.h's for log lines"),
@@ -118,7 +118,7 @@ BANS = [
     ("catch", r"(frontend|admin)/",
      r"frontend/store/(postgres|mysql|sqlite)/|frontend/config/|main\.cpp|"
      r"frontend/server/(observer/|packets/observer_|control/(control_server|loop_calls)\."
-     r"|queries/bulk_server\.)|frontend/base/thread_start\."
+     r"|queries/bulk_server\.)|frontend/threads/thread\."
      r"|frontend/control/(requests/command_table|envelope)\.|frontend/domain/expression/pattern\.|admin/command/options\.cpp",
      r"\bcatch\s*\(",
      "only the file that adapts a driver or library catches: return Result<T>"),

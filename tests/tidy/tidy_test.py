@@ -215,7 +215,7 @@ class ClangTidy(unittest.TestCase):
         self.assertTrue(all(one.endswith("note: here") for one in found))
 
     def test_a_batch_reads_the_headers_of_its_headers(self):
-        files = clang_tidy.files_read(clang_tidy.ROOT / "frontend/base/thread_start.cpp", [clang_tidy.ROOT / "frontend"])
+        files = clang_tidy.files_read(clang_tidy.ROOT / "frontend/threads/thread.cpp", [clang_tidy.ROOT / "frontend"])
         self.assertIn("frontend/base/result.h", files)
 
     def test_a_new_file_that_no_batch_reads_is_named(self):

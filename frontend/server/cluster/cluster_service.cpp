@@ -217,7 +217,8 @@ void ClusterService::join() {
     start.keys = keys_of(config_, introduced_->keys);
     start.identifiers = introduced_->identifiers;
     start.random = setup_.random.split();
-    thread_.emplace([this] { return keep_registered(); }, [this] { registration_->leave(); });
+    thread_.emplace(
+        "registration", [this] { return keep_registered(); }, [this] { registration_->leave(); });
     const std::vector<Endpoint> seeds = seeds_of(config_);
     start.expects_others = !introduced_->peers.empty() || !seeds.empty();
     gossip_->start(std::move(start));

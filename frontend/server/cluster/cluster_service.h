@@ -15,8 +15,8 @@
 #include "server/cluster/gossip_loop.h"
 #include "server/cluster/registration.h"
 #include "server/runtime/service.h"
-#include "server/runtime/tick_thread.h"
 #include "server/sockets/answer_watch.h"
+#include "threads/loop_thread.h"
 
 namespace leasehold {
 

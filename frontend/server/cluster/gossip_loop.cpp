@@ -6,7 +6,6 @@
 #include <array>
 #include <atomic>
 #include <future>
-#include <thread>
 #include <utility>
 // Boost 1.74 needs <utility> before its own headers. It is the only version that can be installed
 // beside Debian's MySQL connector.
@@ -21,6 +20,7 @@
 #include "server/cluster/gossip_log.h"
 #include "server/cluster/own_report.h"
 #include "server/runtime/clock.h"
+#include "threads/thread.h"
 
 namespace leasehold {
 
@@ -66,7 +66,7 @@ class GossipLoop::Loop {
         : neighbours_(std::move(neighbours)), log_(neighbours_.log) {}
     ~Loop() {
         io_.stop();
-        if (thread_.joinable()) thread_.join();
+        thread_.join();
     }
 
     Result<void> bind(const Endpoint& listen, bool everywhere);
@@ -174,7 +174,7 @@ class GossipLoop::Loop {
     Udp::socket socket_{io_};
     asio::steady_timer timer_{io_};
     Endpoint endpoint_;
-    std::thread thread_;
+    Thread thread_;
     std::atomic<bool> started_ = false;
 
     // After start(), only the loop's thread uses these.
@@ -267,7 +267,7 @@ void GossipLoop::Loop::start(GossipStart start) {
     clock_ = start.clock;
     identifiers_ = std::move(start.identifiers);
     post([this] { listen(); });
-    thread_ = std::thread([this] {
+    thread_.start("gossip", [this] {
         const auto more_to_come = asio::make_work_guard(io_);
         io_.run();
     });

@@ -1,13 +1,8 @@
 #include "server/control/control_names.h"
 
-#include <netdb.h>
-
 #include <algorithm>
-#include <memory>
-#include <thread>
 #include <utility>
 
-#include "base/thread_start.h"
 #include "server/sockets/socket_address.h"
 
 namespace leasehold {
@@ -54,20 +49,11 @@ bool ControlNames::tick(const std::vector<ControlSocketConfig>& sockets, Monoton
         if (socket.host.empty()) continue;
         Name& name = names_[socket.host];
         if (name.address || now < name.next_try) continue;
-        if (!name.answer.valid()) {
-            // Unlike that of std::async, this future does not wait when it is destroyed.
-            std::packaged_task<Result<Ip>(const std::string&)> task(resolve_);
-            auto answer = task.get_future();
-            const auto started =
-                try_starting_threads([&] { std::thread(std::move(task), socket.host).detach(); });
-            if (!started) {
-                give_up(socket.host, started.error().message, now);
-                continue;
-            }
-            name.answer = std::move(answer);
-        }
-        if (name.answer.wait_for(std::chrono::seconds(0)) != std::future_status::ready) continue;
-        if (const auto address = name.answer.get()) {
+        if (!name.lookup) name.lookup.emplace("resolver", std::bind_front(resolve_, socket.host));
+        const auto answer = name.lookup->wait({});
+        if (!answer) continue;
+        name.lookup.reset();
+        if (const Result<Ip>& address = *answer) {
             name.address = *address;
             learnt = true;
             if (is_loopback(*address) && socket.host != "localhost") {
@@ -97,21 +83,6 @@ void ControlNames::give_up(const std::string& name, const std::string& why, Mono
     log_.warn(LogTopic::Server, "LEASEHOLD_CONTROL_NOT_OPEN",
               "takes no commands at " + name + ", the host in its own url: " + why +
                   ". It tries again every 10 s, and serves DHCP meanwhile");
-}
-
-Result<std::vector<Ip>> addresses_of_name(const std::string& name) {
-    addrinfo wanted{};
-    wanted.ai_socktype = SOCK_STREAM;
-    addrinfo* first = nullptr;
-    if (const int problem = getaddrinfo(name.c_str(), nullptr, &wanted, &first); problem != 0) {
-        return fail(std::string("the name cannot be resolved (") + gai_strerror(problem) + ")");
-    }
-    const std::unique_ptr<addrinfo, void (*)(addrinfo*)> all(first, freeaddrinfo);
-    std::vector<Ip> addresses;
-    for (const addrinfo* one = first; one != nullptr; one = one->ai_next) {
-        if (const auto address = ip_of(one->ai_addr)) addresses.push_back(*address);
-    }
-    return addresses;
 }
 
 }  // namespace leasehold

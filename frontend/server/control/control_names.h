@@ -3,7 +3,6 @@
 // so it runs on a detached thread, and the socket is opened once the address is known. Not
 // thread-safe.
 
-#include <future>
 #include <map>
 #include <optional>
 #include <string>
@@ -12,6 +11,7 @@
 #include "base/time.h"
 #include "domain/settings/control_settings.h"
 #include "server/observer/observer_log.h"
+#include "threads/task.h"
 
 namespace leasehold {
 
@@ -33,7 +33,7 @@ class ControlNames {
   private:
     struct Name {
         std::optional<Ip> address;
-        std::future<Result<Ip>> answer;  ///< valid while a look-up runs
+        std::optional<Task<Ip>> lookup;
         MonotonicTime next_try{};
         std::string told;  ///< the last failure, which is logged once
     };
@@ -42,8 +42,5 @@ class ControlNames {
     const Log& log_;
     std::map<std::string, Name> names_;
 };
-
-/// The addresses of a name, by the system's resolver. Blocks.
-Result<std::vector<Ip>> addresses_of_name(const std::string& name);
 
 }  // namespace leasehold

@@ -12,7 +12,6 @@
 #include <list>
 #include <map>
 #include <stdexcept>
-#include <thread>
 #include <utility>
 // Boost 1.74 needs <utility> before its own headers.
 #include <boost/asio/executor_work_guard.hpp>
@@ -22,6 +21,7 @@
 #include "server/control/control_connection.h"
 #include "server/control/control_socket.h"
 #include "server/control/control_tls.h"
+#include "threads/thread.h"
 
 namespace leasehold {
 
@@ -100,7 +100,7 @@ struct ControlServer::Opened {
 class ControlServer::Loop {
   public:
     Loop(ControlledFrontend& frontend, const Log& log)
-        : frontend_(frontend), log_(log), thread_([this] { run(); }) {}
+        : frontend_(frontend), log_(log), thread_("connections", [this] { run(); }) {}
     ~Loop();
 
     Result<std::shared_ptr<Opened>> open(const std::vector<ControlSocketConfig>& endpoints);
@@ -135,7 +135,7 @@ class ControlServer::Loop {
     std::list<TrackedConnection> connections_;
     asio::thread_pool changes_{1};
     asio::thread_pool commands_{1};
-    std::thread thread_;
+    Thread thread_;
 };
 
 ControlServer::Loop::~Loop() {
@@ -155,6 +155,8 @@ ControlServer::Loop::~Loop() {
 }
 
 void ControlServer::Loop::run() {
+    asio::post(changes_, [] { name_this_thread("config"); });
+    asio::post(commands_, [] { name_this_thread("commands"); });
     {
         const auto more_to_come = asio::make_work_guard(io_);
         // If a handler runs out of memory, keep running. Its connection ends at its timeout.

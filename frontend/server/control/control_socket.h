@@ -8,7 +8,7 @@
 
 #include "base/result.h"
 #include "domain/settings/control_settings.h"
-#include "server/runtime/descriptor.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 

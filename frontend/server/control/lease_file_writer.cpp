@@ -14,7 +14,7 @@
 
 #include "config/readers.h"
 #include "domain/settings/process_settings.h"
-#include "server/runtime/descriptor.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 namespace {

@@ -8,21 +8,19 @@
 #include <mutex>
 #include <vector>
 
-#include "server/runtime/descriptor.h"
+#include "threads/loop_thread.h"
 
 namespace leasehold {
 
 class LoopCalls {
   public:
-    LoopCalls();
-
     /// Blocks until `work` has run. Returns false if the loop ended first. If `work` runs out of
     /// memory, the caller gets the std::bad_alloc, and the loop continues.
     bool call(const std::function<void()>& work);
 
     // For the main loop.
     /// Readable while a call is waiting.
-    int descriptor() const { return wakes_.number(); }
+    int descriptor() const { return waker_.descriptor(); }
     void serve();
     /// Makes all waiting and future calls return false.
     void end();
@@ -33,7 +31,7 @@ class LoopCalls {
         bool done = false, out_of_memory = false;
     };
 
-    Descriptor wakes_;
+    Waker waker_;
     std::mutex mutex_;
     std::condition_variable served_;
     std::vector<Call*> waiting_;

@@ -1,13 +1,11 @@
 #include "server/database/database_wait.h"
 
-#include <future>
-#include <thread>
 #include <utility>
 #include <variant>
 
-#include "base/thread_start.h"
 #include "server/database/reconnecting_store.h"
 #include "server/runtime/clock.h"
+#include "threads/task.h"
 
 namespace leasehold {
 
@@ -22,24 +20,17 @@ constexpr Duration kStopGrace = milliseconds(500);
 /// process may exit while that thread waits: it serves nothing yet, and migrations can resume.
 std::variant<DatabaseState, WaitEnd> look_and_listen(const std::function<DatabaseState()>& look,
                                                      const StopAsked& stop_asked, const Log& log) {
-    std::packaged_task<DatabaseState()> asking(look);
-    std::future<DatabaseState> answer = asking.get_future();
-    std::thread asker;
-    const auto started = try_starting_threads([&] { asker = std::thread(std::move(asking)); });
-    if (!started) return DatabaseState{DatabaseState::Kind::Unreachable, started.error().message};
-    while (answer.wait_for(to_chrono({})) != std::future_status::ready) {
-        if (!stop_asked(kListen)) continue;
-        if (answer.wait_for(to_chrono(kStopGrace)) == std::future_status::ready) {
-            asker.join();
-            return WaitEnd::Stopped;
+    Task<DatabaseState> asking("database wait", look);
+    do {
+        if (const auto answer = asking.wait({})) {
+            if (*answer) return **answer;
+            return DatabaseState{DatabaseState::Kind::Unreachable, answer->error().message};
         }
-        asker.detach();
-        log.warn(LogTopic::Server, "DHCP4_SHUTDOWN", "ended while the database did not answer");
-        log.settle();  // _exit() follows, which runs no destructors
-        return WaitEnd::StoppedUnanswered;
-    }
-    asker.join();  // OpenSSL must not be torn down by an exit while that thread still ends
-    return answer.get();
+    } while (!stop_asked(kListen));
+    if (asking.wait(kStopGrace)) return WaitEnd::Stopped;
+    log.warn(LogTopic::Server, "DHCP4_SHUTDOWN", "ended while the database did not answer");
+    log.settle();  // _exit() follows, which runs no destructors
+    return WaitEnd::StoppedUnanswered;
 }
 
 }  // namespace

@@ -28,10 +28,10 @@ void HousekeepingService::start() {
         if (work_.gave_up()) gave_up_();
         return work_.pause();
     };
-    thread_.emplace(tick, [this] { work_.leave(); });
+    thread_.emplace("housekeeping", tick, [this] { work_.leave(); });
     if (hosts_databases_.empty()) return;
     reader_.emplace(hosts_databases_, served_, work_.stored_reservations());
-    reader_thread_.emplace([this] { return reader_->tick(monotonic_now()); });
+    reader_thread_.emplace("reservations", [this] { return reader_->tick(monotonic_now()); });
 }
 
 bool HousekeepingService::stop(Duration patience) {

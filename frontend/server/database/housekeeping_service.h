@@ -7,7 +7,7 @@
 
 #include "server/database/housekeeping.h"
 #include "server/runtime/service.h"
-#include "server/runtime/tick_thread.h"
+#include "threads/loop_thread.h"
 
 namespace leasehold {
 

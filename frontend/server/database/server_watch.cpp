@@ -50,7 +50,7 @@ void ServerWatch::start() {
     const bool has_servers =
         database_.type == DatabaseType::Postgres || database_.type == DatabaseType::MySql;
     if (!has_servers || has_one_server(database_)) return;
-    thread_.emplace([this] {
+    thread_.emplace("server watch", [this] {
         inspect_servers(database_);
         return kInspectionPeriod;
     });

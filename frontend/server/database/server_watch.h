@@ -10,8 +10,8 @@
 #include "domain/settings/process_settings.h"
 #include "server/observer/observer_log.h"
 #include "server/runtime/service.h"
-#include "server/runtime/tick_thread.h"
 #include "store/servers/shared_database.h"
+#include "threads/loop_thread.h"
 
 namespace leasehold {
 

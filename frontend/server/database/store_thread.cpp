@@ -18,41 +18,32 @@ ReconnectPlan for_each_job() {
 }  // namespace
 
 StoreThread::StoreThread(OpenStore open, std::string owner, const Log& log)
-    : store_(std::move(open), for_each_job(), std::move(owner), log), thread_([this] { run(); }) {}
-
-void StoreThread::join() {
-    stop({});
-    if (thread_.joinable()) thread_.join();
+    : store_(std::move(open), for_each_job(), std::move(owner), log) {
+    thread_.start("store", [this] { run(); });
 }
 
 bool StoreThread::post(Job job) {
     const std::lock_guard lock(mutex_);
-    if (stopping_ || waiting_.size() == kWaitingMax) return false;
+    if (thread_.is_stopping() || waiting_.size() == kWaitingMax) return false;
     waiting_.push_back({std::move(job), monotonic_now()});
-    changed_.notify_all();
+    thread_.wake();
     return true;
-}
-
-bool StoreThread::stop(Duration patience) {
-    std::unique_lock lock(mutex_);
-    stopping_ = true;
-    changed_.notify_all();
-    return changed_.wait_for(lock, to_chrono(patience), [&] { return ended_; });
 }
 
 void StoreThread::run() {
     std::unique_lock lock(mutex_);
-    while (true) {
-        changed_.wait(lock, [&] { return stopping_ || !waiting_.empty(); });
-        if (waiting_.empty()) break;
-        const Posted next = std::move(waiting_.front());
-        waiting_.pop_front();
-        lock.unlock();
-        serve(next);
+    while (!waiting_.empty() || !thread_.is_stopping()) {
+        if (waiting_.empty()) {
+            lock.unlock();
+            thread_.wait(LoopThread::kWaitMax);
+        } else {
+            const Posted next = std::move(waiting_.front());
+            waiting_.pop_front();
+            lock.unlock();
+            serve(next);
+        }
         lock.lock();
     }
-    ended_ = true;
-    changed_.notify_all();
 }
 
 /// Connecting may take seconds. Jobs that were queued before a failed attempt ended do not try

@@ -13,10 +13,9 @@ Result<Switch> DnsService::prepare(const Configs& wanted, const Configs&) {
     Keepers keepers;
     for (const Family family : wanted.families()) {
         if (!wanted.of(family)->dhcp_ddns.enable_updates) continue;
-        auto keeper =
-            keepers_.contains(family) ? keepers_.at(family) : KeeperThread::make(family, setup_);
-        if (!keeper) return tl::unexpected(keeper.error());
-        keepers.emplace(family, std::move(*keeper));
+        keepers[family] = keepers_.contains(family)
+                              ? keepers_.at(family)
+                              : std::make_shared<KeeperThread>(family, setup_);
     }
     return Switch{[this, wanted, keepers]() mutable {
         configs_ = wanted;

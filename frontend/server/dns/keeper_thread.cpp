@@ -1,7 +1,5 @@
 #include "server/dns/keeper_thread.h"
 
-#include <sys/eventfd.h>
-
 #include <algorithm>
 #include <utility>
 
@@ -31,7 +29,7 @@ void tend_check(DnsKeeper& keeper, std::unique_ptr<DnsCheckThread>& running,
     if (keeper.begin_check()) {
         running = std::make_unique<DnsCheckThread>(open_store, keeper.config(), keeper.zones());
     }
-    if (const auto outcome = running ? running->take_outcome() : std::nullopt) {
+    if (const auto outcome = running ? running->outcome() : std::nullopt) {
         running.reset();
         keeper.end_check(*outcome);
     }
@@ -39,30 +37,16 @@ void tend_check(DnsKeeper& keeper, std::unique_ptr<DnsCheckThread>& running,
 
 }  // namespace
 
-Result<std::shared_ptr<KeeperThread>> KeeperThread::make(Family family, KeeperSetup setup) {
-    Descriptor waker(eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC));
-    if (waker.number() < 0) return system_error("cannot start DNS updates: eventfd");
-    return std::shared_ptr<KeeperThread>(
-        new KeeperThread(family, std::move(setup), std::move(waker)));
-}
-
-KeeperThread::KeeperThread(Family family, KeeperSetup setup, Descriptor waker)
-    : family_(family),
-      setup_(std::move(setup)),
-      waker_(std::move(waker)),
-      thread_([this] { run(); }) {}
-
-KeeperThread::~KeeperThread() {
-    stop({});
-    thread_.join();
+KeeperThread::KeeperThread(Family family, KeeperSetup setup)
+    : family_(family), setup_(std::move(setup)) {
+    thread_.start(dns_duty(family) + " keeper", [this] { run(); });
 }
 
 void KeeperThread::configure(std::shared_ptr<const Config> config,
                              std::shared_ptr<const DnsSettings> zones) {
     const std::lock_guard lock(mutex_);
     new_settings_ = Settings{std::move(config), std::move(zones)};
-    changed_.notify_all();
-    eventfd_write(waker_.number(), 1);
+    thread_.wake();
 }
 
 std::optional<DnsBacklog> KeeperThread::backlog() const {
@@ -75,30 +59,10 @@ std::string KeeperThread::store_error() const {
     return store_error_;
 }
 
-bool KeeperThread::stop(Duration patience) {
-    std::unique_lock lock(mutex_);
-    stopping_ = true;
-    changed_.notify_all();
-    eventfd_write(waker_.number(), 1);
-    return changed_.wait_for(lock, to_chrono(patience), [&] { return ended_; });
-}
-
-bool KeeperThread::take_orders(std::optional<Settings>& settings) {
+std::optional<KeeperThread::Settings> KeeperThread::take_new_settings() {
     const std::lock_guard lock(mutex_);
-    eventfd_t count = 0;
-    if (new_settings_) eventfd_read(waker_.number(), &count);
-    settings = std::exchange(new_settings_, std::nullopt);
-    return !stopping_;
-}
-
-void KeeperThread::run() {
-    std::unique_lock lock(mutex_);
-    changed_.wait(lock, [&] { return stopping_ || new_settings_; });
-    lock.unlock();
-    keep();
-    lock.lock();
-    ended_ = true;
-    changed_.notify_all();
+    if (new_settings_) thread_.waker().clear();
+    return std::exchange(new_settings_, std::nullopt);
 }
 
 void KeeperThread::read_backlog(DnsStore& store, const DnsKeeper& keeper) {
@@ -108,7 +72,12 @@ void KeeperThread::read_backlog(DnsStore& store, const DnsKeeper& keeper) {
     store_error_ = keeper.lasting_store_error();
 }
 
-void KeeperThread::keep() {
+void KeeperThread::run() {
+    std::optional<Settings> settings;
+    while (!settings && !thread_.is_stopping()) {
+        thread_.wait(LoopThread::kWaitMax);
+        settings = take_new_settings();
+    }
     DnsEventLog events(family_, setup_.log, setup_.counters);
     ReconnectingStore store(setup_.open_store, retry_for_ever(),
                             "the " + std::string(name_of(family_)) + " DNS keeper", setup_.log);
@@ -120,7 +89,7 @@ void KeeperThread::keep() {
                      });
     MonotonicTime backlog_due;
     std::unique_ptr<DnsCheckThread> checker;
-    for (std::optional<Settings> settings; take_orders(settings);) {
+    for (; !thread_.is_stopping(); settings = take_new_settings()) {
         if (settings) keeper.configure(std::move(settings->config), std::move(settings->zones));
         store.mend(monotonic_now());
         keeper.tick(store);
@@ -130,7 +99,7 @@ void KeeperThread::keep() {
             backlog_due = monotonic_now() + kBacklogPeriod;
         }
         events.tick(monotonic_now());
-        sender.wait(waker_.number(), std::min(keeper.due(), backlog_due));
+        sender.wait(thread_.waker().descriptor(), std::min(keeper.due(), backlog_due));
         // Nothing may be retransmitted after the duty has ended. The next tick cancels the rest.
         if (!keeper.holds_duty()) continue;
         for (const DnsReply& reply : sender.collect()) keeper.take(reply);

@@ -9,7 +9,7 @@
 #include <string>
 
 #include "domain/dns/dns_settings.h"
-#include "server/runtime/descriptor.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 

@@ -24,7 +24,7 @@ DeliveryThread::DeliveryThread(const SubscriberId& id, std::shared_ptr<DeliveryS
       claim_{duty_of(id), setup_.frontend, unpredictable_number() >> 1U},
       session_(std::move(session)),
       log_(setup_.log),
-      thread_([this] { return tick(); }, [this] { end(); }) {}
+      thread_("deliverer", [this] { return tick(); }, [this] { end(); }) {}
 
 DeliveryThread::~DeliveryThread() {
     stop({});

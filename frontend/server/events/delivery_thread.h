@@ -10,7 +10,7 @@
 #include "server/events/delivery_log.h"
 #include "server/events/delivery_session.h"
 #include "server/events/events_setup.h"
-#include "server/runtime/tick_thread.h"
+#include "threads/loop_thread.h"
 
 namespace leasehold {
 

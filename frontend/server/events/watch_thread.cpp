@@ -23,7 +23,7 @@ WatchThread::WatchThread(EventsSetup setup, std::function<std::vector<DutyClaim>
                  log_.note(note, text, monotonic_now());
              }),
       rests_until_(monotonic_now() + kFirstIdleLook),
-      thread_([this] { return tick(); }) {}
+      thread_("backlog watch", [this] { return tick(); }) {}
 
 void WatchThread::configure(std::vector<DurableSubscriber> subscribers) {
     const std::lock_guard lock(mutex_);

@@ -12,7 +12,7 @@
 #include "events/backlog_watch.h"
 #include "server/events/delivery_log.h"
 #include "server/events/events_setup.h"
-#include "server/runtime/tick_thread.h"
+#include "threads/loop_thread.h"
 
 namespace leasehold {
 

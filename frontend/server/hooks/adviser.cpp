@@ -1,11 +1,6 @@
 #include "server/hooks/adviser.h"
 
-#include <poll.h>
-#include <sys/eventfd.h>
-#include <unistd.h>
-
 #include <algorithm>
-#include <array>
 #include <utility>
 
 #include "base/escape.h"
@@ -17,8 +12,11 @@ namespace {
 constexpr LineKind kHookErrorOutput{LogTopic::Server, LogSeverity::Warn, "LEASEHOLD_HOOK_STDERR"};
 
 constexpr Duration kGreetingTimeMax = seconds(10);
-/// The pause before a restart doubles with each run that gives no valid answer.
-constexpr Duration kHookPauseMin = milliseconds(100), kHookPauseMax = seconds(10);
+constexpr LineProgram::Rules kHookRules{.line_size_max = kHookLineSizeMax,
+                                        .exit_patience = milliseconds(100),
+                                        .term_patience = milliseconds(300),
+                                        .restart_pause_max = seconds(10),
+                                        .kills_leftovers = true};
 /// Questions that are not yet in the buffer can time out without ever reaching the hook.
 constexpr std::size_t kQuestionBufferSize = std::size_t{32} * 1024;
 /// Reading standard error no more often bounds the time that a flood of it costs.
@@ -27,8 +25,6 @@ constexpr Duration kErrorOutputPause = milliseconds(50);
 /// answer. A line counts again for each KiB.
 constexpr std::int64_t kStrayLinesMax = 4096, kStrayLinesPerAnswer = 4;
 constexpr std::size_t kStrayLineShownMax = 200;
-
-std::int64_t whole_milliseconds(Duration length) { return (length.us + 999) / 1000; }
 
 }  // namespace
 
@@ -39,122 +35,90 @@ Adviser::Adviser(Family family, std::string frontend, Dispatch dispatch, const L
       dispatch_(std::move(dispatch)),
       log_(log),
       hook_log_(family, log, counters),
-      broker_(hook_log_, [this] { wake(); }) {}
+      broker_(hook_log_, [this] { thread_.wake(); }) {}
 
-Adviser::~Adviser() {
-    ask_to_stop();
-    join();
-}
-
-Result<void> Adviser::start_thread() {
-    if (thread_.joinable()) return {};
-    if (waker_.number() < 0) waker_ = Descriptor(eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC));
-    if (waker_.number() < 0) return system_error("cannot make an event for " + hook_name(family_));
-    thread_ = std::thread([this] { run(); });
-    return {};
+void Adviser::start_thread() {
+    thread_.start("hook", [this] { run(); });
 }
 
 void Adviser::ask_to_stop() {
     broker_.shut_down();
-    stopping_ = true;
-    wake();
-}
-
-void Adviser::join() {
-    if (thread_.joinable()) thread_.join();
-}
-
-void Adviser::wake() const {
-    const std::uint64_t one = 1;
-    // If the eventfd is full, the thread is already being woken.
-    if (waker_.number() >= 0) (void)!write(waker_.number(), &one, sizeof one);
+    thread_.stop({});
 }
 
 void Adviser::run() {
     bool is_readable = false;
-    while (!stopping_) {
+    while (!thread_.is_stopping()) {
         follow_settings();
         const MonotonicTime now = monotonic_now();
-        if (settings_ != nullptr && link_ == nullptr && now >= start_at_) open_link(now);
-        Result<void> works = link_ != nullptr && is_readable ? receive(now) : Result<void>();
+        if (program_ && !program_runs() && now >= program_->restart_at()) start_program(now);
+        Result<void> works = program_runs() && is_readable ? receive(now) : Result<void>();
         MonotonicTime next = broker_.expire(now);
-        if (link_ != nullptr && works) works = send_questions();
-        if (link_ != nullptr && works) works = check_progress(now);
-        if (!works) lose_link(works.error().message, now);
+        if (program_runs() && works) works = send_questions();
+        if (program_runs() && works) works = check_progress(now);
+        if (!works) lose_program(works.error().message);
         if (auto done = broker_.take_done(); !done.empty()) dispatch_(std::move(done));
-        if (settings_ != nullptr) next = std::min(next, link_ ? now + seconds(1) : start_at_);
+        if (program_) {
+            next = std::min(next, program_runs() ? now + seconds(1) : program_->restart_at());
+        }
         is_readable = wait(next);
     }
-    if (link_ != nullptr) link_->stop();
-    link_.reset();
+    program_.reset();
 }
 
 void Adviser::follow_settings() {
     const auto before = std::exchange(settings_, broker_.settings());
     if (before == settings_ || (before && settings_ && before->has_same_program(*settings_)))
         return;
-    if (link_ != nullptr) link_->stop();
-    link_.reset();
+    program_.reset();
     // Without an earlier program, the messages that wait were meant for this one.
     if (before != nullptr) broker_.change_program();
-    if (settings_ != nullptr) {
-        error_output_.emplace(log_, kHookErrorOutput, hook_name(family_), settings_->command);
-    }
-    failed_runs_ = 0;
-    start_at_ = {};
+    if (settings_ == nullptr) return;
+    program_.emplace(kHookRules,
+                     ErrorOutput(log_, kHookErrorOutput, hook_name(family_), settings_->command));
 }
 
-void Adviser::open_link(MonotonicTime now) {
-    auto link = HookLink::open(*settings_);
-    if (!link) return schedule_restart(link.error().message, now);
-    link_ = std::move(*link);
-    link_->unsent() = hook_greeting(family_, frontend_);
+void Adviser::start_program(MonotonicTime now) {
+    const auto started = settings_->command.empty() ? program_->connect(settings_->socket)
+                                                    : program_->start(settings_->command);
+    if (!started) return schedule_restart(started.error().message, now);
+    program_->unsent() = hook_greeting(family_, frontend_);
     is_greeted_ = false;
     started_at_ = credit_at_ = now;
     stray_credit_ = kStrayLinesMax;
 }
 
-void Adviser::lose_link(const std::string& why, MonotonicTime now) {
-    const std::optional<std::string> end = link_->exit_text();
-    link_->stop();
-    const bool has_closed = link_->lines().has_ended();
-    std::string text = settings_->path() + " " + (end && has_closed ? *end : why);
-    if (end && !has_closed) text += ", and " + *end;
-    if (link_->errors() >= 0) {
-        const std::string last = error_output_->finish(link_->errors(), now);
-        if (end && !last.empty()) text += " (" + escaped_line(last, kStrayLineShownMax) + ")";
-    }
-    link_.reset();
+void Adviser::lose_program(const std::string& why) {
+    const bool has_exited = program_->exits_within(kHookRules.exit_patience);
+    const bool has_closed = program_->lines().has_ended();
+    const std::string end = program_->stop();
+    std::string text = settings_->path() + " " + (has_exited && has_closed ? end : why);
+    if (has_exited && !has_closed) text += ", and " + end;
     schedule_restart(text, monotonic_now());
 }
 
 void Adviser::schedule_restart(const std::string& why, MonotonicTime now) {
-    constexpr unsigned kDoublingsMax = 10;
-    const Duration doubled{kHookPauseMin.us << std::min(failed_runs_, kDoublingsMax)};
-    const Duration pause = std::min(doubled, kHookPauseMax);
-    start_at_ = now + pause;
+    const Duration pause = program_->schedule_restart();
     hook_log_.report(HookIncident::Lost,
-                     why + "; trying again in " + std::to_string(whole_milliseconds(pause)) + " ms",
-                     now);
-    broker_.close(why, /*returns_soon=*/failed_runs_ == 0, now);
-    ++failed_runs_;
+                     why + "; trying again in " + std::to_string(pause.us / 1000) + " ms", now);
+    broker_.close(why, /*returns_soon=*/pause == LineProgram::kFirstPause, now);
 }
 
 Result<void> Adviser::send_questions() {
-    std::string& unsent = link_->unsent();
+    std::string& unsent = program_->unsent();
     bool has_more = true;
     while (has_more) {
         if (is_greeted_) broker_.write_questions(unsent, kQuestionBufferSize);
         has_more = unsent.size() >= kQuestionBufferSize;
-        if (!link_->flush()) return fail("has stopped reading");
+        if (!program_->flush()) return fail("has stopped reading");
         has_more = has_more && unsent.empty();
     }
     return {};
 }
 
 Result<void> Adviser::receive(MonotonicTime now) {
-    LineReader& lines = link_->lines();
-    const bool has_read = lines.read(link_->answers());
+    LineReader& lines = program_->lines();
+    const bool has_read = program_->read();
     const auto schema = broker_.schema();
     bool has_line = false;
     while (const auto line = lines.next()) {
@@ -165,7 +129,7 @@ Result<void> Adviser::receive(MonotonicTime now) {
         }
         const auto answer = read_hook_answer(line->text, *schema, line->is_cut);
         if (answer && broker_.take_answer(*answer, now)) {
-            if (answer->verdict != nullptr) failed_runs_ = 0;
+            if (answer->verdict != nullptr) program_->note_success();
             stray_credit_ += kStrayLinesPerAnswer;
             continue;
         }
@@ -177,7 +141,8 @@ Result<void> Adviser::receive(MonotonicTime now) {
         if (auto left = charge_stray_output(line->text.size(), now); !left) return left;
     }
     if (lines.has_ended()) {
-        return fail(link_->errors() < 0 ? "has closed the connection" : "has closed its output");
+        return fail(settings_->command.empty() ? "has closed the connection"
+                                               : "has closed its output");
     }
     // This may be an endless line.
     return has_read && !has_line ? charge_stray_output(0, now) : Result<void>();
@@ -213,31 +178,21 @@ Result<void> Adviser::check_progress(MonotonicTime now) const {
 }
 
 bool Adviser::wait(MonotonicTime until) {
-    constexpr std::int64_t kWaitMaxMs = 60'000;
-    std::array<pollfd, 4> events{
-        {{waker_.number(), POLLIN, 0}, {-1, POLLIN, 0}, {-1, POLLOUT, 0}, {-1, POLLIN, 0}}};
-    auto& [waking, answers, questions, errors] = events;
     const MonotonicTime now = monotonic_now();
-    if (link_ != nullptr) {
-        answers.fd = link_->answers();
-        if (!link_->unsent().empty()) questions.fd = link_->questions();
-        if (now < read_errors_at_) {
-            until = std::min(until, read_errors_at_);
-        } else if (!error_output_->has_ended()) {
-            errors.fd = link_->errors();
-        }
+    if (!program_runs()) {
+        thread_.wait(until - now);
+        return false;
     }
-    const Duration rest = std::clamp(until - now, Duration{}, milliseconds(kWaitMaxMs));
-    const int ready =
-        poll(events.data(), events.size(), static_cast<int>(whole_milliseconds(rest)));
-    std::uint64_t calls = 0;
-    if (waking.revents != 0) (void)!read(waker_.number(), &calls, sizeof calls);
+    auto streams = program_->streams();
+    auto& [answers, questions, errors] = streams;
+    if (now < read_errors_at_) {
+        until = std::min(until, read_errors_at_);
+        errors.fd = -1;
+    }
+    const bool is_idle = !thread_.wait(until - now, streams);
     // An idle read logs how many lines were omitted.
-    if (errors.fd >= 0 && (errors.revents != 0 || ready == 0)) {
-        const MonotonicTime read_at = monotonic_now();
-        error_output_->read(errors.fd, read_at);
-        if (errors.revents != 0) read_errors_at_ = read_at + kErrorOutputPause;
-    }
+    if (errors.fd >= 0 && (errors.revents != 0 || is_idle)) program_->read_errors();
+    if (errors.revents != 0) read_errors_at_ = monotonic_now() + kErrorOutputPause;
     return answers.revents != 0;
 }
 

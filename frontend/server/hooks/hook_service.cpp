@@ -20,9 +20,7 @@ Result<Switch> HookService::prepare(const Configs& wanted, const Configs& in_use
             return system_error(hook_name(family) + ": expected a program that the user " +
                                 std::to_string(geteuid()) + " may execute, got " + hook->path());
         }
-        if (auto started = of(family).start_thread(); !started) {
-            return tl::unexpected(started.error());
-        }
+        of(family).start_thread();
     }
     return Switch{[this, wanted] {
         for (const Family family : wanted.families()) broker(family).configure(*wanted.of(family));

@@ -6,11 +6,10 @@
 #include <csignal>
 #include <mutex>
 #include <string>
-#include <thread>
 #include <utility>
 
-#include "base/thread_start.h"
 #include "server/runtime/clock.h"
+#include "threads/thread.h"
 
 namespace leasehold {
 
@@ -54,7 +53,7 @@ Result<std::shared_ptr<LogOutput>> LogOutput::start(std::unique_ptr<LogTarget> t
     pthread_sigmask(SIG_SETMASK, &all, &before);
     // The thread is detached, so that a write that hangs cannot keep the process from ending.
     const auto started =
-        try_starting_threads([&] { std::thread([state] { run(*state); }).detach(); });
+        try_starting_threads([&] { Thread("log", [state] { run(*state); }).detach(); });
     pthread_sigmask(SIG_SETMASK, &before, nullptr);
     if (!started) return tl::unexpected(started.error());
     return std::shared_ptr<LogOutput>(new LogOutput(std::move(state)));

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "server/observer/log_target.h"
-#include "server/runtime/descriptor.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 

@@ -22,12 +22,10 @@ Worker::Worker(const WorkerContext& context, WorkerQueue& queue, unsigned number
                   monotonic_now, hosts_.get(), {}, context.hook6) {}
 
 void Worker::start() {
-    thread_ = std::thread([this] { run(); });
+    thread_.start("worker", [this] { run(); });
 }
 
-void Worker::join() {
-    if (thread_.joinable()) thread_.join();
-}
+void Worker::join() { thread_.join(); }
 
 void Worker::run() {
     while (true) {

@@ -4,7 +4,6 @@
 
 #include <functional>
 #include <memory>
-#include <thread>
 #include <vector>
 
 #include "server/database/reconnecting_store.h"
@@ -14,6 +13,7 @@
 #include "server/packets/worker_queue.h"
 #include "server/runtime/service.h"
 #include "store/host_store.h"
+#include "threads/thread.h"
 
 namespace leasehold {
 
@@ -64,7 +64,7 @@ class Worker {
     std::unique_ptr<HostStore> hosts_;
     Responder responder4_;
     Responder6 responder6_;
-    std::thread thread_;
+    Thread thread_;
     bool connected_ = false;  ///< as last reported to the queue
 };
 

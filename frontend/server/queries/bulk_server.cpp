@@ -4,7 +4,6 @@
 #include <future>
 #include <list>
 #include <stdexcept>
-#include <thread>
 #include <utility>
 // Boost 1.74 needs <utility> before its own headers.
 #include <boost/asio/executor_work_guard.hpp>
@@ -14,6 +13,7 @@
 #include "cluster/member.h"
 #include "server/queries/bulk_connection.h"
 #include "server/runtime/clock.h"
+#include "threads/thread.h"
 
 namespace leasehold {
 
@@ -71,14 +71,15 @@ struct BulkPlace {
 
 class BulkServer::Loop {
   public:
-    explicit Loop(QueryContext& context) : context_(context), thread_([this] { io_.run(); }) {}
+    explicit Loop(QueryContext& context)
+        : context_(context), thread_("bulk queries", [this] { io_.run(); }) {}
     ~Loop() { end(); }
 
     Result<Switch> prepare(const Configs& configs);
     void terminate(Duration patience);
     void end() {
         io_.stop();
-        if (thread_.joinable()) thread_.join();
+        thread_.join();
     }
 
   private:
@@ -103,7 +104,7 @@ class BulkServer::Loop {
     std::vector<std::shared_ptr<BulkPlace>> places_;  ///< main thread only
     /// Of the loop's thread.
     std::list<std::weak_ptr<BulkConnection>> connections_;
-    std::thread thread_;
+    Thread thread_;
 };
 
 Result<Switch> BulkServer::Loop::prepare(const Configs& configs) {

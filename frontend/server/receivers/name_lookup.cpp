@@ -7,7 +7,7 @@
 #include <thread>
 #include <utility>
 
-#include "base/thread_start.h"
+#include "threads/thread.h"
 
 namespace leasehold {
 

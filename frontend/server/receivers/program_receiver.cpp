@@ -1,20 +1,12 @@
 #include "server/receivers/program_receiver.h"
 
-#include <poll.h>
-#include <unistd.h>
-
-#include <algorithm>
-#include <array>
 #include <atomic>
-#include <cerrno>
-#include <optional>
 #include <utility>
 
 #include "base/escape.h"
 #include "base/text.h"
 #include "events/event_json.h"
-#include "server/programs/child_process.h"
-#include "server/programs/error_output.h"
+#include "server/programs/line_program.h"
 #include "server/runtime/clock.h"
 
 namespace leasehold {
@@ -23,9 +15,11 @@ namespace {
 constexpr std::size_t kProgramAnswerMax = 200;
 /// A call returns after this time with the events that the program has taken so far.
 constexpr Duration kProgramTurn = milliseconds(500);
-constexpr Duration kRestartPauseMin = milliseconds(100), kRestartPauseMax = seconds(5);
-/// A program gets this long to end after its input is closed, and again after SIGTERM.
-constexpr Duration kProgramEndPatience = milliseconds(500);
+constexpr LineProgram::Rules kReceiverRules{.line_size_max = kProgramAnswerMax,
+                                            .exit_patience = milliseconds(500),
+                                            .term_patience = milliseconds(500),
+                                            .restart_pause_max = seconds(5)};
+constexpr LineKind kReceiverErrors{LogTopic::Server, LogSeverity::Warn, "LEASEHOLD_EVENTS_PROGRAM"};
 /// A waiting receiver notices an interruption within this time.
 constexpr int kProgramPollMs = 50;
 
@@ -33,9 +27,7 @@ class ProgramReceiver final : public Receiver {
   public:
     ProgramReceiver(ProgramSettings settings, const Log& log)
         : settings_(std::move(settings)),
-          errors_(log, {LogTopic::Server, LogSeverity::Warn, "LEASEHOLD_EVENTS_PROGRAM"}, path(),
-                  settings_.arguments) {}
-    ~ProgramReceiver() override { end_program(); }
+          program_(kReceiverRules, {log, kReceiverErrors, path(), settings_.arguments}) {}
 
     Delivery deliver(std::span<const LeaseEvent> events) override {
         if (const auto running = run_program(); !running) {
@@ -49,15 +41,14 @@ class ProgramReceiver final : public Receiver {
                 one.taken = taken;
                 return one;
             }
-            restart_pause_ = {};
+            program_.note_success();
         } while (++taken < events.size() && monotonic_now() < end);
         return {Delivery::Kind::Done, taken};
     }
 
     void idle() override {
-        if (!program_) return;
-        errors_.read(program_->errors(), monotonic_now());
-        if (program_->wait({})) end_program();
+        program_.read_errors();
+        if (program_.exits_within({})) end_program();
     }
 
     void interrupt() override { interrupted_ = true; }
@@ -67,27 +58,18 @@ class ProgramReceiver final : public Receiver {
 
     Result<void> run_program() {
         idle();
-        if (program_) return {};
-        while (!interrupted_ && monotonic_now() < restart_at_) poll(nullptr, 0, kProgramPollMs);
+        if (program_.runs()) return {};
+        while (!interrupted_ && monotonic_now() < program_.restart_at()) {
+            poll(nullptr, 0, kProgramPollMs);
+        }
         if (interrupted_) return fail(path() + " is being stopped");
-        return ChildProcess::start({settings_.arguments}).map([&](ChildProcess started) {
-            program_.emplace(std::move(started));
-            answers_ = LineReader(kProgramAnswerMax);
-        });
+        return program_.start(settings_.arguments);
     }
 
-    /// Returns how it ended, with the last line of its standard error.
     std::string end_program() {
-        if (!program_) return "";
-        program_->close_input();
-        program_->wait(kProgramEndPatience);
-        const ChildProcess::End end = program_->stop(kProgramEndPatience);
-        const std::string last = errors_.finish(program_->errors(), monotonic_now());
-        program_.reset();
-        restart_pause_ =
-            std::clamp(restart_pause_ + restart_pause_, kRestartPauseMin, kRestartPauseMax);
-        restart_at_ = monotonic_now() + restart_pause_;
-        return end.text() + (last.empty() ? "" : " (" + escaped_line(last, 200) + ")");
+        std::string end = program_.stop();
+        program_.schedule_restart();
+        return end;
     }
 
     /// The event itself may make the program crash or hang, so that counts as a rejection.
@@ -114,22 +96,20 @@ class ProgramReceiver final : public Receiver {
 
     Delivery offer(const std::string& line) {
         const MonotonicTime deadline = monotonic_now() + settings_.timeout;
-        std::string_view unsent = line;
-        answers_.read(program_->output());
+        std::string& unsent = program_.unsent();
+        unsent = line;
+        program_.read();
         while (true) {
             // A line before the event is sent cannot be its answer.
-            if (const auto answer = answers_.next()) {
+            if (const auto answer = program_.lines().next()) {
                 if (unsent.empty() && trimmed(answer->text) == "ok")
                     return {Delivery::Kind::Done, 1};
-                const std::string text = errors_.without_passwords(answer->text);
+                const std::string text = program_.errors().without_passwords(answer->text);
                 return unsent.empty() ? judge_refusal(text) : out_of_step(text);
             }
-            const ssize_t sent =
-                unsent.empty() ? 0 : write(program_->input(), unsent.data(), unsent.size());
-            if (answers_.has_ended() || (sent < 0 && errno != EAGAIN && errno != EINTR)) {
+            if (!program_.flush() || program_.lines().has_ended()) {
                 return rejected(end_program() + " before it answered");
             }
-            if (sent > 0) unsent.remove_prefix(static_cast<std::size_t>(sent));
             if (interrupted_) return {Delivery::Kind::Away, 0, path() + " is being stopped"};
             if (monotonic_now() >= deadline) {
                 end_program();
@@ -137,26 +117,21 @@ class ProgramReceiver final : public Receiver {
                     "did not answer within the timeout, and was stopped. Check that it "
                     "flushes its output after each line");
             }
-            wait_for_program(!unsent.empty());
+            wait_for_program();
         }
     }
 
-    void wait_for_program(bool wants_to_write) {
-        std::array<pollfd, 3> streams{{{wants_to_write ? program_->input() : -1, POLLOUT, 0},
-                                       {program_->output(), POLLIN, 0},
-                                       {errors_.has_ended() ? -1 : program_->errors(), POLLIN, 0}}};
+    void wait_for_program() {
+        auto streams = program_.streams();
         poll(streams.data(), streams.size(), kProgramPollMs);
-        if (streams[1].revents != 0) answers_.read(program_->output());
-        if (streams[2].revents != 0) errors_.read(program_->errors(), monotonic_now());
+        const auto& [output, input, errors] = streams;
+        if (output.revents != 0) program_.read();
+        if (errors.revents != 0) program_.read_errors();
     }
 
     const ProgramSettings settings_;
-    ErrorOutput errors_;
+    LineProgram program_;
     std::atomic<bool> interrupted_ = false;
-    std::optional<ChildProcess> program_;
-    LineReader answers_{kProgramAnswerMax};
-    Duration restart_pause_;
-    MonotonicTime restart_at_;
 };
 
 }  // namespace

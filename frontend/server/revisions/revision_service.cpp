@@ -57,7 +57,7 @@ void RevisionService::switch_by(std::function<Result<void>(const Configs&)> swit
 }
 
 void RevisionService::start() {
-    thread_.emplace([this] { return tick(); });
+    thread_.emplace("follower", [this] { return tick(); });
     is_running_ = true;
     cluster_.on_other_revision([this] {
         heard_of_change_ = true;

@@ -15,7 +15,7 @@
 #include "server/revisions/follower.h"
 #include "server/runtime/service.h"
 #include "server/runtime/shared_value.h"
-#include "server/runtime/tick_thread.h"
+#include "threads/loop_thread.h"
 
 namespace leasehold {
 

@@ -13,7 +13,7 @@
 
 #include "config/document/text.h"
 #include "control/envelope.h"
-#include "server/runtime/descriptor.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 

@@ -2,9 +2,9 @@
 
 #include <utility>
 
-#include "base/thread_start.h"
 #include "server/runtime/clock.h"
 #include "server/runtime/within_memory.h"
+#include "threads/thread.h"
 
 namespace leasehold {
 namespace {

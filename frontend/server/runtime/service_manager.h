@@ -8,7 +8,7 @@
 
 #include "base/result.h"
 #include "base/time.h"
-#include "server/runtime/descriptor.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 

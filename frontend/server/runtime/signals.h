@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "base/time.h"
-#include "server/runtime/descriptor.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 

@@ -9,10 +9,10 @@
 #include <cerrno>
 #include <filesystem>
 
-#include "base/thread_start.h"
 #include "events/kea/legal_files.h"
 #include "server/scripts/legal_store.h"
 #include "server/scripts/script_runner.h"
+#include "threads/thread.h"
 
 namespace leasehold {
 namespace {

@@ -9,8 +9,8 @@
 #include <cerrno>
 
 #include "events/kea/legal_files.h"
-#include "server/runtime/descriptor.h"
 #include "server/scripts/legal_store.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 namespace {

@@ -1,7 +1,5 @@
 #include "server/scripts/script_runner.h"
 
-#include <sys/eventfd.h>
-
 #include <algorithm>
 #include <utility>
 
@@ -11,29 +9,25 @@
 namespace leasehold {
 
 ScriptRunner::ScriptRunner(std::string name, ScriptLimits limits, const Log& log)
-    : name_(std::move(name)),
-      log_(log),
-      wake_(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)),
-      limits_(limits),
-      thread_([this] { run(); }) {}
-
-void ScriptRunner::wake() const { eventfd_write(wake_.number(), 1); }
+    : name_(std::move(name)), log_(log), limits_(limits) {
+    thread_.start("scripts", [this] { run(); });
+}
 
 void ScriptRunner::set_limits(ScriptLimits limits) {
     const std::lock_guard lock(mutex_);
     limits_ = limits;
-    wake();
+    thread_.wake();
 }
 
 void ScriptRunner::add(ScriptJob job, Weight weight) {
     const std::lock_guard lock(mutex_);
-    if (stopping_) return;
+    if (thread_.is_stopping()) return;
     const bool is_minor = weight == Weight::Minor;
     const std::size_t jobs_max =
         is_minor ? std::min(limits_.jobs_max / 10 + 1, kMinorJobsMax) : limits_.jobs_max;
     if (queue_.size() < jobs_max && queue_.bytes() < (is_minor ? kBytesMax / 10 : kBytesMax)) {
         queue_.add(std::move(job));
-        return wake();
+        return thread_.wake();
     }
     ++counts_.dropped;
     report(overflows_, "LEASEHOLD_SCRIPT_OVERFLOW",
@@ -65,17 +59,16 @@ std::string ScriptRunner::trouble() const {
 }
 
 void ScriptRunner::stop(Duration patience) {
-    if (!thread_.joinable()) return;
+    if (thread_.is_stopping()) return;
     {
         std::unique_lock lock(mutex_);
         emptied_.wait_for(lock, to_chrono(patience), [&] { return queue_.size() == 0; });
-        stopping_ = true;
+        thread_.stop({});
         if (queue_.size() > 0) {
             log_.warn(LogTopic::Server, "LEASEHOLD_SCRIPT_STOPPED",
                       name_ + ": stopped with " + counted(queue_.size(), "unfinished job"));
         }
     }
-    wake();
     thread_.join();
 }
 
@@ -120,26 +113,20 @@ bool ScriptRunner::advance(Slot& slot, bool may_take) {
 
 void ScriptRunner::run() {
     std::list<Slot> slots;  // destroying them kills their scripts
-    for (;;) {
-        eventfd_t ignored = 0;
-        eventfd_read(wake_.number(), &ignored);
-        std::size_t processes_max = 0;
-        {
-            const std::lock_guard lock(mutex_);
-            if (stopping_) return;
-            processes_max = limits_.processes_max;
-        }
+    while (!thread_.is_stopping()) {
+        std::unique_lock lock(mutex_);
+        const std::size_t processes_max = limits_.processes_max;
+        lock.unlock();
         while (slots.size() < processes_max) slots.push_back({ScriptProcess(log_, name_)});
 
-        std::vector<pollfd> watched{{wake_.number(), POLLIN, 0}};
-        // Without an eventfd, which a lack of descriptors may deny, this is the longest delay.
+        std::vector<pollfd> watched;
         int pause_ms = 1000;
         std::size_t place = 0;
         for (Slot& slot : slots) {
             if (advance(slot, place++ < processes_max)) pause_ms = 0;
             if (slot.process.runs()) pause_ms = std::min(pause_ms, slot.process.watch(watched));
         }
-        poll(watched.data(), watched.size(), pause_ms);
+        thread_.wait(milliseconds(pause_ms), watched);
     }
 }
 

@@ -6,13 +6,12 @@
 #include <list>
 #include <mutex>
 #include <string>
-#include <thread>
 
 #include "base/log_limiter.h"
 #include "events/kea/script_status.h"
-#include "server/runtime/descriptor.h"
 #include "server/scripts/script_process.h"
 #include "server/scripts/script_queue.h"
+#include "threads/loop_thread.h"
 
 namespace leasehold {
 
@@ -63,11 +62,9 @@ class ScriptRunner {
     void count(const ScriptEnd& end);
     /// Needs the lock.
     void report(LogLimiter& line, std::string_view id, std::string text);
-    void wake() const;
 
     const std::string name_;
     const Log& log_;
-    const Descriptor wake_;
 
     mutable std::mutex mutex_;
     std::condition_variable emptied_;
@@ -77,9 +74,8 @@ class ScriptRunner {
     LogLimiter failures_, overflows_;
     std::string trouble_;
     MonotonicTime trouble_at_;
-    bool stopping_ = false;
 
-    std::thread thread_;
+    LoopThread thread_;
 };
 
 }  // namespace leasehold

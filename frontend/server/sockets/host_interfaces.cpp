@@ -8,8 +8,8 @@
 #include <memory>
 
 #include "base/bytes.h"
-#include "server/runtime/descriptor.h"
 #include "server/sockets/socket_address.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "base/result.h"
-#include "server/runtime/descriptor.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 

@@ -1,13 +1,8 @@
 #include "server/sockets/listener_thread.h"
 
-#include <poll.h>
-#include <sys/eventfd.h>
-
 #include <algorithm>
-#include <array>
 #include <utility>
 
-#include "base/check.h"
 #include "server/observer/log_ids.h"
 #include "server/runtime/clock.h"
 
@@ -42,18 +37,10 @@ Result<bool> refresh(std::vector<Interface>& all, Family family, const Interface
     return changed;
 }
 
-void reset_event(const Descriptor& event) {
-    eventfd_t count = 0;
-    eventfd_read(event.number(), &count);
-}
-
 }  // namespace
 
 ListenerThread::ListenerThread(const std::vector<Listener*>& listeners, const Log& log)
-    : log_(log),
-      waker_(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)),
-      news_(eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)) {
-    check(waker_.number() >= 0 && news_.number() >= 0, "an event descriptor can be had");
+    : log_(log) {
     for (Listener* listener : listeners) families_.push_back({listener});
     // Some sandboxes forbid netlink sockets.
     auto watch = InterfaceWatch::open();
@@ -66,12 +53,6 @@ ListenerThread::ListenerThread(const std::vector<Listener*>& listeners, const Lo
         watch.error().message + ": one that is deleted and made anew is served again after SIGHUP");
 }
 
-ListenerThread::~ListenerThread() {
-    stopping_ = true;
-    eventfd_write(waker_.number(), 1);
-    if (thread_.joinable()) thread_.join();
-}
-
 Result<void> ListenerThread::listen(
     const std::function<const InterfacesConfig&(Family)>& config_of) {
     const std::lock_guard lock(mutex_);
@@ -80,47 +61,36 @@ Result<void> ListenerThread::listen(
         if (!done) break;
         done = each.listener->listen(config_of(each.listener->sockets().family()), monotonic_now());
         // From here on, events keep the list up to date.
-        if (!thread_.joinable()) each.all = each.listener->interfaces();
+        if (!thread_.is_started()) each.all = each.listener->interfaces();
     }
     publish();
-    if (done && !thread_.joinable()) thread_ = std::thread([this] { run(); });
-    eventfd_write(waker_.number(), 1);  // a retry may be due
+    if (done) thread_.start("listener", [this] { run(); });
+    thread_.wake();  // a retry may be due
     return done;
 }
 
 void ListenerThread::look_again() {
     const std::lock_guard lock(mutex_);
     follow({{}, true});
-    eventfd_write(waker_.number(), 1);
+    thread_.wake();
 }
-
-void ListenerThread::clear() const { reset_event(news_); }
 
 void ListenerThread::run() {
-    std::array<pollfd, 2> waiting{
-        {{waker_.number(), POLLIN, 0}, {watch_ ? watch_->descriptor() : -1, POLLIN, 0}}};
-    while (!stopping_) {
-        int wait_ms = -1;
-        {
-            const std::lock_guard lock(mutex_);
-            follow(watch_ ? watch_->take() : InterfaceEvents{});
-            retry();
-            if (const auto next = due()) {
-                const Duration wait = std::clamp(*next - monotonic_now(), Duration{}, seconds(60));
-                wait_ms = static_cast<int>((wait.us + 999) / 1000);
-            }
-        }
-        poll(waiting.data(), waiting.size(), wait_ms);
-        reset_event(waker_);
+    pollfd changes{watch_ ? watch_->descriptor() : -1, POLLIN, 0};
+    while (!thread_.is_stopping()) {
+        std::unique_lock lock(mutex_);
+        follow(watch_ ? watch_->take() : InterfaceEvents{});
+        retry();
+        const MonotonicTime next = due();
+        lock.unlock();
+        thread_.wait(next - monotonic_now(), {&changes, 1});
     }
 }
 
-std::optional<MonotonicTime> ListenerThread::due() const {
-    std::optional<MonotonicTime> next = read_all_at_;
-    for (const Followed& each : families_) {
-        const auto its = each.listener->due();
-        if (its && (!next || *its < *next)) next = its;
-    }
+MonotonicTime ListenerThread::due() const {
+    MonotonicTime next = read_all_at_.value_or(MonotonicTime::never());
+    for (const Followed& each : families_)
+        next = std::min(next, each.listener->due().value_or(next));
     return next;
 }
 
@@ -175,7 +145,7 @@ void ListenerThread::publish() {
         all.deaf += (all.deaf.empty() ? "" : ", ") + one.deaf;
     }
     state_.publish(std::move(state));
-    eventfd_write(news_.number(), 1);
+    news_.wake();
 }
 
 }  // namespace leasehold

@@ -3,18 +3,17 @@
 // interfaces, and retries sockets that could not be opened. Opening and closing a socket can wait
 // for the kernel's locks, so the thread that reads packets does neither. Thread-safe.
 
-#include <atomic>
 #include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <string>
-#include <thread>
 #include <vector>
 
 #include "server/runtime/shared_value.h"
 #include "server/sockets/interface_watch.h"
 #include "server/sockets/listener.h"
+#include "threads/loop_thread.h"
 
 namespace leasehold {
 
@@ -32,7 +31,6 @@ class ListenerThread {
     /// Subscribes to interface changes at once. The listeners must outlive this object, and only it
     /// may call them.
     ListenerThread(const std::vector<Listener*>& listeners, const Log& log);
-    ~ListenerThread();
 
     /// Listener::listen() for each family. The first call that succeeds starts the thread.
     Result<void> listen(const std::function<const InterfacesConfig&(Family)>& config_of);
@@ -40,8 +38,8 @@ class ListenerThread {
     void look_again();
 
     /// Readable when there is a new state; clear() resets that.
-    int descriptor() const { return news_.number(); }
-    void clear() const;
+    int descriptor() const { return news_.descriptor(); }
+    void clear() const { news_.clear(); }
     /// Never waits for the thread. A new state is a new object.
     std::shared_ptr<const Listening> state() const { return state_.current(); }
 
@@ -53,23 +51,22 @@ class ListenerThread {
 
     void run();
     // These need `mutex_`.
-    std::optional<MonotonicTime> due() const;
+    MonotonicTime due() const;
     void follow(const InterfaceEvents& events);
     void retry();
     void publish();
 
     const Log& log_;
-    Descriptor waker_, news_;
+    Waker news_;
     std::optional<InterfaceWatch> watch_;
     SharedValue<Listening> state_{Listening{}};
-    std::atomic<bool> stopping_ = false;
 
     std::mutex mutex_;
     std::vector<Followed> families_;
     /// When to read all interfaces again. Set while Followed::all may be out of date.
     std::optional<MonotonicTime> read_all_at_;
     bool gave_up_ = false;
-    std::thread thread_;
+    LoopThread thread_;
 };
 
 }  // namespace leasehold

@@ -3,13 +3,12 @@
 // other threads, so they delay no packet.
 
 #include <functional>
-#include <thread>
 #include <vector>
 
-#include "server/runtime/descriptor.h"
 #include "server/runtime/service.h"
 #include "server/sockets/answer_watch.h"
 #include "server/sockets/sockets.h"
+#include "threads/loop_thread.h"
 
 namespace leasehold {
 
@@ -17,7 +16,6 @@ class PacketReader final : public Service {
   public:
     /// `take` is called on the reader's thread. The references must outlive this object.
     PacketReader(Sockets& v4, Sockets& v6, AnswerWatch& watch, std::function<void(Received)> take);
-    ~PacketReader() override { stop({}); }
 
     void start() override;
     bool stop(Duration patience) override;
@@ -28,8 +26,7 @@ class PacketReader final : public Service {
     Sockets &v4_, &v6_;
     AnswerWatch& watch_;
     const std::function<void(Received)> take_;
-    const Descriptor stop_event_;
-    std::thread thread_;
+    LoopThread thread_;
 };
 
 }  // namespace leasehold

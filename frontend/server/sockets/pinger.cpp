@@ -5,8 +5,6 @@
 #include <netinet/in.h>
 
 #include <linux/icmp.h>
-#include <poll.h>
-#include <sys/eventfd.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -37,12 +35,6 @@ Result<Descriptor> open_socket() {
     return socket;
 }
 
-int milliseconds_until(MonotonicTime due) {
-    if (due == MonotonicTime::never()) return -1;
-    const std::int64_t wait = (due - monotonic_now()).us;
-    return static_cast<int>(std::clamp<std::int64_t>((wait + 999) / 1000, 0, 60'000));
-}
-
 }  // namespace
 
 Pinger::Pinger(std::function<void(std::vector<Datagram>)> go_on, Counters& counters)
@@ -56,64 +48,39 @@ Result<Switch> Pinger::prepare(const Configs& wanted, const Configs&) {
 
 Result<void> Pinger::open() {
     const std::lock_guard lock(mutex_);
-    if (running_) return {};
+    if (thread_.is_started()) return {};
     auto socket = open_socket();
     if (!socket) return tl::unexpected(socket.error());
-    Descriptor waker(eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC));
-    if (waker.number() < 0) return system_error("cannot make an event for pings");
     socket_ = std::move(*socket);
-    waker_ = std::move(waker);
     identifier_ = static_cast<std::uint16_t>(getpid());
-    thread_ = std::thread([this] { run(); });
-    running_ = true;  // only now, because the system may have refused the thread
+    thread_.start("pinger", [this] { run(); });
     return {};
 }
 
 bool Pinger::stop(Duration) {
-    {
-        const std::lock_guard lock(mutex_);
-        if (!running_) return true;
-        stopping_ = true;
-        wake();
-    }
-    if (thread_.joinable()) thread_.join();
+    thread_.join();
     return true;
-}
-
-void Pinger::wake() const {
-    const std::uint64_t one = 1;
-    // If the eventfd is full, the thread is already being woken.
-    (void)!write(waker_->number(), &one, sizeof one);
 }
 
 bool Pinger::wait(const Datagram& discover, const Ip& address, const PingCheck& check) {
     const std::lock_guard lock(mutex_);
-    if (!running_ || !table_.add(discover, address, check, monotonic_now())) return false;
-    wake();
+    if (!thread_.is_started() || !table_.add(discover, address, check, monotonic_now()))
+        return false;
+    thread_.wake();
     return true;
 }
 
 void Pinger::run() {
-    while (true) {
-        MonotonicTime next;
-        {
-            const std::lock_guard lock(mutex_);
-            if (stopping_) return;
-            next = table_.next_due();
-        }
-        std::array<pollfd, 2> waiting{
-            {{socket_->number(), POLLIN, 0}, {waker_->number(), POLLIN, 0}}};
-        poll(waiting.data(), waiting.size(), milliseconds_until(next));
-        std::uint64_t calls = 0;
-        (void)!read(waker_->number(), &calls, sizeof calls);
-        std::vector<Datagram> done;
-        {
-            const std::lock_guard lock(mutex_);
-            receive();
-            send_due();
-            done = table_.take_done();
-        }
+    pollfd replies{socket_->number(), POLLIN, 0};
+    while (!thread_.is_stopping()) {
+        std::unique_lock lock(mutex_);
+        receive();
+        send_due();
+        std::vector<Datagram> done = table_.take_done();
+        const MonotonicTime next = table_.next_due();
+        lock.unlock();
         if (!done.empty()) go_on_(std::move(done));
+        thread_.wait(next - monotonic_now(), {&replies, 1});
     }
 }
 

@@ -5,13 +5,13 @@
 #include <functional>
 #include <mutex>
 #include <optional>
-#include <thread>
 #include <vector>
 
 #include "server/observer/counters.h"
-#include "server/runtime/descriptor.h"
 #include "server/runtime/service.h"
 #include "server/sockets/ping_table.h"
+#include "threads/descriptor.h"
+#include "threads/loop_thread.h"
 
 namespace leasehold {
 
@@ -20,9 +20,6 @@ class Pinger final : public Service {
     /// `go_on` is called on the pinger's thread with the DISCOVERs whose pings have ended. It must
     /// outlive this object, and so must `counters`.
     Pinger(std::function<void(std::vector<Datagram>)> go_on, Counters& counters);
-    ~Pinger() override { stop({}); }
-    Pinger(const Pinger&) = delete;
-    Pinger& operator=(const Pinger&) = delete;
 
     /// Calls open() if any subnet wants pings. An idle pinger has no effect, so it is not undone.
     Result<Switch> prepare(const Configs& wanted, const Configs& in_use) override;
@@ -38,18 +35,16 @@ class Pinger final : public Service {
 
   private:
     void run();
-    void wake() const;
     void send_due();
     void receive();
 
     std::function<void(std::vector<Datagram>)> go_on_;
     Counters& counters_;
-    std::optional<Descriptor> socket_, waker_;
+    std::optional<Descriptor> socket_;
     std::uint16_t identifier_ = 0;  ///< distinguishes this process's pings from others on the host
     std::mutex mutex_;
     PingTable table_{kWaitingMax};
-    bool running_ = false, stopping_ = false;
-    std::thread thread_;
+    LoopThread thread_;
 };
 
 }  // namespace leasehold

@@ -13,10 +13,10 @@
 #include <map>
 #include <utility>
 
-#include "server/runtime/descriptor.h"
 #include "server/sockets/interfaces.h"
 #include "server/sockets/netlink.h"
 #include "server/sockets/socket_address.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 

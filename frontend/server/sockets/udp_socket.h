@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "server/runtime/datagram.h"
-#include "server/runtime/descriptor.h"
 #include "server/sockets/interfaces.h"
 #include "server/sockets/receive_batch.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 

@@ -6,14 +6,11 @@
 #include <sys/socket.h>
 
 #include <algorithm>
-#include <condition_variable>
 #include <mutex>
 #include <optional>
 #include <set>
-#include <thread>
 #include <utility>
 
-#include "base/thread_start.h"
 #include "store/mysql/mysql_greeting.h"
 #include "store/own_sockets.h"
 #include "store/statements/statements_connect.h"
@@ -75,47 +72,14 @@ SilentTargets& silent_targets() {
     return silent;
 }
 
-/// Ends the driver's connecting at a deadline, by the sockets that were not there before.
-class ConnectWatchdog {
-  public:
-    ConnectWatchdog(const DatabaseHost& host, Session::Deadline until)
-        : host_(host),
-          before_(own_sockets_to(host.name, host.port)),
-          thread_([this, until] { watch(until); }) {}
-    ~ConnectWatchdog() {
-        {
-            const std::lock_guard lock(mutex_);
-            done_ = true;
-        }
-        changed_.notify_one();
-        thread_.join();
+/// The driver's socket, which is the one that was not there `before`. -1: there is none.
+int new_socket_to(const DatabaseHost& host, const std::vector<OwnSocket>& before) {
+    int found = -1;
+    for (const OwnSocket& socket : own_sockets_to(host.name, host.port)) {
+        if (!std::ranges::binary_search(before, socket)) found = socket.descriptor;
     }
-    ConnectWatchdog(const ConnectWatchdog&) = delete;
-    ConnectWatchdog& operator=(const ConnectWatchdog&) = delete;
-
-    /// -1: there is none.
-    int new_socket() const {
-        int found = -1;
-        for (const OwnSocket& socket : own_sockets_to(host_.name, host_.port)) {
-            if (!std::ranges::binary_search(before_, socket)) found = socket.descriptor;
-        }
-        return found;
-    }
-
-  private:
-    void watch(Session::Deadline until) {
-        std::unique_lock lock(mutex_);
-        if (changed_.wait_until(lock, until, [&] { return done_; })) return;
-        if (const int socket = new_socket(); socket >= 0) shutdown(socket, SHUT_RDWR);
-    }
-
-    const DatabaseHost& host_;
-    std::vector<OwnSocket> before_;
-    std::mutex mutex_;
-    std::condition_variable changed_;
-    bool done_ = false;
-    std::thread thread_;
-};
+    return found;
+}
 
 sql::SQLString driver_text(const std::string& text) { return {text.data(), text.size()}; }
 
@@ -199,9 +163,13 @@ SessionResult<MySqlConnection> connect_mysql(const DatabaseConfig& database,
     }
     std::unique_lock lock(connecting(), std::defer_lock);
     if (!lock.try_lock_until(until)) return lost("other sessions take too long to connect");
-    std::optional<ConnectWatchdog> watchdog;
-    const auto started = try_starting_threads([&] { watchdog.emplace(target.host, until); });
-    if (!started) return lost(started.error().message);
+    const std::vector<OwnSocket> before = own_sockets_to(target.host.name, target.host.port);
+    const auto timeout = Alarm::make([&] {
+        const int socket = new_socket_to(target.host, before);
+        if (socket >= 0) shutdown(socket, SHUT_RDWR);
+    });
+    if (!timeout) return lost(timeout.error().message);
+    (*timeout)->set(until);
     MySqlConnection made;
     std::optional<MySqlGreeting> greeting;
     const auto mode = database.tls.effective_mode().value_or(SslMode::Disable);
@@ -217,11 +185,17 @@ SessionResult<MySqlConnection> connect_mysql(const DatabaseConfig& database,
         return lost(error.what());
     }
     silent_targets().note(target, false);
-    made.socket = watchdog->new_socket();
-    if (made.socket >= 0) return made;
-    return lost(
-        "connected by a socket that cannot be told from others, so that no call would have a "
-        "deadline: name the host by its address");
+    const int socket = new_socket_to(target.host, before);
+    if (socket < 0) {
+        return lost(
+            "connected by a socket that cannot be told from others, so that no call would have a "
+            "deadline: name the host by its address");
+    }
+    // Still under the lock, or the next session would take the alarm's descriptor for its own.
+    auto alarm = Alarm::for_socket(socket);
+    if (!alarm) return lost(alarm.error().message);
+    made.alarm = std::move(*alarm);
+    return made;
 }
 
 SessionResult<MySqlServer> set_up_mysql(const DatabaseConfig& database, const std::string& where,

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "store/connect_order.h"
+#include "threads/watchdog.h"
 
 namespace sql {
 class Connection;
@@ -17,7 +18,7 @@ namespace leasehold {
 
 struct MySqlConnection {
     std::unique_ptr<sql::Connection> driver;
-    int socket = -1;
+    std::unique_ptr<Alarm> alarm;  ///< for the driver's socket
 };
 
 /// Connects to one target by then. Error: Lost, begins with `where`.

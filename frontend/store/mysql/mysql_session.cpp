@@ -10,7 +10,6 @@
 #include "store/mysql/mysql_calls.h"
 #include "store/mysql/mysql_connect.h"
 #include "store/mysql/mysql_text.h"
-#include "store/socket_watchdog.h"
 #include "store/statements/statements.h"
 
 namespace leasehold {
@@ -47,9 +46,6 @@ class MySqlSession final : public Session {
 
     SessionResult<void> connect() override {
         drop();
-        if (const auto started = watchdog_.start(); !started) {
-            return tl::unexpected(SessionError{Kind::Lost, where_ + started.error().message});
-        }
         auto made = connect_mysql(database_, target_, where_, deadline_);
         if (!made) return tl::unexpected(made.error());
         connection_ = std::move(*made);
@@ -187,9 +183,9 @@ class MySqlSession final : public Session {
     template <class Call>
     SessionResult<Answer> guarded(const Call& call, bool commits, int* code) {
         if (!connected()) return not_connected();
-        watchdog_.watch(connection_.socket, deadline_);
+        connection_.alarm->set(deadline_);
         SessionResult<Answer> answer = caught(call, commits, code);
-        watchdog_.release();
+        connection_.alarm->clear();
         if (answer) return answer;
         const Kind kind = answer.error().kind;
         if (kind == Kind::Lost || kind == Kind::InDoubt) drop();
@@ -217,7 +213,6 @@ class MySqlSession final : public Session {
     const ConnectTarget target_;
     const std::string where_;  ///< messages begin with it
     Deadline deadline_ = Deadline::max();
-    SocketWatchdog watchdog_;
     MySqlConnection connection_;
     MySqlPrepared prepared_;  ///< in it
     std::unordered_map<const Statement*, Texts> texts_;

@@ -10,9 +10,9 @@
 #include "store/postgres/postgres_connect.h"
 #include "store/postgres/postgres_pipeline.h"
 #include "store/postgres/postgres_values.h"
-#include "store/socket_watchdog.h"
 #include "store/statements/statements.h"
 #include "store/statements/statements_connect.h"
+#include "threads/watchdog.h"
 
 namespace leasehold {
 namespace {
@@ -46,6 +46,9 @@ struct Connection {
     std::string commit_warning;  ///< declared first, because `server` writes to it until its end
     PostgresConnection server;
     std::unordered_map<const Statement*, Prepared> prepared;
+    /// statement_timeout would not end a commit that waits for a standby. The alarm cancels nothing
+    /// at the server, where a commit may be under way.
+    std::unique_ptr<Alarm> alarm;
 };
 
 /// This server has become a standby, or was told to take no writes: nothing was written.
@@ -135,15 +138,18 @@ class PostgresSession final : public Session {
 
     SessionResult<void> connect() override {
         connection_.reset();
-        if (const auto started = watchdog_.start(); !started) {
-            return tl::unexpected(SessionError{Kind::Lost, where_ + started.error().message});
-        }
         try {
             connection_.emplace(postgres_conninfo(database_, target_), deadline_);
         } catch (const std::exception& error) {
             connection_.reset();
             return tl::unexpected(SessionError{Kind::Lost, where_ + with_advice(error.what())});
         }
+        auto alarm = Alarm::for_socket(PQsocket(&connection_->server.raw()));
+        if (!alarm) {
+            connection_.reset();
+            return tl::unexpected(SessionError{Kind::Lost, where_ + alarm.error().message});
+        }
+        connection_->alarm = std::move(*alarm);
         const auto ready =
             set_up_postgres(database_, where_, [&](std::string_view sql) { return run_raw(sql); });
         if (!ready) connection_.reset();
@@ -256,9 +262,9 @@ class PostgresSession final : public Session {
         if (!connected()) {
             return tl::unexpected(SessionError{Kind::Lost, where_ + "not connected"});
         }
-        watchdog_.watch(PQsocket(&connection_->server.raw()), deadline_);
+        connection_->alarm->set(deadline_);
         SessionResult<Answer> answer = caught(commits, call);
-        watchdog_.release();
+        connection_->alarm->clear();
         if (answer) return answer;
         if (answer.error().kind == Kind::Lost || answer.error().kind == Kind::InDoubt) {
             in_transaction_ = false;
@@ -309,7 +315,6 @@ class PostgresSession final : public Session {
     const ConnectTarget target_;
     const std::string where_;  ///< messages begin with it
     Deadline deadline_ = Deadline::max();
-    SocketWatchdog watchdog_;
     std::optional<Connection> connection_;
     bool in_transaction_ = false;
 };

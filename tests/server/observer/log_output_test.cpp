@@ -12,11 +12,11 @@
 
 #include "base/check.h"
 #include "server/observer/observer_log.h"
-#include "server/runtime/descriptor.h"
 #include "server/runtime/signals.h"
 #include "tests/server/patience.h"
 #include "tests/support/files.h"
 #include "tests/support/scratch_folder.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 namespace {

@@ -10,9 +10,9 @@
 #include <thread>
 
 #include "server/receivers/name_lookup.h"
-#include "server/runtime/descriptor.h"
 #include "tests/events/outbox_lab.h"
 #include "tests/server/patience.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 namespace {

@@ -6,12 +6,12 @@
 #include <filesystem>
 
 #include "domain/events/legal_log_settings.h"
-#include "server/runtime/descriptor.h"
 #include "server/scripts/library_receivers.h"
 #include "store/sql/session_factory.h"
 #include "tests/server/scripts/script_lab.h"
 #include "tests/support/private_mariadb.h"
 #include "tests/support/private_postgres.h"
+#include "threads/descriptor.h"
 
 namespace leasehold::sample_events {
 namespace {

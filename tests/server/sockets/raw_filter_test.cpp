@@ -6,8 +6,8 @@
 #include <array>
 
 #include "codec/ip_udp.h"
-#include "server/runtime/descriptor.h"
 #include "tests/domain/world.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 namespace {

@@ -1,4 +1,4 @@
-#include "server/runtime/descriptor.h"
+#include "threads/descriptor.h"
 
 #include <sys/socket.h>
 #include <unistd.h>
