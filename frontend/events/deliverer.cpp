@@ -145,7 +145,9 @@ void Deliverer::send(const SendQueue::Attempt& attempt) {
                                         delivery.error +
                                         "): " + event_json(settled.dropped->event));
     }
-    if (settled.should_pause) back_off(std::min(delivery.retry_after, kRetryAfterMax));
+    if (settled.should_pause || delivery.retry_after > Duration{}) {
+        back_off(std::min(delivery.retry_after, kRetryAfterMax));
+    }
     if (attempt.purpose == SendQueue::Attempt::Purpose::Batch && !queue_.has_fresh()) {
         // A short wait lets the next batch grow.
         read_due_ = read_was_full_ ? read_at_ : read_at_ + kBusyPoll;

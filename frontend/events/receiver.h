@@ -24,7 +24,7 @@ struct Delivery {
     std::size_t taken = 0;      ///< the first so many events have arrived, whatever the kind
     std::string error = {};     ///< for the log: what failed, and what to do
     bool is_exact = false;      ///< with Rejected: it refuses the first of the remaining events
-    Duration retry_after = {};  ///< with Away: the pause that the receiver asks for
+    Duration retry_after = {};  ///< the pause that the receiver asks for
 };
 
 class Receiver {

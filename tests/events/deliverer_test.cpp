@@ -117,6 +117,20 @@ TEST_F(Delivering, WaitsAsLongAsTheReceiverAsks) {
     EXPECT_EQ(receiver.calls, 2U);
 }
 
+TEST_F(Delivering, WaitsAfterARejectionTooIfTheReceiverAsks) {
+    struct Throttling : Receiver {
+        Delivery deliver(std::span<const LeaseEvent>) override {
+            ++calls;
+            return {Delivery::Kind::Rejected, 0, "403", /*is_exact=*/false, seconds(100)};
+        }
+        unsigned calls = 0;
+    } throttling;
+    Deliverer deliverer(billing, throttling, {duty_of(id), "c", 3}, clock, notes);
+    add(id, 1, 8);
+    run_for(seconds(199), deliverer);
+    EXPECT_EQ(throttling.calls, 2U);
+}
+
 TEST_F(Delivering, StepsDownForAFrontendThatReachesTheReceiver) {
     FakeReceiver reached;
     Deliverer other(billing, reached, {duty_of(id), "c", 3}, clock, notes);

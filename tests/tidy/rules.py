@@ -57,11 +57,12 @@ THIRD_PARTY = {
     r"spdlog/": r"frontend/server/(observer|packets)/observer\w*\.(h|cpp)",
     r"CLI/": r"(frontend|admin)/main\.cpp|admin/command/options\.cpp",
     # And the simulator's fibers.
-    r"boost/": r"frontend/server/(cluster/gossip_loop\.cpp|(control/control|queries/bulk)_\w+\.(h|cpp)|receivers/http_client\.cpp)",
+    r"boost/": r"frontend/server/(cluster/gossip_loop\.cpp|(control/control|queries/bulk)_\w+\.(h|cpp))",
+    r"curl/": r"frontend/server/receivers/http_client\.cpp",
     r"prometheus/": r"frontend/control/monitoring/exposition\.(h|cpp)",
     r"openssl/": r"frontend/domain/limits/limits\.cpp|"
                  r"frontend/(cluster/gossip_seal|control/configuration/config_hash|dns/dhcid|dns/wire/\w+"
-                 r"|events/webhook_request)\.cpp",
+                 r"|events/webhook_request|server/receivers/http_client)\.cpp",
     r"ldns/": r"frontend/dns/wire/\w+\.(h|cpp)",
     r"(gtest|gmock|benchmark)/": r"(?!)",
 }
@@ -100,6 +101,8 @@ BANS = [
      "this floor decides, server moves bytes: return what is to be sent"),
     ("no-threads", r"frontend/(dns|events|control)/", r"", THREADS,
      "threads live in server"),
+    ("thread-kit", r"frontend/(store|server)/", r"", r"\bstd::(j?thread\b(?!::)|async\b)|\beventfd\s*\(",
+     "use a Thread, LoopThread, Task or Waker of frontend/threads"),
     ("no-dhcp-rules", r"frontend/store/", r"",
      r"#\s*include\s*\"(codec/packet|domain/v4/)",
      "the store knows leases, not DHCP: use the vocabulary of domain/exchange.h"),

@@ -92,6 +92,7 @@ class Tidy(unittest.TestCase):
         self.passes("frontend/config/load.cpp", "#include <fstream>")
         self.catches("frontend/cluster/x.cpp", "#include <sys/socket.h>", "no-sockets")
         self.catches("frontend/control/x.cpp", "#include <thread>", "no-threads")
+        self.catches("frontend/server/x.cpp", "std::thread helper;", "thread-kit")
         self.catches("frontend/store/x.cpp", '#include "codec/packet4.h"', "no-dhcp-rules")
         self.catches("frontend/store/x.cpp", '#include "domain/v4/engine4.h"', "no-dhcp-rules")
         self.passes("frontend/store/x.cpp", '#include "domain/exchange.h"')

@@ -74,6 +74,7 @@ constexpr Keyword kCommonKeywords[] = {
     {Scope::Subscriber, "secret-file", Text, Built, "events/subscriptions_config_test.cpp"},
     {Scope::Subscriber, "trust-anchor", Text, Built, "events/subscriptions_config_test.cpp"},
     {Scope::Subscriber, "http-headers", MapList, Built, "events/subscriptions_config_test.cpp", "", Scope::HttpHeader},
+    {Scope::Subscriber, "proxy", Text, Built, "events/subscriptions_config_test.cpp"},
     {Scope::Subscriber, "program", Text, Built, "events/subscriptions_config_test.cpp"},
     {Scope::Subscriber, "arguments", TextList, Built, "events/subscriptions_config_test.cpp"},
     {Scope::Subscriber, "events", TextList, Built, "events/subscriptions_config_test.cpp"},

@@ -64,7 +64,7 @@ ProgramSettings read_subscribed_program(const Section& entry) {
     for (Section::Item& item : entry.texts("arguments")) {
         program.arguments.push_back(std::move(item.text));
     }
-    for (const char* key : {"secret", "secret-file", "trust-anchor", "http-headers"}) {
+    for (const char* key : {"secret", "secret-file", "trust-anchor", "http-headers", "proxy"}) {
         if (entry.has(key)) entry.error(key, "is for a subscriber with a 'url': remove it");
     }
     return program;

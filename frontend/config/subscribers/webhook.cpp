@@ -163,6 +163,17 @@ HttpHeaders read_webhook_headers(const Section& entry) {
     return headers;
 }
 
+std::optional<HttpUrl> read_webhook_proxy(const Section& entry) {
+    const auto text = entry.text("proxy");
+    if (!text) return std::nullopt;
+    const auto url = parse_webhook_url(*text);
+    // Tools disagree on a proxy's default port.
+    const bool has_port = url && url->authority.ends_with(":" + std::to_string(url->port));
+    if (has_port && !url->https && url->target == "/") return *url;
+    entry.error("proxy", "expected http://HOST:PORT, without a password or a path");
+    return std::nullopt;
+}
+
 }  // namespace
 
 WebhookSettings read_webhook(const Section& entry, const ReadFile& read_file) {
@@ -174,8 +185,12 @@ WebhookSettings read_webhook(const Section& entry, const ReadFile& read_file) {
     if (entry.has("arguments")) {
         entry.error("arguments", "is for a subscriber with a 'program': remove it");
     }
-    return {url.value_or(HttpUrl{}), read_webhook_secret(entry, read_file),
-            read_webhook_authorities(entry, read_file), read_webhook_headers(entry)};
+    return {url.value_or(HttpUrl{}),
+            read_webhook_secret(entry, read_file),
+            read_webhook_authorities(entry, read_file),
+            read_webhook_headers(entry),
+            kReceiverTimeout,
+            read_webhook_proxy(entry)};
 }
 
 }  // namespace leasehold

@@ -17,7 +17,7 @@ struct FixedUse {
 /// legal_log gives the name of its file to the programs that run when it rotates.
 constexpr FixedUse kFixedUses[] = {
     {"event-subscribers", "", "program", true, {"arguments"}},
-    {"event-subscribers", "", "secret-file", false, {"url"}},
+    {"event-subscribers", "", "secret-file", false, {"url", "proxy"}},
     {"packet-hook", "", "program", true, {"arguments"}},
     {"packet-hook", "", "socket", true},
     {"parameters", "run_script", "name", true},

@@ -2,6 +2,7 @@
 // The two kinds of receivers that an entry of event-subscribers can name.
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -34,6 +35,7 @@ struct WebhookSettings {
     std::string authorities = {};
     HttpHeaders headers = {};
     Duration timeout = kReceiverTimeout;  ///< for one request, from the name lookup to the answer
+    std::optional<HttpUrl> proxy = std::nullopt;
     bool operator==(const WebhookSettings&) const = default;
 };
 

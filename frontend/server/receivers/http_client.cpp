@@ -1,247 +1,310 @@
 #include "server/receivers/http_client.h"
 
+#include <curl/curl.h>
+#include <openssl/ssl.h>
+#include <poll.h>
+
 #include <algorithm>
 #include <array>
 #include <atomic>
-#include <limits>
-#include <optional>
-#include <sstream>
+#include <system_error>
 #include <utility>
-// Boost 1.74 needs <utility> before its own headers.
-#include <boost/asio/io_context.hpp>
-#include <boost/asio/ip/tcp.hpp>
-#include <boost/asio/ssl/context.hpp>
-#include <boost/asio/ssl/stream.hpp>
-#include <boost/asio/write.hpp>
-#include <boost/beast/http/empty_body.hpp>
-#include <boost/beast/http/error.hpp>
-#include <boost/beast/http/parser.hpp>
-#include <boost/beast/http/string_body.hpp>
-#include <boost/beast/http/write.hpp>
 
-#include "server/receivers/name_lookup.h"
+#include "base/ip.h"
+#include "base/text.h"
 #include "server/runtime/clock.h"
+#include "threads/task.h"
 
 namespace leasehold {
 namespace {
 
-namespace asio = boost::asio;
-namespace http = boost::beast::http;
-using ErrorCode = boost::system::error_code;
-using ReplyParser = http::response_parser<http::string_body>;
-
 /// The rest of a longer answer is not read, and its connection is closed.
 constexpr std::size_t kReplySizeMax = std::size_t{64} * 1024;
-/// A waiting client notices an interruption within this time.
-constexpr Duration kInterruptCheck = milliseconds(50);
 /// A firewall may silently forget an idle connection, which would cost a whole timeout.
 constexpr Duration kConnectionIdleMax = seconds(30);
+/// A waiting client notices an interruption within this time.
+constexpr int kInterruptCheckMs = 50;
 
-std::string request_text(const HttpUrl& url, const HttpHeaders& headers, const std::string& body) {
-    http::request<http::empty_body> head(http::verb::post, url.target, 11);
-    head.set(http::field::host, url.authority);
-    for (const auto& [name, value] : headers) head.insert(name, value);
-    if (head.count(http::field::user_agent) == 0) head.set(http::field::user_agent, "Leasehold");
-    head.content_length(body.size());
-    std::ostringstream text;
-    text << head.base();
-    return text.str() + body;
+using CurlList = std::unique_ptr<curl_slist, void (*)(curl_slist*)>;
+
+/// Null if memory has run out.
+CurlList header_list(const HttpUrl& url, HttpHeaders headers) {
+    const auto add_default = [&](const std::string& name, const std::string& value) {
+        const auto is_it = [&](const auto& one) {
+            return lower_case(one.first) == lower_case(name);
+        };
+        if (std::ranges::none_of(headers, is_it)) headers.emplace_back(name, value);
+    };
+    add_default("User-Agent", "Leasehold");
+    // An empty value removes libcurl's own header.
+    add_default("Accept", "");
+    add_default("Expect", "");
+    CurlList list(curl_slist_append(nullptr, ("Host: " + url.authority).c_str()),
+                  curl_slist_free_all);
+    for (auto& [name, value] : headers) {
+        const char* const line = name.append(": ").append(value).c_str();
+        if (list && curl_slist_append(list.get(), line) == nullptr) list.reset();
+    }
+    return list;
+}
+
+std::string bracketed_if_v6(const std::string& host) {
+    return host.find(':') == std::string::npos ? host : "[" + host + "]";
+}
+
+std::string server_url(const HttpUrl& url) {
+    return (url.https ? "https://" : "http://") + bracketed_if_v6(url.host) + ":" +
+           std::to_string(url.port);
+}
+
+/// libcurl would take an address from a certificate's common name, and its own paths to the
+/// system's authorities ignore SSL_CERT_FILE and SSL_CERT_DIR.
+CURLcode set_up_tls(CURL*, void* context, void* webhook) {
+    auto* const tls = static_cast<SSL_CTX*>(context);
+    const auto& settings = *static_cast<const WebhookSettings*>(webhook);
+    const std::string& host = settings.url.host;
+    if (Ip::from_text(host) &&
+        X509_VERIFY_PARAM_set1_ip_asc(SSL_CTX_get0_param(tls), host.c_str()) != 1) {
+        return CURLE_OUT_OF_MEMORY;
+    }
+    const bool is_set = !settings.authorities.empty() || SSL_CTX_set_default_verify_paths(tls) == 1;
+    return is_set ? CURLE_OK : CURLE_SSL_CACERT_BADFILE;
+}
+
+/// libcurl reports 200 for some status lines that it cannot parse.
+bool names_status(std::string_view line, long status) {
+    line.remove_prefix(std::min(line.find(' '), line.size()));
+    return trimmed(line).starts_with(std::to_string(status));
+}
+
+CURL* new_curl_handle() {
+    static const CURLcode kInitialised = curl_global_init(CURL_GLOBAL_DEFAULT);
+    return kInitialised == CURLE_OK ? curl_easy_init() : nullptr;
 }
 
 }  // namespace
 
 class HttpClient::Connection {
   public:
-    Connection(HttpUrl url, std::string authorities)
-        : url_(std::move(url)), authorities_(std::move(authorities)), lookup_(url_.host) {}
+    Connection(WebhookSettings settings, Resolve resolve)
+        : settings_(std::move(settings)), resolve_(std::move(resolve)) {}
 
     void interrupt() { interrupted_ = true; }
 
-    Result<HttpReply> post(const HttpHeaders& headers, const std::string& body, Duration timeout) {
-        deadline_ = monotonic_now() + timeout;
-        const std::string request = request_text(url_, headers, body);
-        if (stream_ && monotonic_now() - used_at_ < kConnectionIdleMax) {
-            auto reply = exchange(request);
-            // The server may have closed the connection while it was idle.
-            if (received_ > 0 || gives_up()) return reply;
+    Result<HttpReply> post(const HttpHeaders& headers, const std::string& body) {
+        const MonotonicTime deadline = monotonic_now() + settings_.timeout;
+        if (!has_usable_connection()) {
+            multi_.reset(curl_multi_init());
+            kept_socket_ = CURL_SOCKET_BAD;
+            if (auto found = look_up_peer(deadline); !found) return tl::unexpected(found.error());
         }
-        if (const auto opened = open(); !opened) {
-            stream_.reset();
-            return tl::unexpected(opened.error());
+        const CurlList list = header_list(settings_.url, headers);
+        if (!easy_ || !multi_ || !list) return fail("libcurl has no memory for the request");
+        curl_easy_reset(easy_.get());  // or it adds up the retries of all requests
+        setup_ = CURLE_OK;
+        set(CURLOPT_TIMEOUT_MS,
+            static_cast<long>(std::max(deadline - monotonic_now(), milliseconds(1)).us / 1000));
+        set_connection_options();
+        set(CURLOPT_HTTPHEADER, list.get());
+        set(CURLOPT_POSTFIELDSIZE, static_cast<long>(body.size()));
+        set(CURLOPT_POSTFIELDS, body.data());
+        if (setup_ != CURLE_OK) {
+            return fail(std::string("libcurl refuses the request (") + curl_easy_strerror(setup_) +
+                        ")");
         }
-        return exchange(request);
+        reply_ = {};
+        received_ = 0;
+        awaits_status_line_ = true;
+        has_tls_input_ = false;
+        const CURLcode code = perform();
+        // A complete header counts, whatever has become of the body.
+        if (reply_.status != 0) return std::move(reply_);
+        const bool is_sent = std::cmp_equal(info<curl_off_t>(CURLINFO_SIZE_UPLOAD_T), body.size());
+        const bool is_closed = code == CURLE_GOT_NOTHING || code == CURLE_RECV_ERROR;
+        if (is_sent && is_closed && received_ == 0) return HttpReply{};
+        return fail(failure_text(code));
     }
 
   private:
-    /// One type of handler for all operations, so that each is compiled only once.
-    struct Completion {
-        Connection* owner;
-        void operator()(const ErrorCode& error, std::size_t size = 0) const {
-            owner->outcome_ = error;
-            owner->transferred_ = size;
-        }
-    };
-
-    bool gives_up() const { return interrupted_ || monotonic_now() >= deadline_; }
-
-    /// Runs the operation that was just started. If it ends too late, the socket is closed.
-    ErrorCode finish(MonotonicTime deadline) {
-        io_.restart();
-        while (!outcome_ && !interrupted_ && monotonic_now() < deadline) {
-            io_.run_one_for(to_chrono(std::min(deadline - monotonic_now(), kInterruptCheck)));
-        }
-        if (!outcome_) {
-            ErrorCode ignored;
-            stream_->next_layer().close(ignored);
-            io_.run();
-            outcome_ = asio::error::make_error_code(asio::error::timed_out);
-        }
-        return *std::exchange(outcome_, std::nullopt);
+    template <class Value>
+    void set(CURLoption option, Value value) {
+        if (setup_ == CURLE_OK) setup_ = curl_easy_setopt(easy_.get(), option, value);
     }
 
-    Result<void> load_authorities() {
-        ErrorCode error;
-        SSL_CTX_set_min_proto_version(tls_.native_handle(), TLS1_2_VERSION);
-        SSL_CTX_set_verify(tls_.native_handle(), SSL_VERIFY_PEER, nullptr);
-        if (authorities_.empty()) {
-            tls_.set_default_verify_paths(error);
-        } else {
-            tls_.add_certificate_authority(asio::buffer(authorities_), error);
+    template <class Value>
+    Value info(CURLINFO what) const {
+        Value value{};
+        curl_easy_getinfo(easy_.get(), what, &value);
+        return value;
+    }
+
+    /// Input on an idle connection is its end, or surplus that libcurl would take for the next
+    /// answer.
+    bool has_usable_connection() const {
+        pollfd input{kept_socket_, POLLIN, 0};
+        return kept_socket_ != CURL_SOCKET_BAD && !has_tls_input_ && poll(&input, 1, 0) == 0 &&
+               monotonic_now() - used_at_ < kConnectionIdleMax;
+    }
+
+    /// A lookup that outlasts its request serves the next one. libcurl would discard it, and so
+    /// never get past a resolver that is slower than the timeout.
+    Result<void> look_up_peer(MonotonicTime deadline) {
+        const HttpUrl& peer = settings_.proxy ? *settings_.proxy : settings_.url;
+        if (Ip::from_text(peer.host)) return {};
+        const std::string name = settings_.proxy ? "its proxy's name" : "its name";
+        if (!lookup_) lookup_.emplace("resolver", std::bind_front(resolve_, peer.host));
+        auto found = lookup_->wait({});
+        while (!found && !interrupted_ && monotonic_now() < deadline) {
+            found = lookup_->wait(milliseconds(kInterruptCheckMs));
         }
-        if (error) return fail("its trust-anchor cannot be used (" + error.message() + ")");
-        has_authorities_ = true;
+        if (!found) return fail("the lookup of " + name + " takes too long");
+        lookup_.reset();
+        if (!*found) return fail(name + " cannot be resolved (" + found->error().message + ")");
+        std::string list;
+        for (const std::string& address : **found) {
+            if (Ip::from_text(address)) list.append(",").append(bracketed_if_v6(address));
+        }
+        if (list.empty()) return fail(name + " has no usable address");
+        const std::string entry =
+            peer.host + ":" + std::to_string(peer.port) + ":" + list.substr(1);
+        addresses_.reset(curl_slist_append(nullptr, entry.c_str()));
         return {};
     }
 
-    Result<void> open() {
-        if (url_.https && !has_authorities_) {
-            if (auto loaded = load_authorities(); !loaded) return loaded;
-        }
-        const auto addresses = lookup_.addresses([&] { return gives_up(); });
-        if (!addresses) return tl::unexpected(addresses.error());
-        ErrorCode error;
-        auto left = static_cast<std::int64_t>(addresses->size());
-        for (const Ip& address : *addresses) {
-            stream_.emplace(io_, tls_);
-            stream_->next_layer().async_connect(
-                {asio::ip::make_address(address.text(), error), url_.port}, Completion{this});
-            // An address that stays silent must leave time for the others.
-            error = finish(monotonic_now() + Duration{(deadline_ - monotonic_now()).us / left--});
-            if (!error) break;
-        }
-        if (error) return fail("cannot connect (" + error.message() + ")");
-        stream_->next_layer().set_option(asio::ip::tcp::no_delay(true), error);
-        return url_.https ? shake_hands() : Result<void>();
+    void set_connection_options() {
+        set(CURLOPT_URL, (server_url(settings_.url) + settings_.url.target).c_str());
+        set(CURLOPT_PATH_AS_IS, 1L);
+        set(CURLOPT_HTTP_VERSION, long{CURL_HTTP_VERSION_1_1});
+        // Empty texts keep libcurl from reading the environment.
+        set(CURLOPT_PROXY, settings_.proxy ? server_url(*settings_.proxy).c_str() : "");
+        set(CURLOPT_NOPROXY, "");
+        set(CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
+        set(CURLOPT_RESOLVE, addresses_.get());
+        set(CURLOPT_NOSIGNAL, 1L);
+        set(CURLOPT_ERRORBUFFER, error_.data());
+        set(CURLOPT_HEADERFUNCTION, take_header);
+        set(CURLOPT_HEADERDATA, this);
+        set(CURLOPT_WRITEFUNCTION, take_body);
+        set(CURLOPT_WRITEDATA, this);
+        set(CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});
+        set(CURLOPT_CAINFO, nullptr);
+        set(CURLOPT_CAPATH, nullptr);
+        set(CURLOPT_SSL_CTX_FUNCTION, set_up_tls);
+        set(CURLOPT_SSL_CTX_DATA, &settings_);
+        std::string& pem = settings_.authorities;
+        curl_blob authorities{pem.data(), pem.size(), CURL_BLOB_NOCOPY};
+        if (!pem.empty()) set(CURLOPT_CAINFO_BLOB, &authorities);
     }
 
-    Result<void> shake_hands() {
-        SSL* const ssl = stream_->native_handle();
-        std::string host = url_.host;
-        if (host.ends_with('.')) host.pop_back();
-        // RFC 6066 §3: only a name is sent as the server's name.
-        const bool is_set =
-            Ip::from_text(host)
-                ? X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl), host.c_str()) == 1
-                : SSL_set1_host(ssl, host.c_str()) == 1 &&
-                      SSL_set_tlsext_host_name(ssl, host.data()) == 1;
-        if (!is_set) return fail("TLS cannot use its host name");
-        stream_->async_handshake(asio::ssl::stream_base::client, Completion{this});
-        const ErrorCode error = finish(deadline_);
-        if (!error) return {};
-        const long verdict = SSL_get_verify_result(ssl);
-        if (verdict == X509_V_OK) return fail("the TLS handshake failed (" + error.message() + ")");
-        return fail(std::string("its certificate is refused (") +
-                    X509_verify_cert_error_string(verdict) +
-                    "): check the host in 'url', and 'trust-anchor'");
-    }
-
-    Result<HttpReply> exchange(const std::string& request) {
-        if (url_.https) {
-            asio::async_write(*stream_, asio::buffer(request), Completion{this});
-        } else {
-            asio::async_write(stream_->next_layer(), asio::buffer(request), Completion{this});
+    /// curl_easy_perform() would notice an interruption only once a second.
+    CURLcode perform() {
+        curl_multi_add_handle(multi_.get(), easy_.get());
+        int count = 0;
+        while (!interrupted_ && curl_multi_perform(multi_.get(), &count) == CURLM_OK && count > 0) {
+            curl_multi_poll(multi_.get(), nullptr, 0, kInterruptCheckMs, nullptr);
         }
-        // A server may answer and close before it has read everything, so read in any case.
-        const ErrorCode unsent = finish(deadline_);
-        std::optional<ReplyParser> parser;
-        const ErrorCode unread = read_reply(parser);
+        const CURLMsg* const done = curl_multi_info_read(multi_.get(), &count);
+        const CURLcode code = done != nullptr ? done->data.result : CURLE_FAILED_INIT;
+        kept_socket_ =
+            code == CURLE_OK ? info<curl_socket_t>(CURLINFO_ACTIVESOCKET) : CURL_SOCKET_BAD;
         used_at_ = monotonic_now();
-        if (unsent || unread || !parser->keep_alive()) stream_.reset();
-        if (parser->is_header_done()) {
-            auto& reply = parser->get();
-            return HttpReply{reply.result_int(), std::string(reply[http::field::retry_after]),
-                             std::move(reply.body())};
-        }
-        if (interrupted_) return fail("the request was cancelled by a stop");
-        if (gives_up()) return fail("no answer within the timeout");
-        if (received_ > 0) return fail("its answer is not HTTP (" + unread.message() + ")");
-        if (unsent) return fail("the connection broke (" + unsent.message() + ")");
-        return HttpReply{};
+        curl_multi_remove_handle(multi_.get(), easy_.get());
+        return code;
     }
 
-    ErrorCode read_more(std::string& unparsed) {
-        std::array<char, 4096> chunk{};
-        if (url_.https) {
-            stream_->async_read_some(asio::buffer(chunk), Completion{this});
-        } else {
-            stream_->next_layer().async_read_some(asio::buffer(chunk), Completion{this});
+    // A callback ends the request by returning 0.
+    static std::size_t take_header(char* line, std::size_t, std::size_t size, void* connection) {
+        auto& self = *static_cast<Connection*>(connection);
+        const auto status = self.info<long>(CURLINFO_RESPONSE_CODE);
+        self.received_ += size;
+        if (self.reply_.status != 0) return self.received_ > kReplySizeMax ? 0 : size;  // a trailer
+        if (self.awaits_status_line_ && !names_status({line, size}, status)) return 0;
+        const bool ends_header = trimmed({line, size}).empty();
+        self.awaits_status_line_ = ends_header;
+        // RFC 9110 §15.2: the real answer follows an informational one.
+        if (status >= 200 && ends_header) {
+            self.reply_.status = static_cast<unsigned>(status);
+            const auto pause_s = self.info<curl_off_t>(CURLINFO_RETRY_AFTER);
+            self.reply_.retry_after = seconds(std::clamp<curl_off_t>(pause_s, 0, UINT32_MAX));
         }
-        const ErrorCode error = finish(deadline_);
-        if (error) return error;
-        unparsed.append(chunk.data(), transferred_);
-        received_ += transferred_;
-        return {};
+        return self.received_ > kReplySizeMax ? 0 : size;
     }
 
-    /// After an error the parser may still have the header, which is all that counts.
-    ErrorCode read_reply(std::optional<ReplyParser>& parser) {
-        const auto start = [&] {
-            parser.emplace().body_limit(std::numeric_limits<std::uint64_t>::max());
-            parser->header_limit(kReplySizeMax);
-        };
-        start();
-        received_ = 0;
-        std::string unparsed;
-        while (!parser->is_done()) {
-            ErrorCode error = http::error::need_more;
-            if (!unparsed.empty()) unparsed.erase(0, parser->put(asio::buffer(unparsed), error));
-            if (error == http::error::need_more) error = read_more(unparsed);
-            if (error) return error;
-            // The parser stops after the header, before it reserves memory for the body.
-            if (received_ > kReplySizeMax ||
-                (parser->is_header_done() &&
-                 parser->content_length().value_or(0) > kReplySizeMax)) {
-                return http::error::body_limit;
-            }
-            // RFC 9110 §15.2: the real answer follows an informational one.
-            if (parser->is_done() && parser->get().result_int() / 100 == 1) start();
-        }
-        // Surplus bytes would be taken for the answer to the next request.
-        return unparsed.empty() ? ErrorCode() : http::error::unexpected_body;
+    static std::size_t take_body(char* data, std::size_t, std::size_t size, void* connection) {
+        auto& self = *static_cast<Connection*>(connection);
+        self.reply_.body.append(data, size);
+        self.received_ += size;
+        const auto* const tls = self.info<curl_tlssessioninfo*>(CURLINFO_TLS_SSL_PTR);
+        self.has_tls_input_ = tls != nullptr && tls->internals != nullptr &&
+                              SSL_has_pending(static_cast<SSL*>(tls->internals)) == 1;
+        const auto announced = self.info<curl_off_t>(CURLINFO_CONTENT_LENGTH_DOWNLOAD_T);
+        return self.received_ > kReplySizeMax || std::cmp_greater(announced, kReplySizeMax) ? 0
+                                                                                            : size;
     }
 
-    const HttpUrl url_;
-    const std::string authorities_;
-    NameLookup lookup_;
+    std::string certificate_fault() const {
+        auto verdict = info<long>(CURLINFO_SSL_VERIFYRESULT);
+        // libcurl compares a host's name itself.
+        if (verdict <= X509_V_ERR_UNSPECIFIED) verdict = X509_V_ERR_HOSTNAME_MISMATCH;
+        return X509_verify_cert_error_string(verdict);
+    }
+
+    std::string failure_text(CURLcode code) const {
+        if (interrupted_) return "the request was cancelled by a stop";
+        if (const auto status = info<long>(CURLINFO_HTTP_CONNECTCODE); status >= 300) {
+            return "its proxy answered with status " + std::to_string(status) +
+                   ": let it connect to this host and port";
+        }
+        const std::string detail =
+            std::string(" (") + (error_[0] != 0 ? error_.data() : curl_easy_strerror(code)) + ")";
+        switch (code) {
+            case CURLE_COULDNT_CONNECT:
+                return (settings_.proxy ? "cannot connect to its proxy (" : "cannot connect (") +
+                       std::generic_category().message(
+                           static_cast<int>(info<long>(CURLINFO_OS_ERRNO))) +
+                       ")";
+            case CURLE_OPERATION_TIMEDOUT:
+                return "no answer within the timeout" + detail;
+            case CURLE_SSL_CACERT_BADFILE:
+                return "its trust-anchor cannot be used" + detail;
+            case CURLE_SSL_CONNECT_ERROR:
+                return "the TLS handshake failed" + detail;
+            case CURLE_PEER_FAILED_VERIFICATION:
+                return "its certificate is refused (" + certificate_fault() +
+                       "): check the host in 'url', and 'trust-anchor'";
+            case CURLE_UNSUPPORTED_PROTOCOL:
+            case CURLE_WEIRD_SERVER_REPLY:
+                return "its answer is not HTTP" + detail;
+            default:
+                return received_ > 0 ? "its answer has no valid header within 64 KiB"
+                                     : "the request failed" + detail;
+        }
+    }
+
+    WebhookSettings settings_;
+    const Resolve resolve_;
     std::atomic<bool> interrupted_ = false;
-    asio::io_context io_;
-    asio::ssl::context tls_{asio::ssl::context::tls_client};
-    bool has_authorities_ = false;
-    /// Plain HTTP uses only its socket.
-    std::optional<asio::ssl::stream<asio::ip::tcp::socket>> stream_;
-    MonotonicTime deadline_, used_at_;
-    std::optional<ErrorCode> outcome_;
-    std::size_t transferred_ = 0, received_ = 0;
+    CURLcode setup_ = CURLE_OK;  ///< the first error of set()
+    HttpReply reply_;
+    std::size_t received_ = 0;
+    bool awaits_status_line_ = true, has_tls_input_ = false;
+    curl_socket_t kept_socket_ = CURL_SOCKET_BAD;
+    MonotonicTime used_at_;
+    std::optional<Task<HostAddresses>> lookup_;
+    CurlList addresses_{nullptr, curl_slist_free_all};
+    std::array<char, CURL_ERROR_SIZE> error_{};
+    std::unique_ptr<CURL, void (*)(CURL*)> easy_{new_curl_handle(), curl_easy_cleanup};
+    /// Keeps the connection between requests.
+    std::unique_ptr<CURLM, CURLMcode (*)(CURLM*)> multi_{nullptr, curl_multi_cleanup};
 };
 
-HttpClient::HttpClient(HttpUrl url, std::string authorities)
-    : connection_(std::make_unique<Connection>(std::move(url), std::move(authorities))) {}
+HttpClient::HttpClient(WebhookSettings settings, Resolve resolve)
+    : connection_(std::make_unique<Connection>(std::move(settings), std::move(resolve))) {}
 
 HttpClient::~HttpClient() = default;
 
-Result<HttpReply> HttpClient::post(const HttpHeaders& headers, const std::string& body,
-                                   Duration timeout) {
-    return connection_->post(headers, body, timeout);
+Result<HttpReply> HttpClient::post(const HttpHeaders& headers, const std::string& body) {
+    return connection_->post(headers, body);
 }
 
 void HttpClient::interrupt() { connection_->interrupt(); }

@@ -1,31 +1,34 @@
 #pragma once
-// Posts requests to one URL over a connection that it keeps open. It verifies the server's
-// certificate and name, follows no redirect, uses no proxy, and bounds time and memory. One thread
-// uses a client; any thread may call interrupt().
+// Posts requests to one URL with libcurl, over a connection that it keeps open. It verifies the
+// server's certificate and name, follows no redirect, takes no proxy from the environment, and
+// bounds time and memory. One thread uses a client; any thread may call interrupt().
 
+#include <functional>
 #include <memory>
 #include <string>
 
 #include "base/result.h"
 #include "domain/events/receiver_settings.h"
+#include "threads/name_lookup.h"
 
 namespace leasehold {
 
 struct HttpReply {
     /// 0: the server read the request, and closed the connection without an answer.
     unsigned status = 0;
-    std::string retry_after = {};
+    Duration retry_after = {};
     std::string body = {};  ///< possibly only its start
 };
 
 class HttpClient {
   public:
-    /// `authorities`: see WebhookSettings.
-    HttpClient(HttpUrl url, std::string authorities);
+    using Resolve = std::function<Result<HostAddresses>(const std::string& name)>;
+
+    explicit HttpClient(WebhookSettings settings, Resolve resolve = look_up_name);
     ~HttpClient();
 
     /// The error says which step failed, without naming the URL.
-    Result<HttpReply> post(const HttpHeaders& headers, const std::string& body, Duration timeout);
+    Result<HttpReply> post(const HttpHeaders& headers, const std::string& body);
     /// Makes the current request and all later ones fail soon.
     void interrupt();
 

@@ -1,7 +1,6 @@
 #include "server/receivers/webhook_receiver.h"
 
 #include <algorithm>
-#include <charconv>
 #include <utility>
 #include <vector>
 
@@ -78,22 +77,18 @@ std::string refusal_text(const HttpReply& reply, const WebhookSettings& settings
 class WebhookReceiver final : public Receiver {
   public:
     explicit WebhookReceiver(WebhookSettings settings)
-        : settings_(std::move(settings)), client_(settings_.url, settings_.authorities) {}
+        : settings_(std::move(settings)), client_(settings_) {}
 
     Delivery deliver(std::span<const LeaseEvent> events) override {
         const WebhookRequest request = webhook_request(settings_, events, wall_now());
-        const auto reply = client_.post(request.headers, request.body, settings_.timeout);
+        const auto reply = client_.post(request.headers, request.body);
         const std::string origin = settings_.url.origin();
         if (!reply) return {Delivery::Kind::Away, 0, origin + ": " + reply.error().message};
         if (reply->status / 100 == 2) return {Delivery::Kind::Done, request.events};
         const bool rejects = std::ranges::count(kRejectingStatuses, reply->status) > 0;
-        // A Retry-After with a date gets the usual pause.
-        std::uint32_t pause_s = 0;
-        const std::string& pause = reply->retry_after;
-        std::from_chars(pause.data(), pause.data() + pause.size(), pause_s);
         return {rejects ? Delivery::Kind::Rejected : Delivery::Kind::Away, 0,
                 origin + " " + refusal_text(*reply, settings_), /*is_exact=*/false,
-                seconds(pause_s)};
+                reply->retry_after};
     }
 
     void interrupt() override { client_.interrupt(); }

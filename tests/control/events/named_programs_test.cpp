@@ -65,6 +65,7 @@ TEST(NamedPrograms, CannotBeAddedOrChanged) {
 TEST(NamedPrograms, GiveNoWayToOtherFilesOrTheirSecrets) {
     const std::pair<std::string, Json> changes[] = {
         {"/Dhcp4/event-subscribers/1/url", "https://other/"},
+        {"/Dhcp4/event-subscribers/1/proxy", "http://other:3128"},
         {"/Dhcp4/event-subscribers/1/secret-file", "/etc/leasehold/dns.secret"},
         {"/Dhcp4/event-subscribers/1/trust-anchor", "/srv/ca"},
         {"/Dhcp4/hooks-libraries/2/parameters/host", "other"},

@@ -7,9 +7,10 @@
 
 #include <array>
 #include <atomic>
+#include <future>
 #include <thread>
 
-#include "server/receivers/name_lookup.h"
+#include "server/receivers/http_client.h"
 #include "tests/events/outbox_lab.h"
 #include "tests/server/patience.h"
 #include "threads/descriptor.h"
@@ -40,6 +41,7 @@ class CannedServer {
         return make_webhook_receiver(
             {{false, "localhost", port_, "site", "/in?token=t"}, {}, "", {{"A", "b"}}, timeout});
     }
+    std::uint16_t port() const { return port_; }
     std::atomic<unsigned> connections = 0, requests = 0;
     std::string first_request;  ///< valid once `requests` is above 0
 
@@ -141,19 +143,63 @@ TEST(Webhook, GivesUpAtItsTimeoutOrWhenInterrupted) {
     other.join();
 }
 
-TEST(NameLookup, GivesUpOnASlowResolverWithoutStartingAnother) {
+TEST(Webhook, AcceptsASloppyAnswer) {
+    EXPECT_EQ(after_answer("HTTP/1.1 200\r\nContent-Length: 0\r\n\r\n").taken, 2U);
+    EXPECT_EQ(after_answer("HTTP/1.1 200 OK\nContent-Length: 0\n\n").taken, 2U);
+    EXPECT_EQ(after_answer("HTTP/1.1 200 OK\r\nContent-|").kind, Delivery::Kind::Away);
+}
+
+TEST(Webhook, TakesNoMalformedStatusForASuccess) {
+    EXPECT_EQ(after_answer("http/1.1 503 No\r\nContent-Length: 0\r\n\r\n").taken, 0U);
+    EXPECT_EQ(after_answer("HTTP/x 500\r\nContent-Length: 0\r\n\r\n").taken, 0U);
+}
+
+TEST(Webhook, DoesNotTakeSurplusBytesForTheNextAnswer) {
+    // libcurl's first read ends inside the long body, and its last one exactly after it.
+    const std::string with_body =
+        "HTTP/1.1 200 OK\r\nContent-Length: 20000\r\n\r\n" + std::string(20000, 'x');
+    for (const std::string& first : {kNoContent, with_body}) {
+        const CannedServer server({first + kNoContent, "HTTP/1.1 503 Busy\r\n\r\n|"});
+        const auto receiver = server.receiver();
+        EXPECT_EQ(receiver->deliver(kTwoEvents).taken, 2U);
+        EXPECT_EQ(receiver->deliver(kTwoEvents).taken, 0U);
+    }
+}
+
+TEST(Webhook, RepeatsEachRequestThatMeetsTheEndOfAKeptConnection) {
+    std::vector<std::string> answers{kNoContent};
+    for (int i = 0; i < 8; ++i) answers.insert(answers.end(), {"|", kNoContent});
+    const CannedServer server(answers);
+    const auto receiver = server.receiver();
+    for (int i = 0; i <= 8; ++i) EXPECT_EQ(receiver->deliver(kTwoEvents).error, "") << i;
+}
+
+TEST(Webhook, GivesUpOnASlowResolverWithoutStartingAnother) {
+    const CannedServer server({kNoContent});
     std::promise<void> release;
     const auto lookups = std::make_shared<std::atomic<unsigned>>(0);
-    NameLookup lookup("slow.invalid", [lookups, gate = release.get_future().share()](const auto&) {
+    const auto resolve = [lookups, gate = release.get_future().share()](const std::string&) {
         ++*lookups;
         gate.wait();
-        return NameLookup::Addresses(std::vector{Ip::v4(1)});
-    });
-    EXPECT_FALSE(lookup.addresses([] { return true; }));
-    EXPECT_FALSE(lookup.addresses([] { return true; }));
+        return HostAddresses{"::1", "127.0.0.1"};
+    };
+    HttpClient client(
+        {.url = {false, "slow.invalid", server.port(), "site", "/"}, .timeout = seconds(2)},
+        resolve);
+    EXPECT_EQ(client.post({}, "]}").error().message, "the lookup of its name takes too long");
     release.set_value();
-    EXPECT_EQ(lookup.addresses([] { return false; }), std::vector{Ip::v4(1)});
+    EXPECT_EQ(client.post({}, "]}").value().status, 204U);
     EXPECT_EQ(*lookups, 1U);
+}
+
+TEST(Webhook, UnderstandsADateInRetryAfter) {
+    const auto pause = [](const std::string& value) {
+        return after_answer("HTTP/1.1 403 X\r\nRetry-After: " + value + "\r\n\r\n|").retry_after;
+    };
+    EXPECT_GT(pause("Fri, 31 Dec 2100 23:59:59 GMT"), seconds(300));
+    EXPECT_GT(pause("9223372036854775807"), seconds(300));
+    EXPECT_EQ(pause("Fri, 31 Dec 1999 23:59:59 GMT"), Duration{});
+    EXPECT_EQ(pause("soon"), Duration{});
 }
 
 }  // namespace

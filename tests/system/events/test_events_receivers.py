@@ -6,12 +6,14 @@ import ssl
 import threading
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 
+from events.proxy import serve_proxy
 from events.site import EventsLab, events_in
 from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect
 from lab.control import ask_unix
 from lab.dns.devices import device
+from lab.dns.site import wait_for_both
 from lab.network import Namespace
 from lab.process import run, runs, text_of
 from lab.programs import ROOT
@@ -46,10 +48,11 @@ def test_events_wait_while_the_secret_is_wrong_and_can_be_discarded(database: st
         expect(text_of(lab.secret_file()).strip()[6:] not in frontend.output(), "the log shows the secret")
 
 
-def certify_localhost(lab: EventsLab) -> tuple[str, str]:
-    certificate, key = (os.path.join(lab.directory, name) for name in ("localhost.crt", "localhost.key"))
-    run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", "/CN=test",
-        "-addext", "subjectAltName=DNS:localhost", "-keyout", key, "-out", certificate)
+def certify_localhost(lab: EventsLab, name: str = "localhost", issuer: tuple[str, str] | None = None) -> tuple[str, str]:
+    certificate, key = (os.path.join(lab.directory, name + ending) for ending in (".crt", ".key"))
+    run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", f"/CN={name}",
+        "-addext", "subjectAltName=DNS:localhost", "-keyout", key, "-out", certificate,
+        *(("-CA", issuer[0], "-CAkey", issuer[1]) if issuer else ()))
     return certificate, key
 
 
@@ -81,7 +84,7 @@ def serve_https(lab: EventsLab, host: Namespace, certificate: str, key: str) -> 
 @case("sqlite")
 def test_https_needs_a_trusted_certificate_for_the_host_in_the_url(database: str) -> None:
     with EventsLab(database) as lab:
-        certificate, key = certify_localhost(lab)
+        certificate, key = certify_localhost(lab, "127.0.0.1")  # an address as the common name must not count
         frontend = lab.serve(lab.subscribed(
             {"name": "good", "url": "https://localhost:8443/good", "trust-anchor": certificate,
              "http-headers": [{"name": "Authorization", "value": "Bearer token"}]},
@@ -94,6 +97,28 @@ def test_https_needs_a_trusted_certificate_for_the_host_in_the_url(database: str
         for name, why in (("untrusted", "self.signed"), ("misnamed", "IP address mismatch")):
             expect(re.search(f"certificate is refused .{why}", last_error(lab, name)), last_error(lab, name))
         expect(requests == [("/good", "Bearer token", requests[0][2])] * 2, f"the server got {requests}")
+
+
+@case("sqlite")
+def test_only_the_keyword_names_a_proxy_and_an_intermediate_can_be_the_anchor(database: str) -> None:
+    with EventsLab(database) as lab:
+        intermediate = certify_localhost(lab, "intermediate", certify_localhost(lab, "root"))
+        proxy = "http://127.0.0.1:3128"
+        frontend = lab.frontend(lab.with_socket(lab.subscribed(
+            {"name": "direct", "url": "https://localhost:8443/direct"},
+            {"name": "proxied", "url": "https://localhost:8443/proxied", "trust-anchor": intermediate[0], "proxy": proxy},
+            {"name": "denied", "url": "https://localhost:8444/", "proxy": proxy},
+            {"name": "pinned", "url": "https://localhost:8443/pinned", "trust-anchor": certify_localhost(lab, "other")[0]}), 1))
+        frontend.prefix = ["env", "https_proxy=http://127.0.0.1:1", "no_proxy=", "NO_PROXY=", f"SSL_CERT_FILE={intermediate[0]}"]
+        requests = serve_https(lab, frontend.host, *certify_localhost(lab, issuer=intermediate))
+        tunnels = serve_proxy(lab, frontend.host, 3128, 8443)
+        wait_for_both(frontend.launch())
+        lab.devices().lease(device(4, 1, "pc"))
+        until(lambda: len(requests) == 2, PATIENCE, "two requests")
+        for name, why in (("denied", "its proxy answered with status 403"), ("pinned", "its certificate is refused")):
+            expect(why in last_error(lab, name), last_error(lab, name))
+        ways = {path: port in tunnels for path, _, port in requests}
+        expect(ways == {"/direct": False, "/proxied": True}, f"the server got {requests}, and the proxy used {tunnels}")
 
 
 @case("sqlite")
