@@ -127,7 +127,7 @@ endfunction()
 
 leasehold_floor(base frontend/base)
 leasehold_floor(threads frontend/threads leasehold_base Threads::Threads)
-leasehold_floor(codec frontend/codec leasehold_base nlohmann_json::nlohmann_json)
+leasehold_floor(codec frontend/codec leasehold_base nlohmann_json::nlohmann_json OpenSSL::Crypto)
 leasehold_floor(domain frontend/domain leasehold_codec OpenSSL::Crypto)
 leasehold_floor(config frontend/config leasehold_domain yaml-cpp::yaml-cpp)
 leasehold_floor(store frontend/store leasehold_config leasehold_threads PkgConfig::SQLITE PkgConfig::PQXX PkgConfig::PQ

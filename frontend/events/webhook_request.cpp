@@ -6,6 +6,7 @@
 
 #include <array>
 
+#include "codec/base64.h"
 #include "events/event_json.h"
 
 namespace leasehold {
@@ -16,9 +17,7 @@ std::string webhook_signature(ByteView secret, const std::string& id, const std:
     std::array<std::uint8_t, SHA256_DIGEST_LENGTH> mac{};
     HMAC(EVP_sha256(), secret.data(), static_cast<int>(secret.size()), as_bytes(content).data(),
          content.size(), mac.data(), nullptr);
-    std::array<std::uint8_t, 2 * mac.size()> text{};
-    const int size = EVP_EncodeBlock(text.data(), mac.data(), static_cast<int>(mac.size()));
-    return "v1," + to_string(ByteView(text).first(static_cast<std::size_t>(size)));
+    return "v1," + to_base64(mac);
 }
 
 WebhookRequest webhook_request(const WebhookSettings& webhook, std::span<const LeaseEvent> events,

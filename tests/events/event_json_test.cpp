@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "config/dns/keys.h"
+#include "codec/base64.h"
 #include "events/webhook_request.h"
 #include "tests/events/outbox_lab.h"
 

@@ -62,7 +62,7 @@ THIRD_PARTY = {
     r"prometheus/": r"frontend/control/monitoring/exposition\.(h|cpp)",
     r"openssl/": r"frontend/domain/limits/limits\.cpp|"
                  r"frontend/(cluster/gossip_seal|control/configuration/config_hash|dns/dhcid|dns/wire/\w+"
-                 r"|events/webhook_request|server/receivers/http_client)\.cpp",
+                 r"|events/webhook_request|server/receivers/http_client|codec/base64)\.cpp",
     r"ldns/": r"frontend/dns/wire/\w+\.(h|cpp)",
     r"(gtest|gmock|benchmark)/": r"(?!)",
 }

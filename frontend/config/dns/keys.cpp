@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "codec/base64.h"
 #include "config/dns/names.h"
 #include "config/document/secret_text.h"
 #include "config/document/value.h"
@@ -88,26 +89,6 @@ unsigned read_digest_bits(const Section& entry, const AlgorithmRow& row) {
 }
 
 }  // namespace
-
-std::optional<Bytes> from_base64(std::string text) {
-    constexpr std::string_view kDigits =
-        "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    std::erase_if(text, [](char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; });
-    if (text.size() % 4 != 0) return std::nullopt;
-    for (int i = 0; i < 2 && text.ends_with('='); ++i) text.pop_back();
-    Bytes octets;
-    unsigned pending = 0, pending_bits = 0;
-    for (const char digit : text) {
-        const std::size_t value = kDigits.find(digit);
-        if (value == std::string_view::npos) return std::nullopt;
-        pending = (pending & 0xffU) << 6U | static_cast<unsigned>(value);
-        pending_bits += 6;
-        if (pending_bits < 8) continue;
-        pending_bits -= 8;
-        octets.push_back(static_cast<std::uint8_t>(pending >> pending_bits));
-    }
-    return octets;
-}
 
 TsigKeys read_tsig_keys(const Section& ddns, const ReadFile& read_file) {
     TsigKeys keys;

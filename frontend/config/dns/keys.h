@@ -2,7 +2,6 @@
 // Reads tsig-keys (RFC 8945). No message repeats a secret.
 
 #include <map>
-#include <optional>
 #include <string>
 
 #include "config/document/section.h"
@@ -11,9 +10,6 @@
 namespace leasehold {
 
 using TsigKeys = std::map<std::string, TsigKey>;  ///< by canonical name
-
-/// RFC 4648 §4, with padding. White space is ignored, as in Kea and BIND.
-std::optional<Bytes> from_base64(std::string text);
 
 /// `ddns` is the section DhcpDdns. A key with an error is listed too, so that the zones that name
 /// it cause no further errors.

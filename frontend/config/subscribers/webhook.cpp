@@ -6,7 +6,7 @@
 
 #include "base/ip.h"
 #include "base/text.h"
-#include "config/dns/keys.h"
+#include "codec/base64.h"
 #include "config/document/secret_text.h"
 #include "config/document/secrets.h"
 

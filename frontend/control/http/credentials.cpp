@@ -1,29 +1,10 @@
 #include "control/http/credentials.h"
 
-#include <cstdint>
-
 #include "base/text.h"
+#include "codec/base64.h"
 
 namespace leasehold {
 namespace {
-
-/// RFC 4648 §4.
-std::string base64(std::string_view text) {
-    constexpr char kDigits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    std::string out;
-    for (std::size_t i = 0; i < text.size(); i += 3) {
-        std::uint32_t group = 0;
-        for (std::size_t j = 0; j < 3; ++j) {
-            const char c = i + j < text.size() ? text[i + j] : '\0';
-            group = group << 8U | static_cast<unsigned char>(c);
-        }
-        for (std::size_t j = 0; j < 4; ++j) {
-            const bool padding = i + j > text.size();
-            out += padding ? '=' : kDigits[group >> (18 - 6 * j) & 63U];
-        }
-    }
-    return out;
-}
 
 bool same(std::string_view left, std::string_view right) {
     // The time depends only on the length that the sender chose, which reveals nothing.
@@ -40,7 +21,8 @@ bool same(std::string_view left, std::string_view right) {
 Credentials::Credentials(const std::vector<ControlClient>& clients, Role everybody)
     : everybody_(everybody) {
     for (const ControlClient& client : clients) {
-        known_.push_back({{client.user, client.role}, base64(client.user + ":" + client.password)});
+        known_.push_back(
+            {{client.user, client.role}, to_base64(as_bytes(client.user + ":" + client.password))});
     }
 }
 
