@@ -9,6 +9,7 @@ from typing import Any, Callable, Sequence
 
 from deploy.containers import DATABASES, Replicated, host_of
 from deploy.relays import Relay, Relay4, Relay6
+from deploy.test_compose import GIVEN6, given, times_given
 from lab.cases import case
 from lab.claims import expect
 from lab.compose import Composition
@@ -18,7 +19,6 @@ from lab.lab6 import CLIENTS, SERVERS, Lab6
 from lab.mariadb import MariaDb
 from lab.process import LabError, run, text_of, until
 from lab.programs import LEASEHOLD_ADMIN, ROOT
-from test_compose import GIVEN6, given, times_given
 
 sys.path.append(os.path.join(ROOT, "tests"))
 from runner import mysql_server  # noqa: E402 (the path comes first)

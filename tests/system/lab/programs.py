@@ -4,6 +4,7 @@ import shutil
 import subprocess
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))))
+SYSTEM_TESTS = os.path.join(ROOT, "tests", "system")
 BIN = os.path.abspath(os.environ.get("LEASEHOLD_BIN", os.path.join(ROOT, "build", "bin")))
 LEASEHOLD = os.path.join(BIN, "leasehold")
 LEASEHOLD_ADMIN = os.path.join(BIN, "leasehold-admin")

@@ -11,9 +11,9 @@ import tempfile
 from lab.cases import case
 from lab.claims import expect
 from lab.process import PATIENCE, Process, run
-from lab.programs import ROOT
+from lab.programs import ROOT, SYSTEM_TESTS
 
-DEMO = os.path.join(os.path.dirname(os.path.abspath(__file__)), "demo.py")
+DEMO = os.path.join(SYSTEM_TESTS, "demo.py")
 
 
 @case("sqlite", soak=("postgres", "mariadb"))

@@ -5,8 +5,9 @@ from lab import DNS, PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import exactly_what_was_acked, expect
 from lab.dhcp import T1, T2
+from lab.programs import SYSTEM_TESTS
 
-DATA = os.path.join(os.path.dirname(os.path.abspath(__file__)), "data")
+DATA = os.path.join(SYSTEM_TESTS, "data")
 
 
 def fill_in(name, lab):

@@ -9,7 +9,7 @@ from lab.database import Lease
 from lab.dhcp import LIFETIME, SERVER_ID, TYPE, Message
 from lab.service import acks_asked_since, first_said, longest_gap, longest_wait, one_answer_each, says_nothing_of_leases
 from lab.service import start_of_calm
-from test_readers import KEY, datagram, update
+from lab_checks.test_readers import KEY, datagram, update
 
 NOW = 1_800_000_000.0
 

@@ -5,7 +5,7 @@ import re
 
 from lab.cases import case, find_cases
 from lab.claims import expect, fails
-from lab.programs import ROOT
+from lab.programs import ROOT, SYSTEM_TESTS
 
 PAGE, OPERATIONS = (os.path.join(ROOT, "docs", name) for name in ("failures.md", "operations.md"))
 
@@ -93,7 +93,7 @@ def sources(folder, ending):
 
 def tests_there_are():
     """Cases of tests/system, and of GoogleTest as Fixture.Name."""
-    found = {one.name.partition("[")[0] for one in find_cases(os.path.dirname(os.path.abspath(__file__)))}
+    found = {one.name.partition("[")[0] for one in find_cases(SYSTEM_TESTS)}
     for text in sources("tests", "_test.cpp"):
         found |= {".".join(names) for names in re.findall(r"^TEST(?:_[FP])?\(\s*(\w+),\s*(\w+)\)", text, re.MULTILINE)}
     return found

@@ -10,7 +10,7 @@ from lab.cases import case
 from lab.claims import expect
 from lab.network import Namespace
 from lab.process import PATIENCE, run
-from lab.programs import BIN, ROOT
+from lab.programs import BIN, ROOT, SYSTEM_TESTS
 
 BENCH = os.path.join(ROOT, "tests", "bench")
 sys.path.append(BENCH)
@@ -20,7 +20,7 @@ from rig import numbers, prefill, profile, realistic, table  # noqa: E402
 from rig.pairs import in_turn, pick, ratios, sides  # noqa: E402
 from rig.promises import broken, lease_line  # noqa: E402
 
-HERE = os.path.dirname(os.path.abspath(__file__))
+BAD_SERVER = os.path.join(SYSTEM_TESTS, "lab", "bad_server.py")
 KINDS = ["postgresql", "mariadb", "sqlite", "memfile"]
 
 
@@ -200,7 +200,7 @@ def played(offer, ack, timeout_ms=1000 * PATIENCE, **flags):
     with tempfile.TemporaryDirectory() as directory:
         host = Namespace("load", directory)
         try:
-            server = host.start("bad_server", [sys.executable, os.path.join(HERE, "lab", "bad_server.py"), "127.0.0.1", offer,
+            server = host.start("bad_server", [sys.executable, BAD_SERVER, "127.0.0.1", offer,
                                                ack])
             server.wait_for("serves")
             words = [word for name, value in flags.items() for word in (f"--{name}", value)]

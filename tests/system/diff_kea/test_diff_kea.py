@@ -16,9 +16,10 @@ from lab.conversation6 import SERVER, SERVER_DUID, Conversation6
 from lab.differential import ONE_THREAD, Conversation, differences
 from lab.kea import IN_MEMORY, Kea
 from lab.lab6 import configuration6
+from lab.programs import SYSTEM_TESTS
 from lab.speaker import speaker
 
-FOLDER = os.path.join(os.path.dirname(os.path.abspath(__file__)), "diff_kea")
+FOLDER = os.path.join(SYSTEM_TESTS, "diff_kea")
 EXCHANGES_MIN = 150
 # No timer may reclaim a released lease in the middle of a scenario.
 COMMON = {"lease-database": IN_MEMORY, "expired-leases-processing": {"reclaim-timer-wait-time": 3600}, **ONE_THREAD}

@@ -8,6 +8,7 @@ from lab import Lab, kea_install
 from lab.cases import case
 from lab.claims import expect
 from lab.control import ask, ask_unix
+from lab.programs import SYSTEM_TESTS
 
 # The arguments of commands that need some. kea-shell reads them as a JSON object without its braces.
 ARGUMENTS = {
@@ -21,7 +22,7 @@ ARGUMENTS = {
 }
 # They end the test's frontend, or leave it without clients.
 LEFT_OUT = ("shutdown", "dhcp-disable", "ha-reset")
-SHELL = os.path.join(os.path.dirname(os.path.abspath(__file__)), "lab", "kea_shell.py")
+SHELL = os.path.join(SYSTEM_TESTS, "lab", "kea_shell.py")
 
 
 def controlled(lab):

@@ -18,9 +18,10 @@ from lab.differential import ONE_THREAD, Conversation, differences
 from lab.kea import IN_MEMORY, Kea
 from lab.lab6 import configuration6
 from lab.process import text_of
+from lab.programs import SYSTEM_TESTS
 from lab.speaker import speaker
 
-ACCEPTED = os.path.join(os.path.dirname(os.path.abspath(__file__)), "diff_kea", "accepted_commands.txt")
+ACCEPTED = os.path.join(SYSTEM_TESTS, "diff_kea", "accepted_commands.txt")
 ANSWERED_MIN = 20
 
 # The control socket of a server, and the clients that talk to it.
