@@ -29,4 +29,13 @@ std::optional<std::uint32_t> seconds_left_if_young(const Lease& own, const Lease
     return static_cast<std::uint32_t>(std::min<std::int64_t>(left, own.valid_lifetime));
 }
 
+bool make_extension(Claim& claim, const LeaseCache& cache) {
+    const Lease& lease = claim.lease;
+    if (lease.valid_lifetime == kInfiniteLifetime) return false;
+    // An IPv6 lease must stay preferred too, so the shorter lifetime decides when it is old.
+    claim.extends_from_age = cache.age_limit(
+        lease.kind == LeaseKind::V4 ? lease.valid_lifetime : lease.preferred_lifetime);
+    return true;
+}
+
 }  // namespace leasehold

@@ -19,4 +19,14 @@ bool says_the_same(const Lease& row, const Lease& next);
 std::optional<std::uint32_t> seconds_left_if_young(const Lease& own, const Lease& next,
                                                    const LeaseCache& cache, DatabaseTime now);
 
+/// True if a renewal can be decided without reading the client's leases. In a shared network the
+/// client may have further ones, which its renewal must find and end.
+inline bool may_renew_unread(const Request& request) {
+    return request.subnet != nullptr && request.network == nullptr;
+}
+
+/// Turns a renewal's claim into an extension, which writes only a lease that is no longer young.
+/// False if the lease is infinite, and so has no end to move.
+bool make_extension(Claim& claim, const LeaseCache& cache);
+
 }  // namespace leasehold

@@ -4,7 +4,7 @@
 #include "base/hash.h"
 #include "codec/option_defs.h"
 #include "codec/packet4.h"
-#include "server/packets/peek.h"
+#include "server/queues/peek.h"
 
 namespace leasehold {
 

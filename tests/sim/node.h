@@ -11,8 +11,8 @@
 #include "events/reader_part.h"
 #include "failover/gated_store.h"
 #include "revisions/revision_part.h"
-#include "server/packets/lanes.h"
 #include "server/packets/responder.h"
+#include "server/queues/lanes.h"
 
 namespace leasehold::sim {
 

@@ -37,7 +37,7 @@ ROOMS = (
     "control/stores", "control/reports", "control/dns", "control/events",
     "control/statistics", "control/monitoring", "control/requests", "control/http",
     "server/runtime", "server/observer", "server/programs",
-    "server/sockets", "server/database", "server/packets", "server/queries",
+    "server/sockets", "server/database", "server/queues", "server/packets", "server/queries",
     "server/dns", "server/hooks", "server/receivers", "server/scripts", "server/events",
     "server/control", "server/cluster", "server/revisions", "server",
     "admin/command", "admin/migrate", "admin/import", "admin/import/isc", "admin/import/kea",

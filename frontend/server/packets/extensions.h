@@ -34,11 +34,9 @@ class ExtensionBackoff {
     unsigned skips_ = 0, skips_left_ = 0;
 };
 
-/// In a shared network a client may have further leases, which its renewal must find and end.
 template <class Rules>
 bool may_be_extended(const Exchange<Rules>& exchange) {
-    const auto& request = exchange.request;
-    return request.subnet != nullptr && request.network == nullptr && Rules::renews(request);
+    return may_renew_unread(exchange.request) && Rules::renews(exchange.request);
 }
 
 /// Makes `row` the only lease in the facts, and so old that its renewal needs a write.
@@ -86,11 +84,7 @@ bool decide_extension(Exchange<Rules>& exchange) {
         return false;
     }
     for (Claim& claim : writes.claims) {
-        const Lease& lease = claim.lease;
-        if (lease.valid_lifetime == kInfiniteLifetime) return false;
-        // An IPv6 lease must stay preferred too, so the shorter lifetime decides when it is old.
-        claim.extends_from_age = exchange.request.subnet->lease_cache.age_limit(
-            lease.kind == LeaseKind::V4 ? lease.valid_lifetime : lease.preferred_lifetime);
+        if (!make_extension(claim, exchange.request.subnet->lease_cache)) return false;
     }
     return true;
 }

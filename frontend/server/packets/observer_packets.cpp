@@ -20,7 +20,7 @@
 #include "server/packets/event_texts.h"
 #include "server/packets/message_counters.h"
 #include "server/packets/packet_text.h"
-#include "server/packets/peek.h"
+#include "server/queues/peek.h"
 #include "server/runtime/clock.h"
 
 namespace leasehold {

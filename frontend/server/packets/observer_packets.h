@@ -15,8 +15,8 @@
 #include "server/observer/full_pools.h"
 #include "server/observer/observer_log.h"
 #include "server/observer/repeated_lines.h"
-#include "server/packets/lanes.h"
 #include "server/packets/observer.h"
+#include "server/queues/lanes.h"
 
 namespace leasehold {
 

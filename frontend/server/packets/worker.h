@@ -10,7 +10,7 @@
 #include "server/database/served_family.h"
 #include "server/packets/observer_packets.h"
 #include "server/packets/responder.h"
-#include "server/packets/worker_queue.h"
+#include "server/queues/worker_queue.h"
 #include "server/runtime/service.h"
 #include "store/host_store.h"
 #include "threads/thread.h"

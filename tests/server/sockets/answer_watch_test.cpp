@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "server/packets/worker_queue.h"
+#include "server/queues/worker_queue.h"
 #include "tests/server/lab.h"
 #include "tests/server/log_file.h"
 

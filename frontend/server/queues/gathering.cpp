@@ -1,6 +1,6 @@
 // Gathering makes larger batches, which saves a quarter of a lease's processor time with one busy
 // frontend, and a third with four.
-#include "server/packets/gathering.h"
+#include "server/queues/gathering.h"
 
 #include "store/lease_store.h"
 

@@ -5,7 +5,7 @@
 
 #include <map>
 
-#include "server/packets/lanes.h"
+#include "server/queues/lanes.h"
 #include "tests/server/lab.h"
 
 namespace leasehold {

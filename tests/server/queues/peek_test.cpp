@@ -1,4 +1,4 @@
-#include "server/packets/peek.h"
+#include "server/queues/peek.h"
 
 #include <gtest/gtest.h>
 

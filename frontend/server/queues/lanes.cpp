@@ -1,4 +1,4 @@
-#include "server/packets/lanes.h"
+#include "server/queues/lanes.h"
 
 #include <algorithm>
 #include <iterator>

@@ -1,4 +1,4 @@
-#include "server/packets/worker_queue.h"
+#include "server/queues/worker_queue.h"
 
 #include <gtest/gtest.h>
 

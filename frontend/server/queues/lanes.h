@@ -9,7 +9,7 @@
 #include <unordered_set>
 #include <vector>
 
-#include "server/packets/peek.h"
+#include "server/queues/peek.h"
 #include "server/runtime/datagram.h"
 
 namespace leasehold {

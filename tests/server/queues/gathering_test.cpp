@@ -1,4 +1,4 @@
-#include "server/packets/gathering.h"
+#include "server/queues/gathering.h"
 
 #include <gtest/gtest.h>
 

@@ -9,8 +9,8 @@
 #include <optional>
 #include <vector>
 
-#include "server/packets/gathering.h"
-#include "server/packets/lanes.h"
+#include "server/queues/gathering.h"
+#include "server/queues/lanes.h"
 
 namespace leasehold {
 
