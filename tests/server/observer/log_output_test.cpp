@@ -115,7 +115,8 @@ TEST(LogOutput, WritesEverythingBeforeTheLogEnds) {
     }));
 }
 
-TEST(LogOutput, WritesWhatWasSaidBeforeACrash) {
+// A suite with this suffix runs first, before other tests leave threads that make a fork unsafe.
+TEST(LogOutputDeathTest, WritesWhatWasSaidBeforeACrash) {
     const test::ScratchFolder folder;
     const std::string file = folder.path() + "/file";
     const auto crash = [&] {
