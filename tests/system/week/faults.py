@@ -142,6 +142,9 @@ def full_disk(story: Story) -> Iterator[None]:
     yield
     disk.free()
     story.tell("the operator makes room, and restarts the primary")
+    if story.site.database_kind == "mariadb":
+        # It retries its binary log once a minute. Killed before that, it leaves half an event, at which replicas stop.
+        pair.primary.client("FLUSH LOCAL BINARY LOGS", seconds=180, check=False)
     pair.primary.crash()
     pair.boot_primary()
 
