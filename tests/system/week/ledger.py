@@ -82,7 +82,11 @@ class Ledger:
     def given_up(self, lease: str, client: int, how: str) -> None:
         with self.lock:
             self.note(lease, f"client {client}: {how}")
-            self.beliefs[lease].pop(client, None)
+            believers = self.beliefs[lease]
+            believers.pop(client, None)
+            # The database knew only the rival, so it now takes the lease to be free.
+            believers.update({other: dataclasses.replace(belief, only_with=None) for other, belief in believers.items()
+                              if belief.only_with == client})
 
     def live(self) -> dict[tuple[str, int], Belief]:
         with self.lock:

@@ -52,6 +52,17 @@ def test_the_ledger_excuses_only_what_a_condition_covers() -> None:
 
 
 @case()
+def test_only_the_release_by_its_rival_lets_a_lost_lease_go_to_a_third_client() -> None:
+    ledger, end = Ledger(), time.time() + 3600
+    for lease, releaser in (("by the rival", 2), ("by another", 4)):
+        ledger.acknowledged(lease, 1, end, "a")
+        ledger.allow_rivals({lease: 2}, conditions.CHANGED_HANDS)
+        ledger.given_up(lease, releaser, "leave")
+        ledger.acknowledged(lease, 3, end, "a")
+    expect([lease for lease, _ in ledger.violations] == ["by another"], f"the violations are {ledger.violations}")
+
+
+@case()
 def test_an_excuse_ends_with_its_lease_or_with_its_condition() -> None:
     ledger, end = Ledger(), time.time() + 3600
     for lease in ("passed on", "unreported", "not to the rival"):
