@@ -14,9 +14,9 @@
 #include "admin/migrate/migrator.h"
 #include "admin/migrate/schema_shape.h"
 #include "base/text.h"
+#include "store/open/session_factory.h"
+#include "store/registry/standbys.h"
 #include "store/repair/sql_ledger.h"
-#include "store/sql/session_factory.h"
-#include "store/standbys.h"
 
 namespace leasehold {
 namespace {

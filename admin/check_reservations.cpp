@@ -8,9 +8,9 @@
 #include "admin/migrate/check_statements.h"
 #include "base/text.h"
 #include "store/cells.h"
-#include "store/sql/host_row.h"
-#include "store/sql/host_table.h"
-#include "store/sql/session_factory.h"
+#include "store/hosts/host_row.h"
+#include "store/hosts/host_table.h"
+#include "store/open/session_factory.h"
 
 namespace leasehold {
 namespace {

@@ -8,8 +8,8 @@
 #include "admin/migrate/migrator.h"
 #include "base/text.h"
 #include "codec/duid.h"
-#include "store/sql/session_factory.h"
-#include "store/statements/statements.h"
+#include "store/open/session_factory.h"
+#include "store/registry/registry_statements.h"
 
 namespace leasehold {
 namespace {

@@ -5,8 +5,8 @@
 #include "admin/command/command.h"
 #include "admin/import/import_command.h"
 #include "admin/migrate/migrator.h"
+#include "store/open/session_factory.h"
 #include "store/repair/sql_ledger.h"
-#include "store/sql/session_factory.h"
 
 namespace leasehold {
 namespace {

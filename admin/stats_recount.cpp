@@ -3,8 +3,8 @@
 #include "admin/command/command.h"
 #include "admin/migrate/migrator.h"
 #include "base/text.h"
-#include "store/sql/session_factory.h"
-#include "store/sql/sql_lease_index.h"
+#include "store/lease_table/sql_lease_index.h"
+#include "store/open/session_factory.h"
 
 namespace leasehold {
 

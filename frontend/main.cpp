@@ -239,10 +239,10 @@ ExitCode serve(const Arguments& arguments, const ConfigSource& source) {
     const Configs& configs = loaded.configs;
     if (configs.empty()) return ExitCode::Failed;
     const ProcessSettings& process = *configs.process;
-    const auto databases = share_databases(process);
     const auto signals = Signals::open();
     if (!signals) return failed(signals.error().message);
     const std::string name = name_of_node(arguments.name, process);
+    const auto databases = share_databases(process, name);
     auto log = make_log_folders(process).and_then(
         [&] { return Log::open(process.loggers, arguments.debug, configs.main_family(), name); });
     if (!log) return failed(log.error().message);

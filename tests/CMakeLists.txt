@@ -75,7 +75,7 @@ if(TARGET admin_tests)
     add_dependencies(admin_tests leasehold-admin)  # it runs the real program
 endif()
 leasehold_tests(server leasehold_server test_beds)
-target_sources(server_tests PRIVATE store/registry_bed.cpp)
+target_sources(server_tests PRIVATE store/registry/registry_bed.cpp)
 
 foreach(folder talks sim fuzz bench)
     if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)

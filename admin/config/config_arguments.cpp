@@ -6,8 +6,8 @@
 #include "admin/config/change_report.h"
 #include "admin/config/kea_config.h"
 #include "admin/migrate/migrator.h"
+#include "store/open/session_factory.h"
 #include "store/revisions/sql_config_store.h"
-#include "store/sql/session_factory.h"
 
 namespace leasehold {
 

@@ -14,8 +14,8 @@
 #include "base/text.h"
 #include "config/document/section.h"
 #include "config/objects/merge.h"
+#include "store/open/session_factory.h"
 #include "store/revisions/lease_impact.h"
-#include "store/sql/session_factory.h"
 
 namespace leasehold {
 namespace {
@@ -116,9 +116,7 @@ ProposeChange propose_import(const AdminOptions& options, const ImportSource& so
 Result<std::optional<LeaseImpact>> read_lease_impact(const AdminOptions& options,
                                                      const AddressChanges& changes) {
     if (!may_take_leases(changes)) return LeaseImpact{};
-    const auto make_store = store_maker(options.database, {.deadline = seconds(60)});
-    if (!make_store) return tl::unexpected(make_store.error());
-    const auto leases = (*make_store)(Random(0));  // it only reads
+    const auto leases = open_leases(options.database, Random(0), seconds(60));  // it only reads
     auto impact = find_lease_impact(*leases, changes);
     if (!impact) return tl::unexpected(impact.error());
     if (!impact->lost.empty()) return std::move(*impact);

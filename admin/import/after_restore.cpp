@@ -12,13 +12,13 @@
 #include "admin/migrate/migrator.h"
 #include "base/text.h"
 #include "domain/overlap.h"
+#include "store/lease_table/lease_row.h"
+#include "store/lease_table/write_id.h"
+#include "store/leases/claim_statements.h"
+#include "store/leases/lease_loader.h"
+#include "store/open/session_factory.h"
+#include "store/repair/sql_repair_tables.h"
 #include "store/servers/shared_database.h"
-#include "store/sql/lease_loader.h"
-#include "store/sql/lease_row.h"
-#include "store/sql/session_factory.h"
-#include "store/sql/sql_repair_tables.h"
-#include "store/statements/statements.h"
-#include "store/write_id.h"
 
 namespace leasehold {
 
@@ -272,11 +272,9 @@ Result<void> hold_all(const AdminOptions& options, const SubnetPlan& plan, std::
         if (auto done = cancel_repair(**session); !done) return fail(done.error().message);
     }
     // The search for leases outside the pools may pass over all rows of the other family.
-    const auto make_store = store_maker(options.database, {.deadline = seconds(120)});
-    if (!make_store) return tl::unexpected(make_store.error());
     auto random = system_dice();
     if (!random) return tl::unexpected(random.error());
-    const auto store = (*make_store)(random->split());
+    const auto store = open_leases(options.database, random->split(), seconds(120));
     RestoredTable table(*store, **session, *random, options.dry_run);
     return hold_pools(table, plan, options.dry_run, out);
 }

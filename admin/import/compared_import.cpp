@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "admin/import/lease_import.h"
-#include "store/sql/lease_row.h"
-#include "store/statements/statements.h"
+#include "store/lease_table/lease_row.h"
+#include "store/lease_table/lease_statements.h"
 
 namespace leasehold {
 

@@ -10,7 +10,7 @@
 
 #include "admin/import/import_verdict.h"
 #include "admin/import/lease_source.h"
-#include "store/sql/lease_loader.h"
+#include "store/leases/lease_loader.h"
 
 namespace leasehold {
 

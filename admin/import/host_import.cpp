@@ -4,6 +4,9 @@
 #include <iterator>
 #include <map>
 
+#include "store/hosts/host_row.h"
+#include "store/hosts/host_statements.h"
+
 namespace leasehold {
 namespace {
 

@@ -9,7 +9,6 @@
 
 #include "base/result.h"
 #include "codec/family.h"
-#include "store/statements/statements.h"
 
 namespace leasehold {
 

@@ -11,8 +11,8 @@
 #include "admin/import/stored_subnets.h"
 #include "admin/migrate/migrator.h"
 #include "base/text.h"
-#include "store/secret.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
+#include "store/registry/secret.h"
 
 namespace leasehold {
 

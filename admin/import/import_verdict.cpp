@@ -1,8 +1,9 @@
 #include "admin/import/import_verdict.h"
 
-#include <array>
 #include <utility>
 
+#include "base/text.h"
+#include "domain/lease_columns.h"
 #include "domain/v4/owner.h"
 
 namespace leasehold {
@@ -11,29 +12,12 @@ namespace {
 
 /// The columns that differ, in words; not the end.
 std::string differing_columns(const Lease& there, const Lease& here) {
-    const std::array<std::pair<const char*, bool>, 17> columns = {{
-        {"kind", there.kind == here.kind},
-        {"prefix_length", there.prefix_length == here.prefix_length},
-        {"subnet_id", there.subnet_id == here.subnet_id},
-        {"pool_id", there.pool_id == here.pool_id},
-        {"iaid", there.iaid == here.iaid},
-        {"owner", there.owner == here.owner},
-        {"hwaddr", there.hwaddr == here.hwaddr},
-        {"client_id", there.client_id == here.client_id},
-        {"state", there.state == here.state},
-        {"valid_lifetime", there.valid_lifetime == here.valid_lifetime},
-        {"preferred_lifetime", there.preferred_lifetime == here.preferred_lifetime},
-        {"hostname", there.hostname == here.hostname},
-        {"fqdn_forward", there.fqdn_forward == here.fqdn_forward},
-        {"fqdn_reverse", there.fqdn_reverse == here.fqdn_reverse},
-        {"relay_id", there.relay_id == here.relay_id},
-        {"remote_id", there.remote_id == here.remote_id},
-        {"user_context", there.user_context == here.user_context},
-    }};
-    std::string names;
-    for (const auto& [name, same] : columns)
-        if (!same) names += (names.empty() ? "" : ", ") + std::string(name);
-    return names;
+    std::vector<std::string_view> names;
+    for_each_column([&](const auto& each) {
+        if (each.has(column::kKey | column::kTimed | column::kStamp)) return;
+        if (each.in(there) != each.in(here)) names.push_back(each.name);
+    });
+    return join(names, ", ");
 }
 
 ImportVerdict explained(std::string reason) {

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "store/secret.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
+#include "store/registry/secret.h"
 
 namespace leasehold {
 namespace {

@@ -12,7 +12,7 @@
 #include "admin/migrate/migrator.h"
 #include "base/result.h"
 #include "domain/settings/database_settings.h"
-#include "store/sql/lease_loader.h"
+#include "store/leases/lease_loader.h"
 
 namespace leasehold {
 

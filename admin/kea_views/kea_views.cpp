@@ -5,7 +5,7 @@
 #include "admin/command/command.h"
 #include "admin/kea_views/views.h"
 #include "admin/migrate/migrator.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 
 namespace leasehold {
 namespace {

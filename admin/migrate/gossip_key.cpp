@@ -1,7 +1,7 @@
 #include "admin/migrate/gossip_key.h"
 
-#include "store/secret.h"
-#include "store/statements/statements.h"
+#include "store/registry/registry_statements.h"
+#include "store/registry/secret.h"
 
 namespace leasehold {
 

@@ -20,12 +20,6 @@ bool contains(const std::vector<std::string>& names, std::string_view name) {
     return std::find(names.begin(), names.end(), name) != names.end();
 }
 
-std::string join(const std::vector<std::string>& names) {
-    std::string text;
-    for (const std::string& name : names) text += (text.empty() ? "" : ", ") + name;
-    return text;
-}
-
 std::string version_text(int version) { return std::to_string(version) + ".0"; }
 
 std::string text_in(const Cell& cell) {
@@ -189,7 +183,7 @@ Result<void> Migration::refuse_unfit(MigrationKind kind, const SchemaFound& foun
     if (kind == MigrationKind::Upgrade && !found.ours)
         return fail(found.tables.empty()
                         ? "the database is not initialized; run leasehold-admin db-init"
-                        : "the database is not Leasehold's, it holds " + join(found.tables) +
+                        : "the database is not Leasehold's, it holds " + join(found.tables, ", ") +
                               "; give Leasehold one of its own");
     if (kind == MigrationKind::Upgrade && found.version.version > steps_.back().version)
         return fail("the database's schema " + version + " is newer than this program's " + newest +
@@ -200,7 +194,7 @@ Result<void> Migration::refuse_unfit(MigrationKind kind, const SchemaFound& foun
                     "db-upgrade");
     if (!found.ours && !found.tables.empty())
         return fail("Expected empty database. Aborting, the following tables are present: " +
-                    join(found.tables) + "; give Leasehold a database of its own");
+                    join(found.tables, ", ") + "; give Leasehold a database of its own");
     return {};
 }
 
@@ -293,10 +287,8 @@ SessionResult<void> Migration::try_statement(const Step& step, std::size_t index
     if (done) done = execute(statements_.wait_briefly);
     if (done && took_long) done = execute(statements_.wait_after_long_try);
     if (done) done = execute(step.statements[index]);
-    // MySQL commits an index before it is recorded, and has no CREATE INDEX IF NOT EXISTS.
-    if (!done && session_.dialect() == Dialect::MySql &&
-        done.error().message.find("Duplicate key name") != std::string::npos)
-        done = {};
+    // MySQL commits an index before it is recorded.
+    if (!done && done.error().cause == SessionError::Cause::IndexExists) done = {};
     if (done) done = execute(statements_.wait_as_a_step);
     if (done) done = execute(record_statement(step.name, index + 1));
     if (done) done = commit();
@@ -310,7 +302,7 @@ std::string Migration::blockers() {
     if (!found && !statements_.visible_blockers.empty()) found = rows(statements_.visible_blockers);
     std::vector<std::string> names;
     for (const Row& row : found.value_or(std::vector<Row>())) names.push_back(text_in(row.at(0)));
-    if (!names.empty()) return "Probably in the way: " + join(names);
+    if (!names.empty()) return "Probably in the way: " + join(names, ", ");
     return "It is probably a report or a dump, which the database's administrator finds with: " +
            std::string(statements_.blocker_advice);
 }

@@ -4,8 +4,8 @@
 
 #include "admin/migrate/gossip_key.h"
 #include "admin/migrate/server_duid.h"
+#include "store/open/session_factory.h"
 #include "store/private_file.h"
-#include "store/sql/session_factory.h"
 
 namespace leasehold {
 

@@ -1,7 +1,7 @@
 #include "admin/migrate/server_duid.h"
 
-#include "store/server_duid.h"
-#include "store/statements/statements.h"
+#include "store/registry/registry_statements.h"
+#include "store/registry/server_duid.h"
 
 namespace leasehold {
 

@@ -1,5 +1,5 @@
 #pragma once
-// The DUID by which DHCPv6 clients know the cluster (store/server_duid.h).
+// The DUID by which DHCPv6 clients know the cluster (store/registry/server_duid.h).
 
 #include "admin/migrate/migration.h"
 

@@ -2,6 +2,7 @@
 // Errors of the outside world: a Result holds a value, or an Error that says what was expected,
 // what came and what to do. Our own mistakes are not errors but failed checks (check.h).
 
+#include <cstdint>
 #include <string>
 #include <tl/expected.hpp>
 #include <utility>
@@ -9,15 +10,25 @@
 namespace leasehold {
 
 struct Error {
+    /// Callers decide by the kind, and never by the message.
+    enum class Kind : std::uint8_t {
+        Other,
+        Away,      ///< there is no connection to the database
+        Busy,      ///< other sessions' locks were in the way; the next call may succeed
+        Barred,    ///< the same, because the frontends are repairing a failover
+        Stopping,  ///< this frontend is shutting down
+        Damaged,   ///< a file has the expected format, but is cut off or garbled
+    };
     std::string message;
+    Kind kind = Kind::Other;
     bool operator==(const Error&) const = default;
 };
 
 template <class T>
 using Result = tl::expected<T, Error>;
 
-inline tl::unexpected<Error> fail(std::string message) {
-    return tl::unexpected<Error>(Error{std::move(message)});
+inline tl::unexpected<Error> fail(std::string message, Error::Kind kind = Error::Kind::Other) {
+    return tl::unexpected<Error>(Error{std::move(message), kind});
 }
 
 }  // namespace leasehold

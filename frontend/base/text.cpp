@@ -26,6 +26,14 @@ std::string lower_case(std::string_view text) {
     return lower;
 }
 
+std::vector<std::string_view> split(std::string_view text, char separator) {
+    std::vector<std::string_view> parts;
+    for (std::size_t at = 0; at <= text.size(); at += parts.back().size() + 1) {
+        parts.push_back(text.substr(at, text.find(separator, at) - at));
+    }
+    return parts;
+}
+
 std::string counted(std::uint64_t count, std::string_view noun) {
     return std::to_string(count) + " " + std::string(noun) + (count == 1 ? "" : "s");
 }

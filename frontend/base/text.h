@@ -2,8 +2,11 @@
 // Small things about text that the standard library lacks.
 
 #include <cstdint>
+#include <functional>
 #include <string>
 #include <string_view>
+#include <utility>
+#include <vector>
 
 namespace leasehold {
 
@@ -12,6 +15,19 @@ std::string_view trimmed(std::string_view text);
 
 /// ASCII letters in lower case, everything else as it is.
 std::string lower_case(std::string_view text);
+
+/// The parts between the separators, including empty ones: "" has one part.
+std::vector<std::string_view> split(std::string_view text, char separator);
+
+/// The text of each item, with `separator` in between.
+template <class Items, class TextOf = std::identity>
+std::string join(const Items& items, std::string_view separator, const TextOf& text_of = {}) {
+    std::string text;
+    std::string_view before;
+    for (const auto& item : items)
+        text.append(std::exchange(before, separator)).append(std::invoke(text_of, item));
+    return text;
+}
 
 /// "1 seed", "2 seeds": for nouns whose plural has an s.
 std::string counted(std::uint64_t count, std::string_view noun);

@@ -26,7 +26,7 @@ namespace {
 constexpr std::uint16_t kAlpn = 1, kPort = 3, kDohPath = 7;
 
 /// The parts between separators that have no "\" before them, trimmed.
-std::vector<std::string_view> split(std::string_view text, char separator) {
+std::vector<std::string_view> unescaped_parts(std::string_view text, char separator) {
     std::vector<std::string_view> parts;
     std::size_t begin = 0;
     for (std::size_t at = 0; at <= text.size(); ++at) {
@@ -108,7 +108,7 @@ bool write_parameters(std::string_view text, Writer& out) {
     for (const char c : text) {
         if (c != ' ' || !joined.ends_with("\\,")) joined.push_back(c);
     }
-    for (const std::string_view word : split(joined, ' ')) {
+    for (const std::string_view word : unescaped_parts(joined, ' ')) {
         if (word.empty()) continue;
         const std::size_t equals = word.find('=');
         if (equals == std::string_view::npos) return false;
@@ -142,7 +142,7 @@ bool write_part(ByteView part, Family family, Writer& out) {
 
 bool write_addresses(std::string_view text, Family family, Writer& out) {
     Writer addresses;
-    for (const std::string_view word : split(text, ' ')) {
+    for (const std::string_view word : unescaped_parts(text, ' ')) {
         if (word.empty()) continue;
         const auto address = Ip::from_text(word);
         if (!address || address->is_v4() != (family == Family::V4)) return false;
@@ -154,7 +154,7 @@ bool write_addresses(std::string_view text, Family family, Writer& out) {
 
 std::optional<Bytes> resolver_of(std::string_view text, Family family) {
     constexpr std::size_t kLeast = 2, kWithAddresses = 3, kMost = 4;
-    const auto parts = split(text, ',');
+    const auto parts = unescaped_parts(text, ',');
     if (parts.size() < kLeast || parts.size() > kMost) return std::nullopt;
     const auto priority = number_of(parts[0]);
     Writer name;
@@ -173,7 +173,7 @@ std::optional<Bytes> resolver_of(std::string_view text, Family family) {
 
 bool write_dnr(std::string_view text, Writer& out) {
     Writer resolvers;
-    for (const std::string_view part : split(text, '|')) {
+    for (const std::string_view part : unescaped_parts(text, '|')) {
         const auto resolver = resolver_of(part, Family::V4);
         if (!resolver) return false;
         resolvers.u16(static_cast<std::uint16_t>(resolver->size()));

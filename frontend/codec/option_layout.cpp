@@ -4,6 +4,7 @@
 #include <array>
 
 #include "base/check.h"
+#include "base/text.h"
 #include "codec/option_defs.h"
 
 namespace leasehold {

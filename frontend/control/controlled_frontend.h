@@ -26,11 +26,11 @@
 #include "domain/configs.h"
 #include "events/kea/script_status.h"
 #include "events/status.h"
-#include "store/dns_store.h"
+#include "store/dns/dns_store.h"
 #include "store/failover_status.h"
-#include "store/lease_store.h"
-#include "store/report_store.h"
-#include "store/sql/host_table.h"
+#include "store/hosts/host_table.h"
+#include "store/reports/report_store.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
@@ -222,11 +222,12 @@ class StoreTopic {
 
 /// Everything that a job on the store thread may use.
 struct StoreAccess {
-    LeaseStore& leases;
+    Stores stores;
     StoreTopic& topic;
+    LeaseStore& leases = *stores.leases;
     /// Set for an answer that is too long to send at once. Each call returns its next piece, and
     /// an empty piece ends it.
-    std::function<std::string(LeaseStore&)> rest = nullptr;
+    std::function<std::string(const Stores&)> rest = nullptr;
 };
 
 /// The topics of the command thread.

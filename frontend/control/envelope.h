@@ -25,7 +25,7 @@ enum class CommandResult : int {
     Conflict = 4,  ///< it cannot be applied to what is there
 };
 
-class LeaseStore;
+struct Stores;
 class LongList;
 
 struct CommandAnswer {
@@ -50,7 +50,7 @@ class LongList {
     /// True if a read takes long and yields little. Other commands then run after every read.
     virtual bool is_slow() const { return false; }
     /// Hands over some more items. After the last it returns the answer, without the list.
-    virtual std::optional<CommandAnswer> read(LeaseStore& leases, const Take& take) = 0;
+    virtual std::optional<CommandAnswer> read(const Stores& stores, const Take& take) = 0;
 };
 
 /// Something is wrong with the command, or with what it asks for.

@@ -7,7 +7,7 @@
 
 #include "control/arguments.h"
 #include "control/known_arguments.h"
-#include "store/sql/host_table.h"
+#include "store/hosts/host_table.h"
 
 namespace leasehold {
 

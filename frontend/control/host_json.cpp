@@ -12,8 +12,8 @@
 #include "control/arguments.h"
 #include "control/effective_document.h"
 #include "domain/clients/hosts.h"
-#include "store/screening.h"
-#include "store/sql/host_row.h"
+#include "store/hosts/host_row.h"
+#include "store/lease_table/screening.h"
 
 namespace leasehold {
 namespace {

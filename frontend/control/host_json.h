@@ -6,7 +6,7 @@
 #include "control/envelope.h"
 #include "domain/config.h"
 #include "domain/configs.h"
-#include "store/sql/host_table.h"
+#include "store/hosts/host_table.h"
 
 namespace leasehold {
 

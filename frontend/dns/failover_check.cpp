@@ -42,8 +42,8 @@ FailoverCheck::FailoverCheck(std::shared_ptr<const Config> config,
                     RepairOptions{.apply = true, .delete_orphans = true});
 }
 
-std::optional<CheckOutcome> FailoverCheck::step(LeaseStore& store) {
-    const Result<bool> done = repair_ ? repair_->step(store) : resend_page(*store.dns());
+std::optional<CheckOutcome> FailoverCheck::step(const Stores& stores) {
+    const Result<bool> done = repair_ ? repair_->step(stores) : resend_page(*stores.dns);
     if (!done) return CheckOutcome{false, done.error().message};
     if (!*done) return std::nullopt;
     if (repair_) return outcome_of_repair(repair_->report());

@@ -8,6 +8,7 @@
 
 #include "dns/failover_watch.h"
 #include "dns/repair.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
@@ -18,7 +19,7 @@ class FailoverCheck {
                   DnsLookup& lookup);
 
     /// Does a bounded part of the work. Returns the outcome after the last one.
-    std::optional<CheckOutcome> step(LeaseStore& store);
+    std::optional<CheckOutcome> step(const Stores& stores);
     /// How long the caller should wait before the next step.
     Duration pause() const { return pause_; }
 

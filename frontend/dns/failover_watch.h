@@ -9,8 +9,9 @@
 
 #include "base/backoff.h"
 #include "dns/events.h"
-#include "store/dns_store.h"
+#include "store/dns/dns_store.h"
 #include "store/failover_gate.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
@@ -31,7 +32,7 @@ class FailoverWatch {
     bool enter(Epoch epoch);
     /// Reads and writes the two rows as needed. `may_check`: the keeper holds the duty, and has
     /// planned all leases.
-    Result<void> tick(DnsStore& store, bool may_check, MonotonicTime now);
+    Result<void> tick(const Stores& stores, bool may_check, MonotonicTime now);
     /// True: the caller must run a FailoverCheck, and then call end_check().
     bool begin_check();
     void end_check(const CheckOutcome& outcome, MonotonicTime now);

@@ -96,7 +96,13 @@ void LeaseFollower::review(DatabaseTime now) {
 }
 
 Result<void> LeaseFollower::tick(const KeeperContext& context, Planned& planned) {
-    if (context.now >= changes_due_) {
+    // The quiet check looks back only for kQuietAfter, so it cannot replace a read that is late.
+    const bool may_skip = context.now >= changes_due_ &&
+                          context.now < changes_due_ + kChangesPeriod &&
+                          context.now < settled_due_ && !recent_.place;
+    if (may_skip && context.stores.is_quiet(context.now)) {
+        changes_due_ = next_quiet_check(context.now);
+    } else if (context.now >= changes_due_) {
         auto done = follow_changes(context, recent_, kRecentOverlap, planned.urgent);
         if (done) done = follow_requests(context, planned.urgent);
         if (done && context.now >= settled_due_) {
@@ -116,7 +122,7 @@ Result<void> LeaseFollower::tick(const KeeperContext& context, Planned& planned)
 Result<void> LeaseFollower::follow_changes(const KeeperContext& context, Mark& mark,
                                            Duration overlap, std::vector<DnsRecord>& pending) {
     mark.overlap = overlap;
-    const auto page = context.leases.changed_since(mark);
+    const auto page = context.stores.leases->changed_since(mark);
     if (!page) return tl::unexpected(page.error());
     std::vector<Ip> addresses;
     std::vector<std::uint64_t> writes;
@@ -173,7 +179,7 @@ Result<void> LeaseFollower::walk(const KeeperContext& context, std::vector<DnsRe
         if (!requests) return tl::unexpected(requests.error());
         changes.new_requests = *std::move(requests);
     } else {
-        const auto page = context.leases.changed_since(walk_.leases);
+        const auto page = context.stores.leases->changed_since(walk_.leases);
         if (!page) return tl::unexpected(page.error());
         for (const Lease& row : page->rows) {
             if (row.kind == named_kind(family) && is_live(row)) addresses.push_back(row.address);

@@ -9,7 +9,7 @@ namespace {
 /// The holder stops sending well before its duty ends, so that its last updates have arrived by the
 /// time another frontend starts.
 constexpr Duration kSendsFor = seconds(7);
-/// Each try costs a new session, so the pause grows as the errors go on.
+/// Each try may cost a new session, so the pause grows as the errors go on.
 constexpr Duration kPauseAfterError = milliseconds(500), kPauseAfterErrorMax = seconds(4);
 /// Errors of the database that go on for this long are not a passing outage.
 constexpr Duration kErrorsLast = seconds(10);
@@ -38,10 +38,10 @@ MonotonicTime DnsKeeper::due() const {
     return std::max(next, paused_until_);
 }
 
-MonotonicTime DnsKeeper::tick(LeaseStore& store) {
+MonotonicTime DnsKeeper::tick(const Stores& stores) {
     check_duty();
     if (clock_() < paused_until_) return due();
-    if (const auto done = work(store); !done) {
+    if (const auto done = work(stores); !done) {
         note_store_error(done.error());
     } else {
         store_error_.reset();
@@ -78,24 +78,24 @@ void DnsKeeper::take(const DnsReply& reply) {
     publisher_.send(clock_());
 }
 
-Result<void> DnsKeeper::work(LeaseStore& store) {
-    DnsStore& records = *store.dns();
-    follow_epoch(store);
+Result<void> DnsKeeper::work(const Stores& stores) {
+    DnsStore& records = *stores.dns;
+    follow_epoch(stores);
     if (auto reported = report_unnoted(records); !reported) return reported;
-    if (auto kept = keep_duty(records); !kept) return kept;
+    if (auto kept = keep_duty(*stores.duties); !kept) return kept;
     const bool may_check = working_ && !needs_review_ && follower_->has_caught_up();
-    if (auto watched = failover_.tick(records, may_check, clock_()); !watched || !working_) {
+    if (auto watched = failover_.tick(stores, may_check, clock_()); !watched || !working_) {
         return watched;
     }
     if (should_step_down()) {
         events_(DnsEvent::SteppedDown,
                 "no DNS server takes this frontend's updates, so it lets another frontend try");
-        resign(store);
+        resign(stores);
         paused_until_ = clock_() + kPauseAfterSteppingDown;
         return {};
     }
     const MonotonicTime now = clock_();
-    const KeeperContext context{store,
+    const KeeperContext context{stores,
                                 records,
                                 duty_.claim(),
                                 *config_,
@@ -113,9 +113,9 @@ Result<void> DnsKeeper::work(LeaseStore& store) {
     return followed.and_then([&] { return publisher_.tick(context); });
 }
 
-void DnsKeeper::follow_epoch(LeaseStore& store) {
-    FailoverGate* const gate = store.failover();
-    // After an error, the next call of the store fails too, and has the session replaced.
+void DnsKeeper::follow_epoch(const Stores& stores) {
+    FailoverGate* const gate = stores.failover;
+    // After an error, the next call of the store fails too.
     const Epoch epoch = gate == nullptr ? 0 : gate->current_epoch().value_or(0);
     if (epoch == 0) {
         // Nothing is forgotten during an outage, which may end in a failover. A database that has
@@ -129,7 +129,7 @@ void DnsKeeper::follow_epoch(LeaseStore& store) {
     }
 }
 
-Result<void> DnsKeeper::keep_duty(DnsStore& store) {
+Result<void> DnsKeeper::keep_duty(DutyStore& store) {
     if (clock_() < duty_.due()) return {};
     const auto renewal = duty_.keep(store, clock_());
     if (!renewal) return tl::unexpected(renewal.error());
@@ -182,12 +182,12 @@ bool DnsKeeper::should_step_down() {
     return since && duty_.loses_patience(clock_() - *since);
 }
 
-void DnsKeeper::resign(LeaseStore& store) {
+void DnsKeeper::resign(const Stores& stores) {
     if (!working_) return;
     stop_working();
     // If this fails, the pending rows are sent again anyway.
-    (void)report_unnoted(*store.dns());
-    duty_.resign(*store.dns());
+    (void)report_unnoted(*stores.dns);
+    duty_.resign(*stores.duties);
 }
 
 }  // namespace leasehold

@@ -13,6 +13,7 @@
 #include "dns/follower.h"
 #include "dns/publisher.h"
 #include "store/duties/duty.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
@@ -30,12 +31,12 @@ class DnsKeeper {
     void configure(std::shared_ptr<const Config> config, std::shared_ptr<const DnsSettings> zones);
     /// Does the work that is due, and blocks as long as the database does. The store must have
     /// dns(). Returns the time of the next call; take() may make that earlier, see due().
-    MonotonicTime tick(LeaseStore& store);
+    MonotonicTime tick(const Stores& stores);
     MonotonicTime due() const;
     /// Takes a reply from the sender.
     void take(const DnsReply& reply);
     /// Gives up the duty, so that another frontend takes over at once.
-    void resign(LeaseStore& store);
+    void resign(const Stores& stores);
 
     /// True: the database has had a failover. The caller must run a FailoverCheck with the keeper's
     /// settings, and pass its outcome to end_check(). The keeper works on meanwhile.
@@ -53,10 +54,10 @@ class DnsKeeper {
         MonotonicTime since;
         std::string message;
     };
-    Result<void> work(LeaseStore& store);
-    void follow_epoch(LeaseStore& store);
+    Result<void> work(const Stores& stores);
+    void follow_epoch(const Stores& stores);
     void note_store_error(const Error& error);
-    Result<void> keep_duty(DnsStore& store);
+    Result<void> keep_duty(DutyStore& store);
     /// Stops sending if the duty may have passed to another frontend. False: it has stopped.
     bool check_duty();
     void lose_duty();

@@ -3,13 +3,13 @@
 
 #include "domain/config.h"
 #include "domain/dns/dns_settings.h"
-#include "store/dns_store.h"
-#include "store/lease_store.h"
+#include "store/dns/dns_store.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
 struct KeeperContext {
-    LeaseStore& leases;
+    const Stores& stores;
     DnsStore& records;
     const DutyClaim& claim;
     const Config& config;

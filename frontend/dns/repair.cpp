@@ -134,8 +134,8 @@ RepairReport DnsRepair::report() const {
     return report;
 }
 
-Result<bool> DnsRepair::step(LeaseStore& leases) {
-    DnsStore& store = *leases.dns();
+Result<bool> DnsRepair::step(const Stores& stores) {
+    DnsStore& store = *stores.dns;
     zones_.begin_step();
     Result<void> done;
     switch (phase_) {
@@ -146,7 +146,7 @@ Result<bool> DnsRepair::step(LeaseStore& leases) {
             if (!zones_.transfer_next()) phase_ = Phase::Leases;
             break;
         case Phase::Leases:
-            done = count_unseen_leases(leases);
+            done = count_unseen_leases(stores);
             break;
         case Phase::Records:
             done = compare_records(store);
@@ -179,11 +179,11 @@ void DnsRepair::end_family(Phase next) {
     if (family_ == 0) phase_ = next;
 }
 
-Result<void> DnsRepair::count_unseen_leases(LeaseStore& leases) {
+Result<void> DnsRepair::count_unseen_leases(const Stores& stores) {
     const Config& config = *families_[family_];
     const LeaseKind kind = config.family == Family::V4 ? LeaseKind::V4 : LeaseKind::Na;
     const auto after = after_ ? std::optional(after_->address) : std::nullopt;
-    const auto page = leases.list({kind, {}, {}}, {after, kRepairPage});
+    const auto page = stores.leases->list({kind, {}, {}}, {after, kRepairPage});
     if (!page) return tl::unexpected(page.error());
     std::map<Ip, const Lease*> unseen;
     std::vector<Ip> addresses;
@@ -192,7 +192,7 @@ Result<void> DnsRepair::count_unseen_leases(LeaseStore& leases) {
         unseen[lease.address] = &lease;
         addresses.push_back(lease.address);
     }
-    const auto records = leases.dns()->records_at(addresses);
+    const auto records = stores.dns->records_at(addresses);
     if (!records) return tl::unexpected(records.error());
     for (const DnsRecord& record : *records) {
         const auto own = unseen.find(record.id.address);

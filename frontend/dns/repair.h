@@ -11,8 +11,8 @@
 
 #include "dns/repair_zones.h"
 #include "domain/config.h"
-#include "store/dns_store.h"
-#include "store/lease_store.h"
+#include "store/dns/dns_store.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
@@ -57,7 +57,7 @@ class DnsRepair {
 
     /// Transfers one zone, or compares one page of rows with a few dozen queries at most. The store
     /// must have dns(). True: the repair is complete. An error of the database ends it.
-    Result<bool> step(LeaseStore& leases);
+    Result<bool> step(const Stores& stores);
     RepairReport report() const;
 
   private:
@@ -70,7 +70,7 @@ class DnsRepair {
 
     Result<void> begin(DnsStore& store);
     /// Counts the leases that the keeper has not seen yet.
-    Result<void> count_unseen_leases(LeaseStore& leases);
+    Result<void> count_unseen_leases(const Stores& stores);
     Result<void> compare_records(DnsStore& store);
     void compare(const DnsRecord& record, bool forward, std::vector<Suspect>& suspects);
     /// Reads the suspects' rows again, and reports those that have not changed.

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "store/dns_store.h"
+#include "store/dns/dns_store.h"
 
 namespace leasehold {
 

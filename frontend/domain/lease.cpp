@@ -67,11 +67,6 @@ bool is_held_after_move(const Lease& row, DatabaseTime now) {
            row.expires_at > now;
 }
 
-bool is_open_offer(const Lease& row) {
-    return row.state == LeaseState::Assigned && row.valid_lifetime == kOpenOfferSeconds &&
-           row.write_id >> kOpenOfferShift == kOpenOfferMark;
-}
-
 std::uint32_t decliner_of(const ClientId& client) {
     const auto hash = static_cast<std::uint32_t>(hash64(client.value, HashSeed::Known));
     return hash == 0 ? 1 : hash;

@@ -23,6 +23,7 @@ enum class LeaseState : std::uint8_t {
     Registered = 4,
 };
 
+/// Each member needs a row in lease_columns.h.
 struct Lease {
     LeaseKind kind = LeaseKind::V4;
     Ip address;
@@ -87,18 +88,8 @@ bool is_held_after_move(const Lease& row, DatabaseTime now);
 /// Offers that a frontend writes by itself (offer-lifetime: auto) stand as leases of so many
 /// seconds.
 inline constexpr std::uint32_t kOpenOfferSeconds = 10;
-/// The first 24 of the 63 bits of a write_id that wrote such an offer; no other write has them.
-inline constexpr std::uint64_t kOpenOfferMark = 0x5ead0f;
-inline constexpr unsigned kOpenOfferShift = 39;
-/// Does the row only keep an offer that nobody has requested yet? Whoever requests the address
-/// first has it. An old release knew no mark, and one in 2^24 of its leases has it by chance: the
-/// lifetime tells them apart.
-bool is_open_offer(const Lease& row);
 
-/// A declined row names no client. So that all frontends can count a client's declines, the first
-/// 32 of the 63 bits of its write_id are a hash of that client.
-inline constexpr unsigned kDeclinerShift = 31;
-/// That hash; never 0.
+/// A hash of the client, for decliner_mark(). Never 0.
 std::uint32_t decliner_of(const ClientId& client);
 
 }  // namespace leasehold

@@ -1,18 +1,13 @@
 #include "domain/lease_reuse.h"
 
 #include <algorithm>
-#include <tuple>
+
+#include "domain/lease_columns.h"
 
 namespace leasehold {
 
 bool says_the_same(const Lease& row, const Lease& next) {
-    const auto told = [](const Lease& lease) {
-        return std::tie(lease.address, lease.owner, lease.subnet_id, lease.pool_id, lease.hwaddr,
-                        lease.client_id, lease.hostname, lease.fqdn_forward, lease.fqdn_reverse,
-                        lease.relay_id, lease.remote_id, lease.user_context, lease.valid_lifetime,
-                        lease.preferred_lifetime);
-    };
-    return told(row) == told(next);
+    return has_same(column::kCompared, row, next);
 }
 
 bool is_live(const Lease& own, const Facts& facts) {

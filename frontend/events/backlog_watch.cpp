@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "base/text.h"
-#include "store/dns_store.h"
 
 namespace leasehold {
 namespace {
@@ -42,9 +41,9 @@ const DurableSubscriber* BacklogWatch::own(const SubscriberId& id) const {
     return found == own_.end() ? nullptr : &*found;
 }
 
-MonotonicTime BacklogWatch::tick(LeaseStore& store) {
+MonotonicTime BacklogWatch::tick(const Stores& stores) {
     if (clock_() < due_) return due_;
-    if (const auto done = work(store); !done) {
+    if (const auto done = work(stores); !done) {
         store_error_ = {store_error_ ? store_error_->since : clock_(), done.error().message};
         notes_(DeliveryNote::StoreFailed, done.error().message);
         for (auto& [id, watched] : watched_) watched.lapsed_since.reset();
@@ -57,9 +56,8 @@ MonotonicTime BacklogWatch::tick(LeaseStore& store) {
     return due_;
 }
 
-Result<void> BacklogWatch::work(LeaseStore& store) {
-    if (store.events() == nullptr || store.dns() == nullptr) return fail(kNoEventTables);
-    EventStore& events = *store.events();
+Result<void> BacklogWatch::work(const Stores& stores) {
+    EventStore& events = *stores.events;
     auto rows = events.subscriptions();
     if (!rows) return tl::unexpected(rows.error());
     const auto has_no_row = [&](const SubscriberId& id) {
@@ -71,10 +69,16 @@ Result<void> BacklogWatch::work(LeaseStore& store) {
         if (!rows) return tl::unexpected(rows.error());
     }
     std::erase_if(watched_, [&](const auto& entry) { return has_no_row(entry.first); });
+    Round round{clock_()};
     for (const Subscription& row : *rows) {
         Watched& watched = watched_[row.id];
-        if (clock_() < watched.due) continue;
-        if (auto measured = measure(store, row, watched); !measured) return measured;
+        if (round.begun < watched.due) continue;
+        if (!round.holders && frontend_of(row.id).empty()) {
+            auto holders = stores.duties->holders();
+            if (!holders) return tl::unexpected(holders.error());
+            round.holders = *std::move(holders);
+        }
+        if (auto measured = measure(stores, round, row, watched); !measured) return measured;
     }
     return {};
 }
@@ -104,8 +108,11 @@ Result<std::vector<Subscription>> BacklogWatch::subscribe(EventStore& store,
     return renewed;
 }
 
-Result<void> BacklogWatch::measure(LeaseStore& store, const Subscription& row, Watched& watched) {
-    const auto backlog = store.events()->backlog(row.id);
+Result<void> BacklogWatch::measure(const Stores& stores, Round& round, const Subscription& row,
+                                   Watched& watched) {
+    const auto backlog = round.holders && stores.is_quiet(clock_())
+                             ? EventBacklog{round.holders->now}
+                             : stores.events->backlog(row.id);
     if (!backlog) return tl::unexpected(backlog.error());
     SubscriberStatus& status = watched.status;
     status = {row.id.family, std::string(configured_name_of(row.id)),
@@ -114,18 +121,15 @@ Result<void> BacklogWatch::measure(LeaseStore& store, const Subscription& row, W
     status.backlog = backlog->events;
     status.dropped = row.dropped;
     status.age = std::max(backlog->now - backlog->oldest.value_or(backlog->now), Duration{});
-    if (status.frontend.empty()) {
-        // Only this call of the store tells who holds a duty.
-        const auto duty = store.dns()->backlog(row.id.family, duty_of(row.id));
-        if (!duty) return tl::unexpected(duty.error());
-        status.holder = duty->keeper;
+    if (status.frontend.empty() && round.holders) {
+        status.holder = round.holders->frontends[duty_of(row.id)];
     } else if (status.unnamed_for < kUnnamedAfter) {
         status.holder = status.frontend;
     }
     if (row.dropped > watched.dropped_before.value_or(row.dropped)) watched.dropped_at = clock_();
     watched.dropped_before = row.dropped;
     const bool is_cheap = status.is_own && status.backlog < kLongBacklog;
-    watched.due = clock_() + (is_cheap ? kMeasurePeriod : kRareMeasurePeriod);
+    watched.due = round.begun + (is_cheap ? kMeasurePeriod : kRareMeasurePeriod);
 
     if (status.is_own || status.unnamed_for <= row.kept_for) {
         watched.lapsed_since.reset();
@@ -136,7 +140,7 @@ Result<void> BacklogWatch::measure(LeaseStore& store, const Subscription& row, W
     const bool trims = status.is_own ? !status.frontend.empty() || status.holder.empty() ||
                                            status.holder == frontend_
                                      : status.unnamed_for >= kUnnamedAfter;
-    return trims ? trim(*store.events(), row, *backlog, watched) : Result<void>();
+    return trims ? trim(*stores.events, row, *backlog, watched) : Result<void>();
 }
 
 Result<void> BacklogWatch::trim(EventStore& store, const Subscription& row,

@@ -11,7 +11,8 @@
 
 #include "events/status.h"
 #include "events/subscriptions.h"
-#include "store/lease_store.h"
+#include "store/duties/duty_store.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
@@ -21,7 +22,7 @@ class BacklogWatch {
 
     void configure(std::vector<DurableSubscriber> subscribers);
     /// Does the work that is due, the subscriptions first. Returns the time of the next tick.
-    MonotonicTime tick(LeaseStore& store);
+    MonotonicTime tick(const Stores& stores);
 
     /// Without the deliverers' tallies.
     EventsStatus status() const;
@@ -42,10 +43,16 @@ class BacklogWatch {
         std::string message;
     };
 
-    Result<void> work(LeaseStore& store);
+    struct Round {
+        MonotonicTime begun;
+        std::optional<DutyHolders> holders = std::nullopt;  ///< read for the first that has a duty
+    };
+
+    Result<void> work(const Stores& stores);
     Result<std::vector<Subscription>> subscribe(EventStore& store,
                                                 const std::vector<Subscription>& rows);
-    Result<void> measure(LeaseStore& store, const Subscription& row, Watched& watched);
+    Result<void> measure(const Stores& stores, Round& round, const Subscription& row,
+                         Watched& watched);
     Result<void> trim(EventStore& store, const Subscription& row, const EventBacklog& backlog,
                       Watched& watched);
     const DurableSubscriber* own(const SubscriberId& id) const;

@@ -43,15 +43,15 @@ void Deliverer::start_afresh() {
     failing_since_.reset();
 }
 
-MonotonicTime Deliverer::tick(LeaseStore& store) {
+MonotonicTime Deliverer::tick(const Stores& stores) {
     if (clock_() < store_due_) return store_due_;
-    if (const auto done = work(store); !done) {
+    if (const auto done = work(stores); !done) {
         note_failure(DeliveryNote::StoreFailed, done.error().message);
         store_due_ = clock_() + kPauseAfterStoreError;
     }
     if (should_step_down()) {
         say(DeliveryNote::DutyLost, "nothing gets through, so this frontend lets another one try");
-        resign(store);
+        resign(stores);
         store_due_ = clock_() + kPauseAfterSteppingDown;
     }
     if (clock_() < store_due_) return store_due_;
@@ -59,27 +59,35 @@ MonotonicTime Deliverer::tick(LeaseStore& store) {
     return duty_.is_held() ? std::min(send_due_, duty_.due()) : duty_.due();
 }
 
-Result<void> Deliverer::work(LeaseStore& store) {
-    EventStore* const events = store.events();
-    if (events == nullptr || store.dns() == nullptr) return fail(kNoEventTables);
-    if (auto erased = erase_settled(store); !erased) return erased;
+Result<void> Deliverer::work(const Stores& stores) {
+    const MonotonicTime now = clock_();
+    const bool delivers = !subscriber_.has_duty() || duty_.is_held();
+    const bool is_idle = delivered_.empty() && dropped_.empty() &&
+                         (!delivers || (now >= busy_at_ + kBusyFor && stores.is_quiet(now)));
+    if (auto erased = is_idle ? Result<void>() : erase_settled(stores); !erased) return erased;
     if (subscriber_.has_duty()) {
         // The caller learns of a new duty before the first, possibly long, call of the receiver.
         const bool held = duty_.is_held();
-        if (auto kept = keep_duty(*store.dns()); !kept || !held || !duty_.is_held()) return kept;
+        if (auto kept = keep_duty(*stores.duties); !kept || !held || !duty_.is_held()) return kept;
     }
     if (clock_() < send_due_) return {};
-    if (auto filled = read(*events); !filled) return filled;
+    if (is_idle) {
+        start_afresh();
+        tally_.is_failing = false;
+        send_due_ = next_quiet_check(now);
+        return {};
+    }
+    if (auto filled = read(*stores.events); !filled) return filled;
     if (subscriber_.has_duty() && !duty_.may_work(clock_())) return {};
     if (const auto attempt = queue_.next(clock_())) {
         send(*attempt);
-        return erase_settled(store);
+        return erase_settled(stores);
     }
     send_due_ = read_due_;
     return {};
 }
 
-Result<void> Deliverer::keep_duty(DnsStore& store) {
+Result<void> Deliverer::keep_duty(DutyStore& store) {
     if (clock_() < duty_.due()) return {};
     const bool was_held = duty_.is_held();
     const auto renewal = duty_.keep(store, clock_());
@@ -155,10 +163,10 @@ void Deliverer::send(const SendQueue::Attempt& attempt) {
 }
 
 /// After a failover that lost commits, the database gives their ids to other events.
-void Deliverer::follow_epoch(LeaseStore& store) {
-    FailoverGate* const gate = store.failover();
+void Deliverer::follow_epoch(const Stores& stores) {
+    FailoverGate* const gate = stores.failover;
     if (gate == nullptr) return;
-    // After an error, the next call of the store fails too, and has the session replaced.
+    // After an error, the next call of the store fails too.
     const Epoch epoch = gate->current_epoch().value_or(epoch_);
     if (std::exchange(epoch_, epoch) == epoch) return;
     delivered_.clear();
@@ -166,13 +174,13 @@ void Deliverer::follow_epoch(LeaseStore& store) {
     start_afresh();
 }
 
-Result<void> Deliverer::erase_settled(LeaseStore& store) {
-    follow_epoch(store);
+Result<void> Deliverer::erase_settled(const Stores& stores) {
+    follow_epoch(stores);
     for (std::vector<std::uint64_t>* ids : {&delivered_, &dropped_}) {
         if (ids->empty()) continue;
-        if (store.failover() != nullptr) store.failover()->pin(epoch_);
-        auto erased = store.events()->erase(subscriber_.id, *ids, ids == &dropped_);
-        if (store.failover() != nullptr) store.failover()->pin(0);
+        if (stores.failover != nullptr) stores.failover->pin(epoch_);
+        auto erased = stores.events->erase(subscriber_.id, *ids, ids == &dropped_);
+        if (stores.failover != nullptr) stores.failover->pin(0);
         if (!erased) return erased;
         ids->clear();
     }
@@ -201,10 +209,10 @@ bool Deliverer::should_step_down() {
     return true;
 }
 
-void Deliverer::resign(LeaseStore& store) {
+void Deliverer::resign(const Stores& stores) {
     // If these fail, the duty ends by itself, and the events are delivered again.
-    if (store.events() != nullptr) (void)erase_settled(store);
-    if (duty_.is_held()) duty_.resign(*store.dns());
+    (void)erase_settled(stores);
+    if (duty_.is_held()) duty_.resign(*stores.duties);
 }
 
 void Deliverer::say(DeliveryNote note, const std::string& text) const {

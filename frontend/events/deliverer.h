@@ -12,7 +12,7 @@
 #include "events/subscriptions.h"
 #include "store/duties/duty.h"
 #include "store/failover_gate.h"
-#include "store/lease_store.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
@@ -27,22 +27,22 @@ class Deliverer {
     void configure(DurableSubscriber subscriber, Receiver& receiver);
     /// Does the work that is due, with at most one call of the receiver. Returns the time of the
     /// next tick. If that call outlasts the duty, another thread should renew it meanwhile.
-    MonotonicTime tick(LeaseStore& store);
+    MonotonicTime tick(const Stores& stores);
     /// Deletes the delivered events and gives up the duty, so that another frontend goes on at
     /// once.
-    void resign(LeaseStore& store);
+    void resign(const Stores& stores);
 
     /// Always false for delivery everywhere, which needs none.
     bool holds_duty() const { return duty_.is_held(); }
     const DeliveryTally& tally() const { return tally_; }
 
   private:
-    Result<void> work(LeaseStore& store);
-    Result<void> keep_duty(DnsStore& store);
+    Result<void> work(const Stores& stores);
+    Result<void> keep_duty(DutyStore& store);
     Result<void> read(EventStore& store);
     void send(const SendQueue::Attempt& attempt);
-    void follow_epoch(LeaseStore& store);
-    Result<void> erase_settled(LeaseStore& store);
+    void follow_epoch(const Stores& stores);
+    Result<void> erase_settled(const Stores& stores);
     void note_failure(DeliveryNote note, const std::string& error);
     void back_off(Duration at_least);
     bool should_step_down();

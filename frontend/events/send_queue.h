@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "events/receiver.h"
-#include "store/event_store.h"
+#include "store/events/event_store.h"
 
 namespace leasehold {
 

@@ -8,7 +8,7 @@
 
 #include "domain/configs.h"
 #include "domain/events/subscriber_settings.h"
-#include "store/event_store.h"
+#include "store/events/event_store.h"
 
 namespace leasehold {
 

@@ -7,20 +7,17 @@
 #include "server/observer/journal.h"
 #include "server/runtime/clock.h"
 #include "server/startup.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 
 namespace leasehold {
 
-CommandStores::CommandStores(std::function<Configs()> configs, OpenStore open_store,
+CommandStores::CommandStores(std::function<Configs()> configs, std::function<Stores()> stores,
                              const SharedValue<LeaseCounts>& counts, const Log& log)
-    : configs_(std::move(configs)),
-      counts_(counts),
-      log_(log),
-      thread_(std::move(open_store), "commands", log) {}
+    : configs_(std::move(configs)), counts_(counts), log_(log), thread_(std::move(stores)) {}
 
 bool CommandStores::post(std::function<void(StoreAccess&)> job) {
-    return thread_.post([this, run = std::move(job)](LeaseStore& leases) {
-        StoreAccess access{leases, *this};
+    return thread_.post([this, run = std::move(job)](const Stores& stores) {
+        StoreAccess access{stores, *this};
         run(access);
     });
 }
@@ -28,7 +25,7 @@ bool CommandStores::post(std::function<void(StoreAccess&)> job) {
 std::vector<HostTable*> CommandStores::host_tables() {
     if (host_tables_.empty()) {
         for (const DatabaseConfig& database : configs_().process->hosts_databases) {
-            auto session = make_session(database);
+            auto session = session_for(database, SessionPurpose::commands());
             if (session) host_tables_.emplace_back(std::move(*session), database.readonly);
         }
     }

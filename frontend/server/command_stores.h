@@ -9,7 +9,9 @@
 #include "control/controlled_frontend.h"
 #include "server/database/store_thread.h"
 #include "server/dns/lookup.h"
+#include "server/observer/observer_log.h"
 #include "server/runtime/shared_value.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
@@ -17,7 +19,7 @@ class CommandStores : private StoreTopic {
   public:
     /// `configs` returns the configurations in use, and must be thread-safe. `counts` must outlive
     /// this object.
-    CommandStores(std::function<Configs()> configs, OpenStore open_store,
+    CommandStores(std::function<Configs()> configs, std::function<Stores()> stores,
                   const SharedValue<LeaseCounts>& counts, const Log& log);
 
     /// These three work as in StoreThread.

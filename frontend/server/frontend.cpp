@@ -52,10 +52,9 @@ Result<std::unique_ptr<Frontend>> Frontend::make(FrontendSetup setup, const Conf
                                                     setup.random.split(), log);
     options.repair = failover->repair();
     options.obstacles = make_obstacles(log);
-    auto maker = store_maker(database, options);
-    if (!maker) return tl::unexpected(maker.error());
+    MakeStores maker = store_maker(database, setup.random.split(), options);
     std::unique_ptr<Frontend> frontend(
-        new Frontend(std::move(setup), configs, std::move(*maker), cluster, counters, log));
+        new Frontend(std::move(setup), configs, std::move(maker), cluster, counters, log));
     frontend->services_.add(std::make_unique<OutboxWatch>(options.subscribers, log));
     frontend->failover_ = failover.get();
     frontend->services_.add(std::move(failover));
@@ -66,7 +65,7 @@ Result<std::unique_ptr<Frontend>> Frontend::make(FrontendSetup setup, const Conf
     return frontend;
 }
 
-Frontend::Frontend(FrontendSetup setup, const Configs& configs, StoreMaker maker,
+Frontend::Frontend(FrontendSetup setup, const Configs& configs, MakeStores maker,
                    ClusterService& cluster, Counters& counters, Log& log)
     : setup_(std::move(setup)),
       cluster_(cluster),
@@ -85,8 +84,8 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, StoreMaker maker
       lease_counts_(setup_.control->lease_counts()),
       // Housekeeping ticks often enough that its slot needs no function to wake it.
       housekeeping_(
-          ReconnectingStore(open_store(), plan_, "housekeeping", log_,
-                            ReconnectSlot(cluster_.reconnects(), [] {})),
+          ReconnectingStore(store_opener(maker_, SessionPurpose::housekeeping()), plan_,
+                            "housekeeping", log_, ReconnectSlot(cluster_.reconnects(), [] {})),
           served_contexts(), *lease_counts_, [this] { give_up_database(); }, log_),
       hooks_(
           setup_.name, [this](std::vector<Datagram> done) { dispatch(std::move(done)); }, log,
@@ -94,7 +93,8 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, StoreMaker maker
       workers_(worker_context(), workers_of(*configs.process), configs.process->lane_size),
       pinger_([this](std::vector<Datagram> done) { dispatch(std::move(done)); }, counters),
       queries_(
-          context_of(Family::V4), context_of(Family::V6), open_store(),
+          context_of(Family::V4), context_of(Family::V6),
+          [stores = maker_(SessionPurpose::queries())] { return stores; },
           [this](std::span<const Outgoing> all) { send(all); }, counters, log),
       commands_(std::move(setup_.control)) {
     const auto use = [this](ConfigTree tree) {
@@ -115,7 +115,7 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, StoreMaker maker
              .interfaces = [this](bool look_again) { return interfaces(look_again); },
              .clear_hook_cache = [this](Family of) { return hooks_.broker(of).clear_cache(); },
              .revisions = [this] { return setup_.revisions; }},
-         .open_store = open_store()});
+         .stores = maker_(SessionPurpose::commands())});
     add_services();
 }
 
@@ -137,12 +137,11 @@ void Frontend::add_services() {
     services_.add(queries_);
     services_.add_running(*control_);
     services_.add(std::make_unique<EventsService>(
-        EventsSetup{setup_.name, open_store(), log_,
+        EventsSetup{setup_.name, maker_, log_,
                     [this](Family family) { return families_.of(family).config.current(); }}));
     services_.add(housekeeping_);
     services_.add_running(cluster_);
-    services_.add(
-        std::make_unique<DnsService>(KeeperSetup{setup_.name, open_store(), log_, counters_}));
+    services_.add(std::make_unique<DnsService>(KeeperSetup{setup_.name, maker_, log_, counters_}));
     services_.add(workers_);
     services_.add(pinger_);
     services_.add(hooks_);
@@ -164,22 +163,6 @@ void Frontend::add_services() {
         [this](Received received) { receive(std::move(received)); }));
 }
 
-/// The store has answered one query when it is returned, so its session is known to work.
-OpenStore Frontend::open_store() {
-    return [this]() -> Result<std::unique_ptr<LeaseStore>> {
-        std::unique_ptr<LeaseStore> store;
-        {
-            const std::lock_guard lock(random_mutex_);
-            store = maker_(setup_.random.split());
-        }
-        Question probe;
-        probe.client = {ClientId::Kind::HardwareAddress, {0}};
-        const auto answer = store->look_up({&probe, 1});
-        if (!answer && !is_barred(*store)) return tl::unexpected(answer.error());
-        return store;
-    };
-}
-
 ServedFamily Frontend::context_of(Family family) {
     return {families_.of(family).config, families_.of(family).view, cluster_.view(family)};
 }
@@ -196,13 +179,13 @@ WorkerContext Frontend::worker_context() {
             .observer = observer_,
             .log = log_,
             .send = [this](std::span<const Outgoing> all) { send(all); },
-            .open_store = open_store(),
+            .opener = std::bind_front(store_opener, maker_),
             .plan = plan_,
             .reconnects = cluster_.reconnects(),
             .gave_up = [this] { give_up_database(); },
             .may_serve = [this](Family family) { return may_serve(family); },
             .unanswered = [this](const Unanswered& client) { cluster_.note(client); },
-            .make_hosts = [this] { return hosts_.make(); },
+            .make_hosts = std::bind_front(&HostDatabasesMaker::make, &hosts_),
             .wait_for_ping = std::bind_front(&Pinger::wait, &pinger_),
             .hook4 = &hooks_.broker(Family::V4),
             .hook6 = &hooks_.broker(Family::V6),

@@ -27,7 +27,7 @@
 #include "server/sockets/pinger.h"
 #include "server/startup.h"
 #include "server/startup_control.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 
 namespace leasehold {
 
@@ -64,12 +64,11 @@ class Frontend {
     ExitCode run(const Signals& signals);
 
   private:
-    Frontend(FrontendSetup setup, const Configs& configs, StoreMaker maker, ClusterService& cluster,
+    Frontend(FrontendSetup setup, const Configs& configs, MakeStores maker, ClusterService& cluster,
              Counters& counters, Log& log);
     void add_services();
 
     // The connections between services. Any thread may call these.
-    OpenStore open_store();
     ServedFamily context_of(Family family);
     std::vector<ServedFamily> served_contexts();
     WorkerContext worker_context();
@@ -120,8 +119,7 @@ class Frontend {
     MonotonicTime started_at_ = MonotonicTime::never(), notify_at_;
     AnswerWatch answer_watch_;
     OwnHealth own_health_{cluster_.health(), counters_, log_};
-    StoreMaker maker_;
-    std::mutex random_mutex_;
+    MakeStores maker_;
     PacketObserver observer_;
     ReconnectPlan plan_;
     ServerIdentifiers announced_;

@@ -64,7 +64,8 @@ std::vector<std::pair<std::string, std::uint64_t>> values_of(const Counters& cou
 FrontendControl::FrontendControl(ProgramVersion version, ConfigSource source,
                                  std::function<Configs()> configs, ClusterService& cluster,
                                  const Counters& counters, const Log& log, LoopActions actions,
-                                 OpenStore open_store, const SharedValue<LeaseCounts>& counts)
+                                 std::function<Stores()> stores,
+                                 const SharedValue<LeaseCounts>& counts)
     : version_(std::move(version)),
       source_(std::move(source)),
       configs_(std::move(configs)),
@@ -76,7 +77,7 @@ FrontendControl::FrontendControl(ProgramVersion version, ConfigSource source,
       started_(monotonic_now()),
       configured_(started_),
       names_(own_address_of, log),
-      stores_(configs_, std::move(open_store), counts, log),
+      stores_(configs_, std::move(stores), counts, log),
       server_(std::in_place, static_cast<ControlledFrontend&>(*this), log) {}
 
 Result<std::shared_ptr<ControlServer::Opened>> FrontendControl::open(

@@ -20,6 +20,7 @@
 #include "server/runtime/service.h"
 #include "server/runtime/shared_value.h"
 #include "server/startup.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
@@ -46,7 +47,7 @@ class FrontendControl final : public Service, private ControlledFrontend {
     /// session of the store thread. `counts` must outlive this object.
     FrontendControl(ProgramVersion version, ConfigSource source, std::function<Configs()> configs,
                     ClusterService& cluster, const Counters& counters, const Log& log,
-                    LoopActions actions, OpenStore open_store,
+                    LoopActions actions, std::function<Stores()> stores,
                     const SharedValue<LeaseCounts>& counts);
     ~FrontendControl() override { end_work(); }
 

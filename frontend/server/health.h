@@ -6,7 +6,7 @@
 #include <string>
 
 #include "server/startup.h"
-#include "store/frontend_registry.h"
+#include "store/registry/frontend_registry.h"
 
 namespace leasehold {
 

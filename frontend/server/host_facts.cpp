@@ -9,8 +9,8 @@
 
 #include "server/folders.h"
 #include "server/sockets/socket_address.h"
-#include "store/frontend_registry.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
+#include "store/registry/frontend_registry.h"
 #include "store/sqlite/sqlite_file_start.h"
 
 namespace leasehold {
@@ -45,9 +45,7 @@ bool has_leases(const std::string& file) {
     if (read_file_start(file, 1).value_or("").empty()) return false;
     DatabaseConfig database;
     database.name = file;
-    const auto maker = store_maker(database);
-    if (!maker) return true;
-    const auto page = (*maker)(Random(0))->list({}, {std::nullopt, 1});
+    const auto page = open_leases(database, Random(0))->list({}, {std::nullopt, 1});
     return !page || !page->rows.empty();
 }
 

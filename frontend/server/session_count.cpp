@@ -4,7 +4,9 @@
 #include <thread>
 
 #include "domain/settings/process_settings.h"
-#include "server/events/delivery_session.h"
+#include "events/subscriptions.h"
+#include "store/servers/shared_database.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
@@ -18,30 +20,35 @@ unsigned workers_of(const ProcessSettings& process) {
 }
 
 std::size_t sessions_at_lease_server(const Configs& configs) {
-    // Housekeeping, the registration, commands, and the watch over event subscribers.
-    constexpr std::size_t kAlways = 4;
-    constexpr std::size_t kForRevisions = 2;
-    constexpr std::size_t kForDns = 2;  // the keeper, and its check after a failover
     const ProcessSettings& process = *configs.process;
-    std::size_t sessions = workers_of(process) + kAlways;
-    bool answers_queries = false;
-    for (const Family family : configs.families()) {
-        if (configs.of(family)->dhcp_ddns.enable_updates) sessions += kForDns;
-        answers_queries = answers_queries || !configs.of(family)->lease_query.requesters.empty();
-    }
-    if (answers_queries) ++sessions;
-    sessions += DeliverySessions::count_for(durable_subscribers(configs, ""));
-
-    const auto is_at_lease_server = [&leases = process.lease_database](const DatabaseConfig& one) {
-        return one.type == leases.type && one.host == leases.host && one.port == leases.port;
+    const DatabaseConfig& leases = process.lease_database;
+    std::vector<DatabaseConfig> sessions;
+    const auto add = [&](DatabaseConfig database, std::initializer_list<SessionPurpose> purposes) {
+        if (database.type != leases.type || database.host != leases.host ||
+            database.port != leases.port)
+            return;
+        database = session_settings(database);
+        for (const SessionPurpose& purpose : purposes) {
+            database.session_name = purpose.name;
+            if (std::ranges::count(sessions, database) == 0) sessions.push_back(database);
+        }
     };
-    for (const DatabaseConfig& hosts : process.hosts_databases) {
-        if (is_at_lease_server(hosts)) sessions += workers_of(process) + 2;
+    using For = SessionPurpose;
+    add(leases, {For::housekeeping(), For::registration(), For::commands(), For::events()});
+    for (unsigned worker = 1; worker <= workers_of(process); ++worker) {
+        add(leases, {For::worker(worker)});
+        for (const DatabaseConfig& hosts : process.hosts_databases)
+            add(hosts, {For::worker(worker), For::commands(), For::queries()});
     }
-    if (process.config_control && is_at_lease_server(process.config_control->database)) {
-        sessions += kForRevisions;
+    for (const Family family : configs.families()) {
+        if (configs.of(family)->dhcp_ddns.enable_updates) add(leases, {For::dns()});
+        if (!configs.of(family)->lease_query.requesters.empty()) add(leases, {For::queries()});
     }
-    return sessions;
+    const std::size_t subscribers = durable_subscribers(configs, "").size();
+    for (std::size_t i = 0; i < subscribers; ++i) add(leases, {For::events(i)});
+    if (process.config_control)
+        add(process.config_control->database, {For::commands(), For::queries()});
+    return sessions.size();
 }
 
 }  // namespace leasehold

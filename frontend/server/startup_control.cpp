@@ -6,6 +6,8 @@
 #include <csignal>
 #include <utility>
 
+#include "store/open/sql_stores.h"
+
 namespace leasehold {
 
 namespace {
@@ -21,9 +23,7 @@ StartupControl::Target waiting_target(Configs configs, std::string name) {
                             status.name = own;
                             status.has_database = false;
                         }},
-            []() -> Result<std::unique_ptr<LeaseStore>> {
-                return fail("this frontend waits for its database");
-            }};
+            absent_stores("this frontend waits for its database")};
 }
 
 }  // namespace
@@ -42,7 +42,7 @@ StartupControl::StartupControl(ProgramVersion version, ConfigSource source, Conf
               [this](bool look_again) { return target_.current()->actions.interfaces(look_again); },
               [this](Family family) { return target_.current()->actions.clear_hook_cache(family); },
               [this] { return target_.current()->actions.revisions(); }},
-          [this] { return target_.current()->open_store(); }, *lease_counts_) {}
+          [this] { return target_.current()->stores; }, *lease_counts_) {}
 
 FrontendControl& StartupControl::hand_over(Target target) {
     target_.publish(std::make_shared<const Target>(std::move(target)));

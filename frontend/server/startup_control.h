@@ -9,6 +9,7 @@
 
 #include "server/frontend_control.h"
 #include "server/runtime/signals.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
@@ -18,7 +19,7 @@ class StartupControl {
     struct Target {
         std::function<Configs()> configs;
         LoopActions actions;
-        OpenStore open_store;
+        Stores stores;  ///< only the store thread uses them
     };
 
     /// `name` is this frontend's. The referenced objects must outlive this one.

@@ -29,4 +29,13 @@ std::string string_of(const Cell& cell) {
     return text != nullptr ? *text : to_string(bytes_of(cell));
 }
 
+void ColumnLists::add(std::initializer_list<Scalar> row) {
+    if (lists.empty()) lists.assign(row.size(), Argument::list({}));
+    auto list = lists.begin();
+    for (const Scalar& value : row) (list++)->values.push_back(value);
+}
+
+std::int64_t family_column(Family family) { return family == Family::V4 ? 4 : 6; }
+std::int64_t family_column(const Ip& address) { return address.is_v4() ? 4 : 6; }
+
 }  // namespace leasehold

@@ -1,6 +1,8 @@
 #pragma once
-// Values that came from the database, by their types.
+// Reads the values that come from the database, and builds those that go there.
 
+#include "base/ip.h"
+#include "codec/family.h"
 #include "store/session.h"
 
 namespace leasehold {
@@ -10,5 +12,19 @@ std::int64_t number_of(const Cell& cell);
 const Bytes& bytes_of(const Cell& cell);
 /// Text or bytes as a string; empty for NULL.
 std::string string_of(const Cell& cell);
+
+/// The parameters of a statement that takes a batch: one list for each column. The lists point
+/// into the values that were added.
+struct ColumnLists {
+    std::vector<Argument> lists;
+
+    /// Appends one value to each list.
+    void add(std::initializer_list<Scalar> row);
+    std::size_t size() const { return lists.empty() ? 0 : lists.front().values.size(); }
+};
+
+/// The column `family`: 4 or 6.
+std::int64_t family_column(Family family);
+std::int64_t family_column(const Ip& address);
 
 }  // namespace leasehold

@@ -1,11 +1,10 @@
 #pragma once
-// The whole interface to the truth. Every implementation passes tests/store/contract.h. A store
-// belongs to one thread (its worker); several stores over one database run at once. Calls block.
+// The interface to the leases. Every implementation passes tests/store/contract.h. A store belongs
+// to one thread, and its calls block. Several stores may use one database at once.
 //
-// Errors of a call mean that nothing is known to have been written *and* that the store is unusable
-// for now (no connection, in doubt past every repeat): the caller stays silent. The one exception
-// is busy(). A single bad exchange is not an error: its outcome says Refused and its neighbours are
-// served.
+// After an error nothing is known to be written, so the caller must not answer its clients. Unless
+// the error is Busy or Barred, the store is unusable for now. A single bad exchange is not an
+// error: its outcome is Refused, and the others are served.
 
 #include <cstddef>
 #include <cstdint>
@@ -21,16 +20,15 @@
 
 namespace leasehold {
 
-class DnsStore;
-class EventStore;
-class FailoverGate;
-class ReportStore;
 struct Configs;
 
 /// Exchanges in one commit.
 inline constexpr std::size_t kBatchMax = 64;
 /// Questions in one look_up: a DHCPv6 message has one for each identity association.
 inline constexpr std::size_t kQuestionsMax = 16 * kBatchMax;
+
+/// Records that one call of forget_history() deletes.
+inline constexpr std::size_t kForgetMax = 1000;
 
 /// What leases of a family are.
 std::span<const LeaseKind> kinds_of(Family family);
@@ -117,10 +115,6 @@ class LeaseStore {
   public:
     virtual ~LeaseStore() = default;
 
-    /// After an error: the session still works, and the next call may succeed at once. Either other
-    /// writers' locks were in the way (an ALTER TABLE, say), or a failover is being repaired.
-    virtual bool busy() const { return false; }
-
     /// One statement and one round trip for the whole batch; several only beyond 256 questions.
     /// Answers stand in the order of the questions; all carry the same `now`.
     virtual Result<std::vector<Facts>> look_up(std::span<const Question> questions) = 0;
@@ -175,16 +169,10 @@ class LeaseStore {
         return false;
     }
 
-    /// The tables of DNS updates, over the same session. nullptr: this store has none.
-    virtual DnsStore* dns() { return nullptr; }
-    /// The outbox, over the same session. nullptr: this store has none.
-    virtual EventStore* events() { return nullptr; }
-    /// The tables for people, over the same session. nullptr: this store has none. The result is
-    /// valid until the next call of this store.
-    virtual ReportStore* reports() { return nullptr; }
-    /// nullptr: this store takes no part in the repair after a failover. The result is valid until
-    /// the next call of this store.
-    virtual FailoverGate* failover() { return nullptr; }
+    /// Remembers, for the repair after a failover, a lease from the last look_up() that a reply
+    /// confirms without a write. False: it is outdated, and the reply must not be sent.
+    virtual bool remember(const Lease& /*lease*/) { return true; }
+
     /// To be asked just before commit(). It may read the subscribers from the database.
     virtual Result<EventNeeds> event_needs(Family /*family*/) { return EventNeeds::Nothing; }
 
@@ -192,7 +180,7 @@ class LeaseStore {
     virtual Result<std::size_t> forget_slots() { return 0; }
 
     /// Looks whether the locks that this frontend has met still exist (obstacles/obstacles.h). One
-    /// thread of the frontend should call it twice a second.
+    /// thread of the frontend should call it twice a second, on a session of its own.
     virtual void watch_obstacles() {}
 };
 

@@ -1,6 +1,6 @@
 #pragma once
-// One connection to a database, as the store and the migrator need it: statements of the table in
-// statements.h, and transactions. Belongs to one thread; every call blocks until the deadline at
+// One connection to a database, as the store and the migrator need it: statements
+// and transactions. One thread at a time uses it; every call blocks until the deadline at
 // most. Drivers' exceptions and types stop behind this interface.
 
 #include <chrono>
@@ -30,12 +30,13 @@ struct SessionError {
         Unusable,  ///< the database answers, but cannot be worked with: no table, no right, no disk
         Barred,    ///< not sent, because frontends are repairing a failover: try again later
     };
-    /// Causes that only an operator can remove.
+    /// Causes that need a treatment of their own.
     enum class Cause : std::uint8_t {
         Other,
-        Lock,      ///< a Retry: another session did not release its lock in time
-        FullDisk,  ///< the database has no space left
-        Pooler,    ///< a pooler has moved the session to another connection to the server
+        Lock,         ///< a Retry: another session did not release its lock in time
+        FullDisk,     ///< the database has no space left
+        IndexExists,  ///< on MySQL, which has no CREATE INDEX IF NOT EXISTS
+        Pooler,       ///< a pooler has moved the session to another connection to the server
     };
     Kind kind = Kind::Unusable;
     std::string message;
@@ -74,7 +75,7 @@ struct Answer {
     std::size_t affected = 0;  ///< rows that a write touched
 };
 
-struct Statement;  // statements.h
+struct Statement;  // sql/statement.h
 
 /// A row of the table with what is bound to it.
 struct BoundStatement {
@@ -88,6 +89,7 @@ class Session {
 
     virtual ~Session() = default;
 
+    /// Thread-safe.
     virtual Dialect dialect() const = 0;
     /// False of a node of a Galera cluster: others write as well, and their locks are not seen
     /// here.

@@ -10,9 +10,9 @@
 
 namespace leasehold {
 
-class EventListener;     // store/event_store.h
+class EventListener;     // store/events/event_store.h
 class FailoverRepair;    // store/repair/failover_repair.h
-class KnownSubscribers;  // store/known_subscribers.h
+class KnownSubscribers;  // store/events/known_subscribers.h
 class Obstacles;         // store/obstacles/obstacles.h
 
 struct StoreOptions {
@@ -36,8 +36,5 @@ struct StoreOptions {
     std::shared_ptr<Obstacles> obstacles = nullptr;
     bool operator==(const StoreOptions&) const = default;
 };
-
-/// The options for the frontend with this name.
-StoreOptions store_options_of(const HistoryConfig& history, const std::string& frontend);
 
 }  // namespace leasehold

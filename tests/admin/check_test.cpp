@@ -5,7 +5,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 #include "tests/admin/admin_words.h"
 #include "tests/support/mariadb_install.h"
 #include "tests/support/private_mariadb.h"

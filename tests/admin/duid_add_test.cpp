@@ -4,7 +4,7 @@
 
 #include <fstream>
 
-#include "store/frontend_registry.h"
+#include "store/registry/frontend_registry.h"
 #include "tests/admin/admin_words.h"
 #include "tests/support/scratch_folder.h"
 

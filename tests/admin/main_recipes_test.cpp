@@ -10,11 +10,11 @@
 #include <sstream>
 
 #include "admin/migrate/migrator.h"
-#include "store/dns_store.h"
-#include "store/event_store.h"
-#include "store/frontend_registry.h"
-#include "store/sql/session_factory.h"
-#include "store/sql/sql_host_store.h"
+#include "store/dns/dns_store.h"
+#include "store/events/event_store.h"
+#include "store/hosts/sql_host_store.h"
+#include "store/open/session_factory.h"
+#include "store/registry/frontend_registry.h"
 #include "tests/admin/program.h"
 #include "tests/admin/scratch_database.h"
 #include "tests/support/mariadb_install.h"
@@ -166,9 +166,10 @@ void expect_serves(const DatabaseConfig& database) {
     EXPECT_TRUE((*registry)->leave(own));
     StoreOptions recorded = store_options_of({}, "a");
     recorded.recorded_as = "a";
-    const auto store = store_maker(database, recorded).value()(Random(7));
+    const Stores stores = store_maker(database, Random(7), recorded)(SessionPurpose::commands());
+    const auto& store = stores.leases;
     const SubscriberId subscriber{Family::V4, "a"};
-    EXPECT_TRUE(store->events()->subscribe({subscriber, ~LeaseEventKinds{0}}));
+    EXPECT_TRUE(stores.events->subscribe({subscriber, ~LeaseEventKinds{0}}));
     Lease lease;
     lease.address = Ip::v4(0xc000020a);
     lease.owner = {1};
@@ -178,17 +179,16 @@ void expect_serves(const DatabaseConfig& database) {
     const auto outcomes = store->commit(std::vector<Writes>{writes});
     ASSERT_TRUE(outcomes) << outcomes.error().message;
     EXPECT_EQ(outcomes->at(0).kind, Outcome::Kind::Applied);
-    EXPECT_EQ(store->events()->drop(subscriber, {}, 0), 1U);
-    EXPECT_TRUE(store->events()->unsubscribe(subscriber));
+    EXPECT_EQ(stores.events->drop(subscriber, {}, 0), 1U);
+    EXPECT_TRUE(stores.events->unsubscribe(subscriber));
     EXPECT_TRUE(store->look_up(std::vector<Question>(1)));
     EXPECT_TRUE(store->changed_since({}));
     EXPECT_TRUE(store->reclaim({}, 100, 0));
     const DutyClaim claim{"dns4", "a", 1};
     const DnsRecord record{.id = {lease.address, 1}, .name = "a"};
-    EXPECT_TRUE(store->dns()->take_duty(claim, seconds(1)));
-    EXPECT_TRUE(store->dns()
-                    ->write(claim, {{record}, {{lease.address, 2}}, {1}, {record}})
-                    .value_or(false));
+    EXPECT_TRUE(stores.duties->take_duty(claim, seconds(1)));
+    EXPECT_TRUE(
+        stores.dns->write(claim, {{record}, {{lease.address, 2}}, {1}, {record}}).value_or(false));
 }
 
 TEST_F(Recipes, MakeAFileForSqlite) {

@@ -4,7 +4,7 @@
 
 #include "admin/migrate/sql_split.h"
 #include "admin/migrate/step.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 #include "tests/admin/admin_words.h"
 #include "tests/admin/scratch_database.h"
 #include "tests/support/private_postgres.h"

@@ -3,7 +3,7 @@
 #include <filesystem>
 
 #include "base/check.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 #include "tests/support/private_mariadb.h"
 #include "tests/support/private_postgres.h"
 

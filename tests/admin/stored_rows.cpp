@@ -3,7 +3,7 @@
 #include <initializer_list>
 
 #include "base/ip.h"
-#include "store/statements/statements.h"
+#include "store/reports/report_statements.h"
 
 namespace leasehold {
 
@@ -39,7 +39,7 @@ std::int64_t end_of(const StoredLease& row, DatabaseTime now) {
 
 DatabaseTime now_of(const ScratchDatabase& database) {
     const Dialect dialect = database.session()->dialect();
-    return {std::stoll(database.value(fill_fragments("SELECT @now", dialect)))};
+    return {std::stoll(database.value(statements::kNow.text(dialect)))};
 }
 
 void insert(const ScratchDatabase& database, DatabaseTime now, std::span<const StoredLease> rows) {

@@ -12,7 +12,7 @@ endif()
 
 # What a table of millions of rows costs: `./dev bench rows`.
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/rows/*.cpp)
-add_executable(rows ${sources} ../store/contract_words.cpp ../store/plan_sample.cpp)
+add_executable(rows ${sources} ../store/contract_words.cpp ../store/plans/plan_sample.cpp)
 target_link_libraries(rows PRIVATE test_beds)
 leasehold_batches(rows)
 target_include_directories(rows PRIVATE ${CMAKE_SOURCE_DIR})

@@ -39,7 +39,7 @@ void make_shared_bed(const benchmark::State& state) {
 void drop_shared_bed(const benchmark::State&) { shared_bed.reset(); }
 
 /// A store, and the first of this thread's addresses.
-std::pair<std::unique_ptr<LeaseStore>, unsigned> own(const benchmark::State& state,
+std::pair<std::shared_ptr<LeaseStore>, unsigned> own(const benchmark::State& state,
                                                      const StoreOptions& options = {}) {
     return {shared_bed->store(options), static_cast<unsigned>(state.thread_index()) * 100 * kRows};
 }

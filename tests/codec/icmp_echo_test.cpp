@@ -1,4 +1,4 @@
-#include "codec/icmp_echo.h"
+#include "codec/frames/icmp_echo.h"
 
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-#include "codec/ip_udp.h"
+#include "codec/frames/ip_udp.h"
 
 #include <gtest/gtest.h>
 

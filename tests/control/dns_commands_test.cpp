@@ -17,7 +17,7 @@ class DnsCommands : public testing::Test {
             "Dhcp6: {subnet6: [{id: 1, subnet: '2001:db8::/64'}]}\n";
         EXPECT_TRUE(frontend.reload());
         frontend.enable_dns(test::example_zones());
-        EXPECT_TRUE(store.take_duty(claim, seconds(10)));
+        EXPECT_TRUE(frontend.stores.duties->take_duty(claim, seconds(10)));
     }
 
     Json ask(const std::string& command, const Json& arguments = Json::object()) {
@@ -35,7 +35,7 @@ class DnsCommands : public testing::Test {
         const DatabaseTime now = frontend.database->now();
         LeaseFollower::Planned planned;
         EXPECT_TRUE(LeaseFollower(now).tick(
-            {frontend.leases, store, claim, *frontend.configs().of(family), nullptr, {}, now},
+            {frontend.stores, store, claim, *frontend.configs().of(family), nullptr, {}, now},
             planned));
         return planned.urgent;
     }
@@ -44,7 +44,7 @@ class DnsCommands : public testing::Test {
     }
 
     test::SmallFrontend frontend;
-    DnsStore& store = *frontend.leases.dns();
+    DnsStore& store = *frontend.stores.dns;
     const DutyClaim claim{"dns4", "a", 1};
 };
 

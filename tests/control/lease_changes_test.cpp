@@ -7,6 +7,7 @@
 #include "control/envelope.h"
 #include "control/requests/requests.h"
 #include "tests/control/small_frontend.h"
+#include "tests/support/borrowed.h"
 
 namespace leasehold {
 namespace {
@@ -50,7 +51,7 @@ struct Desk {
         EXPECT_TRUE(frontend.reload());
     }
     Json ask(const std::string& command, const Json& arguments) {
-        StoreAccess access{store, frontend};
+        StoreAccess access{{test::borrowed(store)}, frontend};
         const Json request{{"command", command}, {"arguments", arguments}};
         return Json::parse(*answer_unix(request.dump(), {"ops"}, frontend, &access));
     }
@@ -190,11 +191,11 @@ TEST(LeaseCommands, GiveALongAnswerInPieces) {
     for (std::uint8_t client = 1; client <= 170; ++client)
         desk.lease(kTen + client, client, context);
     const auto whole = [&](bool loses_database) {
-        StoreAccess access{desk.store, desk.frontend};
+        StoreAccess access{{test::borrowed(desk.store)}, desk.frontend};
         std::string text = *answer_unix(R"({"command": "lease4-get-all"})", {"ops", Role::ReadOnly},
                                         desk.frontend, &access);
         desk.store.is_lost = loses_database;
-        for (std::string piece; !(piece = access.rest(desk.store)).empty(); text += piece) {
+        for (std::string piece; !(piece = access.rest(access.stores)).empty(); text += piece) {
             EXPECT_LT(piece.size(), 2U << 20U);
         }
         EXPECT_EQ(text.find("geheim"), std::string::npos);
@@ -233,7 +234,7 @@ TEST(LeaseCommands, AreLoggedWithWhoSentThem) {
 TEST(LeaseCommands, NameThemselvesAndTheirSenderInTheirEvents) {
     using enum LeaseEventKind;
     Desk desk;
-    EventStore& outbox = *desk.frontend.leases.events();
+    EventStore& outbox = *desk.frontend.stores.events;
     const auto expect_event = [&](const std::string& command, const Json& arguments,
                                   LeaseEventKind kind) {
         const SubscriberId id{command.starts_with("lease4") ? Family::V4 : Family::V6, command};

@@ -37,8 +37,9 @@ std::string sent(const Json& request) {
 /// Gives the frontend the report tables of an SQLite database, with a few rows from 2026-01-01.
 void add_reports(test::SmallFrontend& frontend, std::unique_ptr<test::Bed>& bed) {
     bed = test::make_bed(test::BedKind::Sqlite);
-    frontend.leases.tables = bed->store();
-    ReportStore& tables = *frontend.leases.reports();
+    frontend.report_tables = bed->store().all;
+    frontend.stores.reports = frontend.report_tables.reports;
+    ReportStore& tables = *frontend.stores.reports;
     const DatabaseTime now{frontend.host_time().us};
     const std::vector<SharedLine> lines{
         {LineTopic::Event, now, 1, LogSeverity::Warn, "b", "LEASEHOLD_CLUSTER_DIED", "", "",
@@ -80,7 +81,7 @@ HttpAnswer play(const Json& step, test::SmallFrontend& frontend, std::unique_ptr
         BacklogWatch watch("a", [&] { return frontend.now; }, [](auto, const auto&) {});
         if (step["subscribed"] == true)
             watch.configure(durable_subscribers(frontend.configs(), "a"));
-        watch.tick(frontend.leases);
+        watch.tick(frontend.stores);
         frontend.events = watch.status();
     }
     if (step.contains("reports")) add_reports(frontend, bed);

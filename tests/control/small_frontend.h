@@ -19,17 +19,9 @@
 #include "store/revisions/history.h"
 #include "store/revisions/memory_config_store.h"
 #include "tests/dns/fake_lookup.h"
+#include "tests/support/borrowed.h"
 
 namespace leasehold::test {
-
-/// Leases in memory, where the clock stands still, and the report tables of another store.
-class LeasesWithReports : public MemoryLeaseStore {
-  public:
-    using MemoryLeaseStore::MemoryLeaseStore;
-    ReportStore* reports() override { return tables ? tables->reports() : nullptr; }
-
-    std::unique_ptr<LeaseStore> tables;
-};
 
 class SmallFrontend : public ControlledFrontend, public StoreTopic, public RevisionTopic {
   public:
@@ -172,7 +164,9 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
     }
     bool use_store(std::function<void(StoreAccess&)> job) override {
         const auto run = [this, job](LeaseStore& store) {
-            StoreAccess given{store, *this};
+            Stores with_leases = stores;
+            with_leases.leases = test::borrowed(store);
+            StoreAccess given{with_leases, *this};
             job(given);
         };
         if (store_thread) return store_thread(run);
@@ -280,8 +274,10 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
     UnansweredCounts unanswered;
     std::shared_ptr<MemoryDatabase> database =
         std::make_shared<MemoryDatabase>([this] { return DatabaseTime{host_time().us}; });
-    LeasesWithReports leases{database, Random(1)};
-    StoreAccess access{leases, *this};
+    StoreAccess access{memory_stores(database, Random(1)), *this};
+    Stores& stores = access.stores;
+    LeaseStore& leases = access.leases;
+    Stores report_tables;  ///< keeps stores.reports alive, if a test sets that
     std::vector<HostTable> hosts;
     FakeLookup dns_servers;
     std::map<Family, DnsBacklog> dns_backlogs;

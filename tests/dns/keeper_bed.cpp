@@ -50,7 +50,7 @@ void KeeperBed::add_zone(const std::string& name, std::vector<DnsServer> servers
 
 void KeeperBed::tick(Frontend& frontend) {
     DnsKeeper& keeper = frontend.keeper;
-    keeper.tick(frontend.store);
+    keeper.tick(frontend.store.all());
     if (keeper.begin_check()) frontend.checker.emplace(keeper.config(), keeper.zones(), lookup);
     while (frontend.checker) {
         if (const auto outcome = frontend.checker->step(frontend.store)) {

@@ -24,7 +24,7 @@ class KeeperFailover : public KeeperBed, public testing::TestWithParam<Family> {
         const auto records = database.dns().list(family, DnsRows::All, {}, kDnsKeysMax).value();
         for (const DnsRecord& record : records) lost.erase.push_back(record.id);
         const DutyClaim standby{"standby", "test", 1};
-        ASSERT_TRUE(database.dns().take_duty(standby, {}));
+        ASSERT_TRUE(database.duties().take_duty(standby, {}));
         ASSERT_TRUE(database.dns().write(standby, lost).value());
         ASSERT_TRUE(database.dns().write(standby, kept).value());
         ++epoch;

@@ -315,7 +315,7 @@ TEST_F(KeeperFaults, AnotherFrontendTakesOverFromADeadHolder) {
 TEST_F(KeeperFaults, AnotherFrontendTakesOverAtOnceFromAHolderThatResigns) {
     const Frontend& heir = start(Family::V4);
     run();
-    holder.keeper.resign(holder.store);
+    holder.keeper.resign(holder.store.all());
     holder.frozen = true;
     run(seconds(2));
     EXPECT_TRUE(heir.keeper.holds_duty());

@@ -16,7 +16,7 @@ class Repair : public testing::Test {
         config.ddns.send_updates = true;
         Pool& pool = config.subnets.emplace_back().pools.emplace_back();
         pool.range = {host(10), host(99)};
-        EXPECT_TRUE(database->dns().take_duty(claim, seconds(10)));
+        EXPECT_TRUE(database->duties().take_duty(claim, seconds(10)));
     }
 
     static Ip host(std::uint32_t number) { return Ip::v4(0xc0000200 + number); }
@@ -59,7 +59,7 @@ class Repair : public testing::Test {
         for (unsigned step = 0; step < 10'000; ++step) {
             if (step == 3 && meanwhile) meanwhile();
             const std::size_t before = servers.queries;
-            const bool done = repair.step(leases).value();
+            const bool done = repair.step(stores).value();
             EXPECT_LE(servers.queries - before, 40U);
             if (done) return repair.report();
         }
@@ -73,7 +73,7 @@ class Repair : public testing::Test {
     const Bytes foreign_dhcid = Bytes(35, 7);
     std::shared_ptr<MemoryDatabase> database =
         std::make_shared<MemoryDatabase>([this] { return now; });
-    MemoryLeaseStore leases{database, Random(1)};
+    Stores stores = memory_stores(database, Random(1));
     Config config;
     DnsSettings zones = test::example_zones();
     test::FakeLookup servers;

@@ -6,14 +6,20 @@
 
 #include "store/failover_gate.h"
 #include "store/memory/memory_lease_store.h"
+#include "tests/support/borrowed.h"
 
 namespace leasehold {
 
-class WatchedStore final : public LeaseStore, public DnsStore, public FailoverGate {
+class WatchedStore final : public LeaseStore,
+                           public DnsStore,
+                           public DutyStore,
+                           public FailoverGate {
   public:
     /// The references must outlive this object.
     WatchedStore(MemoryDatabase& database, const Epoch& epoch)
         : database_(database), tables_(database.dns()), epoch_(epoch) {}
+
+    Stores all() { return {test::borrowed(*this), this, this, nullptr, nullptr, this}; }
 
     std::size_t calls = 0, writes = 0, rows_read = 0;
     bool down = false;
@@ -36,19 +42,15 @@ class WatchedStore final : public LeaseStore, public DnsStore, public FailoverGa
         return rows;
     }
 
-    FailoverGate* failover() override { return this; }
     Result<Epoch> current_epoch() override {
         if (down) return fail("the connection to the database was lost");
         return epoch_;
     }
-    bool is_barred() const override { return false; }
     void pin(Epoch) override {}
     Result<void> watch() override { return {}; }
-    bool remember(const Lease&) override { return true; }
     std::vector<Share> risky_shares() const override { return {}; }
     void leave() override {}
 
-    DnsStore* dns() override { return this; }
     Result<std::vector<Facts>> look_up(std::span<const Question>) override {
         return fail("not for keepers");
     }
@@ -65,11 +67,12 @@ class WatchedStore final : public LeaseStore, public DnsStore, public FailoverGa
         return call([&] { return Result<Changes>(database_.changed_since(mark)); });
     }
     Result<DutyState> take_duty(const DutyClaim& claim, Duration length) override {
-        return call([&] { return tables_.take_duty(claim, length); });
+        return call([&] { return database_.duties().take_duty(claim, length); });
     }
     Result<void> release_duty(const DutyClaim& claim) override {
-        return call([&] { return tables_.release_duty(claim); });
+        return call([&] { return database_.duties().release_duty(claim); });
     }
+    Result<DutyHolders> holders() override { return fail("not for keepers"); }
     Result<std::vector<Lease>> leases_at(std::span<const Ip> addresses) override {
         return read(addresses.size(), [&] { return tables_.leases_at(addresses); });
     }

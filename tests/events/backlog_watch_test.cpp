@@ -26,7 +26,7 @@ TEST_F(Watching, SubscribesAtItsFirstTickAndKeepsTheSubscriptionAlive) {
 
 TEST_F(Watching, ShowsAnOldBacklogOnEveryFrontendThatHasTheSubscriber) {
     own.configure({subscriber("billing")});
-    store.dns()->take_duty({duty_of(id), "c", 3}, seconds(600)).value();
+    store.duties->take_duty({duty_of(id), "c", 3}, seconds(600)).value();
     add(id, 1, 3);
     run_for(seconds(59), own, other);
     EXPECT_TRUE(troubles_of(own.status()).empty());

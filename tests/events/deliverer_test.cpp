@@ -89,7 +89,7 @@ TEST_F(Delivering, SendsNothingFromItsQueueAfterAnotherFrontendHasTakenOver) {
 
 TEST_F(Delivering, NeedsNoDutyForDeliveryEverywhere) {
     const DurableSubscriber own = subscriber("routes@b");
-    store.dns()->take_duty({duty_of(own.id), "other", 9}, seconds(60)).value();
+    store.duties->take_duty({duty_of(own.id), "other", 9}, seconds(60)).value();
     Deliverer deliverer(own, receiver, {duty_of(own.id), "b", 2}, clock, notes);
     add(own.id, 1, 3);
     run_for(milliseconds(10), deliverer);

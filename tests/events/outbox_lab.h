@@ -63,7 +63,7 @@ struct OutboxLab {
     std::function<MonotonicTime()> clock = [this] { return now; };
     std::shared_ptr<MemoryDatabase> database =
         std::make_shared<MemoryDatabase>([this] { return DatabaseTime{now.us}; });
-    MemoryLeaseStore store{database, Random(1)};
+    Stores store = memory_stores(database, Random(1));
     std::vector<std::pair<DeliveryNote, std::string>> noted;
     DeliveryNotes notes = [this](DeliveryNote note, const std::string& text) {
         noted.emplace_back(note, text);

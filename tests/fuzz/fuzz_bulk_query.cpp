@@ -43,8 +43,7 @@ struct BulkService {
     SharedPoolView view;
     ClusterHolder cluster{ClusterView{server.identifiers, {}}};
     Counters counters;
-    StoreThread desk{[this]() -> Result<std::unique_ptr<LeaseStore>> { return server.store(); },
-                     "lease queries", log_without_output()};
+    StoreThread desk{[this] { return Stores{server.store()}; }};
     QueryContext context{
         {config, view, cluster}, {config, view, cluster}, desk, counters, log_without_output()};
 };

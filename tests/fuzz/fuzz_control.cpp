@@ -9,7 +9,7 @@
 #include "base/random.h"
 #include "control/requests/command_table.h"
 #include "control/requests/requests.h"
-#include "store/statements/statements_hosts.h"
+#include "store/hosts/host_statements.h"
 #include "tests/control/small_frontend.h"
 
 extern "C" std::size_t LLVMFuzzerMutate(std::uint8_t* data, std::size_t size, std::size_t size_max);

@@ -2,8 +2,8 @@
 // the same value.
 
 #include "base/check.h"
-#include "codec/icmp_echo.h"
-#include "codec/ip_udp.h"
+#include "codec/frames/icmp_echo.h"
+#include "codec/frames/ip_udp.h"
 
 namespace leasehold {
 

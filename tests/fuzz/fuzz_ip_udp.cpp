@@ -2,7 +2,7 @@
 // the same value.
 
 #include "base/check.h"
-#include "codec/ip_udp.h"
+#include "codec/frames/ip_udp.h"
 
 namespace leasehold {
 

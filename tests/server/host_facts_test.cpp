@@ -11,7 +11,7 @@
 #include <memory>
 
 #include "admin/migrate/migrator.h"
-#include "store/frontend_registry.h"
+#include "store/registry/frontend_registry.h"
 #include "tests/support/scratch_folder.h"
 
 namespace leasehold {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "domain/lease_marks.h"
 #include "domain/overlap.h"
 #include "revisions/promise_limits.h"
 

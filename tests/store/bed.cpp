@@ -6,8 +6,8 @@
 #include "admin/migrate/migrator.h"
 #include "base/check.h"
 #include "store/memory/memory_lease_store.h"
-#include "store/sql/session_factory.h"
-#include "store/sql/sql_lease_store.h"
+#include "store/open/session_factory.h"
+#include "store/open/sql_stores.h"
 #include "tests/store/reused_schema.h"
 #include "tests/support/private_galera.h"
 #include "tests/support/private_mariadb.h"
@@ -19,12 +19,12 @@ namespace {
 
 class MemoryBed final : public Bed {
   public:
-    std::unique_ptr<LeaseStore> store(StoreOptions options) override {
+    BedStore store(StoreOptions options) override {
         // The database has the options of the first store over it.
         if (!database_) {
             database_ = std::make_shared<MemoryDatabase>([this] { return tick(); }, options);
         }
-        return std::make_unique<MemoryLeaseStore>(database_, Random(++seed_));
+        return memory_stores(database_, Random(++seed_));
     }
     void pass(Duration time) override { now_us_ += time.us; }
 
@@ -40,8 +40,8 @@ class MemoryBed final : public Bed {
 class SqlBed : public Bed {
   public:
     explicit SqlBed(DatabaseConfig config) : config_(std::move(config)) {}
-    std::unique_ptr<LeaseStore> store(StoreOptions options) override {
-        return std::make_unique<SqlLeaseStore>(*make_session(config_), Random(++seed_), options);
+    BedStore store(StoreOptions options) override {
+        return sql_stores(*make_session(config_), Random(++seed_), options);
     }
     std::unique_ptr<Session> session() override {
         auto opened = open_session(config_);
@@ -98,9 +98,8 @@ DatabaseConfig galera_database(std::size_t node) {
 class GaleraBed final : public SqlBed {
   public:
     GaleraBed() : SqlBed(galera_database(0)) {}
-    std::unique_ptr<LeaseStore> store(StoreOptions options) override {
-        return std::make_unique<SqlLeaseStore>(*make_session(next(stores_)),
-                                               Random(1'000 + stores_), options);
+    BedStore store(StoreOptions options) override {
+        return sql_stores(*make_session(next(stores_)), Random(1'000 + stores_), options);
     }
     std::unique_ptr<Session> session() override {
         auto opened = open_session(next(sessions_));

@@ -11,6 +11,7 @@
 
 #include "domain/config.h"
 #include "store/lease_store.h"
+#include "store/open/session_factory.h"
 #include "store/session.h"
 #include "store/store_options.h"
 
@@ -21,12 +22,22 @@ enum class BedKind : std::uint8_t { Memory, Sqlite, Postgres, MariaDb, MariaDbGa
 /// For calls that are expected to succeed: a busy machine may miss the usual deadline.
 inline StoreOptions patient_options() { return {.deadline = seconds(60)}; }
 
+/// A pointer to the leases, which most tests are about, with the other stores beside it.
+struct BedStore : std::shared_ptr<LeaseStore> {
+    BedStore() = default;
+    // NOLINTNEXTLINE(google-explicit-constructor)
+    BedStore(Stores made) : shared_ptr(made.leases), all(std::move(made)) {}
+    void reset() { *this = {}; }
+
+    Stores all;
+};
+
 class Bed {
   public:
     virtual ~Bed() = default;
 
     /// Another store over this database, for a thread of its own.
-    virtual std::unique_ptr<LeaseStore> store(StoreOptions options = patient_options()) = 0;
+    virtual BedStore store(StoreOptions options = patient_options()) = 0;
     /// Every row becomes so much older.
     virtual void pass(Duration time) = 0;
     /// SQL databases only: a connected session. nullptr: there is no SQL here.

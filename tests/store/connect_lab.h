@@ -5,7 +5,7 @@
 
 #include <chrono>
 
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 #include "tests/support/waiting.h"
 
 namespace leasehold::test {

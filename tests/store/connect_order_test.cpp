@@ -1,4 +1,4 @@
-#include "store/connect_order.h"
+#include "store/servers/connect_order.h"
 
 #include <gtest/gtest.h>
 

@@ -59,7 +59,7 @@ class Contract : public ::testing::TestWithParam<BedKind> {
     virtual void before_write() {}
 
     std::unique_ptr<Bed> bed_;
-    std::unique_ptr<LeaseStore> store_;
+    BedStore store_;
 };
 
 /// Cases that need SQL: raw statements, sessions that fail.

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "store/sql/sql_lease_store.h"
+#include "store/open/sql_stores.h"
 #include "tests/store/contract.h"
 #include "tests/store/troubled_session.h"
 
@@ -31,11 +31,10 @@ class History : public SqlContract {
         SqlContract::SetUp();
         store_ = recording("alpha");
     }
-    std::unique_ptr<LeaseStore> recording(const std::string& frontend) {
+    BedStore recording(const std::string& frontend) {
         log_ = {};
-        return std::make_unique<SqlLeaseStore>(
-            std::make_unique<TroubledSession>(bed_->session(), log_), Random(++seed_),
-            StoreOptions{.recorded_as = frontend});
+        return sql_stores(std::make_unique<TroubledSession>(bed_->session(), log_), Random(++seed_),
+                          StoreOptions{.recorded_as = frontend});
     }
     /// Columns of the view, a line each record in the order of time.
     Lines history(const std::string& columns, const std::string& where = "1 = 1") {
@@ -76,8 +75,7 @@ TEST_P(History, AnAddressTakenOutOfUseIsRecordedAsDeclined) {
 }
 
 TEST_P(History, IsOffUnlessAskedForAndThenCostsNoStatement) {
-    store_ = std::make_unique<SqlLeaseStore>(
-        std::make_unique<TroubledSession>(bed_->session(), log_), Random(1));
+    store_ = sql_stores(std::make_unique<TroubledSession>(bed_->session(), log_), Random(1));
     const Lease row = taken(1, kAddress);
     commit(change(release(row)));
     EXPECT_EQ(log_.statements,

@@ -4,7 +4,7 @@
 #include <thread>
 
 #include "domain/configs.h"
-#include "store/sql/sql_lease_index.h"
+#include "store/lease_table/sql_lease_index.h"
 #include "tests/store/contract.h"
 
 namespace leasehold::test {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "store/sql/sql_lease_store.h"
+#include "store/open/sql_stores.h"
 #include "tests/store/contract.h"
 #include "tests/store/troubled_session.h"
 
@@ -165,8 +165,7 @@ class Counted6 : public SqlContract {
   protected:
     void SetUp() override {
         SqlContract::SetUp();
-        store_ = std::make_unique<SqlLeaseStore>(
-            std::make_unique<TroubledSession>(bed_->session(), log_), Random(7));
+        store_ = sql_stores(std::make_unique<TroubledSession>(bed_->session(), log_), Random(7));
     }
     SessionLog log_;
 };

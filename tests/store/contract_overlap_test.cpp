@@ -6,7 +6,7 @@
 #include <thread>
 
 #include "domain/overlap.h"
-#include "store/sql/sql_lease_store.h"
+#include "store/open/sql_stores.h"
 #include "tests/store/contract.h"
 #include "tests/store/troubled_session.h"
 #include "tests/support/soak.h"
@@ -202,8 +202,7 @@ class CountedLook : public SqlContract {
   protected:
     void SetUp() override {
         SqlContract::SetUp();
-        store_ = std::make_unique<SqlLeaseStore>(
-            std::make_unique<TroubledSession>(bed_->session(), log_), Random(7));
+        store_ = sql_stores(std::make_unique<TroubledSession>(bed_->session(), log_), Random(7));
     }
     /// SQLite counts milliseconds, and a renewal at the time of its claim looks like a new lease.
     void wait_for_the_next_tick() {

@@ -5,9 +5,9 @@
 #include <set>
 #include <utility>
 
-#include "store/sql/session_factory.h"
-#include "store/sql/sql_lease_store.h"
-#include "store/statements/statements.h"
+#include "store/lease_table/lease_statements.h"
+#include "store/open/session_factory.h"
+#include "store/open/sql_stores.h"
 #include "tests/store/contract.h"
 #include "tests/store/troubled_session.h"
 #include "tests/support/private_mariadb.h"
@@ -26,8 +26,8 @@ class Counted : public SqlContract {
   protected:
     void SetUp() override {
         SqlContract::SetUp();
-        store_ = std::make_unique<SqlLeaseStore>(
-            std::make_unique<TroubledSession>(bed_->session(), log_), Random(7), patient_options());
+        store_ = sql_stores(std::make_unique<TroubledSession>(bed_->session(), log_), Random(7),
+                            patient_options());
     }
     SessionLog log_;
 };
@@ -262,14 +262,18 @@ TEST_P(Reclaiming, LeavesTheRowsOfPacketsInProgressForTheNextTime) {
     EXPECT_EQ(bed_->rows().size(), 1U);
 }
 
+template <class Value>
+std::optional<Error::Kind> error_kind(const Result<Value>& result) {
+    return result ? std::nullopt : std::optional(result.error().kind);
+}
+
 /// What an ALTER TABLE does for as long as it runs.
 TEST_P(RowLocks, ATableHeldByOthersIsBusyAndTheSessionServesAtOnceAfterwards) {
     const auto other = bed_->session();
     ASSERT_TRUE(other->begin());
     const bool maria = GetParam() == BedKind::MariaDb;
     ASSERT_TRUE(other->run_raw(maria ? "LOCK TABLE lease WRITE" : "LOCK TABLE lease"));
-    ASSERT_FALSE(store_->look_up(std::vector{question(1)}));
-    EXPECT_TRUE(store_->busy());
+    EXPECT_EQ(error_kind(store_->look_up(std::vector{question(1)})), Error::Kind::Busy);
     EXPECT_TRUE(!maria || other->run_raw("UNLOCK TABLES"));
     other->rollback();
     EXPECT_TRUE(store_->look_up(std::vector{question(1)}));
@@ -278,10 +282,8 @@ TEST_P(RowLocks, ATableHeldByOthersIsBusyAndTheSessionServesAtOnceAfterwards) {
 
 TEST_P(SqlContract, AnErrorThatIsNotAboutLocksIsNotBusy) {
     bed_->sql(GetParam() == BedKind::Postgres ? "DROP TABLE lease CASCADE" : "DROP TABLE lease");
-    ASSERT_FALSE(store_->look_up(std::vector{question(1)}));
-    EXPECT_FALSE(store_->busy());
-    ASSERT_FALSE(store_->commit(claims(1)));
-    EXPECT_FALSE(store_->busy());
+    EXPECT_EQ(error_kind(store_->look_up(std::vector{question(1)})), Error::Kind::Other);
+    EXPECT_EQ(error_kind(store_->commit(claims(1))), Error::Kind::Other);
 }
 
 TEST_P(SqlContract, TheDatabaseItselfRefusesASecondRowForAnAddressOrAnOwner) {

@@ -4,9 +4,10 @@
 #include <barrier>
 #include <thread>
 
-#include "store/sql/lease_loader.h"
-#include "store/sql/lease_row.h"
-#include "store/sql/sql_lease_store.h"
+#include "store/lease_table/lease_row.h"
+#include "store/leases/claim_statements.h"
+#include "store/leases/lease_loader.h"
+#include "store/open/sql_stores.h"
 #include "tests/store/contract.h"
 #include "tests/store/troubled_session.h"
 #include "tests/support/private_postgres.h"
@@ -105,8 +106,8 @@ class GaleraStall : public Stall {};
 
 TEST_P(GaleraStall, ANewLeaseThatOutlastsItsAnnouncementGivesWay) {
     SessionLog log;
-    store_ = std::make_unique<SqlLeaseStore>(
-        std::make_unique<TroubledSession>(bed_->session(), log), Random(7), patient_options());
+    store_ = sql_stores(std::make_unique<TroubledSession>(bed_->session(), log), Random(7),
+                        patient_options());
     log.before_commit = [&] { EXPECT_TRUE(is_given_much_later(delegation(2, kPart))); };
     EXPECT_EQ(kind_of(claim(delegation(1, kWhole))), kConflict);
     EXPECT_EQ(bed_->rows(LeaseKind::Pd).size(), 1U);
@@ -145,7 +146,7 @@ TEST_P(ServerLog, HasNoDuplicateKeyWhereTwoFrontendsGiveOneClientALeaseAtOnce) {
     constexpr unsigned kClients = 30;
     const std::size_t before = PrivatePostgres::server().log().size();
     std::barrier together(2);
-    const auto serve = [&](unsigned frontend, std::unique_ptr<LeaseStore> store) {
+    const auto serve = [&](unsigned frontend, BedStore store) {
         for (unsigned n = 1; n <= kClients; ++n) {
             const unsigned place = 100 * frontend + n;
             const Claim offer{wish(n, address(place)), /*offers=*/true};

@@ -34,7 +34,7 @@ constexpr std::string_view kReservedInMySql =
     "update usage use using utc_date utc_time utc_timestamp values varbinary varchar "
     "varcharacter varying virtual when where while window with write xor year_month zerofill ";
 
-// statements_mysql_lint_test.cpp asks a server whether it is all true.
+// statement_mysql_lint_test.cpp asks a server whether it is all true.
 constexpr std::string_view kReservedInMariaDb =
     "accessible add all alter analyze and as asc asensitive before between bigint binary blob "
     "both by call cascade case change char character check collate column condition "

@@ -7,7 +7,7 @@
 #include <map>
 #include <thread>
 
-#include "store/sql/lease_row.h"
+#include "store/lease_table/lease_row.h"
 #include "tests/support/private_galera.h"
 #include "tests/support/soak.h"
 

@@ -4,7 +4,7 @@
 
 #include "admin/migrate/migrator.h"
 #include "base/check.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 
 namespace leasehold::test {
 namespace {

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "store/open/session_factory.h"
+
 namespace leasehold {
 namespace {
 

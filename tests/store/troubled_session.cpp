@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "store/statements/statements.h"
+#include "store/sql/statement.h"
 
 namespace leasehold::test {
 

@@ -5,7 +5,7 @@
 #include <filesystem>
 
 #include "base/check.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 #include "tests/support/mariadb_install.h"
 #include "tests/support/private_process.h"
 #include "tests/support/waiting.h"

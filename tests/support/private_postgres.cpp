@@ -9,7 +9,7 @@
 #include <fstream>
 
 #include "base/check.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 #include "tests/support/private_process.h"
 #include "tests/support/waiting.h"
 

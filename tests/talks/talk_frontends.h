@@ -43,7 +43,7 @@ class Frontends {
     /// A store that has lost its database for as long as the talk says so.
     class SeverableStore : public LeaseStore {
       public:
-        explicit SeverableStore(std::unique_ptr<LeaseStore> store) : store_(std::move(store)) {}
+        explicit SeverableStore(std::shared_ptr<LeaseStore> store) : store_(std::move(store)) {}
 
         bool away = false;
 
@@ -56,7 +56,7 @@ class Frontends {
                                     std::uint32_t hold_seconds) override;
 
       private:
-        std::unique_ptr<LeaseStore> store_;
+        std::shared_ptr<LeaseStore> store_;
     };
 
     struct Frontend {

@@ -14,7 +14,7 @@ namespace leasehold::talks {
 struct Backend {
     std::string name;
     /// A store over the database, one per frontend.
-    std::function<std::unique_ptr<LeaseStore>()> open;
+    std::function<std::shared_ptr<LeaseStore>()> open;
     std::function<void()> clear;
     /// Lets time pass: as the rows see it, so many seconds are gone.
     std::function<void(std::uint32_t seconds)> pass;

@@ -24,12 +24,14 @@ FLOORS = {
 
 # Folders of one floor, the lowest first: each may include those before it.
 ROOMS = (
+    "codec", "codec/context", "codec/frames",
     "domain/dns", "domain", "domain/settings", "domain/events", "domain/hooks",
     "domain/expression", "domain/pools", "domain/limits", "domain/clients", "domain/v4", "domain/v6", "domain/queries",
-    "config/keywords", "config/document", "config/dns", "config/subscribers", "config", "config/libraries", "config/objects",
-    "store", "store/duties", "store/events", "store/statements", "store/obstacles", "store/slots", "store/repair", "store/servers",
-    "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/sql",
-    "store/revisions",
+    "config/keywords", "config/document", "config/dns", "config/subscribers", "config", "config/process", "config/libraries",
+    "config/objects",
+    "store", "store/sql", "store/lease_table", "store/obstacles", "store/duties", "store/dns", "store/events", "store/reports",
+    "store/hosts", "store/registry", "store/slots", "store/repair", "store/leases", "store/servers",
+    "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/open", "store/revisions",
     "cluster", "cluster/health",
     "dns", "dns/wire",
     "events", "events/hooks", "events/kea",
@@ -137,15 +139,15 @@ BANS = [
      "name what is used"),
     # Between two attempts to reach a database that owes an answer there is nothing to wait for; nor does a
     # talk that lets the time of a real database pass wait for anything else.
-    ("sleep", r"(frontend|admin|tests)/", r"frontend/store/sql/(commit_reconnector|lease_loader|sql_commit)\.|tests/talks/talk_run\.", SLEEP,
+    ("sleep", r"(frontend|admin|tests)/", r"frontend/store/leases/(commit_reconnector|lease_loader|sql_commit)\.|tests/talks/talk_run\.", SLEEP,
      "no sleeps: wait for a condition, or move tick(now)"),
 ]
 
-# SQL is a row in store/statements (or a migration), nowhere else: searched in string literals.
+# SQL is in a file *_statements.h of store (or a migration), nowhere else: searched in string literals.
 SQL = re.compile(r"\b(SELECT\s+(.*\s)?FROM\b|SELECT\s+[\w*(]|INSERT\s+(OR\s+\w+\s+|IGNORE\s+)?INTO\s|"
                  r"UPDATE\s+\w+\s+SET\s|DELETE\s+FROM\s|(CREATE|ALTER|DROP)\s+"
                  r"(TABLE|INDEX|UNIQUE|VIEW|SCHEMA|DATABASE)\b)")
-SQL_FILES = re.compile(r"frontend/store/statements/\w+\.(h|cpp)|admin/migrate/(schema|check)_statements\.(h|cpp)|tests/"
+SQL_FILES = re.compile(r"(frontend/store/\w+|admin/migrate)/(\w+_statements|common_fragments)\.(h|cpp)|tests/"
                        r"|admin/kea_views/views_\w+\.cpp"
                        r"|admin/import/kea/kea_(database|hosts|tables)\.cpp")  # Kea's tables, told by their columns
 

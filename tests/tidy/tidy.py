@@ -110,7 +110,7 @@ def check_bans(path, code, literals):
     if not SQL_FILES.match(path):
         for match in SQL.finditer(literals):
             yield (path, line_of(literals, match.start()), "sql",
-                   "SQL is a row in store/statements or a migration")
+                   "SQL is in a file *_statements.h of store, or in a migration")
 
 
 def check_header(path, text):

@@ -73,7 +73,7 @@ class Tidy(unittest.TestCase):
         self.catches("frontend/codec/x.cpp", '#include "../base/ip.h"', "include")
 
     def test_third_party_stops_at_its_adapter(self):
-        self.catches("frontend/store/sql/sql_lease_store.cpp", "#include <pqxx/pqxx>", "third-party")
+        self.catches("frontend/store/leases/sql_lease_store.cpp", "#include <pqxx/pqxx>", "third-party")
         self.catches("frontend/server/packets/worker.cpp", "#include <spdlog/spdlog.h>", "third-party")
         self.catches("frontend/domain/v4/engine4.cpp", "#include <nlohmann/json.hpp>", "third-party")
         self.catches("frontend/cluster/membership.cpp", "#include <openssl/evp.h>", "third-party")
@@ -109,7 +109,7 @@ class Tidy(unittest.TestCase):
     def test_sql_stands_in_statements(self):
         self.catches("frontend/store/x.cpp", 'auto s = "SELECT address FROM lease";', "sql")
         self.catches("admin/x.cpp", 'auto s = R"(\nDELETE FROM lease\n)";'.replace("\n", " "), "sql")
-        self.passes("frontend/store/statements/statements.cpp", 'auto s = "DELETE FROM lease";')
+        self.passes("frontend/store/leases/claim_statements.cpp", 'auto s = "DELETE FROM lease";')
         self.passes("frontend/store/x.cpp", "// SELECT address FROM lease")
         self.passes("frontend/domain/x.cpp", 'auto s = "select an address from the pool";')
 

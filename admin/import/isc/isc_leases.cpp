@@ -15,7 +15,7 @@ namespace leasehold {
 namespace {
 
 using Kind = IscToken::Kind;
-using Statement = std::vector<IscToken>;
+using IscStatement = std::vector<IscToken>;
 
 constexpr std::uint8_t kEthernet = 1, kTokenRing = 6, kFddi = 8, kInfiniband = 32;
 
@@ -88,7 +88,7 @@ struct Entry {
 };
 
 /// hardware ethernet 02:00:00:00:00:01
-void read_hardware(const Statement& words, Entry& entry) {
+void read_hardware(const IscStatement& words, Entry& entry) {
     if (words.size() != 3) return;
     const auto octets = octets_of(words[2]);
     const auto* type = std::ranges::find(kHardware, words[1].text, &Hardware::name);
@@ -103,19 +103,19 @@ void read_hardware(const Statement& words, Entry& entry) {
     entry.read.lease.hwaddr = *octets;
 }
 
-void read_date(const Statement& words, std::optional<DatabaseTime>& into, Entry& entry) {
+void read_date(const IscStatement& words, std::optional<DatabaseTime>& into, Entry& entry) {
     into = date_in(std::span(words).subspan(1));
     if (!into) entry.read.skipped = "its '" + words[0].text + "' is no date";
 }
 
 /// preferred-life 375; max-life 600
-void read_lifetime(const Statement& words, std::uint32_t& into) {
+void read_lifetime(const IscStatement& words, std::uint32_t& into) {
     if (words.size() != 2) return;
     if (const auto value = number_in<std::uint32_t>(words[1].text)) into = *value;
 }
 
 /// One statement of a lease. What is not named here (set, on commit, option agent …) is skipped.
-void read_statement(const Statement& words, Entry& entry) {
+void read_statement(const IscStatement& words, Entry& entry) {
     const IscToken& first = words[0];
     Lease& lease = entry.read.lease;
     if (first.is("starts")) {
@@ -239,7 +239,7 @@ class IscParser {
             entries_.problems.push_back(
                 {token_.line, "'" + token_.text + "' is no part of a lease file", true});
         }
-        Statement words;
+        IscStatement words;
         if (!read_words(words)) return false;
         if (words.size() == 2 && words[0].is("authoring-byte-order"))
             entries_.order =
@@ -279,7 +279,7 @@ class IscParser {
     }
 
     /// The words up to ';'; none if it was a block, which is skipped, or its start is `{`.
-    bool read_words(Statement& words) {
+    bool read_words(IscStatement& words) {
         words.clear();
         while (token_.kind == Kind::Word || token_.kind == Kind::String) {
             words.push_back(std::move(token_));
@@ -296,7 +296,7 @@ class IscParser {
     /// Up to the '}' of a block, whose '{' was read.
     template <class Take>
     bool parse_statements(const Take& take) {
-        Statement words;
+        IscStatement words;
         while (token_.kind != Kind::Close) {
             if (token_.kind == Kind::End) return complain_of_end();
             if (!read_words(words)) return false;
@@ -307,7 +307,7 @@ class IscParser {
     }
     bool parse_lease_body(Entry& entry) {
         return open() &&
-               parse_statements([&](const Statement& words) { read_statement(words, entry); });
+               parse_statements([&](const IscStatement& words) { read_statement(words, entry); });
     }
 
     bool parse_lease4() {
@@ -330,7 +330,7 @@ class IscParser {
         host.name = token_.text;
         host.line = static_cast<std::size_t>(entry_line_);
         if (token_.kind == Kind::Word || token_.kind == Kind::String) advance();
-        const auto take = [&](const Statement& words) { read_host_statement(words, host); };
+        const auto take = [&](const IscStatement& words) { read_host_statement(words, host); };
         if (!open() || !parse_statements(take)) return false;
         entries_.hosts.push_back(std::move(host));
         return true;
@@ -365,7 +365,7 @@ class IscParser {
                 if (!parse_ia_address(entry)) return false;
                 continue;
             }
-            Statement words;
+            IscStatement words;
             if (!read_words(words)) return false;
             if (words.size() > 1 && words[0].is("cltt"))
                 client_last = date_in(std::span(words).subspan(1));

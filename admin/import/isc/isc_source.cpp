@@ -5,7 +5,7 @@
 
 #include "admin/import/foreign_leases.h"
 #include "base/text.h"
-#include "store/sql/lease_loader.h"
+#include "store/leases/lease_loader.h"
 
 namespace leasehold {
 namespace {

@@ -7,7 +7,7 @@
 #include "admin/import/import_command.h"
 #include "admin/import/kea/kea_database.h"
 #include "admin/import/kea/kea_hosts.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 
 namespace leasehold {
 

@@ -1,7 +1,7 @@
 #include "admin/import/kea/kea_advice.h"
 
 #include "admin/import/kea/kea_database.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 
 namespace leasehold {
 

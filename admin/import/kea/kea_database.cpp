@@ -5,7 +5,7 @@
 
 #include "admin/import/kea/kea_tables.h"
 #include "base/check.h"
-#include "store/sql/lease_loader.h"
+#include "store/leases/lease_loader.h"
 
 namespace leasehold {
 

@@ -6,6 +6,7 @@
 #include "base/ip.h"
 #include "base/text.h"
 #include "domain/reservation.h"
+#include "store/hosts/host_row.h"
 
 namespace leasehold {
 namespace {

@@ -13,8 +13,8 @@
 #include "admin/migrate/migrator.h"
 #include "base/text.h"
 #include "store/lease_store.h"
+#include "store/open/session_factory.h"
 #include "store/private_file.h"
-#include "store/sql/session_factory.h"
 
 namespace leasehold {
 namespace {
@@ -113,9 +113,7 @@ Result<std::size_t> write_leases(LeaseStore& store, KeaFamily family, std::ostre
 /// Writes them all behind what is at the path: nothing, unless the shell says otherwise.
 Result<std::size_t> write_file(const AdminOptions& options, KeaFamily family,
                                const std::string& path, std::ostream& out, std::ostream& error) {
-    const auto maker = store_maker(options.database);
-    if (!maker) return tl::unexpected(maker.error());
-    const auto store = (*maker)(Random(0));
+    const auto store = open_leases(options.database, Random(0));
     std::ofstream file(path, std::ios::binary | std::ios::app);
     if (!file) return fail("cannot write the file " + path + ": " + std::strerror(errno));
     ProgressBar progress(out, output_is_terminal(), 0);

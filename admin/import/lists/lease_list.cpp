@@ -5,7 +5,8 @@
 #include "admin/import/import_command.h"
 #include "base/text.h"
 #include "codec/duid.h"
-#include "store/sql/lease_loader.h"
+#include "store/hosts/host_row.h"
+#include "store/leases/lease_loader.h"
 
 namespace leasehold {
 namespace {

@@ -31,15 +31,15 @@ Result<Value> from_store_thread(ControlledFrontend& frontend, Duration patience,
     return fail("the lease database is busy, or does not answer");
 }
 
-Result<std::set<std::uint32_t>> subnet_ids_of_leases(LeaseStore& leases, Family family) {
-    if (ReportStore* reports = leases.reports()) return reports->used_subnet_ids(family);
+Result<std::set<std::uint32_t>> subnet_ids_of_leases(const Stores& stores, Family family) {
+    if (stores.reports != nullptr) return stores.reports->used_subnet_ids(family);
     std::set<std::uint32_t> ids;
     for (const LeaseKind kind : kinds_of(family)) {
         LeaseFilter filter;
         filter.kind = kind;
         Cursor cursor;
         for (bool more = true; more;) {
-            const auto page = leases.list(filter, cursor);
+            const auto page = stores.leases->list(filter, cursor);
             if (!page) return tl::unexpected(page.error());
             for (const Lease& row : page->rows) ids.insert(row.subnet_id);
             more = !page->last && !page->rows.empty();
@@ -198,7 +198,7 @@ std::set<std::uint32_t> ChangeReview::read_used_ids(Family family) {
     if (RevisionTopic* revisions = frontend_.revisions())
         add(revisions->store().subnet_ids(family));
     add(from_store_thread<Ids>(frontend_, kReviewWaitMax, [family](const StoreAccess& access) {
-        Result<Ids> ids = subnet_ids_of_leases(access.leases, family);
+        Result<Ids> ids = subnet_ids_of_leases(access.stores, family);
         for (HostTable* table : access.topic.host_tables()) {
             if (!ids) break;
             auto more = table->subnet_ids(family);

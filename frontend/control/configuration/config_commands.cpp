@@ -1,4 +1,5 @@
 // The configuration: config-get, config-hash-get, config-test, config-set, config-reload.
+#include "base/text.h"
 #include "config/document/normalise.h"
 #include "config/document/section.h"
 #include "config/document/tool_view.h"

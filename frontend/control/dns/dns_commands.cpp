@@ -28,8 +28,7 @@ CommandAnswer resend_ddns(const CommandContext& context) {
     const auto address = address_to_resend(context.arguments, context.config.family);
     if (!address) return failed(address.error().message);
     if (!context.config.dhcp_ddns.enable_updates) return refuse("DDNS updating is not enabled");
-    DnsStore* store = context.store().leases.dns();
-    if (store == nullptr) return failed(kNoDnsTables);
+    DnsStore* store = context.store().stores.dns;
     const auto rows = store->leases_at({&*address, 1});
     if (!rows) return failed(rows.error().message);
     const std::string text = address->text();

@@ -5,10 +5,6 @@
 
 namespace leasehold {
 
-/// The error for a LeaseStore without dns().
-inline constexpr const char* kNoDnsTables =
-    "the lease database has no tables for DNS updates: run leasehold-admin db-upgrade";
-
 CommandAnswer dns_status(const CommandContext& context);
 CommandAnswer dns_repair(const CommandContext& context);
 

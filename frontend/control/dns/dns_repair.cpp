@@ -74,8 +74,8 @@ class RepairList final : public LongList {
     std::string_view name() const override { return "faults"; }
     bool is_slow() const override { return true; }
 
-    std::optional<CommandAnswer> read(LeaseStore& leases, const Take& take) override {
-        const auto done = leases.dns() != nullptr ? repair_.step(leases) : fail(kNoDnsTables);
+    std::optional<CommandAnswer> read(const Stores& stores, const Take& take) override {
+        const auto done = repair_.step(stores);
         if (!done) return failed("the repair is incomplete: " + done.error().message);
         if (!*done) return std::nullopt;
         const RepairReport report = repair_.report();

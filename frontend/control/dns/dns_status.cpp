@@ -111,7 +111,7 @@ const Config* config_of_address(const Ip& address, const Configs& configs) {
 /// The addresses of the leases and records with this name; those that are in DNS come first.
 Result<std::vector<Ip>> addresses_named(const std::string& name, const CommandContext& context) {
     LeaseStore& leases = context.store().leases;
-    auto records = leases.dns()->records_named({&name, 1});
+    auto records = context.store().stores.dns->records_named({&name, 1});
     if (!records) return tl::unexpected(records.error());
     std::ranges::stable_sort(*records, {}, [](auto& one) { return !is_published(one.forward); });
     std::vector<Ip> addresses;
@@ -138,7 +138,7 @@ CommandAnswer status_at(std::vector<Ip> addresses, const std::string& name,
     const bool has_more = addresses.size() > kStatusAddressesMax;
     if (has_more) addresses.resize(kStatusAddressesMax);
     std::erase_if(addresses, [&](const Ip& one) { return !config_of_address(one, configs); });
-    DnsStore& store = *context.store().leases.dns();
+    DnsStore& store = *context.store().stores.dns;
     const auto leases = store.leases_at(addresses);
     if (!leases) return failed(leases.error().message);
     const auto records = store.records_at(addresses);
@@ -173,7 +173,7 @@ CommandAnswer status_of_families(const CommandContext& context) {
             json = {{"updates", "off"}};
             continue;
         }
-        const auto backlog = context.store().leases.dns()->backlog(family, dns_duty(family));
+        const auto backlog = context.store().stores.dns->backlog(family, dns_duty(family));
         if (!backlog) return failed(backlog.error().message);
         json = to_json(*backlog);
         json["updates"] = configs.process->dns ? "dns-servers" : "kea-dhcp-ddns";
@@ -195,7 +195,6 @@ CommandAnswer dns_status(const CommandContext& context) {
     }
     if (by_name && name.empty()) arguments.complain("'hostname' parameter is empty");
     if (arguments.wrong()) return *arguments.wrong();
-    if (context.store().leases.dns() == nullptr) return failed(kNoDnsTables);
     if (by_address) return status_at({*address}, "", context);
     if (!by_name) return status_of_families(context);
     const auto addresses = addresses_named(name, context);

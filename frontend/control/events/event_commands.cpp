@@ -84,8 +84,7 @@ tl::expected<std::vector<Subscription>, CommandAnswer> chosen_backlogs(
     Arguments arguments(context.arguments);
     const std::string name = arguments.text("name"), frontend = arguments.text("frontend", "");
     if (arguments.wrong()) return tl::unexpected(*arguments.wrong());
-    EventStore* const store = context.store().leases.events();
-    if (store == nullptr) return tl::unexpected(failed(kNoEventTables));
+    EventStore* const store = context.store().stores.events;
     auto rows = store->subscriptions();
     if (!rows) return tl::unexpected(failed(rows.error().message));
     std::erase_if(*rows, [&](const Subscription& row) {
@@ -130,7 +129,7 @@ LeaseEvent made_up_event(Family family, DatabaseTime now, const Caller& caller) 
 CommandAnswer events_test(const CommandContext& context) {
     const auto rows = chosen_backlogs(context);
     if (!rows) return rows.error();
-    EventStore& store = *context.store().leases.events();
+    EventStore& store = *context.store().stores.events;
     Json queued = Json::array();
     for (const Subscription& row : *rows) {
         const auto backlog = store.backlog(row.id);
@@ -156,8 +155,8 @@ class DiscardList final : public LongList {
     std::string_view name() const override { return "subscribers"; }
     bool is_slow() const override { return true; }
 
-    std::optional<CommandAnswer> read(LeaseStore& leases, const Take& take) override {
-        if (const auto done = step(*leases.events(), take); !done) {
+    std::optional<CommandAnswer> read(const Stores& stores, const Take& take) override {
+        if (const auto done = step(*stores.events, take); !done) {
             return failed("only " + counted(total_, "event") +
                           " could be discarded: " + done.error().message);
         }

@@ -9,13 +9,14 @@
 #include "codec/option_value.h"
 #include "control/reports/device_finder.h"
 #include "control/reports/report_parts.h"
+#include "domain/lease_columns.h"
 #include "domain/settings/process_settings.h"
 
 namespace leasehold {
 namespace {
 
 constexpr std::uint32_t kDevicesMax = 1000;
-constexpr std::size_t kSearchTextMax = 800, kRelayIdMax = 255, kEthernetSize = 6;
+constexpr std::size_t kSearchTextMax = 800, kEthernetSize = 6;
 /// Containers may share a hardware address, so one device can have many identifiers and leases.
 constexpr std::size_t kAliasesMax = 6, kDeviceLeasesMax = 50;
 

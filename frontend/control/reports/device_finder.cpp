@@ -131,7 +131,7 @@ void DeviceFinder::scan_leases(LeaseScan scan) {
         if (is_scanned_for(lease, scan)) add(lease);
         return !more_leases_;
     };
-    if (ReportStore* reports = store.reports()) {
+    if (ReportStore* reports = context_.store().stores.reports) {
         scan.limit = limit_ + 1;
         const auto rows = reports->scan(scan);
         if (!rows) error_ = rows.error();

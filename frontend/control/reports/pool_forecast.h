@@ -9,7 +9,7 @@
 #include <optional>
 #include <span>
 
-#include "store/report_store.h"
+#include "store/reports/report_store.h"
 
 namespace leasehold {
 

@@ -108,11 +108,8 @@ Json lease_summary(const Lease& lease) {
 }
 
 Result<ReportStore*> reports_of(const CommandContext& context) {
-    if (ReportStore* reports = context.store().leases.reports()) return reports;
-    if (context.served.process->lease_database.type == DatabaseType::Memory) {
-        return fail("a lease-database in memory keeps no history: use sqlite, postgresql or mysql");
-    }
-    return fail("this frontend has no session with its database, and its log says why");
+    if (ReportStore* reports = context.store().stores.reports) return reports;
+    return fail("a lease-database in memory keeps no history: use sqlite, postgresql or mysql");
 }
 
 SharedLines shared_lines(const CommandContext& context, const LineQuery& query) {

@@ -8,7 +8,7 @@
 #include "control/command.h"
 #include "domain/lease.h"
 #include "domain/reservation.h"
-#include "store/report_store.h"
+#include "store/reports/report_store.h"
 
 namespace leasehold {
 

@@ -21,29 +21,29 @@ void AnswerWriter::add(CommandAnswer answer) {
 }
 
 std::string AnswerWriter::finish(StoreAccess* access) && {
-    std::string start = next(access == nullptr ? nullptr : &access->leases, kWholeAnswerMax);
+    std::string start = next(access == nullptr ? nullptr : &access->stores, kWholeAnswerMax);
     if (access != nullptr && !parts_.empty()) {
-        access->rest = [writer = std::move(*this)](LeaseStore& leases) mutable {
-            return writer.next(&leases, kAnswerPieceSize);
+        access->rest = [writer = std::move(*this)](const Stores& stores) mutable {
+            return writer.next(&stores, kAnswerPieceSize);
         };
     }
     return start;
 }
 
-std::string AnswerWriter::next(LeaseStore* leases, std::size_t size) {
+std::string AnswerWriter::next(const Stores* stores, std::size_t size) {
     std::string out;
     for (; !parts_.empty(); parts_.pop_front()) {
         const Part& part = parts_.front();
         out += part.text;
         if (part.list == nullptr) continue;
-        check(leases != nullptr, "only a command that has the store answers with a list");
-        if (out.size() >= size || !write_list(*part.list, *leases, size, out)) break;
+        check(stores != nullptr, "only a command that has the store answers with a list");
+        if (out.size() >= size || !write_list(*part.list, *stores, size, out)) break;
     }
     return out;
 }
 
 // "result" and "text" follow the list, so they can still report a database that failed halfway.
-bool AnswerWriter::write_list(LongList& list, LeaseStore& leases, std::size_t size,
+bool AnswerWriter::write_list(LongList& list, const Stores& stores, std::size_t size,
                               std::string& out) {
     const std::size_t start = out.size();
     const bool begins_here = !std::exchange(begun_, true);
@@ -54,8 +54,8 @@ bool AnswerWriter::write_list(LongList& list, LeaseStore& leases, std::size_t si
         out += to_text(item);
         return out.size() < size;
     };
-    std::optional<CommandAnswer> end = list.read(leases, take);
-    while (!end && !list.is_slow() && out.size() < size) end = list.read(leases, take);
+    std::optional<CommandAnswer> end = list.read(stores, take);
+    while (!end && !list.is_slow() && out.size() < size) end = list.read(stores, take);
     if (!end) {
         // An empty piece would end the answer, and JSON allows blanks between the items.
         if (out.empty()) out = " ";

@@ -10,6 +10,7 @@
 #include "control/caller.h"
 #include "control/controlled_frontend.h"
 #include "control/envelope.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
@@ -31,9 +32,9 @@ class AnswerWriter {
     };
 
     /// Returns about `size` octets, or an empty string at the end.
-    std::string next(LeaseStore* leases, std::size_t size);
+    std::string next(const Stores* stores, std::size_t size);
     /// Returns true once the list and the rest of its answer are written.
-    bool write_list(LongList& list, LeaseStore& leases, std::size_t size, std::string& out);
+    bool write_list(LongList& list, const Stores& stores, std::size_t size, std::string& out);
 
     Role role_;
     std::deque<Part> parts_;

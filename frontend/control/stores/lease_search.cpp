@@ -7,6 +7,7 @@
 
 #include "config/document/section.h"
 #include "control/host_json.h"
+#include "domain/lease_marks.h"
 #include "store/kea_csv_line.h"
 
 namespace leasehold {
@@ -66,10 +67,10 @@ class LeaseList final : public LongList {
 
     std::string_view name() const override { return "leases"; }
 
-    std::optional<CommandAnswer> read(LeaseStore& leases, const Take& take) override {
+    std::optional<CommandAnswer> read(const Stores& stores, const Take& take) override {
         Cursor& from = listing_.walk.from;
         bool pauses = false;
-        const auto walked = for_each_lease(leases, listing_.walk, [&](const Lease& lease) {
+        const auto walked = for_each_lease(*stores.leases, listing_.walk, [&](const Lease& lease) {
             if (listing_.wanted && !listing_.wanted(lease)) return true;
             from.after = lease.address;
             pauses = !take(lease_to_json(lease));

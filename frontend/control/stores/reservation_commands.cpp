@@ -126,7 +126,7 @@ class HostList final : public LongList {
 
     std::string_view name() const override { return "hosts"; }
 
-    std::optional<CommandAnswer> read(LeaseStore&, const Take& take) override {
+    std::optional<CommandAnswer> read(const Stores&, const Take& take) override {
         const Config& config = *walk_.served.of(walk_.family);
         auto page = next_small_page();
         if (!page) return failed(page.error().message);

@@ -5,6 +5,7 @@
 #include <array>
 
 #include "base/check.h"
+#include "base/text.h"
 #include "codec/option_value.h"
 #include "domain/exchange.h"
 #include "domain/expression.h"

@@ -4,6 +4,7 @@
 
 #include <initializer_list>
 
+#include "base/text.h"
 #include "domain/expression.h"
 #include "domain/expression/lexer.h"
 

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 
+#include "domain/lease_marks.h"
+
 namespace leasehold {
 
 void RecentDeclines::learn(const Lease& row, DatabaseTime now) {
     if (row.state != LeaseState::Declined) return;
-    const auto decliner = static_cast<std::uint32_t>(row.write_id >> kDeclinerShift);
+    const auto decliner = decliner_of(row);
     add(decliner, row.address, row.changed_at, now);
 }
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "domain/lease_marks.h"
+
 namespace leasehold {
 
 bool WrittenOffers::has_room(const std::string& place, DatabaseTime now) {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "domain/clients/network.h"
+#include "domain/lease_marks.h"
 #include "domain/overlap.h"
 #include "domain/queries/lease_query_rules.h"
 

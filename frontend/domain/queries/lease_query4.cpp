@@ -5,6 +5,7 @@
 
 #include "codec/lease_query4.h"
 #include "codec/option_value.h"
+#include "domain/lease_marks.h"
 #include "domain/queries/lease_query_rules.h"
 #include "domain/renewal_delays.h"
 #include "domain/v4/stashed_information.h"

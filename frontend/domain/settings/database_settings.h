@@ -45,6 +45,7 @@ struct DatabaseConfig {
     bool readonly = false;  ///< hosts databases only: a read-only server is acceptable
     /// For the commands that make a database the newest: use the first server that takes writes.
     bool takes_first_server = false;
+    std::string session_name = "leasehold";  ///< the server shows it to its administrators
     /// Without these four settings the frontend retries for ever. As in Kea, an explicit 0 for
     /// either number switches reconnecting off.
     std::optional<bool> retry_on_startup;
@@ -61,7 +62,8 @@ struct ConfigControl {
     bool operator==(const ConfigControl&) const = default;
 };
 
-/// lease-history: record every change of a lease (store/sql/records.h). Kea lacks this keyword.
+/// lease-history: record every change of a lease (store/lease_table/records.h). Kea lacks this
+/// keyword.
 struct HistoryConfig {
     bool enabled = false;
     std::uint32_t retention_s = 90 * 86400;  ///< how long a record is kept; 0: for ever

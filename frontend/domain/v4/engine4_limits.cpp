@@ -3,7 +3,7 @@
 #include "domain/clients/classify.h"
 #include "domain/clients/hook_clients.h"
 #include "domain/clients/network.h"
-#include "domain/fixed_offer.h"
+#include "domain/lease_marks.h"
 #include "domain/limits/limits.h"
 #include "domain/v4/engine4_rules.h"
 #include "domain/v4/owner.h"

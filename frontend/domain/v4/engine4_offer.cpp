@@ -2,6 +2,7 @@
 
 #include "domain/clients/classify.h"
 #include "domain/clients/reply_settings.h"
+#include "domain/lease_marks.h"
 #include "domain/v4/engine4_rules.h"
 #include "domain/v4/owner.h"
 #include "domain/v4/reply4.h"

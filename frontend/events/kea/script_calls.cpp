@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "codec/option_defs.h"
+#include "domain/lease_marks.h"
 #include "events/kea/script_variables.h"
 
 namespace leasehold {

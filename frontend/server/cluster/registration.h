@@ -16,7 +16,7 @@
 #include "server/cluster/cluster_clock.h"
 #include "server/database/reconnecting_store.h"
 #include "server/observer/observer_log.h"
-#include "store/frontend_registry.h"
+#include "store/registry/frontend_registry.h"
 
 namespace leasehold {
 

@@ -60,11 +60,11 @@ class ControlConnection::RequestJob {
 
     /// Runs on the store thread. An answer that has begun cannot be refused, so a failure cuts it
     /// off.
-    void read_piece(LeaseStore& leases) const {
+    void read_piece(const Stores& stores) const {
         const auto rest = rest_.lock();
         if (rest == nullptr) return;
         const bool read = has_memory_for([&] {
-            post_to_connection([piece = (*rest)(leases)](ControlConnection& connection) mutable {
+            post_to_connection([piece = (*rest)(stores)](ControlConnection& connection) mutable {
                 if (piece.empty()) connection.rest_ = nullptr;
                 if (!connection.hold_answer(std::max(piece.size(), kPieceRoom)))
                     return connection.close();
@@ -139,7 +139,7 @@ void ControlConnection::answer(RequestHandler handler, ControlRequest request) {
 void ControlConnection::fetch_more() {
     close_after(kStoreMax);
     const auto read = [job = RequestJob(*this)](StoreAccess& access) {
-        job.read_piece(access.leases);
+        job.read_piece(access.stores);
     };
     if (!context_->frontend.use_store(read)) close();
 }

@@ -5,8 +5,9 @@
 #include "base/check.h"
 #include "dbschema/schema_version.h"
 #include "server/runtime/clock.h"
-#include "store/sql/session_factory.h"
-#include "store/statements/statements.h"
+#include "store/hosts/host_statements.h"
+#include "store/open/session_factory.h"
+#include "store/registry/registry_statements.h"
 #include "store/store_options.h"
 
 namespace leasehold {
@@ -145,11 +146,11 @@ void HostDatabasesMaker::report(std::vector<Trouble>& troubles, MonotonicTime no
     }
 }
 
-std::unique_ptr<HostStore> HostDatabasesMaker::make() const {
+std::unique_ptr<HostStore> HostDatabasesMaker::make(const SessionPurpose& worker) const {
     if (databases_.empty()) return nullptr;
     std::vector<HostDatabases::Database> made;
     for (std::size_t i = 0; i < databases_.size(); ++i) {
-        auto session = make_session(databases_[i]);
+        auto session = session_for(databases_[i], worker);
         check(session.has_value(), "hosts-databases are of types that take SQL");
         const TellRow tell = [watch = watches_[i]](const std::string& what) {
             watch->tell_row(what, monotonic_now());

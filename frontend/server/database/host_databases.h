@@ -14,7 +14,7 @@
 #include "server/database/database_wait.h"
 #include "server/database/reconnecting_store.h"
 #include "server/observer/observer_log.h"
-#include "store/sql/sql_host_store.h"
+#include "store/hosts/sql_host_store.h"
 
 namespace leasehold {
 
@@ -75,7 +75,7 @@ class HostDatabasesMaker {
   public:
     HostDatabasesMaker(std::vector<DatabaseConfig> databases, HostsConfig current, const Log& log,
                        const std::function<void()>& gave_up);
-    std::unique_ptr<HostStore> make() const;
+    std::unique_ptr<HostStore> make(const SessionPurpose& worker) const;
     /// Adds a trouble for each database that does not answer.
     void report(std::vector<Trouble>& troubles, MonotonicTime now) const;
 

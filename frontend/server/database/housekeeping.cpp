@@ -8,7 +8,6 @@
 #include "domain/limits/limits.h"
 #include "server/database/pool_refresh.h"
 #include "server/database/subnet_counts.h"
-#include "store/statements/statements.h"
 
 namespace leasehold {
 
@@ -64,15 +63,15 @@ void Housekeeping::tick(MonotonicTime now) {
     full_tick_due_ = now + kHousekeepingTick;
     if (!store_.connected()) store_.mend(now);
     store_.watch_obstacles();
-    const bool may_work = store_.connected() && store_.watch_failover();
-    is_barred_ = !may_work && is_barred(store_);
-    if (const FailoverGate* gate = store_.failover()) {
+    const Result<void> watched = store_.watch_failover();
+    is_barred_ = !watched && watched.error().kind == Error::Kind::Barred;
+    if (const FailoverGate* gate = store_.stores().failover) {
         const std::vector<Share> risky = gate->risky_shares();
         for (const ServedFamily& each : served_) {
             each.view.with([&](PoolView& view) { view.set_risky_shares(risky); });
         }
     }
-    if (may_work) look_after(now);
+    if (watched && store_.connected()) look_after(now);
     connected_ = store_.connected();
     gave_up_ = store_.gave_up();
 }
@@ -83,12 +82,12 @@ Duration Housekeeping::pause() const {
 }
 
 void Housekeeping::leave() {
-    if (FailoverGate* gate = store_.failover()) gate->leave();
+    if (FailoverGate* gate = store_.stores().failover) gate->leave();
 }
 
 void Housekeeping::look_after(MonotonicTime now) {
     if (fill_wanted_.exchange(false)) filled_ = false;
-    if (FailoverGate* gate = store_.failover()) {
+    if (FailoverGate* gate = store_.stores().failover) {
         // Rows that were restored after a failover have an old changed_at, which refresh() misses.
         const Epoch epoch = gate->current_epoch().value_or(epoch_);
         if (std::exchange(epoch_, epoch) != epoch) filled_ = false;
@@ -121,7 +120,8 @@ void Housekeeping::look_after(MonotonicTime now) {
         count_due_ = now + kRefresh;
         (void)count();
     }
-    if (ReportStore* tables = store_.reports()) reports_.tick(*tables, served_, counts_, now);
+    if (ReportStore* tables = store_.stores().reports)
+        reports_.tick(*tables, served_, counts_, now);
 }
 
 bool Housekeeping::was_set_back() const {

@@ -25,14 +25,12 @@ ObstacleWatch::ObstacleWatch(std::shared_ptr<const Obstacles> obstacles)
     : obstacles_(std::move(obstacles)) {}
 
 void ObstacleWatch::report(FrontendStatus& status) {
-    const std::string trouble = obstacles_->trouble();
-    if (trouble.empty()) return;
-    // The database's own words follow the first colon. If the frontend is Down for lack of a
-    // session, this is the cause.
-    const std::size_t colon = trouble.find(": ");
-    status.troubles.push_back(
-        {TroublePart::Database, status.has_database ? HealthLevel::Impaired : HealthLevel::Down,
-         trouble.substr(0, colon), colon == std::string::npos ? "" : trouble.substr(colon + 2)});
+    Trouble trouble = obstacles_->trouble();
+    if (trouble.text.empty()) return;
+    trouble.part = TroublePart::Database;
+    // If the frontend is Down for lack of a session, this is the cause.
+    if (!status.has_database) trouble.level = HealthLevel::Down;
+    status.troubles.push_back(std::move(trouble));
 }
 
 }  // namespace leasehold

@@ -20,11 +20,8 @@ OutboxWatch::OutboxWatch(std::shared_ptr<KnownSubscribers> subscribers, const Lo
 OutboxWatch::~OutboxWatch() { subscribers_->faults().log_to(nullptr); }
 
 void OutboxWatch::report(FrontendStatus& status) {
-    // The database's error follows the first colon.
-    const std::string trouble = subscribers_->faults().trouble();
-    const std::size_t colon = trouble.find(": ");
-    status.impair(TroublePart::Outbox, trouble.substr(0, colon),
-                  colon == std::string::npos ? "" : trouble.substr(colon + 2));
+    const Trouble trouble = subscribers_->faults().trouble();
+    status.impair(TroublePart::Outbox, trouble.text, trouble.detail);
 }
 
 }  // namespace leasehold

@@ -5,7 +5,7 @@
 
 #include "server/observer/observer_log.h"
 #include "server/runtime/service.h"
-#include "store/known_subscribers.h"
+#include "store/events/known_subscribers.h"
 
 namespace leasehold {
 

@@ -5,6 +5,17 @@
 
 namespace leasehold {
 
+OpenStore store_opener(MakeStores make, SessionPurpose purpose) {
+    return [make = std::move(make), purpose = std::move(purpose)]() -> Result<Stores> {
+        Stores stores = make(purpose);
+        Question probe;
+        probe.client = {ClientId::Kind::HardwareAddress, {0}};
+        const auto answer = stores.leases->look_up({&probe, 1});
+        if (answer || answer.error().kind == Error::Kind::Barred) return stores;
+        return tl::unexpected(answer.error());
+    };
+}
+
 ReconnectPlan ReconnectPlan::of(const DatabaseConfig& database) {
     ReconnectPlan plan;
     plan.tries_max = database.max_reconnect_tries;
@@ -34,15 +45,15 @@ ReconnectingStore::ReconnectingStore(OpenStore open, ReconnectPlan plan, std::st
 
 void ReconnectingStore::mend(MonotonicTime now) {
     const bool called = slot_.take_call();
-    if (session_ || gave_up()) return;
+    if (connected() || gave_up()) return;
     if (now >= next_try_) {
         plan_next(now);
     } else if (!called) {
         return;
     }
-    Result<std::unique_ptr<LeaseStore>> session = open_();
+    Result<Stores> session = open_();
     if (session) {
-        session_ = std::move(*session);
+        stores_ = std::move(*session);
         proven_ = false;
         wrote_ = false;
         slot_.found(Proof::Answers);
@@ -65,7 +76,7 @@ void ReconnectingStore::plan_next(MonotonicTime now) {
     started_ = true;
 }
 
-/// Whoever ends the program for it says so itself, once for all sessions.
+/// If this ends the program, the frontend logs it instead, once for all sessions.
 void ReconnectingStore::tell_used_up() {
     if (plan_.may_exit || std::exchange(told_used_up_, true)) return;
     const bool disabled = plan_.tries_max == 0U;
@@ -78,8 +89,8 @@ void ReconnectingStore::tell_used_up() {
 template <class Answer>
 Result<Answer> ReconnectingStore::checked(Call call, Result<Answer> answer) {
     if (!answer) {
-        if (is_barred(*session_)) return answer;  // the repair writes its own log lines
-        if (session_->busy()) {
+        if (answer.error().kind == Error::Kind::Barred) return answer;  // the repair logs that
+        if (answer.error().kind == Error::Kind::Busy) {
             hold_up(answer.error());
         } else {
             if (call == Call::Write) owes_write_ = true;
@@ -114,7 +125,7 @@ void ReconnectingStore::lose(const Error& error) {
     lost_ = true;
     held_up_ = false;
     why_none_ = error.message;
-    session_.reset();
+    stores_ = {};
     slot_.wait(next_try_, owes_write_ ? Proof::Writes : Proof::Answers);
     log_.warn(LogTopic::Database, "DHCP4_DB_RECONNECT_LOST_CONNECTION",
               owner_ + " lost its session with the database: " + why_none_);
@@ -122,13 +133,13 @@ void ReconnectingStore::lose(const Error& error) {
 }
 
 Result<std::vector<Facts>> ReconnectingStore::look_up(std::span<const Question> questions) {
-    if (!session_) return fail(why_none_);
-    return checked(Call::Read, session_->look_up(questions));
+    if (!connected()) return fail(why_none_);
+    return checked(Call::Read, stores_.leases->look_up(questions));
 }
 
 Result<std::vector<Outcome>> ReconnectingStore::commit(std::span<const Writes> batch) {
-    if (!session_) return fail(why_none_);
-    Result<std::vector<Outcome>> outcomes = session_->commit(batch);
+    if (!connected()) return fail(why_none_);
+    Result<std::vector<Outcome>> outcomes = stores_.leases->commit(batch);
     // A locked table yields conflicts too, so those do not show that the lock is gone.
     const auto conflicts = [](const Outcome& one) { return one.kind == Outcome::Kind::Conflict; };
     if (held_up_ && outcomes && std::ranges::all_of(*outcomes, conflicts)) return outcomes;
@@ -136,195 +147,65 @@ Result<std::vector<Outcome>> ReconnectingStore::commit(std::span<const Writes> b
 }
 
 Result<Page<Lease>> ReconnectingStore::list(const LeaseFilter& filter, const Cursor& cursor) {
-    if (!session_) return fail(why_none_);
-    return checked(Call::Read, session_->list(filter, cursor));
+    if (!connected()) return fail(why_none_);
+    return checked(Call::Read, stores_.leases->list(filter, cursor));
 }
 
 Result<Changes> ReconnectingStore::changed_since(const Mark& mark) {
-    if (!session_) return fail(why_none_);
-    return checked(Call::Read, session_->changed_since(mark));
+    if (!connected()) return fail(why_none_);
+    return checked(Call::Read, stores_.leases->changed_since(mark));
 }
 
 Result<std::size_t> ReconnectingStore::move_leases(std::span<const LeaseMove> moves) {
-    if (!session_) return fail(why_none_);
-    return checked(Call::Write, session_->move_leases(moves));
+    if (!connected()) return fail(why_none_);
+    return checked(Call::Write, stores_.leases->move_leases(moves));
 }
 
 Result<std::size_t> ReconnectingStore::reclaim(Share share, std::size_t max,
                                                std::uint32_t hold_seconds) {
-    if (!session_) return fail(why_none_);
-    return checked(Call::Write, session_->reclaim(share, max, hold_seconds));
+    if (!connected()) return fail(why_none_);
+    return checked(Call::Write, stores_.leases->reclaim(share, max, hold_seconds));
 }
 
 Result<std::size_t> ReconnectingStore::reclaim_all(std::size_t max, std::uint32_t hold_seconds) {
-    if (!session_) return fail(why_none_);
-    return checked(Call::Write, session_->reclaim_all(max, hold_seconds));
+    if (!connected()) return fail(why_none_);
+    return checked(Call::Write, stores_.leases->reclaim_all(max, hold_seconds));
 }
 
 Result<std::size_t> ReconnectingStore::forget_slots() {
-    if (!session_) return fail(why_none_);
-    Result<std::size_t> deleted = session_->forget_slots();
+    if (!connected()) return fail(why_none_);
+    Result<std::size_t> deleted = stores_.leases->forget_slots();
     // If nothing was deleted, the call has only read.
     const Call call = deleted && *deleted == 0 ? Call::Read : Call::Write;
     return checked(call, std::move(deleted));
 }
 
 Result<std::size_t> ReconnectingStore::forget_history(std::uint32_t retention_seconds) {
-    if (!session_) return fail(why_none_);
-    return checked(Call::Write, session_->forget_history(retention_seconds));
+    if (!connected()) return fail(why_none_);
+    return checked(Call::Write, stores_.leases->forget_history(retention_seconds));
 }
 
 Result<bool> ReconnectingStore::count_leases(LeaseCounts& counts, const Configs& configs,
                                              Duration patience) {
-    if (!session_) return fail(why_none_);
-    Result<bool> more = session_->count_leases(counts, configs, patience);
-    // Whoever leaves it to the others only reads.
+    if (!connected()) return fail(why_none_);
+    Result<bool> more = stores_.leases->count_leases(counts, configs, patience);
+    // A frontend that does not count has only read.
     return checked(more ? Call::Read : Call::Write, std::move(more));
 }
 
 Result<void> ReconnectingStore::watch_failover() {
-    FailoverGate* const gate = failover();
+    FailoverGate* const gate = stores_.failover;
     if (gate == nullptr) return {};
     Result<void> watched = gate->watch();
     // A success says nothing about the lease table, which may be locked.
     return watched ? watched : checked(Call::Read, watched);
 }
 
-DnsStore* ReconnectingStore::dns() {
-    dns_.owner = this;  // not in the constructor, because the store may have been moved since
-    return &dns_;
-}
-
-Result<DnsStore*> ReconnectingStore::Dns::current() const {
-    if (!owner->session_) return fail(owner->why_none_);
-    DnsStore* store = owner->session_->dns();
-    if (store == nullptr) return fail("this lease database has no tables for DNS updates");
-    return store;
-}
-
-template <class Work>
-auto ReconnectingStore::Dns::forward(Call call, Work work) {
-    return current().and_then([&](DnsStore* store) { return owner->checked(call, work(*store)); });
-}
-
-Result<DutyState> ReconnectingStore::Dns::take_duty(const DutyClaim& claim, Duration length) {
-    return current().and_then([&](DnsStore* store) {
-        const Result<DutyState> state = store->take_duty(claim, length);
-        // Only the holder writes. The others could never prove that writing works again.
-        return owner->checked(state && state->held ? Call::Write : Call::Read, state);
-    });
-}
-
-/// Counts as a read, because it writes nothing unless the claimant holds the duty.
-Result<void> ReconnectingStore::Dns::release_duty(const DutyClaim& claim) {
-    return forward(Call::Read, [&](DnsStore& store) { return store.release_duty(claim); });
-}
-
-Result<std::vector<Lease>> ReconnectingStore::Dns::leases_at(std::span<const Ip> addresses) {
-    return forward(Call::Read, [&](DnsStore& store) { return store.leases_at(addresses); });
-}
-
-Result<std::vector<DnsRecord>> ReconnectingStore::Dns::records_at(std::span<const Ip> addresses) {
-    return forward(Call::Read, [&](DnsStore& store) { return store.records_at(addresses); });
-}
-
-Result<std::vector<DnsRecord>> ReconnectingStore::Dns::records_named(
-    std::span<const std::string> names) {
-    return forward(Call::Read, [&](DnsStore& store) { return store.records_named(names); });
-}
-
-Result<std::vector<DnsRecord>> ReconnectingStore::Dns::list(Family family, DnsRows which,
-                                                            const std::optional<DnsRecordId>& after,
-                                                            std::size_t limit) {
-    return forward(Call::Read,
-                   [&](DnsStore& store) { return store.list(family, which, after, limit); });
-}
-
-Result<DnsBacklog> ReconnectingStore::Dns::backlog(Family family, const std::string& duty) {
-    return forward(Call::Read, [&](DnsStore& store) { return store.backlog(family, duty); });
-}
-
-Result<bool> ReconnectingStore::Dns::write(const DutyClaim& claim, const DnsChanges& changes) {
-    return current().and_then([&](DnsStore* store) {
-        const Result<bool> written = store->write(claim, changes);
-        const bool only_read = changes.empty() || (written && !*written);
-        return owner->checked(only_read ? Call::Read : Call::Write, written);
-    });
-}
-
-Result<void> ReconnectingStore::Dns::request(std::span<const DnsRecord> records) {
-    return forward(records.empty() ? Call::Read : Call::Write,
-                   [&](DnsStore& store) { return store.request(records); });
-}
-
-Result<std::vector<DnsRequest>> ReconnectingStore::Dns::requests(Family family, std::size_t limit) {
-    return forward(Call::Read, [&](DnsStore& store) { return store.requests(family, limit); });
-}
-
 Result<EventNeeds> ReconnectingStore::event_needs(Family family) {
-    if (!session_) return fail(why_none_);
-    Result<EventNeeds> needs = session_->event_needs(family);
+    if (!connected()) return fail(why_none_);
+    Result<EventNeeds> needs = stores_.leases->event_needs(family);
     // An answer usually comes from memory, and so proves nothing about the session.
     return needs ? needs : checked(Call::Read, needs);
-}
-
-EventStore* ReconnectingStore::events() {
-    events_.owner = this;  // not in the constructor, because the store may have been moved since
-    return &events_;
-}
-
-Result<EventStore*> ReconnectingStore::Events::current() const {
-    if (!owner->session_) return fail(owner->why_none_);
-    EventStore* store = owner->session_->events();
-    if (store == nullptr) return fail("this lease database has no tables for lease events");
-    return store;
-}
-
-template <class Work>
-auto ReconnectingStore::Events::forward(Call call, Work work) {
-    return current().and_then(
-        [&](EventStore* store) { return owner->checked(call, work(*store)); });
-}
-
-Result<void> ReconnectingStore::Events::subscribe(const Subscription& subscription) {
-    return forward(Call::Write, [&](EventStore& store) { return store.subscribe(subscription); });
-}
-
-Result<void> ReconnectingStore::Events::unsubscribe(const SubscriberId& id) {
-    return forward(Call::Write, [&](EventStore& store) { return store.unsubscribe(id); });
-}
-
-Result<std::vector<Subscription>> ReconnectingStore::Events::subscriptions() {
-    return forward(Call::Read, [&](EventStore& store) { return store.subscriptions(); });
-}
-
-Result<std::vector<StoredEvent>> ReconnectingStore::Events::read(const SubscriberId& id,
-                                                                 std::size_t limit,
-                                                                 std::uint64_t after) {
-    return forward(Call::Read, [&](EventStore& store) { return store.read(id, limit, after); });
-}
-
-Result<void> ReconnectingStore::Events::erase(const SubscriberId& id,
-                                              std::span<const std::uint64_t> event_ids,
-                                              bool as_dropped) {
-    return forward(event_ids.empty() ? Call::Read : Call::Write,
-                   [&](EventStore& store) { return store.erase(id, event_ids, as_dropped); });
-}
-
-Result<std::size_t> ReconnectingStore::Events::drop(const SubscriberId& id, DatabaseTime before,
-                                                    std::uint64_t keep) {
-    return current().and_then([&](EventStore* store) {
-        const Result<std::size_t> dropped = store->drop(id, before, keep);
-        return owner->checked(dropped && *dropped == 0 ? Call::Read : Call::Write, dropped);
-    });
-}
-
-Result<EventBacklog> ReconnectingStore::Events::backlog(const SubscriberId& id) {
-    return forward(Call::Read, [&](EventStore& store) { return store.backlog(id); });
-}
-
-Result<void> ReconnectingStore::Events::add(const SubscriberId& id, const LeaseEvent& event) {
-    return forward(Call::Write, [&](EventStore& store) { return store.add(id, event); });
 }
 
 }  // namespace leasehold

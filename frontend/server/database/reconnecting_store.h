@@ -1,9 +1,7 @@
 #pragma once
-// A LeaseStore that outlives its sessions: it lets a failed session go, and opens another when its
-// owner says so, with growing waits, or sooner if another session of the frontend has
-// found the database. Between sessions every call fails at once. A session that was only busy() is
-// kept.
-// Belongs to one thread.
+// The leases for a worker or for housekeeping, under max-reconnect-tries and on-fail. After an
+// error it drops its stores, and opens others when mend() is due, or when another session has
+// reconnected. In between, every call fails at once. Belongs to one thread.
 
 #include <algorithm>
 #include <functional>
@@ -16,15 +14,13 @@
 #include "domain/settings/database_settings.h"
 #include "server/database/reconnect_schedule.h"
 #include "server/observer/observer_log.h"
-#include "store/dns_store.h"
-#include "store/event_store.h"
-#include "store/failover_gate.h"
-#include "store/lease_store.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
 /// Opens a session, and has it answer once.
-using OpenStore = std::function<Result<std::unique_ptr<LeaseStore>>()>;
+using OpenStore = std::function<Result<Stores>()>;
+OpenStore store_opener(MakeStores make, SessionPurpose purpose);
 
 /// How often and how long to try: 1 s, doubling up to 10 s, for ever; what the configuration gives
 /// explicitly is kept to, as Kea does: max-reconnect-tries, reconnect-wait-time, on-fail. If
@@ -49,7 +45,7 @@ class ReconnectingStore : public LeaseStore {
     ReconnectingStore(OpenStore open, ReconnectPlan plan, std::string owner, const Log& log,
                       ReconnectSlot slot = {});
 
-    bool connected() const { return session_ != nullptr; }
+    bool connected() const { return stores_.leases != nullptr; }
     /// When mend() next tries; only while not connected.
     MonotonicTime next_try() const { return next_try_; }
     /// mend() tries at once: another session has found the database. Takes no lock.
@@ -60,10 +56,9 @@ class ReconnectingStore : public LeaseStore {
     /// The configuration limits the tries, they are used up, and that is to end the program.
     bool gave_up() const { return plan_.may_exit && used_up(); }
 
-    bool busy() const override { return session_ && session_->busy(); }
     Result<std::vector<Facts>> look_up(std::span<const Question> questions) override;
     Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override;
-    bool extends_leases() const override { return session_ && session_->extends_leases(); }
+    bool extends_leases() const override { return connected() && stores_.leases->extends_leases(); }
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override;
     Result<Changes> changed_since(const Mark& mark) override;
     Result<std::size_t> move_leases(std::span<const LeaseMove> moves) override;
@@ -73,75 +68,25 @@ class ReconnectingStore : public LeaseStore {
     Result<std::size_t> forget_history(std::uint32_t retention_seconds) override;
     Result<bool> count_leases(LeaseCounts& counts, const Configs& configs,
                               Duration patience) override;
-    /// Never nullptr. It stays valid across sessions, until this store is moved or destroyed.
-    DnsStore* dns() override;
-    /// The same holds for this one.
-    EventStore* events() override;
-    /// nullptr between sessions. Its errors do not end the session.
-    ReportStore* reports() override { return session_ ? session_->reports() : nullptr; }
-    /// nullptr between sessions. Its errors do not end the session either.
-    FailoverGate* failover() override { return session_ ? session_->failover() : nullptr; }
+    bool remember(const Lease& lease) override {
+        return !connected() || stores_.leases->remember(lease);
+    }
+    /// Empty between sessions. Errors of calls that bypass this class do not end the session.
+    const Stores& stores() const { return stores_; }
     /// FailoverGate::watch(), if the session has a gate.
     Result<void> watch_failover();
     Result<EventNeeds> event_needs(Family family) override;
     void watch_obstacles() override {
-        if (session_) session_->watch_obstacles();
+        if (connected()) stores_.leases->watch_obstacles();
     }
 
   private:
     enum class Call : std::uint8_t { Read, Write };
 
-    /// Forwards each call to the DnsStore of the current session.
-    class Dns final : public DnsStore {
-      public:
-        ReconnectingStore* owner = nullptr;
-
-        Result<DutyState> take_duty(const DutyClaim& claim, Duration length) override;
-        Result<void> release_duty(const DutyClaim& claim) override;
-        Result<std::vector<Lease>> leases_at(std::span<const Ip> addresses) override;
-        Result<std::vector<DnsRecord>> records_at(std::span<const Ip> addresses) override;
-        Result<std::vector<DnsRecord>> records_named(std::span<const std::string> names) override;
-        Result<std::vector<DnsRecord>> list(Family family, DnsRows which,
-                                            const std::optional<DnsRecordId>& after,
-                                            std::size_t limit) override;
-        Result<DnsBacklog> backlog(Family family, const std::string& duty) override;
-        Result<bool> write(const DutyClaim& claim, const DnsChanges& changes) override;
-        Result<void> request(std::span<const DnsRecord> records) override;
-        Result<std::vector<DnsRequest>> requests(Family family, std::size_t limit) override;
-
-      private:
-        Result<DnsStore*> current() const;
-        template <class Work>
-        auto forward(Call call, Work work);
-    };
-
-    /// Forwards each call to the EventStore of the current session.
-    class Events final : public EventStore {
-      public:
-        ReconnectingStore* owner = nullptr;
-
-        Result<void> subscribe(const Subscription& subscription) override;
-        Result<void> unsubscribe(const SubscriberId& id) override;
-        Result<std::vector<Subscription>> subscriptions() override;
-        Result<std::vector<StoredEvent>> read(const SubscriberId& id, std::size_t limit,
-                                              std::uint64_t after) override;
-        Result<void> erase(const SubscriberId& id, std::span<const std::uint64_t> event_ids,
-                           bool as_dropped) override;
-        Result<std::size_t> drop(const SubscriberId& id, DatabaseTime before,
-                                 std::uint64_t keep) override;
-        Result<EventBacklog> backlog(const SubscriberId& id) override;
-        Result<void> add(const SubscriberId& id, const LeaseEvent& event) override;
-
-      private:
-        Result<EventStore*> current() const;
-        template <class Work>
-        auto forward(Call call, Work work);
-    };
-
     template <class Answer>
     Result<Answer> checked(Call call, Result<Answer> answer);
     bool used_up() const {
-        return session_ == nullptr && started_ && plan_.tries_max && tries_ >= *plan_.tries_max;
+        return !connected() && started_ && plan_.tries_max && tries_ >= *plan_.tries_max;
     }
     void plan_next(MonotonicTime now);
     void tell_used_up();
@@ -153,9 +98,7 @@ class ReconnectingStore : public LeaseStore {
     std::string owner_;
     const Log& log_;
     ReconnectSlot slot_;
-    std::unique_ptr<LeaseStore> session_;
-    Dns dns_;
-    Events events_;
+    Stores stores_;
     std::string why_none_ = "no session with the database yet";
     MonotonicTime next_try_;
     Backoff backoff_;

@@ -9,7 +9,7 @@
 #include "server/database/served_family.h"
 #include "server/observer/observer_log.h"
 #include "store/lease_counts.h"
-#include "store/report_store.h"
+#include "store/reports/report_store.h"
 
 namespace leasehold {
 

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "domain/configs.h"
-#include "store/lease_index.h"
+#include "store/lease_table/lease_index.h"
 
 namespace leasehold {
 namespace {

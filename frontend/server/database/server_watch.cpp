@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "control/controlled_frontend.h"
+#include "store/open/session_factory.h"
 #include "store/servers/choosing_session.h"
-#include "store/sql/session_factory.h"
 
 namespace leasehold {
 namespace {
@@ -20,9 +20,11 @@ std::vector<DatabaseConfig> databases_of(const ProcessSettings& process) {
 
 }  // namespace
 
-std::vector<std::shared_ptr<SharedDatabase>> share_databases(const ProcessSettings& process) {
+std::vector<std::shared_ptr<SharedDatabase>> share_databases(const ProcessSettings& process,
+                                                             const std::string& frontend) {
     std::vector<std::shared_ptr<SharedDatabase>> all;
-    for (const DatabaseConfig& each : databases_of(process)) all.push_back(share_database(each));
+    for (const DatabaseConfig& each : databases_of(process))
+        all.push_back(share_database(each, frontend));
     return all;
 }
 

@@ -16,7 +16,8 @@
 namespace leasehold {
 
 /// Calls share_database() for each database of the frontend. Keep the result until it ends.
-std::vector<std::shared_ptr<SharedDatabase>> share_databases(const ProcessSettings& process);
+std::vector<std::shared_ptr<SharedDatabase>> share_databases(const ProcessSettings& process,
+                                                             const std::string& frontend);
 
 class ServerWatch final : public Service {
   public:

@@ -1,5 +1,5 @@
 #pragma once
-// A thread with its own lease store, for work that must not delay DHCP: control commands and lease
+// A thread with its own stores, for work that must not delay DHCP: control commands and lease
 // queries. It runs jobs one at a time, in order. Thread-safe.
 
 #include <deque>
@@ -7,19 +7,19 @@
 #include <mutex>
 #include <string>
 
-#include "server/database/reconnecting_store.h"
+#include "store/stores.h"
 #include "threads/loop_thread.h"
 
 namespace leasehold {
 
 class StoreThread {
   public:
-    using Job = std::function<void(LeaseStore&)>;
+    using Job = std::function<void(const Stores&)>;
     /// The length of the queue: one job for each connection of the control server.
     static constexpr std::size_t kWaitingMax = 64;
 
-    /// The first job opens the database session. `owner` names it in the log, such as "commands".
-    StoreThread(OpenStore open, std::string owner, const Log& log);
+    /// The thread calls `stores` for each job.
+    explicit StoreThread(std::function<Stores()> stores);
 
     /// Queues the job. Returns false if the queue is full or the thread is stopping. While the
     /// database is unreachable, the job still runs, and its calls to the store fail with the
@@ -31,17 +31,11 @@ class StoreThread {
     void join() { thread_.join(); }
 
   private:
-    struct Posted {
-        Job job;
-        MonotonicTime at;
-    };
     void run();
-    void serve(const Posted& posted);
 
-    ReconnectingStore store_;  ///< only thread_ uses this and failed_
-    MonotonicTime failed_;     ///< when a job last ended without a session
+    const std::function<Stores()> stores_;
     std::mutex mutex_;
-    std::deque<Posted> waiting_;
+    std::deque<Job> waiting_;
     LoopThread thread_;
 };
 

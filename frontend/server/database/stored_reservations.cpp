@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "store/sql/host_row.h"
-#include "store/sql/session_factory.h"
+#include "store/hosts/host_row.h"
+#include "store/open/session_factory.h"
 
 namespace leasehold {
 namespace {
@@ -34,7 +34,8 @@ StoredReservationReader::StoredReservationReader(const std::vector<DatabaseConfi
                                                  SharedValue<StoredReservations>& out)
     : served_(std::move(served)), out_(out) {
     for (const DatabaseConfig& database : databases) {
-        if (auto session = make_session(database)) tables_.emplace_back(std::move(*session), true);
+        if (auto session = session_for(database, SessionPurpose::queries()))
+            tables_.emplace_back(std::move(*session), true);
     }
 }
 

@@ -1,13 +1,13 @@
 #pragma once
 // Reads which addresses and prefixes the hosts databases reserve, for the count of free ones. It
-// has sessions and a thread of its own, so that a hosts database that is away delays nothing else.
+// has a thread of its own, so that a hosts database that is away delays nothing else.
 
 #include <optional>
 #include <vector>
 
 #include "domain/settings/database_settings.h"
 #include "server/database/served_family.h"
-#include "store/sql/host_table.h"
+#include "store/hosts/host_table.h"
 
 namespace leasehold {
 

@@ -6,9 +6,9 @@
 
 namespace leasehold {
 
-DnsCheckThread::DnsCheckThread(OpenStore open_store, std::shared_ptr<const Config> config,
+DnsCheckThread::DnsCheckThread(Stores stores, std::shared_ptr<const Config> config,
                                std::shared_ptr<const DnsSettings> zones)
-    : open_store_(std::move(open_store)), config_(std::move(config)), zones_(std::move(zones)) {
+    : stores_(std::move(stores)), config_(std::move(config)), zones_(std::move(zones)) {
     const auto started = try_starting_threads([this] {
         LoopThread& thread = thread_.emplace();
         thread.start("dns check", [this, &thread] { outcome_ = run(thread); });
@@ -22,13 +22,11 @@ std::optional<CheckOutcome> DnsCheckThread::outcome() const {
 }
 
 CheckOutcome DnsCheckThread::run(LoopThread& thread) const {
-    const auto store = open_store_();
-    if (!store) return {false, store.error().message};
     const std::unique_ptr<DnsLookup> lookup = make_dns_lookup();
     FailoverCheck comparison(config_, zones_, *lookup);
     while (!thread.is_stopping()) {
         if (thread.wait(comparison.pause())) continue;
-        if (auto end = comparison.step(**store)) return *std::move(end);
+        if (auto end = comparison.step(stores_)) return *std::move(end);
     }
     return {};
 }

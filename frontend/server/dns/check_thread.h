@@ -1,19 +1,19 @@
 #pragma once
-// Runs one FailoverCheck on a thread with a database session of its own, so that a slow zone
+// Runs one FailoverCheck on a thread of its own, so that a slow zone
 // transfer does not hold up the keeper. One thread owns the object.
 
 #include <memory>
 #include <optional>
 
 #include "dns/failover_check.h"
-#include "server/database/reconnecting_store.h"
+#include "store/stores.h"
 #include "threads/loop_thread.h"
 
 namespace leasehold {
 
 class DnsCheckThread {
   public:
-    DnsCheckThread(OpenStore open_store, std::shared_ptr<const Config> config,
+    DnsCheckThread(Stores stores, std::shared_ptr<const Config> config,
                    std::shared_ptr<const DnsSettings> zones);
 
     /// Nothing while the check runs.
@@ -22,7 +22,7 @@ class DnsCheckThread {
   private:
     CheckOutcome run(LoopThread& thread) const;
 
-    const OpenStore open_store_;
+    const Stores stores_;
     const std::shared_ptr<const Config> config_;
     const std::shared_ptr<const DnsSettings> zones_;
     CheckOutcome outcome_;

@@ -15,19 +15,12 @@ namespace {
 
 constexpr Duration kBacklogPeriod = seconds(5);
 
-/// DHCP works without DNS updates, so the keeper ignores max-reconnect-tries and on-fail.
-ReconnectPlan retry_for_ever() {
-    ReconnectPlan plan;
-    plan.wait_max = seconds(5);
-    plan.may_exit = plan.takes_turns = false;
-    return plan;
-}
-
 /// Starts the check that the keeper asks for, and hands it the outcome of one that has ended.
 void tend_check(DnsKeeper& keeper, std::unique_ptr<DnsCheckThread>& running,
-                const OpenStore& open_store) {
+                const MakeStores& make_stores) {
     if (keeper.begin_check()) {
-        running = std::make_unique<DnsCheckThread>(open_store, keeper.config(), keeper.zones());
+        running = std::make_unique<DnsCheckThread>(make_stores(SessionPurpose::dns()),
+                                                   keeper.config(), keeper.zones());
     }
     if (const auto outcome = running ? running->outcome() : std::nullopt) {
         running.reset();
@@ -79,8 +72,7 @@ void KeeperThread::run() {
         settings = take_new_settings();
     }
     DnsEventLog events(family_, setup_.log, setup_.counters);
-    ReconnectingStore store(setup_.open_store, retry_for_ever(),
-                            "the " + std::string(name_of(family_)) + " DNS keeper", setup_.log);
+    const Stores stores = setup_.make_stores(SessionPurpose::dns());
     SocketDnsSender sender(monotonic_now);
     // Each thread is a new instance, so one that ends late cannot release its successor's duty.
     DnsKeeper keeper({dns_duty(family_), setup_.frontend, unpredictable_number() >> 1U}, sender,
@@ -91,11 +83,10 @@ void KeeperThread::run() {
     std::unique_ptr<DnsCheckThread> checker;
     for (; !thread_.is_stopping(); settings = take_new_settings()) {
         if (settings) keeper.configure(std::move(settings->config), std::move(settings->zones));
-        store.mend(monotonic_now());
-        keeper.tick(store);
-        tend_check(keeper, checker, setup_.open_store);
+        keeper.tick(stores);
+        tend_check(keeper, checker, setup_.make_stores);
         if (monotonic_now() >= backlog_due) {
-            read_backlog(*store.dns(), keeper);
+            read_backlog(*stores.dns, keeper);
             backlog_due = monotonic_now() + kBacklogPeriod;
         }
         events.tick(monotonic_now());
@@ -104,7 +95,7 @@ void KeeperThread::run() {
         if (!keeper.holds_duty()) continue;
         for (const DnsReply& reply : sender.collect()) keeper.take(reply);
     }
-    keeper.resign(store);
+    keeper.resign(stores);
     events.tick(MonotonicTime::never());
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// Runs the DnsKeeper of one family on a thread, with a database session of its own. Only stop() and
+// Runs the DnsKeeper of one family on a thread. Only stop() and
 // the destructor wait for that thread. Thread-safe.
 
 #include <memory>
@@ -9,9 +9,10 @@
 
 #include "domain/config.h"
 #include "domain/dns/dns_settings.h"
-#include "server/database/reconnecting_store.h"
 #include "server/observer/counters.h"
-#include "store/dns_store.h"
+#include "server/observer/observer_log.h"
+#include "store/dns/dns_store.h"
+#include "store/stores.h"
 #include "threads/loop_thread.h"
 
 namespace leasehold {
@@ -21,7 +22,7 @@ class DnsKeeper;
 /// The references must outlive every keeper.
 struct KeeperSetup {
     std::string frontend;
-    OpenStore open_store;
+    MakeStores make_stores;
     const Log& log;
     Counters& counters;
 };

@@ -17,12 +17,11 @@ constexpr Duration kStuckTick = kReceiverTimeoutMax + seconds(30);
 
 }  // namespace
 
-DeliveryThread::DeliveryThread(const SubscriberId& id, std::shared_ptr<DeliverySession> session,
-                               EventsSetup setup)
+DeliveryThread::DeliveryThread(const SubscriberId& id, Stores stores, EventsSetup setup)
     : setup_(std::move(setup)),
       // Each thread is a new instance, so one that ends late cannot release its successor's duty.
       claim_{duty_of(id), setup_.frontend, unpredictable_number() >> 1U},
-      session_(std::move(session)),
+      stores_(std::move(stores)),
       log_(setup_.log),
       thread_("deliverer", [this] { return tick(); }, [this] { end(); }) {}
 
@@ -58,8 +57,8 @@ void DeliveryThread::use(DurableSubscriber subscriber) {
     const RulesInUse rules = [this, family = subscriber.id.family] {
         return setup_.rules_of(family);
     };
-    std::unique_ptr<Receiver> receiver = std::make_unique<UnlockingReceiver>(
-        setup_.receiver_for(*subscriber.settings, rules, setup_.log), *session_);
+    std::unique_ptr<Receiver> receiver =
+        setup_.receiver_for(*subscriber.settings, rules, setup_.log);
     if (deliverer_) {
         deliverer_->configure(std::move(subscriber), *receiver);
     } else {
@@ -82,10 +81,7 @@ Duration DeliveryThread::tick() {
     if (settings) use(std::move(*settings));
     if (!deliverer_) return kLongTick;
     receiver_->idle();
-    std::unique_lock session_lock(session_->mutex);
-    session_->store.mend(monotonic_now());
-    const MonotonicTime due = deliverer_->tick(session_->store);
-    session_lock.unlock();
+    const MonotonicTime due = deliverer_->tick(stores_);
     lock.lock();
     on_duty_since_.reset();
     tally_ = deliverer_->tally();
@@ -99,8 +95,7 @@ void DeliveryThread::end() {
     // A program may still be working on an event, so it ends before another frontend takes over.
     receiver.reset();
     if (!deliverer_) return;
-    const std::lock_guard session_lock(session_->mutex);
-    deliverer_->resign(session_->store);
+    deliverer_->resign(stores_);
 }
 
 }  // namespace leasehold

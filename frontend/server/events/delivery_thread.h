@@ -8,8 +8,8 @@
 
 #include "events/deliverer.h"
 #include "server/events/delivery_log.h"
-#include "server/events/delivery_session.h"
 #include "server/events/events_setup.h"
+#include "store/stores.h"
 #include "threads/loop_thread.h"
 
 namespace leasehold {
@@ -17,8 +17,7 @@ namespace leasehold {
 class DeliveryThread {
   public:
     /// The thread waits for the first configure().
-    DeliveryThread(const SubscriberId& id, std::shared_ptr<DeliverySession> session,
-                   EventsSetup setup);
+    DeliveryThread(const SubscriberId& id, Stores stores, EventsSetup setup);
     ~DeliveryThread();
 
     /// Replaces the receiver after its current call. The id must stay the same.
@@ -40,7 +39,7 @@ class DeliveryThread {
 
     const EventsSetup setup_;
     const DutyClaim claim_;
-    const std::shared_ptr<DeliverySession> session_;
+    const Stores stores_;
     // Only the thread uses these two.
     DeliveryLog log_;
     std::optional<Deliverer> deliverer_;

@@ -22,10 +22,11 @@ Result<Switch> EventsService::prepare(const Configs& wanted, const Configs&) {
     auto subscribers = durable_subscribers(wanted, setup_.frontend);
     // The system may refuse a thread, and a switch may not fail, so the threads start here.
     const auto added = std::make_shared<Threads>();
-    for (const DurableSubscriber& subscriber : subscribers) {
-        if (threads_.contains(subscriber.id)) continue;
-        (*added)[subscriber.id] = std::make_unique<DeliveryThread>(
-            subscriber.id, sessions_.session_for(subscriber, setup_), setup_);
+    for (std::size_t i = 0; i < subscribers.size(); ++i) {
+        const SubscriberId& id = subscribers[i].id;
+        if (threads_.contains(id)) continue;
+        (*added)[id] = std::make_unique<DeliveryThread>(
+            id, setup_.make_stores(SessionPurpose::events(i)), setup_);
     }
     return Switch{[this, added, subscribers = std::move(subscribers)]() mutable {
         prepared_ = std::move(*added);

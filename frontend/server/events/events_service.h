@@ -33,7 +33,6 @@ class EventsService final : public Service {
     const EventsSetup setup_;
     std::vector<DurableSubscriber> first_, running_;  ///< `first_` waits for start()
     bool started_ = false;
-    DeliverySessions sessions_;
     /// The watch's thread reads `threads_`, and the main thread changes it.
     mutable std::mutex mutex_;
     Threads threads_;

@@ -18,11 +18,4 @@ std::unique_ptr<Receiver> make_receiver(const SubscriberSettings& settings, cons
     return make_webhook_receiver(*settings.webhook);
 }
 
-ReconnectingStore EventsSetup::store_for(std::string owner) const {
-    ReconnectPlan plan;
-    plan.wait_max = seconds(5);
-    plan.may_exit = plan.takes_turns = false;
-    return {open_store, plan, std::move(owner), log};
-}
-
 }  // namespace leasehold

@@ -7,7 +7,8 @@
 
 #include "domain/events/subscriber_settings.h"
 #include "events/receiver.h"
-#include "server/database/reconnecting_store.h"
+#include "server/observer/observer_log.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
@@ -22,14 +23,10 @@ std::unique_ptr<Receiver> make_receiver(const SubscriberSettings& settings, cons
 /// The log must outlive every thread.
 struct EventsSetup {
     std::string frontend;
-    OpenStore open_store;
+    MakeStores make_stores;
     const Log& log;
     std::function<std::shared_ptr<const Config>(Family)> rules_of;
     std::function<decltype(make_receiver)> receiver_for = make_receiver;
-
-    /// A store that reconnects for ever. DHCP works without it, so it ignores max-reconnect-tries
-    /// and on-fail.
-    ReconnectingStore store_for(std::string owner) const;
 };
 
 }  // namespace leasehold

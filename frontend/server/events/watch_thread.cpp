@@ -57,16 +57,15 @@ Duration WatchThread::tick() {
 
 Duration WatchThread::watch() {
     if (watch_.has_nothing_to_watch() && monotonic_now() < rests_until_) {
-        store_.reset();
+        stores_.reset();
         return rests_until_ - monotonic_now();
     }
-    if (!store_) store_.emplace(setup_.store_for("the watch over event subscribers"));
-    store_->mend(monotonic_now());
+    if (!stores_) stores_ = setup_.make_stores(SessionPurpose::events());
     // If this fails, the deliverer notices at its own next renewal.
     for (const DutyClaim& claim : duties_to_renew_()) {
-        (void)store_->dns()->take_duty(claim, kDutyLength);
+        (void)stores_->duties->take_duty(claim, kDutyLength);
     }
-    const MonotonicTime due = watch_.tick(*store_);
+    const MonotonicTime due = watch_.tick(*stores_);
     rests_until_ = monotonic_now() + kIdleLookPeriod;
     return std::clamp(due - monotonic_now(), Duration{}, kDutyCheckPeriod);
 }

@@ -12,6 +12,7 @@
 #include "events/backlog_watch.h"
 #include "server/events/delivery_log.h"
 #include "server/events/events_setup.h"
+#include "store/stores.h"
 #include "threads/loop_thread.h"
 
 namespace leasehold {
@@ -36,7 +37,7 @@ class WatchThread {
     // Only the thread uses these four.
     DeliveryLog log_;
     BacklogWatch watch_;
-    std::optional<ReconnectingStore> store_;
+    std::optional<Stores> stores_;
     MonotonicTime rests_until_;
 
     mutable std::mutex mutex_;

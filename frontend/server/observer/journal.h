@@ -11,7 +11,7 @@
 #include <string>
 #include <vector>
 
-#include "store/report_store.h"
+#include "store/reports/report_store.h"
 
 namespace leasehold {
 

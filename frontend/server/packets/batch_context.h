@@ -6,7 +6,7 @@
 
 #include "server/database/shared_pool_view.h"
 #include "server/packets/reply_queue.h"
-#include "store/host_store.h"
+#include "store/hosts/host_store.h"
 #include "store/lease_store.h"
 
 namespace leasehold {

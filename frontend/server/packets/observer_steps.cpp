@@ -1,11 +1,12 @@
 // Logs the intermediate steps of a message: for traced clients, or for all at DEBUG.
 
 #include "domain/clients/hosts.h"
+#include "domain/lease_marks.h"
 #include "domain/v6/request6.h"
 #include "server/packets/observer_packets.h"
 #include "server/packets/packet_text.h"
 #include "server/runtime/clock.h"
-#include "store/write_id.h"
+#include "store/lease_table/write_id.h"
 
 namespace leasehold {
 

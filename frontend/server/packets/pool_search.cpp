@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "domain/clients/network.h"
+#include "domain/lease_marks.h"
 #include "server/database/pool_refresh.h"
 #include "server/packets/rules4.h"
 #include "server/packets/rules6.h"
@@ -133,7 +134,7 @@ void PoolSearch<Rules>::mark_unwanted_as_taken(const GrantRef<Rules>& ref, PoolV
         const Lease* row = facts.at(address);
         // A DECLINE beyond the client's limit leaves such a row.
         if (row != nullptr && row->state == LeaseState::Released && row->owner.empty() &&
-            row->write_id >> kDeclinerShift == decliner_of(request.client)) {
+            decliner_of(*row) == decliner_of(request.client)) {
             view.note_unwanted(request.client, address, row->changed_at);
         }
         const bool is_registered =

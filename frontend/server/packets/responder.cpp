@@ -15,7 +15,6 @@
 #include "server/packets/outage.h"
 #include "server/packets/pool_search.h"
 #include "server/packets/rate_check.h"
-#include "store/failover_gate.h"
 
 namespace leasehold {
 
@@ -257,9 +256,9 @@ void ResponderBy<Rules>::decide_without_store(Open& open, const ClusterView& clu
 /// (promise P11). False: the client must not be answered.
 static bool remember_reused_leases(LeaseStore& store, std::span<const Grant> grants) {
     return std::ranges::all_of(grants, [&](const Grant& grant) {
-        if (grant.event.kind != EventKind::Reused || store.failover() == nullptr) return true;
+        if (grant.event.kind != EventKind::Reused) return true;
         const auto row = std::ranges::find(grant.facts.mine, grant.event.address, &Lease::address);
-        return row == grant.facts.mine.end() || store.failover()->remember(*row);
+        return row == grant.facts.mine.end() || store.remember(*row);
     });
 }
 

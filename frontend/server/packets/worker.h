@@ -12,7 +12,7 @@
 #include "server/packets/responder.h"
 #include "server/queues/worker_queue.h"
 #include "server/runtime/service.h"
-#include "store/host_store.h"
+#include "store/hosts/host_store.h"
 #include "threads/thread.h"
 
 namespace leasehold {
@@ -24,7 +24,7 @@ struct WorkerContext {
     PacketObserver& observer;
     const Log& log;
     Send send;
-    OpenStore open_store;
+    std::function<OpenStore(const SessionPurpose&)> opener;
     ReconnectPlan plan;
     ReconnectSchedule& reconnects;
     std::function<void()> gave_up;
@@ -33,9 +33,8 @@ struct WorkerContext {
     /// Called for clients whose own frontend does not answer. Thread-safe.
     std::function<void(const Unanswered&)> unanswered = [](const Unanswered&) {};
     /// Makes a worker's connection to the hosts databases; nullptr if there are none.
-    std::function<std::unique_ptr<HostStore>()> make_hosts = []() -> std::unique_ptr<HostStore> {
-        return nullptr;
-    };
+    std::function<std::unique_ptr<HostStore>(const SessionPurpose&)> make_hosts =
+        [](const SessionPurpose&) { return nullptr; };
     WaitForPing wait_for_ping = {};
     HookAccess *hook4 = nullptr, *hook6 = nullptr;
     /// Called with each relayed message that other frontends may have received too, and its time of

@@ -88,8 +88,8 @@ void BulkConnection::ask(bool again) {
     }
     const std::size_t limit = run_->query().config->lease_query.page_size;
     const bool posted =
-        context_.post([self = shared_from_this(), limit](LeaseStore& store) mutable {
-            auto answers = self->run_->next(store, limit);
+        context_.post([self = shared_from_this(), limit](const Stores& stores) mutable {
+            auto answers = self->run_->next(*stores.leases, limit);
             asio::io_context& io = self->io_;
             // Move `self`, so that the connection is destroyed on its own thread.
             asio::post(io, [self = std::move(self), answers = std::move(answers)] {

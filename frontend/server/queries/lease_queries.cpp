@@ -20,11 +20,11 @@ bool may_anybody_ask(const Config* config) {
 
 }  // namespace
 
-LeaseQueries::LeaseQueries(ServedFamily v4, ServedFamily v6, OpenStore open, Send send,
-                           Counters& counters, const Log& log)
+LeaseQueries::LeaseQueries(ServedFamily v4, ServedFamily v6, std::function<Stores()> stores,
+                           Send send, Counters& counters, const Log& log)
     : v4_(v4),
       v6_(v6),
-      open_(std::move(open)),
+      stores_(std::move(stores)),
       send_(std::move(send)),
       counters_(counters),
       log_(log) {}
@@ -39,7 +39,7 @@ Result<Switch> LeaseQueries::prepare(const Configs& configs, const Configs&) {
     if (!bulk_) {
         if (!may_anybody_ask(configs.v4.get()) && !may_anybody_ask(configs.v6.get()))
             return Switch{};
-        desk_.emplace(open_, "lease queries", log_);
+        desk_.emplace(stores_);
         context_.emplace(v4_, v6_, *desk_, counters_, log_);
         bulk_.emplace(*context_);
     }
@@ -57,8 +57,8 @@ bool LeaseQueries::takes(const Datagram& datagram) {
         return true;
     }
     const auto run = std::make_shared<QueryRun>(std::move(*query));
-    const bool posted =
-        desk_->post([this, run, datagram](LeaseStore& store) { answer(store, *run, datagram); });
+    const bool posted = desk_->post(
+        [this, run, datagram](const Stores& stores) { answer(*stores.leases, *run, datagram); });
     if (!posted) context_->not_answered(family, Counter::QueueFull, "too many wait");
     return true;
 }

@@ -11,14 +11,15 @@
 #include "server/queries/query_context.h"
 #include "server/queries/query_run.h"
 #include "server/runtime/service.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
 class LeaseQueries final : public Service {
   public:
     /// `send` is called from another thread. The references must outlive this object.
-    LeaseQueries(ServedFamily v4, ServedFamily v6, OpenStore open, Send send, Counters& counters,
-                 const Log& log);
+    LeaseQueries(ServedFamily v4, ServedFamily v6, std::function<Stores()> stores, Send send,
+                 Counters& counters, const Log& log);
     ~LeaseQueries() override;
 
     /// Starts no thread until some configuration has requesters.
@@ -32,7 +33,7 @@ class LeaseQueries final : public Service {
     void send(const LeaseQuery& query, const Datagram& asked, const QueryAnswer& answer);
 
     const ServedFamily v4_, v6_;
-    const OpenStore open_;
+    const std::function<Stores()> stores_;
     const Send send_;
     Counters& counters_;
     const Log& log_;

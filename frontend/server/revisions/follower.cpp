@@ -238,7 +238,8 @@ void RevisionFollower::consider(const StatePtr& state) {
 
 void RevisionFollower::refuse(const Error& error) {
     refusal_ = storable_remark(error.message, kRemarkMax);
-    if (refusal_ == kFrontendLeaves) return;
+    is_stopping_ = error.kind == Error::Kind::Stopping;
+    if (is_stopping_) return;
     ++refusals_;
     log_.error(LogTopic::Server, "LEASEHOLD_CONFIG_REVISION_REFUSED",
                "cannot load " + described(newest_->revision) + ": " + refusal_ +
@@ -327,7 +328,7 @@ ConfigUse RevisionFollower::own_use() const {
         (family == Family::V4 ? use.tag4 : use.tag6) = tag.empty() ? kAllServers : tag;
     }
     use.revision = revision().number;
-    if (!refusal_.empty() && refusal_ != kFrontendLeaves) {
+    if (!refusal_.empty() && !is_stopping_) {
         use.refused = newest_->revision.number;
         use.error = refusal_;
     } else {

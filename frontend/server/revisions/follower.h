@@ -26,8 +26,6 @@ inline constexpr Duration kRevisionKept = seconds(90 * 86'400);
 inline constexpr Duration kSplitWait = seconds(5), kSplitWaitMax = seconds(60);
 /// For how long a revision that a failover has lost impairs the frontend's health.
 inline constexpr Duration kLossReported = seconds(86'400);
-/// The error of a switch that came too late. The follower does not blame the revision for it.
-inline constexpr char kFrontendLeaves[] = "this frontend is leaving";
 
 struct FollowerSetup {
     std::string name;   ///< of the frontend
@@ -98,8 +96,9 @@ class RevisionFollower {
     std::optional<MonotonicTime> loss_ends_;
     Configs configs_;
     bool started_ = false;
-    StatePtr newest_;      ///< the last state that was read, whether it is served or not
-    std::string refusal_;  ///< why `newest_` is not served
+    StatePtr newest_;           ///< the last state that was read, whether it is served or not
+    std::string refusal_;       ///< why `newest_` is not served
+    bool is_stopping_ = false;  ///< that refusal is no fault of the revision
     /// Set while `newest_` is not served because it splits a shared network.
     struct SplitWait {
         bool has_news = true;  ///< a revision has come since the last tick

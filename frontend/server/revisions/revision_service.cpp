@@ -13,7 +13,8 @@ Result<std::unique_ptr<RevisionService>> RevisionService::make(FollowerSetup set
                                                                ClusterService& cluster,
                                                                const Log& log) {
     const DatabaseConfig database = setup.file.configs.process->config_control.value().database;
-    auto own_store = make_config_store(database), command_store = make_config_store(database);
+    auto own_store = make_config_store(database, SessionPurpose::queries());
+    auto command_store = make_config_store(database);
     if (!own_store) return tl::unexpected(own_store.error());
     if (!command_store) return tl::unexpected(command_store.error());
     return std::unique_ptr<RevisionService>(new RevisionService(
@@ -37,7 +38,7 @@ RevisionService::~RevisionService() {
 
 FollowerSetup RevisionService::switching_on_main_loop(FollowerSetup setup) {
     setup.switch_to = [this](const Configs& wanted) {
-        Result<void> done = fail(kFrontendLeaves);
+        Result<void> done = fail("this frontend is leaving", Error::Kind::Stopping);
         calls_.call([&] { done = switch_to_(wanted); });
         return done;
     };

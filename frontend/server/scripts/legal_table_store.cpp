@@ -5,8 +5,8 @@
 #include "base/escape.h"
 #include "server/runtime/clock.h"
 #include "server/scripts/legal_store.h"
-#include "store/sql/session_factory.h"
-#include "store/statements/statements_legal_log.h"
+#include "store/events/legal_log_statements.h"
+#include "store/open/session_factory.h"
 
 namespace leasehold {
 namespace {

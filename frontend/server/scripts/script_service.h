@@ -13,7 +13,7 @@
 #include "server/runtime/service.h"
 #include "server/runtime/shared_value.h"
 #include "server/scripts/script_runner.h"
-#include "store/event_store.h"
+#include "store/events/event_store.h"
 
 namespace leasehold {
 

@@ -13,7 +13,7 @@
 #include <cerrno>
 #include <utility>
 
-#include "codec/icmp_echo.h"
+#include "codec/frames/icmp_echo.h"
 #include "server/runtime/clock.h"
 
 namespace leasehold {

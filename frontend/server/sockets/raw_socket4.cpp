@@ -10,7 +10,7 @@
 #include <cerrno>
 #include <utility>
 
-#include "codec/ip_udp.h"
+#include "codec/frames/ip_udp.h"
 #include "server/sockets/raw_filter.h"
 
 namespace leasehold {

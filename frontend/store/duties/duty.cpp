@@ -2,7 +2,7 @@
 
 namespace leasehold {
 
-Result<Duty::Renewal> Duty::keep(DnsStore& store, MonotonicTime now) {
+Result<Duty::Renewal> Duty::keep(DutyStore& store, MonotonicTime now) {
     constexpr Duration kRenewPeriod = seconds(2), kTakePeriod = seconds(1);
     const auto state = store.take_duty(claim_, kDutyLength);
     if (!state) return tl::unexpected(state.error());
@@ -18,7 +18,7 @@ bool Duty::loses_patience(Duration failing_for) {
     return true;
 }
 
-void Duty::resign(DnsStore& store) {
+void Duty::resign(DutyStore& store) {
     abandon();
     make_due();
     (void)store.release_duty(claim_);

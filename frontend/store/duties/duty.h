@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/backoff.h"
-#include "store/dns_store.h"
+#include "store/duties/duty_store.h"
 
 namespace leasehold {
 
@@ -27,7 +27,7 @@ class Duty {
         bool is_unbroken = false;
     };
     /// Takes or renews the duty. Call it at due().
-    Result<Renewal> keep(DnsStore& store, MonotonicTime now);
+    Result<Renewal> keep(DutyStore& store, MonotonicTime now);
     MonotonicTime due() const { return due_; }
     void make_due() { due_ = {}; }
 
@@ -44,7 +44,7 @@ class Duty {
     /// Gives the duty up without telling the database, where it runs out.
     void abandon() { is_held_ = false; }
     /// Gives it up so that another frontend takes over at once. After an error it only runs out.
-    void resign(DnsStore& store);
+    void resign(DutyStore& store);
 
   private:
     const DutyClaim claim_;

@@ -5,8 +5,8 @@
 #include <span>
 #include <vector>
 
-#include "store/event_store.h"
-#include "store/known_subscribers.h"
+#include "store/events/event_store.h"
+#include "store/events/known_subscribers.h"
 #include "store/lease_store.h"
 #include "store/store_options.h"
 

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "store/write_id.h"
+#include "domain/lease_marks.h"
+#include "store/lease_table/write_id.h"
 
 namespace leasehold {
 namespace {
@@ -152,8 +153,7 @@ std::vector<LeaseEvent> restore_events(const Lease* before, const Lease& after,
     if (is_held && is_reported(after) && !events.empty()) {
         events.back().cause = cause;
         // The client has given the lease back in between, and has got it again.
-        const bool began_anew =
-            after.expires_at != DatabaseTime::never() && after.changed_at == begun_at(after);
+        const bool began_anew = after.expires_at != DatabaseTime::never() && is_first_write(after);
         if (began_anew && before != nullptr && before->changed_at != after.changed_at) {
             events.back().kind = LeaseEventKind::Assigned;
         }

@@ -1,8 +1,9 @@
 #include "store/events/event_body.h"
 
 #include <algorithm>
-#include <bit>
 #include <utility>
+
+#include "domain/lease_columns.h"
 
 namespace leasehold {
 namespace {
@@ -56,59 +57,43 @@ Ip get_address(Reader& in) {
     return address.value_or(Ip());
 }
 
-void put_lease(Writer& out, const Lease& lease) {
-    out.u8(static_cast<std::uint8_t>(lease.kind));
-    put_string(out, lease.address.bytes());
-    out.u8(lease.prefix_length);
-    out.u32(lease.subnet_id);
-    out.u32(lease.pool_id);
-    out.u32(lease.iaid);
-    put_string(out, lease.owner);
-    put_string(out, lease.hwaddr);
-    put_string(out, lease.client_id);
-    out.u8(static_cast<std::uint8_t>(lease.state));
-    out.u32(lease.valid_lifetime);
-    out.u32(lease.preferred_lifetime);
-    out.u64(std::bit_cast<std::uint64_t>(lease.expires_at.us));
-    out.u64(std::bit_cast<std::uint64_t>(lease.changed_at.us));
-    put_string(out, as_bytes(lease.hostname));
-    out.u8(lease.fqdn_forward ? 1 : 0);
-    out.u8(lease.fqdn_reverse ? 1 : 0);
-    put_string(out, lease.relay_id);
-    put_string(out, lease.remote_id);
-    put_string(out, as_bytes(lease.user_context));
-    out.u64(lease.write_id);
+/// Columns from this rank on follow the cause, where older releases neither write nor read them.
+constexpr std::size_t kFirstLaterRank = 21;
+
+/// Visits the columns with the ranks from kRank to just below kEnd.
+template <std::size_t kRank, std::size_t kEnd, std::size_t kIndex = 0, class Visit>
+void for_each_rank(const Visit& visit) {
+    if constexpr (kRank < kEnd) {
+        static_assert(kIndex < column::kCount, "the ranks in lease_columns.h have a gap");
+        if constexpr (std::get<kIndex>(column::kAll).rank == kRank) {
+            visit(std::get<kIndex>(column::kAll));
+            for_each_rank<kRank + 1, kEnd>(visit);
+        } else {
+            for_each_rank<kRank, kEnd, kIndex + 1>(visit);
+        }
+    }
 }
 
-Lease get_lease(Reader& in) {
-    Lease lease;
-    lease.kind = static_cast<LeaseKind>(in.u8());
-    lease.address = get_address(in);
-    lease.prefix_length = in.u8();
-    lease.subnet_id = in.u32();
-    lease.pool_id = in.u32();
-    lease.iaid = in.u32();
-    lease.owner = to_bytes(get_string(in));
-    lease.hwaddr = to_bytes(get_string(in));
-    lease.client_id = to_bytes(get_string(in));
-    lease.state = static_cast<LeaseState>(in.u8());
-    lease.valid_lifetime = in.u32();
-    lease.preferred_lifetime = in.u32();
-    lease.expires_at = {std::bit_cast<std::int64_t>(in.u64())};
-    lease.changed_at = {std::bit_cast<std::int64_t>(in.u64())};
-    lease.hostname = to_string(get_string(in));
-    lease.fqdn_forward = in.u8() != 0;
-    lease.fqdn_reverse = in.u8() != 0;
-    lease.relay_id = to_bytes(get_string(in));
-    lease.remote_id = to_bytes(get_string(in));
-    lease.user_context = to_string(get_string(in));
-    lease.write_id = in.u64();
-    const bool is_known_kind =
-        lease.kind == LeaseKind::V4 || lease.kind == LeaseKind::Na || lease.kind == LeaseKind::Pd;
-    if (!is_known_kind || lease.state > LeaseState::Registered || lease.prefix_length > 128) {
-        in.fail();
+template <class Column, class Value = typename Column::Value>
+void put_column(Writer& out, const Column& column, const Lease& lease) {
+    if constexpr (kIsOctets<Value>) {
+        put_string(out, column.get(lease));
+    } else {
+        const auto number = static_cast<std::uint64_t>(column.get(lease));
+        for (std::size_t i = sizeof(Value); i-- > 0;)
+            out.u8(static_cast<std::uint8_t>(number >> 8 * i));
     }
-    return lease;
+}
+
+template <class Column, class Value = typename Column::Value>
+bool get_column(Reader& in, const Column& column, Lease& lease) {
+    if constexpr (kIsOctets<Value>) {
+        return column.set(lease, get_string(in));
+    } else {
+        std::uint64_t number = 0;
+        for (const std::uint8_t byte : in.bytes(sizeof(Value))) number = number << 8U | byte;
+        return column.set(lease, static_cast<std::int64_t>(number));
+    }
 }
 
 /// Returns false if it has left out a part for lack of room.
@@ -167,9 +152,11 @@ EventBody encode_event_body(const LeaseEvent& event, bool with_reply) {
     out.u8(static_cast<std::uint8_t>(event.kind));
     out.u64(event.write_id);
     put_name(out, event.frontend);
-    put_lease(out, event.lease);
+    const auto put = [&](const auto& column) { put_column(out, column, event.lease); };
+    for_each_rank<0, kFirstLaterRank>(put);
     out.u8(event.cause != nullptr ? 1 : 0);
     const bool is_complete = event.cause == nullptr || put_cause(out, *event.cause, with_reply);
+    for_each_rank<kFirstLaterRank, column::kCount>(put);
     return {squeezed_body(out.view()), !is_complete};
 }
 
@@ -185,8 +172,14 @@ Result<LeaseEvent> decode_event_body(ByteView body) {
     event.kind = static_cast<LeaseEventKind>(in.u8());
     event.write_id = in.u64();
     event.frontend = to_string(get_string(in));
-    event.lease = get_lease(in);
+    const auto get = [&](const auto& column) {
+        if (in.remaining() > 0 && !get_column(in, column, event.lease)) in.fail();
+    };
+    for_each_rank<0, kFirstLaterRank>(get);
     if (in.u8() != 0) event.cause = std::make_shared<const EventCause>(get_cause(in));
+    for_each_rank<kFirstLaterRank, column::kCount>(get);
+    const LeaseKind kind = event.lease.kind;
+    if (kind != LeaseKind::V4 && kind != LeaseKind::Na && kind != LeaseKind::Pd) in.fail();
     if (event.kind < LeaseEventKind::Assigned || event.kind > LeaseEventKind::Test) in.fail();
     if (!outer.ok() || !in.ok()) return fail("it is truncated, or has an impossible value");
     return event;

@@ -30,6 +30,15 @@ Result<void> MemoryDnsStore::release_duty(const DutyClaim& claim) {
     return {};
 }
 
+Result<DutyHolders> MemoryDnsStore::holders() {
+    DutyHolders all{leases_.now()};
+    const std::lock_guard lock(mutex_);
+    for (const auto& [name, duty] : duties_) {
+        if (all.now < duty.ends_at) all.frontends[name] = duty.holder.frontend;
+    }
+    return all;
+}
+
 Result<std::vector<Lease>> MemoryDnsStore::leases_at(std::span<const Ip> addresses) {
     return leases_.rows_at(addresses);
 }

@@ -1,24 +1,25 @@
 #pragma once
-// The tables of DNS updates in memory, for a MemoryDatabase. Thread-safe.
+// The tables of DNS updates, and the duties that fence them, for a MemoryDatabase. Thread-safe.
 
 #include <map>
 #include <mutex>
 #include <set>
 #include <tuple>
 
-#include "store/dns_store.h"
+#include "store/dns/dns_store.h"
 
 namespace leasehold {
 
 class MemoryDatabase;
 
-class MemoryDnsStore final : public DnsStore {
+class MemoryDnsStore final : public DnsStore, public DutyStore {
   public:
     /// `leases` gives the leases and the clock, and must outlive this object.
     explicit MemoryDnsStore(const MemoryDatabase& leases) : leases_(leases) {}
 
     Result<DutyState> take_duty(const DutyClaim& claim, Duration length) override;
     Result<void> release_duty(const DutyClaim& claim) override;
+    Result<DutyHolders> holders() override;
     Result<std::vector<Lease>> leases_at(std::span<const Ip> addresses) override;
     Result<std::vector<DnsRecord>> records_at(std::span<const Ip> addresses) override;
     Result<std::vector<DnsRecord>> records_named(std::span<const std::string> names) override;

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "store/frontend_row.h"
+#include "store/registry/frontend_row.h"
 
 namespace leasehold {
 

@@ -8,7 +8,7 @@
 #include <mutex>
 #include <string>
 
-#include "store/frontend_registry.h"
+#include "store/registry/frontend_registry.h"
 
 namespace leasehold {
 

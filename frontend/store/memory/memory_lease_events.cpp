@@ -6,8 +6,8 @@
 
 #include "domain/overlap.h"
 #include "store/events/change_events.h"
+#include "store/lease_table/reclaim_rule.h"
 #include "store/memory/memory_lease_store.h"
-#include "store/reclaim_rule.h"
 
 namespace leasehold {
 

@@ -5,11 +5,13 @@
 #include <utility>
 
 #include "base/check.h"
+#include "domain/lease_columns.h"
+#include "domain/lease_marks.h"
 #include "domain/overlap.h"
 #include "store/events/change_events.h"
-#include "store/reclaim_rule.h"
-#include "store/screening.h"
-#include "store/write_id.h"
+#include "store/lease_table/reclaim_rule.h"
+#include "store/lease_table/screening.h"
+#include "store/lease_table/write_id.h"
 
 namespace leasehold {
 
@@ -181,17 +183,14 @@ bool MemoryDatabase::may_take(const Claim& claim, DatabaseTime now, std::uint64_
 
 /// The same condition as the SQL fragment @alike.
 static bool is_alike(const Lease& row, const Lease& wanted) {
-    const auto parts = [](const Lease& lease) {
-        return std::tie(lease.hwaddr, lease.client_id, lease.hostname, lease.pool_id,
-                        lease.valid_lifetime);
-    };
     if (row.fqdn_forward != wanted.fqdn_forward || row.fqdn_reverse != wanted.fqdn_reverse) {
         return false;
     }
     const bool endless =
         row.valid_lifetime == kInfiniteLifetime && wanted.valid_lifetime == kInfiniteLifetime;
     const bool in_dns = row.fqdn_forward || row.fqdn_reverse;
-    return parts(row) == parts(wanted) || (endless && (row.hostname == wanted.hostname || !in_dns));
+    return has_same(column::kNoticed, row, wanted) ||
+           (endless && (row.hostname == wanted.hostname || !in_dns));
 }
 
 Lease MemoryDatabase::take(const Lease& wanted, DatabaseTime now, std::uint64_t write_id) {
@@ -203,7 +202,7 @@ Lease MemoryDatabase::take(const Lease& wanted, DatabaseTime now, std::uint64_t 
     row.expires_at = end_of(now, wanted.valid_lifetime);
     row.changed_at = !as_before                        ? now
                      : is_alike(there->second, wanted) ? there->second.changed_at
-                                                       : now - Duration{1};
+                                                       : now - kAmendment;
     row.write_id = write_id;
     put(row);
     return row;

@@ -12,12 +12,12 @@
 #include <vector>
 
 #include "base/random.h"
-#include "store/lease_index.h"
-#include "store/lease_store.h"
+#include "store/lease_table/lease_index.h"
 #include "store/memory/memory_dns_store.h"
 #include "store/memory/memory_event_store.h"
 #include "store/memory/memory_slots.h"
 #include "store/store_options.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
@@ -46,6 +46,7 @@ class MemoryDatabase {
     /// Every row, ascending by address: for oracles.
     std::vector<Lease> rows() const;
     std::vector<Lease> rows_at(std::span<const Ip> addresses) const;
+    DutyStore& duties() { return dns_; }
     DnsStore& dns() { return dns_; }
     EventStore& events() { return events_; }
     EventNeeds event_needs(Family family) const;
@@ -117,8 +118,6 @@ class MemoryLeaseStore : public LeaseStore {
     Result<std::size_t> forget_slots() override { return database_->forget_slots(); }
     Result<bool> count_leases(LeaseCounts& counts, const Configs& configs,
                               Duration patience) override;
-    DnsStore* dns() override { return &database_->dns(); }
-    EventStore* events() override { return &database_->events(); }
     Result<EventNeeds> event_needs(Family family) override {
         return database_->event_needs(family);
     }
@@ -127,5 +126,10 @@ class MemoryLeaseStore : public LeaseStore {
     std::shared_ptr<MemoryDatabase> database_;
     Random random_;
 };
+
+inline Stores memory_stores(const std::shared_ptr<MemoryDatabase>& database, Random random) {
+    return {std::make_shared<MemoryLeaseStore>(database, random), &database->duties(),
+            &database->dns(), &database->events()};
+}
 
 }  // namespace leasehold

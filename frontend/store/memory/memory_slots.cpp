@@ -93,7 +93,7 @@ std::size_t MemorySlots::forget(DatabaseTime now) {
     return before - entries_.size();
 }
 
-/// The same condition as in statements_slots.cpp.
+/// The same condition as in slot_statements.h.
 bool MemorySlots::is_taken(const Entry& entry, DatabaseTime now) const {
     const auto found = leases_.find(entry.slot.address);
     if (found == leases_.end()) return false;

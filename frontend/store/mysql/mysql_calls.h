@@ -7,7 +7,7 @@
 #include <unordered_map>
 
 #include "store/session.h"
-#include "store/statements/statements.h"
+#include "store/sql/statement.h"
 
 namespace sql {
 class Connection;

@@ -12,8 +12,8 @@
 #include <utility>
 
 #include "store/mysql/mysql_greeting.h"
-#include "store/own_sockets.h"
-#include "store/statements/statements_connect.h"
+#include "store/mysql/own_sockets.h"
+#include "store/sql/server_statements.h"
 
 namespace leasehold {
 namespace {
@@ -113,6 +113,8 @@ sql::ConnectOptionsMap connect_options(const DatabaseConfig& database, const Con
     options["password"] = driver_text(database.password);
     options["schema"] = driver_text(database.name);
     options["OPT_CONNECT_TIMEOUT"] = static_cast<int>(std::clamp<std::int64_t>(left, 1, 65535));
+    options["OPT_CONNECT_ATTR_ADD"] = std::map<sql::SQLString, sql::SQLString>{
+        {"program_name", driver_text(database.session_name)}};
     options["CLIENT_MULTI_STATEMENTS"] = true;
     options["OPT_CHARSET_NAME"] = driver_text("utf8mb4");
     if (const auto given = database.read_timeout_s.value_or(0)) {

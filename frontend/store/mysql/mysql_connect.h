@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "store/connect_order.h"
+#include "store/servers/connect_order.h"
 #include "threads/watchdog.h"
 
 namespace sql {

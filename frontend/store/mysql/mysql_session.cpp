@@ -10,7 +10,7 @@
 #include "store/mysql/mysql_calls.h"
 #include "store/mysql/mysql_connect.h"
 #include "store/mysql/mysql_text.h"
-#include "store/statements/statements.h"
+#include "store/sql/statement.h"
 
 namespace leasehold {
 namespace {
@@ -62,7 +62,7 @@ class MySqlSession final : public Session {
         Texts& texts = texts_[&statement];
         if (texts.sql.empty()) {
             texts = {statement.text(Dialect::MySql),
-                     fill_fragments(statement.mysql_read_back, Dialect::MySql)};
+                     statement.fill(statement.mysql_read_back, Dialect::MySql)};
         }
         if (statement.mysql_prepared && !in_transaction_) {
             int code = 0;

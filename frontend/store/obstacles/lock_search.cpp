@@ -3,32 +3,33 @@
 #include <utility>
 
 #include "store/cells.h"
-#include "store/statements/statements.h"
-#include "store/statements/statements_obstacles.h"
+#include "store/lease_table/lease_statements.h"
+#include "store/obstacles/obstacle_statements.h"
 
 namespace leasehold {
 namespace {
 
 /// Names the lock's holder if `query` finds it, and otherwise says where to look.
-std::string advice_on_lock(Session& session, const std::string& query) {
+void add_advice(Locks& locks, Session& session, const std::string& query) {
     const auto answer = query.empty() ? SessionResult<Answer>() : session.run_raw(query);
-    if (answer && !answer->rows.empty()) {
-        const auto* holder = std::get_if<std::string>(&answer->rows.front().front());
-        if (holder != nullptr) return ". End that session's transaction: " + *holder;
-    }
-    return std::string(". Find that session in ") +
-           (session.dialect() == Dialect::Postgres ? "pg_locks" : "SHOW PROCESSLIST") +
-           ", and end its transaction";
+    locks.holder = answer && !answer->rows.empty() ? string_of(answer->rows.front().front()) : "";
+    const std::string list =
+        session.dialect() == Dialect::Postgres ? "pg_locks" : "SHOW PROCESSLIST";
+    locks.text += locks.holder.empty()
+                      ? ". Find that session in " + list + ", and end its transaction"
+                      : ". End that session's transaction";
 }
 
-std::string locked_table_text(Session& session, std::string_view table) {
+void describe_locked_table(Locks& locks, Session& session, std::string_view table) {
     if (session.dialect() == Dialect::Sqlite) {
-        return "another program has locked the SQLite database, so clients get no answer. End its "
-               "transaction";
+        locks.text =
+            "another program has locked the SQLite database, so clients get no answer. End its "
+            "transaction";
+        return;
     }
-    return "another session has locked the table " + std::string(table) +
-           ", so clients get no answer" +
-           advice_on_lock(session, statements::holder_of_table(session.dialect(), table));
+    locks.text =
+        "another session has locked the table " + std::string(table) + ", so clients get no answer";
+    add_advice(locks, session, statements::holder_of_table(session.dialect(), table));
 }
 
 }  // namespace
@@ -63,15 +64,15 @@ std::optional<Locks> find_locks(Session& session, const Locks& suspects,
         found.rows = *rows;
         const Ip& first = *rows->begin();
         found.text = "another session has locked rows of the table lease, such as that of " +
-                     first.text() + ", so their clients cannot get or renew leases" +
-                     advice_on_lock(session, statements::holder_of_row(session.dialect(), first));
+                     first.text() + ", so their clients cannot get or renew leases";
+        add_advice(found, session, statements::holder_of_row(session.dialect(), first));
     }
     if (!suspects.on_tables && rows) tables = {};
     for (const std::string_view table : tables) {
         const auto done = session.run_raw(statements::write_nothing_to(table));
         if (done || done.error().cause != SessionError::Cause::Lock) continue;
         found.on_tables = true;
-        found.text = locked_table_text(session, table);
+        describe_locked_table(found, session, table);
         break;
     }
     if (!session.connected()) return std::nullopt;

@@ -40,27 +40,28 @@ void Obstacles::met_full_disk(const std::string& error) {
     const std::lock_guard lock(mutex_);
     has_written_ = false;
     full_disk_at_ = clock_();
-    if (!full_disk_text_.empty()) return;
-    full_disk_text_ =
-        "the database's disk is full, so clients get no leases until you make room: " + error;
-    notes_(ObstacleNote::DiskFull, full_disk_text_);
+    if (!full_disk_.text.empty()) return;
+    full_disk_ = {
+        .text = "the database's disk is full, so clients get no leases until you make room",
+        .detail = error};
+    notes_(ObstacleNote::DiskFull, full_disk_.full_text());
 }
 
 bool Obstacles::has_lock() const {
     const std::lock_guard lock(mutex_);
-    return !lock_text_.empty();
+    return !lock_.text.empty();
 }
 
 bool Obstacles::is_disk_full(MonotonicTime now) const {
-    return !full_disk_text_.empty() &&
+    return !full_disk_.text.empty() &&
            now < full_disk_at_ + (has_written_ ? kFullDiskMin : kFullDiskLasts);
 }
 
 void Obstacles::watch(const std::function<std::optional<Locks>(const Locks&)>& find) {
     const MonotonicTime now = clock_();
     std::unique_lock lock(mutex_);
-    if (!full_disk_text_.empty() && !is_disk_full(now)) {
-        full_disk_text_.clear();
+    if (!full_disk_.text.empty() && !is_disk_full(now)) {
+        full_disk_.text.clear();
         notes_(ObstacleNote::DiskFree, "writes no longer fail for lack of space");
     }
     if (!expects_locks_ || now < look_due_) return;
@@ -82,22 +83,24 @@ void Obstacles::judge(Locks found, MonotonicTime now) {
                            return last_found_.rows.contains(address);
                        });
     const bool was_seen = !found.text.empty();
-    std::string text;
-    if (lasts || (was_seen && !lock_text_.empty())) {
+    std::string text, detail;
+    if (lasts || (was_seen && !lock_.text.empty())) {
         text = found.text;
+        detail = found.holder;
     } else if (unseen_since_ && *unseen_since_ + kUnseenLockMin <= unseen_at_) {
         text =
             "writes of leases fail on a lock of another session, so some clients get no answer. "
-            "Look for an open transaction: " +
-            unseen_error_;
+            "Look for an open transaction";
+        detail = unseen_error_;
     }
-    if (text.empty() && !lock_text_.empty()) {
+    const Trouble current{.text = text, .detail = detail};
+    if (text.empty() && !lock_.text.empty()) {
         notes_(ObstacleNote::Unlocked, "the lock is gone, and its clients are served again");
     }
-    if (!text.empty() && (lock_text_.empty() || (found.on_tables && text != lock_text_))) {
-        notes_(ObstacleNote::Locked, text);
+    if (!text.empty() && (lock_.text.empty() || (found.on_tables && current != lock_))) {
+        notes_(ObstacleNote::Locked, current.full_text());
     }
-    lock_text_ = std::move(text);
+    lock_ = current;
     last_found_ = std::move(found);
     while (last_found_.rows.size() > kWatchedRowsMax) {
         last_found_.rows.erase(std::prev(last_found_.rows.end()));
@@ -105,12 +108,12 @@ void Obstacles::judge(Locks found, MonotonicTime now) {
     expects_locks_ = was_seen || unseen_since_ || !met_rows_.empty();
 }
 
-std::string Obstacles::trouble() const {
+Trouble Obstacles::trouble() const {
     const MonotonicTime now = clock_();
     const std::lock_guard lock(mutex_);
-    if (is_disk_full(now)) return full_disk_text_;
+    if (is_disk_full(now)) return full_disk_;
     // Without a session nobody looks, and the lock is no longer known to exist.
-    return now < look_due_ + kLookLasts ? lock_text_ : "";
+    return now < look_due_ + kLookLasts ? lock_ : Trouble();
 }
 
 }  // namespace leasehold

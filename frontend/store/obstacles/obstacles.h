@@ -14,6 +14,7 @@
 
 #include "base/ip.h"
 #include "base/time.h"
+#include "base/trouble.h"
 
 namespace leasehold {
 
@@ -25,8 +26,8 @@ using ObstacleNotes = std::function<void(ObstacleNote, const std::string&)>;
 struct Locks {
     std::set<Ip> rows = {};  ///< of the table lease
     bool on_tables = false;
-    /// Of those that were found: what is locked, by whom, and what to do.
-    std::string text = {};
+    /// Of those that were found: what is locked and what to do, and who holds it if that is known.
+    std::string text = {}, holder = {};
 };
 
 class Obstacles {
@@ -59,7 +60,7 @@ class Obstacles {
     void watch(const std::function<std::optional<Locks>(const Locks&)>& find);
 
     /// Why clients get no answer, for the frontend's health. Empty if nothing is in their way.
-    std::string trouble() const;
+    Trouble trouble() const;
 
   private:
     // These need the lock.
@@ -75,7 +76,8 @@ class Obstacles {
     Locks last_found_;
     std::optional<MonotonicTime> unseen_since_;
     MonotonicTime unseen_at_, look_due_, full_disk_at_;
-    std::string unseen_error_, lock_text_, full_disk_text_;
+    std::string unseen_error_;
+    Trouble lock_, full_disk_;  ///< without a text if there is none
 };
 
 }  // namespace leasehold

@@ -1,6 +1,6 @@
 #include "store/postgres/postgres_causes.h"
 
-#include "store/statements/statements_obstacles.h"
+#include "store/obstacles/obstacle_statements.h"
 
 namespace leasehold {
 namespace {

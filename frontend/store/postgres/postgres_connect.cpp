@@ -8,15 +8,14 @@
 #include <memory>
 #include <new>
 
-#include "store/statements/statements.h"
-#include "store/statements/statements_connect.h"
+#include "store/sql/server_statements.h"
 
 namespace leasehold {
 namespace {
 
 // What a client leaves behind that is gone without a word is not to hold rows, nor a connection,
 // for the hours that the system takes to notice. A commit that waits for a standby goes on. What
-// only some servers know is in statements_connect.h.
+// only some servers know is in server_statements.h.
 //
 // Scans and hash joins are off the table because a table that has just grown has no statistics yet:
 // every statement has its index.
@@ -104,7 +103,8 @@ std::string postgres_conninfo(const DatabaseConfig& database, const ConnectTarge
     const auto add = [&](std::string_view key, const std::string& value) {
         if (!value.empty()) text += " " + std::string(key) + "=" + in_quotes(value);
     };
-    text = "application_name=leasehold keepalives_idle=5 keepalives_interval=2 keepalives_count=3";
+    text = "keepalives_idle=5 keepalives_interval=2 keepalives_count=3";
+    add("application_name", database.session_name);
     add("target_session_attrs", "any");  // check_writable() decides
     add("tcp_user_timeout", std::to_string(database.tcp_user_timeout_s.value_or(5) * 1000));
     add("host", target.host.name);

@@ -4,8 +4,8 @@
 #include <functional>
 #include <string>
 
-#include "store/connect_order.h"
 #include "store/postgres/postgres_connection.h"
+#include "store/servers/connect_order.h"
 
 namespace leasehold {
 

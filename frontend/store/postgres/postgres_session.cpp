@@ -10,8 +10,8 @@
 #include "store/postgres/postgres_connect.h"
 #include "store/postgres/postgres_pipeline.h"
 #include "store/postgres/postgres_values.h"
-#include "store/statements/statements.h"
-#include "store/statements/statements_connect.h"
+#include "store/sql/server_statements.h"
+#include "store/sql/statement.h"
 #include "threads/watchdog.h"
 
 namespace leasehold {

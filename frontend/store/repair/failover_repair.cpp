@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "domain/fixed_offer.h"
+#include "domain/lease_marks.h"
 #include "domain/overlap.h"
 #include "store/repair/saved_run.h"
 

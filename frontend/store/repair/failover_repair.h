@@ -39,16 +39,6 @@ enum class RepairNote : std::uint8_t {
 /// Called under the repair's lock, on any thread.
 using RepairNotes = std::function<void(RepairNote, const std::string&)>;
 
-struct Admission {
-    enum class Kind : std::uint8_t {
-        Open,
-        Barred,
-        Unguarded,  ///< the frontend cannot use the tables, and serves without the repair
-    };
-    Kind kind = Kind::Barred;
-    Epoch epoch = 0;
-};
-
 class FailoverRepair {
   public:
     struct Visit {

@@ -10,13 +10,13 @@ constexpr Duration kBarredLasts = milliseconds(50), kUnguardedLasts = seconds(10
 
 Session::Deadline::duration GatedSession::admission_lasts() const {
     Duration lasts = kAdmissionLasts;
-    if (admission_.kind == Admission::Kind::Barred) lasts = kBarredLasts;
-    if (admission_.kind == Admission::Kind::Unguarded) lasts = kUnguardedLasts;
+    if (shared_.admission.kind == Admission::Kind::Barred) lasts = kBarredLasts;
+    if (shared_.admission.kind == Admission::Kind::Unguarded) lasts = kUnguardedLasts;
     return std::chrono::microseconds(lasts.us);
 }
 
 bool GatedSession::is_stale() const {
-    return is_active() && Deadline::clock::now() > admitted_at_ + 2 * admission_lasts();
+    return is_active() && Deadline::clock::now() > shared_.admitted_at + 2 * admission_lasts();
 }
 
 SessionResult<void> GatedSession::pass() { return pass(false); }
@@ -27,26 +27,27 @@ SessionResult<void> GatedSession::pass(bool keeps_beat) {
     using enum SessionError::Kind;
     is_barred_ = false;
     if (in_transaction_ || !inner_.connected() || !is_active()) return {};
-    const bool is_unguarded = admission_.kind == Admission::Kind::Unguarded;
-    if (is_admitted_ && admission_.epoch != repair_.epoch()) {
-        is_outdated_ = true;
+    const bool is_unguarded = shared_.admission.kind == Admission::Kind::Unguarded;
+    if (shared_.is_admitted && shared_.admission.epoch != repair_.epoch()) {
+        shared_.is_outdated = true;
         return tl::unexpected(SessionError{Lost, "the session is from before a failover"});
     }
     const Deadline now = Deadline::clock::now();
-    if (!is_admitted_ || (keeps_beat && !is_unguarded) || now >= admitted_at_ + admission_lasts()) {
-        auto admission = repair_.admit(tables_, {!is_admitted_, keeps_beat});
+    if (!shared_.is_admitted || (keeps_beat && !is_unguarded) ||
+        now >= shared_.admitted_at + admission_lasts()) {
+        auto admission = repair_.admit(tables_, {!shared_.is_admitted, keeps_beat});
         if (!admission) {
             // None of the caller's statements has been sent.
             if (admission.error().kind == InDoubt) admission.error().kind = Lost;
-            is_outdated_ = admission.error().kind == Lost;  // perhaps a replaced database
+            shared_.is_outdated = admission.error().kind == Lost;  // perhaps a replaced database
             return tl::unexpected(admission.error());
         }
-        admission_ = *admission;
-        admitted_at_ = now;
-        is_admitted_ = true;
+        shared_.admission = *admission;
+        shared_.admitted_at = now;
+        shared_.is_admitted = true;
     }
-    is_barred_ =
-        admission_.kind == Admission::Kind::Barred || (pinned_ != 0 && pinned_ != admission_.epoch);
+    is_barred_ = shared_.admission.kind == Admission::Kind::Barred ||
+                 (pinned_ != 0 && pinned_ != shared_.admission.epoch);
     if (!is_barred_) return {};
     return tl::unexpected(SessionError{
         Barred,
@@ -54,7 +55,7 @@ SessionResult<void> GatedSession::pass(bool keeps_beat) {
 }
 
 SessionResult<void> GatedSession::connect() {
-    is_admitted_ = is_outdated_ = is_barred_ = in_transaction_ = false;
+    shared_.is_admitted = shared_.is_outdated = is_barred_ = in_transaction_ = false;
     return inner_.connect();
 }
 

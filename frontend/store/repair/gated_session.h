@@ -7,14 +7,15 @@
 #include <memory>
 
 #include "store/repair/failover_repair.h"
+#include "store/sql/database.h"
 
 namespace leasehold {
 
 class GatedSession final : public Session {
   public:
-    /// `tables` uses `inner`. All three outlive this object.
-    GatedSession(Session& inner, RepairTables& tables, FailoverRepair& repair)
-        : inner_(inner), tables_(tables), repair_(repair) {}
+    /// `tables` uses the session of `shared`. All three outlive this object.
+    GatedSession(SharedSession& shared, RepairTables& tables, FailoverRepair& repair)
+        : shared_(shared), inner_(*shared.session), tables_(tables), repair_(repair) {}
 
     /// Fails with Barred while the barrier is up. Every call outside a transaction begins with it.
     SessionResult<void> pass();
@@ -25,14 +26,14 @@ class GatedSession final : public Session {
     bool is_barred() const { return is_barred_; }
     bool is_active() const { return inner_.sees_all_locks(); }
     /// As of the last pass().
-    Epoch epoch() const { return admission_.epoch; }
+    Epoch epoch() const { return shared_.admission.epoch; }
     /// The last admission is so old that a proxy may have moved a statement to another server.
     bool is_stale() const;
 
     Dialect dialect() const override { return inner_.dialect(); }
     bool sees_all_locks() const override { return inner_.sees_all_locks(); }
     SessionResult<void> connect() override;
-    bool connected() const override { return inner_.connected() && !is_outdated_; }
+    bool connected() const override { return inner_.connected() && !shared_.is_outdated; }
     void set_deadline(Deadline deadline) override { inner_.set_deadline(deadline); }
     SessionResult<Answer> run(const Statement& statement,
                               std::span<const Argument> arguments) override;
@@ -48,14 +49,11 @@ class GatedSession final : public Session {
     SessionResult<void> pass(bool keeps_beat);
     Deadline::duration admission_lasts() const;
 
+    SharedSession& shared_;
     Session& inner_;
     RepairTables& tables_;
     FailoverRepair& repair_;
-    Admission admission_;
-    Deadline admitted_at_;
     Epoch pinned_ = 0;
-    bool is_admitted_ = false;  ///< on this connection
-    bool is_outdated_ = false;  ///< the connection may lead to the old primary
     bool is_barred_ = false, in_transaction_ = false;
 };
 

@@ -5,7 +5,7 @@
 #include <set>
 #include <utility>
 
-#include "domain/fixed_offer.h"
+#include "domain/lease_marks.h"
 #include "domain/overlap.h"
 
 namespace leasehold {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "store/cells.h"
-#include "store/statements/statements_repair.h"
+#include "store/repair/repair_statements.h"
 
 namespace leasehold {
 namespace {
@@ -39,23 +39,21 @@ RepairMember read_repair_member(const Row& row) {
             number(24) != 0};
 }
 
-/// Every such refusal names a function of the write-ahead log, or wal_level.
-bool refuses_timeline(const Session& session, const SessionError& error) {
-    const auto names = [&](const char* word) {
-        return error.message.find(word) != std::string::npos;
-    };
-    return session.dialect() == Dialect::Postgres && error.kind == SessionError::Kind::Unusable &&
-           (names("wal_") || names("_wal"));
-}
-
 }  // namespace
 
 SessionResult<Ledger> SqlLedger::read() {
     const bool has_timeline = why_no_timeline_.empty();
     auto answer = session_.run(has_timeline ? statements::kLedger : statements::kLedgerBlind, {});
-    if (!answer && has_timeline && refuses_timeline(session_, answer.error())) {
-        why_no_timeline_ = answer.error().message;
-        answer = session_.run(statements::kLedgerBlind, {});
+    if (!answer && has_timeline && session_.dialect() == Dialect::Postgres &&
+        answer.error().kind == SessionError::Kind::Unusable) {
+        // If the statement works without the timeline, the server has refused only that. The second
+        // try rules out a passing cause, such as tables that a restore was just creating.
+        auto blind = session_.run(statements::kLedgerBlind, {});
+        answer = blind ? session_.run(statements::kLedger, {}) : blind;
+        if (blind && !answer && answer.error().kind == SessionError::Kind::Unusable) {
+            why_no_timeline_ = answer.error().message;
+            answer = std::move(blind);
+        }
     }
     if (!answer) return tl::unexpected(answer.error());
     if (answer->rows.empty()) {

@@ -11,25 +11,37 @@ namespace {
 
 constexpr std::size_t kBlockSizeMax = std::size_t{128} << 10, kBlocksMin = 4;
 
-// A row is a RowHead in the host's byte order, followed by its strings.
-constexpr std::size_t kRowStrings = 10;
 constexpr std::size_t kPackedSlotsMax = 60'000;
 
-struct RowHead {
-    std::int64_t expires_at, changed_at;
-    std::uint64_t write_id;
-    std::uint32_t subnet_id, pool_id, iaid, valid_lifetime, preferred_lifetime;
-    std::array<std::uint16_t, kRowStrings> sizes;  ///< see check_storable() and kCauseSizeMax
-    LeaseKind kind;
-    LeaseState state;
-    std::uint8_t prefix_length, fqdn_flags;
+// A row is its size, its columns, its slots and its cause. Numbers have the host's byte order, and
+// octets follow their size, which check_storable() and kCauseSizeMax keep within 16 bits.
+using RowSize = std::uint32_t;
+using PartSize = std::uint16_t;
 
-    std::size_t row_size() const {
-        std::size_t size = sizeof(RowHead);
-        for (const std::uint16_t each : sizes) size += each;
-        return size;
-    }
-};
+/// Calls `put(data, size)` for each piece of the row after its size.
+template <class Put>
+void pack_row(const Lease& row, ByteView slots, ByteView cause, const Put& put) {
+    const auto put_octets = [&](ByteView octets) {
+        const auto size = static_cast<PartSize>(octets.size());
+        put(&size, sizeof size);
+        if (size > 0) put(octets.data(), size);
+    };
+    for_each_column([&]<class Column>(const Column& column) {
+        if constexpr (kIsOctets<typename Column::Value>)
+            put_octets(column.get(row));
+        else
+            put(&column.in(row), sizeof column.in(row));
+    });
+    put_octets(slots);
+    put_octets(cause);
+}
+
+template <class Number>
+Number unpack_number(Reader& in) {
+    std::array<std::uint8_t, sizeof(Number)> bytes{};
+    std::ranges::copy(in.bytes(bytes.size()), bytes.begin());
+    return std::bit_cast<Number>(bytes);
+}
 
 /// Empty if the claim wrote no slots, and otherwise frees_other_slots(1) {class_hash(8) number(2)}.
 Bytes packed_slots(const Lease& row, const Writes* writes) {
@@ -64,32 +76,15 @@ Bytes packed_cause(const Lease& row, const Writes* writes) {
 }
 
 /// Appends the row to `read`.
-void unpack_row(const RowHead& head, ByteView strings, WriteMemory::Rows& read) {
-    Reader reader(strings);
-    std::size_t index = 0;
-    const auto next = [&] { return reader.bytes(head.sizes.at(index++)); };
+void unpack_row(Reader in, WriteMemory::Rows& read) {
+    const auto next = [&] { return in.bytes(unpack_number<PartSize>(in)); };
     Lease row;
-    row.address = Ip::from_bytes(next()).value();
-    row.owner = to_bytes(next());
-    row.hwaddr = to_bytes(next());
-    row.client_id = to_bytes(next());
-    row.relay_id = to_bytes(next());
-    row.remote_id = to_bytes(next());
-    row.hostname = to_string(next());
-    row.user_context = to_string(next());
-    row.expires_at = {head.expires_at};
-    row.changed_at = {head.changed_at};
-    row.write_id = head.write_id;
-    row.subnet_id = head.subnet_id;
-    row.pool_id = head.pool_id;
-    row.iaid = head.iaid;
-    row.valid_lifetime = head.valid_lifetime;
-    row.preferred_lifetime = head.preferred_lifetime;
-    row.kind = head.kind;
-    row.state = head.state;
-    row.prefix_length = head.prefix_length;
-    row.fqdn_forward = (head.fqdn_flags & 1U) != 0;
-    row.fqdn_reverse = (head.fqdn_flags & 2U) != 0;
+    for_each_column([&]<class Column>(const Column& column) {
+        if constexpr (kIsOctets<typename Column::Value>)
+            column.set(row, next());
+        else
+            column.in(row) = unpack_number<typename Column::Value>(in);
+    });
     if (const ByteView slots = next(); !slots.empty()) {
         read.with_slots.push_back(unpack_slots(row, slots));
     }
@@ -112,34 +107,9 @@ WriteMemory::WriteMemory(std::size_t bytes_max)
 
 void WriteMemory::add(const Lease& row, const Writes* writes) {
     const Bytes slots = packed_slots(row, writes), cause = packed_cause(row, writes);
-    const std::array<ByteView, kRowStrings> strings = {row.address.bytes(),
-                                                       row.owner,
-                                                       row.hwaddr,
-                                                       row.client_id,
-                                                       row.relay_id,
-                                                       row.remote_id,
-                                                       as_bytes(row.hostname),
-                                                       as_bytes(row.user_context),
-                                                       slots,
-                                                       cause};
-    const unsigned fqdn_flags = (row.fqdn_forward ? 1U : 0U) | (row.fqdn_reverse ? 2U : 0U);
-    RowHead head{row.expires_at.us,
-                 row.changed_at.us,
-                 row.write_id,
-                 row.subnet_id,
-                 row.pool_id,
-                 row.iaid,
-                 row.valid_lifetime,
-                 row.preferred_lifetime,
-                 {},
-                 row.kind,
-                 row.state,
-                 row.prefix_length,
-                 static_cast<std::uint8_t>(fqdn_flags)};
-    for (std::size_t i = 0; i < kRowStrings; ++i) {
-        head.sizes[i] = static_cast<std::uint16_t>(strings[i].size());
-    }
-    const std::size_t size = head.row_size();
+    RowSize row_size = 0;
+    pack_row(row, slots, cause, [&](const void*, RowSize count) { row_size += count; });
+    const std::size_t size = sizeof row_size + row_size;
     if (blocks_.empty() || blocks_.back().data.capacity() - blocks_.back().data.size() < size) {
         const std::size_t capacity = std::max(size, block_size_);
         while (!blocks_.empty() && bytes_ + capacity > bytes_max_) drop_oldest();
@@ -150,14 +120,13 @@ void WriteMemory::add(const Lease& row, const Writes* writes) {
     Block& block = blocks_.back();
     block.last = ++last_;
     block.confirmed_at = DatabaseTime::never();
-    std::size_t at = block.data.size();
-    block.data.resize(at + size);
-    std::memcpy(&block.data[at], &head, sizeof head);
-    at += sizeof head;
-    for (const ByteView string : strings) {
-        std::ranges::copy(string, block.data.data() + at);
-        at += string.size();
-    }
+    block.data.resize(block.data.size() + size);
+    std::uint8_t* at = &block.data[block.data.size() - size];
+    const auto put = [&](const void* data, std::size_t count) {
+        std::memcpy(std::exchange(at, at + count), data, count);
+    };
+    put(&row_size, sizeof row_size);
+    pack_row(row, slots, cause, put);
 }
 
 WriteMemory::Rows WriteMemory::read(std::int64_t after, std::size_t limit) const {
@@ -165,16 +134,13 @@ WriteMemory::Rows WriteMemory::read(std::int64_t after, std::size_t limit) const
     Rows read{{}, std::max(after, forgotten), after < forgotten};
     for (const Block& block : blocks_) {
         if (block.last <= after) continue;
-        ByteView rest = block.data;
+        Reader rest(block.data);
         for (std::int64_t number = block.first; number <= block.last; ++number) {
             if (read.rows.size() == limit) return read;
-            RowHead head{};  // NOLINT(bugprone-invalid-enum-default-initialization): overwritten
-            std::memcpy(&head, rest.data(), sizeof head);
-            if (number > after) {
-                unpack_row(head, rest.subspan(sizeof head), read);
-                read.last = number;
-            }
-            rest = rest.subspan(head.row_size());
+            const ByteView packed = rest.bytes(unpack_number<RowSize>(rest));
+            if (number <= after) continue;
+            unpack_row(Reader(packed), read);
+            read.last = number;
         }
     }
     return read;

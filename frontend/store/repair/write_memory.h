@@ -10,14 +10,15 @@
 #include <vector>
 
 #include "domain/exchange.h"
+#include "domain/lease_columns.h"
 #include "store/repair/restore_rule.h"
 
 namespace leasehold {
 
 inline constexpr std::size_t kWriteMemoryMax = std::size_t{48} << 20;
 
-/// Change this number with the layout of a row, so that no frontend loads rows of another layout.
-inline constexpr std::uint32_t kWriteMemoryLayout = 1;
+/// No frontend loads rows of another layout. Change the first number with the format of a row.
+inline constexpr std::uint32_t kWriteMemoryLayout = 2000 + column::kCount;
 
 class WriteMemory {
   public:

@@ -1,6 +1,6 @@
 #pragma once
 // The configuration in the database: the tables `config_revision`, `config_object` and
-// `config_use`. A store has a session of its own and belongs to one thread. Its calls block.
+// `config_use`. A store belongs to one thread. Its calls block.
 
 #include <cstdint>
 #include <optional>

@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "config/document/value.h"
+#include "domain/lease_marks.h"
 #include "domain/overlap.h"
 #include "domain/reservation.h"
 

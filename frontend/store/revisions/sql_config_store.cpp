@@ -7,10 +7,10 @@
 #include <utility>
 
 #include "store/cells.h"
+#include "store/open/session_factory.h"
+#include "store/repair/repair_statements.h"
 #include "store/revisions/history.h"
-#include "store/sql/dns_row.h"
-#include "store/sql/session_factory.h"
-#include "store/statements/statements_config.h"
+#include "store/revisions/revision_statements.h"
 
 namespace leasehold {
 namespace {
@@ -120,11 +120,11 @@ SessionResult<bool> delete_oldest(Session& session, Duration keep) {
 
 }  // namespace
 
-SqlConfigStore::SqlConfigStore(std::unique_ptr<Session> session, Duration time_limit)
-    : session_(std::move(session)), time_limit_(time_limit), calls_(*session_, time_limit) {}
+SqlConfigStore::SqlConfigStore(SessionHandle session, Duration time_limit)
+    : time_limit_(time_limit), database_(std::move(session), time_limit) {}
 
 Result<std::vector<Revision>> SqlConfigStore::revisions(std::uint64_t newest, std::size_t limit) {
-    return calls_.with_retries([&] { return select_revisions(*session_, newest, limit); });
+    return database_.call([&] { return select_revisions(*session_, newest, limit); });
 }
 
 Result<ConfigObjects> SqlConfigStore::changes(std::uint64_t after, std::uint64_t upto) {
@@ -139,7 +139,7 @@ Result<ConfigObjects> SqlConfigStore::changes(std::uint64_t after, std::uint64_t
                                        text_argument(name),
                                        number_argument(upto),
                                        Argument::scalar(kObjectsPage)};
-        const auto page = calls_.run(statements::kObjectsChanged, arguments);
+        const auto page = database_.run(statements::kObjectsChanged, arguments);
         if (!page) return tl::unexpected(page.error());
         for (const Row& row : page->rows) {
             ConfigObject object{tags_of_column(string_of(row.at(4))), string_of(row.at(5)),
@@ -158,7 +158,8 @@ Result<ConfigObjects> SqlConfigStore::changes(std::uint64_t after, std::uint64_t
 
 Result<bool> SqlConfigStore::append(const Revision& base, const Revision& revision,
                                     const ConfigObjects& changes) {
-    SqlCalls calls(*session_, time_limit_ + Duration{kTimePerObject.us * std::ssize(changes)});
+    const Duration limit = time_limit_ + Duration{kTimePerObject.us * std::ssize(changes)};
+    Database patient(database_.shared(), limit);
     bool in_doubt = false;
     const auto write = [&] {
         auto attempt = in_transaction(
@@ -167,10 +168,12 @@ Result<bool> SqlConfigStore::append(const Revision& base, const Revision& revisi
         return attempt;
     };
     // Another writer holds the lock on this number until it commits, and then the attempt sees it.
-    const Session::Deadline give_up_at = calls.start();
-    Result<bool> written = calls.with_retries(write);
-    while (!written && calls.busy() && Session::Deadline::clock::now() < give_up_at) {
-        written = calls.with_retries(write);
+    const Session::Deadline give_up_at =
+        Session::Deadline::clock::now() + std::chrono::microseconds(limit.us);
+    Result<bool> written = patient.call(write);
+    while (!written && written.error().kind == Error::Kind::Busy &&
+           Session::Deadline::clock::now() < give_up_at) {
+        written = patient.call(write);
     }
     if (written) return written;
     const std::string& why = written.error().message;
@@ -179,7 +182,7 @@ Result<bool> SqlConfigStore::append(const Revision& base, const Revision& revisi
                     " may have been written: check with `leasehold-admin config log`");
     }
     return fail(why + ". Nothing was written: " +
-                (calls.busy()
+                (written.error().kind == Error::Kind::Busy
                      ? "another session holds a lock on the configuration, so try again"
                      : "`leasehold-admin check` tests the database and this user's rights"));
 }
@@ -187,7 +190,7 @@ Result<bool> SqlConfigStore::append(const Revision& base, const Revision& revisi
 Result<std::set<std::uint32_t>> SqlConfigStore::subnet_ids(Family family) {
     const std::vector arguments = {Argument::scalar(family_column(family)),
                                    Argument::scalar(static_cast<std::int64_t>(ObjectKind::Subnet))};
-    return calls_.run(statements::kObjectNames, arguments).map([](const Answer& answer) {
+    return database_.run(statements::kObjectNames, arguments).map([](const Answer& answer) {
         std::set<std::uint32_t> ids;
         for (const Row& row : answer.rows) {
             const std::string name = string_of(row.at(0));
@@ -200,7 +203,7 @@ Result<std::set<std::uint32_t>> SqlConfigStore::subnet_ids(Family family) {
 Result<std::optional<DatabaseOrigin>> SqlConfigStore::origin() {
     using Found = std::optional<DatabaseOrigin>;
     if (session_->dialect() == Dialect::Sqlite) return Found();
-    return calls_.run(statements::kOrigin, {}).map([](const Answer& answer) {
+    return database_.run(statements::kOrigin, {}).map([](const Answer& answer) {
         if (answer.rows.empty()) return Found();
         const Row& row = answer.rows.front();
         return Found(DatabaseOrigin{number_of(row.at(0)), {number_of(row.at(1))}});
@@ -217,11 +220,11 @@ Result<void> SqlConfigStore::report(const ConfigUse& use) {
             return true;
         });
     };
-    return calls_.with_retries([&] { return in_transaction(*session_, write); }).map([](bool) {});
+    return database_.call([&] { return in_transaction(*session_, write); }).map([](bool) {});
 }
 
 Result<std::vector<ConfigUse>> SqlConfigStore::uses() {
-    return calls_.run(statements::kUses, {}).map([](const Answer& answer) {
+    return database_.run(statements::kUses, {}).map([](const Answer& answer) {
         std::vector<ConfigUse> uses;
         uses.reserve(answer.rows.size());
         for (const Row& row : answer.rows) {
@@ -240,14 +243,15 @@ Result<std::vector<ConfigUse>> SqlConfigStore::uses() {
 
 Result<bool> SqlConfigStore::forget_oldest(Duration keep) {
     const auto forgotten =
-        calls_.run(statements::kUsesForget, std::vector{Argument::scalar(kConfigUseKept.us)});
+        database_.run(statements::kUsesForget, std::vector{Argument::scalar(kConfigUseKept.us)});
     if (!forgotten) return tl::unexpected(forgotten.error());
-    return calls_.with_retries(
+    return database_.call(
         [&] { return in_transaction(*session_, [&] { return delete_oldest(*session_, keep); }); });
 }
 
-Result<std::unique_ptr<ConfigStore>> make_config_store(const DatabaseConfig& database) {
-    auto session = make_queued_session(database);
+Result<std::unique_ptr<ConfigStore>> make_config_store(const DatabaseConfig& database,
+                                                       const SessionPurpose& purpose) {
+    auto session = session_for(database, purpose);
     if (!session) return tl::unexpected(session.error());
     return std::make_unique<SqlConfigStore>(std::move(*session));
 }

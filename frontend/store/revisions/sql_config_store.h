@@ -5,14 +5,15 @@
 
 #include "domain/settings/database_settings.h"
 #include "store/revisions/config_store.h"
-#include "store/sql/sql_calls.h"
+#include "store/sql/database.h"
+#include "store/stores.h"
 
 namespace leasehold {
 
 class SqlConfigStore final : public ConfigStore {
   public:
     /// Each statement of a read has `time_limit`. A write gets more time for each of its objects.
-    explicit SqlConfigStore(std::unique_ptr<Session> session, Duration time_limit = seconds(5));
+    explicit SqlConfigStore(SessionHandle session, Duration time_limit = seconds(5));
 
     Result<std::vector<Revision>> revisions(std::uint64_t newest, std::size_t limit) override;
     Result<ConfigObjects> changes(std::uint64_t after, std::uint64_t upto) override;
@@ -25,12 +26,13 @@ class SqlConfigStore final : public ConfigStore {
     Result<bool> forget_oldest(Duration keep) override;
 
   private:
-    std::unique_ptr<Session> session_;
     Duration time_limit_;
-    SqlCalls calls_;
+    Database database_;
+    Session* const session_ = &database_.session();
 };
 
 /// Fails for a database in memory, which no other frontend or tool could reach.
-Result<std::unique_ptr<ConfigStore>> make_config_store(const DatabaseConfig& database);
+Result<std::unique_ptr<ConfigStore>> make_config_store(
+    const DatabaseConfig& database, const SessionPurpose& purpose = SessionPurpose::commands());
 
 }  // namespace leasehold

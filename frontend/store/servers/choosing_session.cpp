@@ -8,7 +8,7 @@
 #include "store/cells.h"
 #include "store/repair/sql_ledger.h"
 #include "store/servers/shared_database.h"
-#include "store/statements/statements_connect.h"
+#include "store/sql/server_statements.h"
 
 namespace leasehold {
 namespace {
@@ -68,7 +68,9 @@ class ChoosingSession final : public Session {
           shared_(find_shared_database(database_)),
           inner_(driver_.make(database_, {})) {}
 
-    Dialect dialect() const override { return inner_->dialect(); }
+    Dialect dialect() const override {
+        return database_.type == DatabaseType::Postgres ? Dialect::Postgres : Dialect::MySql;
+    }
     bool sees_all_locks() const override { return inner_->sees_all_locks(); }
     bool connected() const override {
         return inner_->connected() && (in_transaction_ || !is_left_behind());
@@ -210,11 +212,12 @@ void inspect_other_servers(const DatabaseConfig& database, const ServerDriver& d
     const std::shared_ptr<SharedDatabase> shared = find_shared_database(database);
     const ServerChoice::Known known = shared->choice().known();
     if (known.server.empty()) return;
+    const DatabaseConfig named = shared->named(database, "server watch");
     std::set<std::string> listed;
     const auto inspect = [&](const ConnectTarget& target, Session::Deadline until) {
         listed.insert(target.key());
         if (target.key() != known.server) {
-            const auto mark = ServerOpener{database, driver, *shared}
+            const auto mark = ServerOpener{named, driver, *shared}
                                   .open(target, until)
                                   .and_then([](const std::unique_ptr<Session>& session) {
                                       return read_mark(*session);

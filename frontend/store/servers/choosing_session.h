@@ -6,7 +6,7 @@
 #include <memory>
 #include <string_view>
 
-#include "store/connect_order.h"
+#include "store/servers/connect_order.h"
 
 namespace leasehold {
 

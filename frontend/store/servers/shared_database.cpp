@@ -27,7 +27,8 @@ std::optional<std::string> password_in(const std::string& path) {
     return secret ? std::optional(secret->text) : std::nullopt;
 }
 
-std::shared_ptr<SharedDatabase> look_up_shared(const DatabaseConfig& database, bool shares) {
+std::shared_ptr<SharedDatabase> look_up_shared(const DatabaseConfig& database, bool shares,
+                                               const std::string& frontend = "") {
     using Key = std::tuple<DatabaseType, std::string, std::string, std::uint16_t>;
     static std::mutex mutex;
     static std::map<Key, std::weak_ptr<SharedDatabase>> all;
@@ -36,7 +37,7 @@ std::shared_ptr<SharedDatabase> look_up_shared(const DatabaseConfig& database, b
     if (const auto found = all.find(key); found != all.end()) {
         if (auto shared = found->second.lock()) return shared;
     }
-    auto made = std::make_shared<SharedDatabase>();
+    auto made = std::make_shared<SharedDatabase>(frontend);
     if (shares) all[key] = made;
     return made;
 }
@@ -70,8 +71,36 @@ void SharedDatabase::configure(const DatabaseConfig& database) {
     login.file = database.password_file;
 }
 
-std::shared_ptr<SharedDatabase> share_database(const DatabaseConfig& database) {
-    return look_up_shared(database, /*shares=*/true);
+DatabaseConfig SharedDatabase::named(DatabaseConfig database, std::string_view purpose) const {
+    // PostgreSQL keeps 63 bytes, so the frontend's name comes last.
+    if (!frontend_.empty())
+        database.session_name.append(" ").append(purpose).append(" of ") += frontend_;
+    return database;
+}
+
+SessionHandle SharedDatabase::share(const DatabaseConfig& named, SessionHandle unused) {
+    if (frontend_.empty()) return unused;
+    const DatabaseConfig wanted = session_settings(named);
+    const std::lock_guard lock(mutex_);
+    std::erase_if(sessions_, [](const auto& entry) { return entry.second.expired(); });
+    for (const auto& [settings, session] : sessions_) {
+        if (auto used = settings == wanted ? session.lock() : nullptr) return used;
+    }
+    sessions_.emplace_back(wanted, unused);
+    return unused;
+}
+
+DatabaseConfig session_settings(DatabaseConfig database) {
+    database.password = database.password_file = "";
+    database.max_reconnect_tries = database.reconnect_wait_ms = std::nullopt;
+    database.retry_on_startup.reset();
+    database.on_fail.reset();
+    return database;
+}
+
+std::shared_ptr<SharedDatabase> share_database(const DatabaseConfig& database,
+                                               const std::string& frontend) {
+    return look_up_shared(database, /*shares=*/true, frontend);
 }
 
 std::shared_ptr<SharedDatabase> find_shared_database(const DatabaseConfig& database) {

@@ -4,7 +4,8 @@
 #include <set>
 
 #include "base/hash.h"
-#include "store/write_id.h"
+#include "domain/lease_marks.h"
+#include "store/lease_table/write_id.h"
 
 namespace leasehold {
 namespace {
@@ -115,7 +116,7 @@ std::set<Ip> possible_holders(const Question& question, const Facts& facts) {
     const bool is_limited = !question.limited_classes.empty();
     for (const Lease& row : facts.mine) {
         if (row.state != LeaseState::Assigned) continue;
-        if (is_limited || has_slot_mark(row.write_id)) addresses.insert(row.address);
+        if (is_limited || kSlotMark.is_on(row.write_id)) addresses.insert(row.address);
     }
     // The client may have its lease under another key.
     for (const Lease& row : facts.at_candidates) {

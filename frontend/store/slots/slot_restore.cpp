@@ -4,7 +4,8 @@
 #include <set>
 #include <utility>
 
-#include "store/write_id.h"
+#include "domain/lease_marks.h"
+#include "store/lease_table/write_id.h"
 
 namespace leasehold {
 namespace {
@@ -13,7 +14,7 @@ namespace {
 bool still_holds_slots(const Lease& row, const Claim& claim, DatabaseTime now) {
     if (row.state != LeaseState::Assigned || row.expires_at <= now) return false;
     return row.write_id == claim.lease.write_id ||
-           (row.owner == claim.lease.owner && !has_slot_mark(row.write_id));
+           (row.owner == claim.lease.owner && !kSlotMark.is_on(row.write_id));
 }
 
 /// The rows of `lease_slot` that have been read, with the choices made so far.

@@ -9,8 +9,8 @@
 
 #include "store/fair_lock.h"
 #include "store/session.h"
+#include "store/sql/statement.h"
 #include "store/sqlite/sqlite_checkpoint.h"
-#include "store/statements/statements.h"
 
 struct sqlite3;
 struct sqlite3_stmt;

@@ -10,8 +10,9 @@
 #include "admin/import/kea/kea_hosts.h"
 #include "admin/migrate/migrator.h"
 #include "codec/option_defs.h"
-#include "store/sql/host_row.h"
-#include "store/sql/session_factory.h"
+#include "store/hosts/host_row.h"
+#include "store/hosts/host_statements.h"
+#include "store/open/session_factory.h"
 #include "tests/admin/program.h"
 #include "tests/admin/scratch_database.h"
 

@@ -5,8 +5,9 @@
 #include <algorithm>
 
 #include "admin/migrate/migrator.h"
-#include "store/sql/session_factory.h"
-#include "store/sql/sql_lease_store.h"
+#include "store/dns/dns_store.h"
+#include "store/open/session_factory.h"
+#include "store/open/sql_stores.h"
 #include "tests/admin/stored_rows.h"
 
 namespace leasehold {
@@ -29,11 +30,11 @@ class DnsStatusView : public testing::TestWithParam<DatabaseType> {
                 .reverse = reverse};
     }
     void put(std::vector<DnsRecord> records) {
-        SqlLeaseStore store(*make_session(database_.config()), Random(1),
-                            {.deadline = seconds(60)});
+        const Stores stores =
+            sql_stores(*make_session(database_.config()), Random(1), {.deadline = seconds(60)});
         const DutyClaim claim{"dns4", "east", 1};
-        ASSERT_TRUE(store.dns()->take_duty(claim, seconds(60)));
-        ASSERT_TRUE(store.dns()->write(claim, {.put = std::move(records)}).value());
+        ASSERT_TRUE(stores.duties->take_duty(claim, seconds(60)));
+        ASSERT_TRUE(stores.dns->write(claim, {.put = std::move(records)}).value());
     }
     /// The rows, sorted, with "|" between their cells.
     Lines select(const std::string& columns, const std::string& where = "TRUE") {

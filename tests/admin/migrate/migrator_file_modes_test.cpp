@@ -5,7 +5,7 @@
 
 #include <filesystem>
 
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 #include "tests/admin/admin_words.h"
 #include "tests/support/scratch_folder.h"
 

@@ -13,8 +13,8 @@
 #include "admin/migrate/embedded_migrations.h"
 #include "admin/migrate/migrator.h"
 #include "admin/migrate/step.h"
-#include "store/sql/lease_row.h"
-#include "store/statements/statements.h"
+#include "store/lease_table/lease_row.h"
+#include "store/sql/statement.h"
 #include "tests/admin/scratch_database.h"
 
 namespace leasehold {
@@ -46,7 +46,7 @@ Statement old_statement(const char* name, bool writes) {
         const auto found = old_texts().find(std::string(name) + " " + dialect);
         return found == old_texts().end() ? std::string_view() : found->second;
     };
-    return {name, writes, text("postgres"), text("sqlite"), text("mysql"), text("read_back")};
+    return {{name, writes}, text("postgres"), text("sqlite"), text("mysql"), text("read_back")};
 }
 
 const Statement& old_claim() {

@@ -40,7 +40,7 @@ def same(value: object, size: int = BATCH) -> str:
 ADDRESS = "int4send(167772160 + i)"
 ADDRESSES = each(ADDRESS)
 OWNERS = each(r"'\x04000000010000000001010201'::bytea || int4send(i)")
-# In the order of each statement's parameters: see frontend/store/statements/.
+# In the order of each statement's parameters: see frontend/store/leases/claim_statements.h.
 PARAMETERS = {
     "look_up": [OWNERS, ADDRESSES],
     "claim": [ADDRESSES, same(4), same(32), same(1), same(0), same(0), OWNERS, each(r"'\x0201'::bytea || int4send(i)"),

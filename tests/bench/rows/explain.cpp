@@ -3,9 +3,12 @@
 #include <algorithm>
 #include <cstdio>
 
+#include "store/lease_table/history_statements.h"
+#include "store/lease_table/lease_statements.h"
+#include "store/lease_table/records.h"
+#include "store/leases/claim_statements.h"
 #include "store/mysql/mysql_text.h"
-#include "store/sql/records.h"
-#include "tests/store/plan_sample.h"
+#include "tests/store/plans/plan_sample.h"
 #include "tests/support/report_queries.h"
 
 namespace leasehold::test {

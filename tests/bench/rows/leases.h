@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "store/sql/lease_row.h"
+#include "store/lease_table/lease_row.h"
 #include "tests/store/contract.h"
 
 namespace leasehold::test {

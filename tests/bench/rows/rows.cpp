@@ -12,6 +12,7 @@
 
 #include "base/random.h"
 #include "domain/configs.h"
+#include "store/lease_table/lease_statements.h"
 #include "tests/bench/rows/explain.h"
 
 namespace leasehold::test {
@@ -141,7 +142,7 @@ class Calls {
     Bed& bed_;
     unsigned rows_;
     unsigned round_;
-    std::unique_ptr<LeaseStore> store_;
+    std::shared_ptr<LeaseStore> store_;
     std::unique_ptr<Session> session_ = bed_.session();
     unsigned spare_ = kSpareOfCalls + round_ * 20'000;
     Random random_{7};

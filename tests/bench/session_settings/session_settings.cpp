@@ -14,8 +14,9 @@
 
 #include "config/load.h"
 #include "domain/settings/process_settings.h"
-#include "store/sql/session_factory.h"
-#include "store/statements/statements.h"
+#include "store/open/session_factory.h"
+#include "store/sql/statement.h"
+#include "tests/store/sql/all_statements.h"
 
 namespace leasehold {
 namespace {

@@ -1,6 +1,7 @@
 // Splitting a configuration into objects, laying objects over a file, and checking a change.
 #include "config/objects/merge.h"
 
+#include "base/text.h"
 #include "config/objects/check_change.h"
 #include "config/objects/shared_globals.h"
 #include "tests/config/parsing.h"

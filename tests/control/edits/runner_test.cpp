@@ -1,4 +1,5 @@
 // The subnet, network, class and reservation commands, in memory and under config-control.
+#include "base/text.h"
 #include "control/configuration/config_hash.h"
 #include "tests/control/edits/editing.h"
 

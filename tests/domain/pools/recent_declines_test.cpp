@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "domain/lease_marks.h"
 #include "tests/domain/world.h"
 
 namespace leasehold {
@@ -12,7 +13,7 @@ Lease declined_by(std::uint32_t decliner, std::uint32_t address) {
     row.address = Ip::v4(address);
     row.state = LeaseState::Declined;
     row.changed_at = kNow;
-    row.write_id = std::uint64_t{decliner} << kDeclinerShift | 5;
+    row.write_id = decliner_mark(decliner).put_on(5);
     return row;
 }
 

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "domain/lease_marks.h"
 #include "domain/pools/pool_view.h"
 #include "tests/domain/world.h"
 
@@ -18,7 +19,7 @@ Lease offer_at(std::string_view address, Duration age = {}) {
     row.valid_lifetime = kOpenOfferSeconds;
     row.changed_at = kNow - age;
     row.expires_at = row.changed_at + seconds(kOpenOfferSeconds);
-    row.write_id = kOpenOfferMark << kOpenOfferShift | 7;
+    row.write_id = kOpenOfferMark.put_on(7);
     return row;
 }
 

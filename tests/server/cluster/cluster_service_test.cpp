@@ -4,7 +4,7 @@
 
 #include "admin/migrate/migrator.h"
 #include "config/load.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 #include "tests/server/log_file.h"
 #include "tests/server/patience.h"
 #include "tests/support/scratch_folder.h"

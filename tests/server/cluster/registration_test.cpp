@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/server/log_file.h"
-#include "tests/store/registry_bed.h"
+#include "tests/store/registry/registry_bed.h"
 
 namespace leasehold {
 namespace {

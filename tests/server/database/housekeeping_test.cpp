@@ -21,15 +21,16 @@ struct House {
     ConfigHolder config6;
     SharedPoolView view6{Family::V6};
     SharedValue<LeaseCounts> counts;
-    Housekeeping work{ReconnectingStore(
-                          [this]() -> Result<std::unique_ptr<LeaseStore>> {
-                              if (away) return fail("connection refused");
-                              return std::make_unique<MemoryLeaseStore>(lab.database, Random(7));
-                          },
-                          {}, "housekeeping", log),
-                      {{lab.config, lab.view, lab.cluster}, {config6, view6, lab.cluster}},
-                      counts,
-                      log};
+    Housekeeping work{
+        ReconnectingStore(
+            [this]() -> Result<Stores> {
+                if (away) return fail("connection refused");
+                return Stores{std::make_unique<MemoryLeaseStore>(lab.database, Random(7))};
+            },
+            {}, "housekeeping", log),
+        {{lab.config, lab.view, lab.cluster}, {config6, view6, lab.cluster}},
+        counts,
+        log};
 
     House() {
         config6.publish(std::make_shared<const Config>(small_config6()));
@@ -218,12 +219,13 @@ TEST(Housekeeping, PassesOverNoRowsOfTheOtherFamily) {
     unchecked.lease_checks = LeaseChecks::None;
     house.config6.publish(std::make_shared<const Config>(unchecked));
     std::vector<LeaseFilter> asked;
-    Housekeeping work(ReconnectingStore(
-                          [&]() -> Result<std::unique_ptr<LeaseStore>> {
-                              return std::make_unique<ListeningStore>(house.lab.memory, asked);
-                          },
-                          {}, "housekeeping", house.log),
-                      {{house.config6, house.view6, house.lab.cluster}}, house.counts, house.log);
+    Housekeeping work(
+        ReconnectingStore(
+            [&]() -> Result<Stores> {
+                return Stores{std::make_unique<ListeningStore>(house.lab.memory, asked)};
+            },
+            {}, "housekeeping", house.log),
+        {{house.config6, house.view6, house.lab.cluster}}, house.counts, house.log);
     for (int turn = 0; turn < 2; ++turn) {
         house.now = house.now + seconds(3);
         work.tick(house.now);
@@ -309,8 +311,8 @@ TEST(Housekeeping, SaysOnceThatItMayNotCountAndOnceThatItDoesAgain) {
     LogFile log;
     bool may = true;
     Housekeeping work(ReconnectingStore(
-                          [&]() -> Result<std::unique_ptr<LeaseStore>> {
-                              return std::make_unique<CountingStore>(house.lab.memory, may);
+                          [&]() -> Result<Stores> {
+                              return Stores{std::make_unique<CountingStore>(house.lab.memory, may)};
                           },
                           {}, "housekeeping", log.log()),
                       {{house.lab.config, house.lab.view, house.lab.cluster}}, house.counts,
@@ -355,14 +357,13 @@ class Archive : public testing::Test {
     Log log_ = silent_log();
     MonotonicTime now_;
     SharedValue<LeaseCounts> counts_;
-    Housekeeping work_{ReconnectingStore(
-                           [this]() -> Result<std::unique_ptr<LeaseStore>> {
-                               return bed_->store({.recorded_as = "alpha"});
-                           },
-                           {}, "housekeeping", log_),
-                       {{lab_.config, lab_.view, lab_.cluster}},
-                       counts_,
-                       log_};
+    Housekeeping work_{
+        ReconnectingStore(
+            [this]() -> Result<Stores> { return bed_->store({.recorded_as = "alpha"}).all; }, {},
+            "housekeeping", log_),
+        {{lab_.config, lab_.view, lab_.cluster}},
+        counts_,
+        log_};
 };
 
 TEST_F(Archive, ForgetsTheHistoryOfLongAgoInSmallPartsUntilItIsGone) {
@@ -417,8 +418,8 @@ Duration run_in(StormyStore::Weather& weather, Config config = small_config()) {
     Lab lab(std::move(config));
     const Log log = silent_log();
     SharedValue<LeaseCounts> counts;
-    const auto open = [&]() -> Result<std::unique_ptr<LeaseStore>> {
-        return std::make_unique<StormyStore>(lab.memory, weather);
+    const auto open = [&]() -> Result<Stores> {
+        return Stores{std::make_unique<StormyStore>(lab.memory, weather)};
     };
     Housekeeping work(ReconnectingStore(open, {}, "housekeeping", log),
                       {{lab.config, lab.view, lab.cluster}}, counts, log);

@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
-#include "store/sql/session_factory.h"
-#include "store/sql/sql_lease_store.h"
+#include "store/open/session_factory.h"
+#include "store/open/sql_stores.h"
 #include "tests/server/lab.h"
 #include "tests/server/log_file.h"
 #include "tests/support/scratch_folder.h"
@@ -27,7 +27,8 @@ struct Sessions {
       public:
         explicit Session(Sessions& all) : DirectedStore(all.lab.memory), all_(all) {}
         Result<std::vector<Facts>> look_up(std::span<const Question> questions) override {
-            fail_look_up = all_.away || all_.locked;
+            if (all_.locked && !all_.away) return fail("the database is away", Error::Kind::Busy);
+            fail_look_up = all_.away;
             return DirectedStore::look_up(questions);
         }
         Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override {
@@ -35,18 +36,17 @@ struct Sessions {
             always_conflict = all_.locked;
             return DirectedStore::commit(batch);
         }
-        bool busy() const override { return all_.locked && !all_.away; }
 
       private:
         Sessions& all_;
     };
 
     OpenStore open() {
-        return [this]() -> Result<std::unique_ptr<LeaseStore>> {
+        return [this]() -> Result<Stores> {
             tries.push_back(now);
             if (away) return fail("connection refused");
             ++opened;
-            return std::make_unique<Session>(*this);
+            return Stores{std::make_unique<Session>(*this)};
         };
     }
     /// The sessions of a frontend, which know of each other.
@@ -108,56 +108,23 @@ TEST(ReconnectingStore, LosesAFailedSessionAndOpensAnotherAtOnce) {
     EXPECT_EQ(sessions.opened, 2U);
 }
 
-TEST(ReconnectingStore, KeepsOneEventStoreAcrossSessions) {
+TEST(ReconnectingStore, LosesItsSessionIfItCannotReadTheSubscribers) {
     const Log log = silent_log();
     const test::ScratchFolder folder;
     DatabaseConfig file;
-    file.type = DatabaseType::Sqlite;
     file.name = folder.path() + "/missing.db";
-    Lab lab;
-    bool is_broken = true;
-    const auto open = [&]() -> std::unique_ptr<LeaseStore> {
-        if (!is_broken) return std::make_unique<MemoryLeaseStore>(lab.database, Random(1));
-        return std::make_unique<SqlLeaseStore>(*make_session(file), Random(1),
-                                               store_options_of({}, "a"));
-    };
-    ReconnectingStore store(open, {}, "subscriber", log);
-    EventStore& events = *store.events();
-    const Subscription all{{Family::V4, "all"}, ~LeaseEventKinds{0}};
-    EXPECT_FALSE(events.subscribe(all));
+    Stores next = sql_stores(*make_session(file), Random(1), store_options_of({}, "a"));
+    ReconnectingStore store([&] { return next; }, {}, "worker 1", log);
+    EXPECT_EQ(store.list({}, {}).error().message, "no session with the database yet");
     store.mend({});
-    EXPECT_FALSE(store.event_needs(Family::V4));
+    const std::string why = store.event_needs(Family::V4).error().message;
     EXPECT_FALSE(store.connected());
-    is_broken = false;
-    store.mend(MonotonicTime{} + seconds(60));
-    EXPECT_TRUE(events.subscribe(all));
-    EXPECT_EQ(store.event_needs(Family::V4), EventNeeds::Query);
-}
-
-TEST(ReconnectingStore, KeepsOneDnsStoreAcrossSessions) {
-    const Log log = silent_log();
-    const test::ScratchFolder folder;
-    DatabaseConfig file;
-    file.type = DatabaseType::Sqlite;
-    file.name = folder.path() + "/missing.db";
-    Lab lab;
-    struct WithDns : DirectedStore {
-        explicit WithDns(LeaseStore& store) : DirectedStore(store), tables(store.dns()) {}
-        DnsStore* dns() override { return tables; }
-        DnsStore* tables;
-    };
-    SqlLeaseStore broken(*make_session(file), Random(1));
-    LeaseStore* next = &broken;
-    ReconnectingStore store([&] { return std::make_unique<WithDns>(*next); }, {}, "keeper", log);
-    DnsStore& dns = *store.dns();
-    EXPECT_EQ(dns.requests(Family::V4, 1).error().message, "no session with the database yet");
-    store.mend({});
-    const std::string why = dns.take_duty({"dns4", "east", 1}, seconds(9)).error().message;
-    EXPECT_FALSE(store.connected());
-    EXPECT_EQ(dns.requests(Family::V4, 1).error().message, why);
-    next = &lab.memory;
+    EXPECT_EQ(store.list({}, {}).error().message, why);
+    const Lab lab;
+    next = memory_stores(lab.database, Random(1));
     store.mend(store.next_try());
-    EXPECT_TRUE(dns.take_duty({"dns4", "east", 1}, seconds(9)).value().held);
+    EXPECT_TRUE(store.stores().events->subscribe({{Family::V4, "all"}, ~LeaseEventKinds{0}}));
+    EXPECT_EQ(store.event_needs(Family::V4), EventNeeds::Query);
 }
 
 // An ALTER TABLE of half a minute: every call meets its lock, and no session is to blame.

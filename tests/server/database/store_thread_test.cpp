@@ -5,6 +5,7 @@
 #include <atomic>
 #include <future>
 
+#include "store/open/sql_stores.h"
 #include "tests/server/lab.h"
 #include "tests/server/log_file.h"
 #include "tests/server/patience.h"
@@ -15,24 +16,19 @@ namespace {
 /// A desk whose database may be away.
 struct Office {
     Lab lab;
-    const Log log = silent_log();
     std::atomic<bool> away = false;
-    std::atomic<unsigned> tries = 0;
-    StoreThread desk{[this]() -> Result<std::unique_ptr<LeaseStore>> {
-                         ++tries;
-                         if (away) return fail("connection refused");
-                         return std::make_unique<DirectedStore>(lab.memory);
-                     },
-                     "commands", log};
+    StoreThread desk{[this] {
+        return away ? absent_stores("connection refused") : memory_stores(lab.database, Random(1));
+    }};
 
     /// What a job hears when it lists the leases; "" if it succeeds.
-    static std::string list(LeaseStore& store) {
-        const auto page = store.list({}, {});
+    static std::string list(const Stores& store) {
+        const auto page = store.leases->list({}, {});
         return page ? "" : page.error().message;
     }
     std::future<std::string> ask() {
         auto told = std::make_shared<std::promise<std::string>>();
-        const bool taken = desk.post([told](LeaseStore& store) { told->set_value(list(store)); });
+        const bool taken = desk.post([told](const Stores& store) { told->set_value(list(store)); });
         EXPECT_TRUE(taken);
         return told->get_future();
     }
@@ -40,7 +36,7 @@ struct Office {
     std::promise<void> occupy() {
         std::promise<void> end;
         const auto begun = std::make_shared<std::promise<void>>();
-        desk.post([begun, wait = end.get_future().share()](LeaseStore&) {
+        desk.post([begun, wait = end.get_future().share()](const Stores&) {
             begun->set_value();
             wait.wait();
         });
@@ -49,39 +45,19 @@ struct Office {
     }
 };
 
-TEST(StoreThread, OpensOneSessionWhenAJobNeedsIt) {
-    Office office;
-    EXPECT_EQ(office.tries, 0U);
-    EXPECT_EQ(office.ask().get(), "");
-    EXPECT_EQ(office.ask().get(), "");
-    EXPECT_EQ(office.tries, 1U);
-}
-
 TEST(StoreThread, TellsWhyThereIsNoDatabaseAndLooksForItWithTheNextJob) {
     Office office;
     office.away = true;
     EXPECT_EQ(office.ask().get(), "connection refused");
     office.away = false;
-    // What is asked before the desk has put the failed job away fails with it.
-    EXPECT_TRUE(comes_true([&] { return office.ask().get().empty(); }));
-}
-
-TEST(StoreThread, LooksOnceForAllJobsThatWaitMeanwhile) {
-    Office office;
-    office.away = true;
-    std::promise<void> end = office.occupy();
-    auto first = office.ask(), second = office.ask();
-    end.set_value();
-    EXPECT_EQ(first.get(), "connection refused");
-    EXPECT_EQ(second.get(), "connection refused");
-    EXPECT_EQ(office.tries, 1U);
+    EXPECT_EQ(office.ask().get(), "");
 }
 
 TEST(StoreThread, RefusesAJobWhenTooManyWait) {
     Office office;
     std::promise<void> end = office.occupy();
     std::atomic<unsigned> done = 0;
-    const auto count = [&done](LeaseStore&) { ++done; };
+    const auto count = [&done](const Stores&) { ++done; };
     for (std::size_t i = 0; i < StoreThread::kWaitingMax; ++i) EXPECT_TRUE(office.desk.post(count));
     EXPECT_FALSE(office.desk.post(count));
     end.set_value();
@@ -93,7 +69,7 @@ TEST(StoreThread, LeavesInTimeThoughAJobDoesNot) {
     Office office;
     std::promise<void> end = office.occupy();
     EXPECT_FALSE(office.desk.stop(milliseconds(10)));
-    EXPECT_FALSE(office.desk.post([](LeaseStore&) {}));
+    EXPECT_FALSE(office.desk.post([](const Stores&) {}));
     end.set_value();
 }
 

@@ -31,11 +31,28 @@ class DnsKeepers : public testing::Test {
         std::make_shared<MemoryDatabase>([] { return DatabaseTime{wall_now().us}; });
     std::atomic<unsigned> opened = 0;
     std::function<bool()> connects = [] { return true; };
+    /// A keeper's first call is about its duty.
+    struct UnreliableDuties final : DutyStore {
+        explicit UnreliableDuties(DnsKeepers& fixture) : of(fixture) {}
+        Result<DutyState> take_duty(const DutyClaim& claim, Duration length) override {
+            ++calls;
+            if (!of.connects()) return fail("the database is away");
+            return of.database->duties().take_duty(claim, length);
+        }
+        Result<void> release_duty(const DutyClaim& claim) override {
+            return of.database->duties().release_duty(claim);
+        }
+        Result<DutyHolders> holders() override { return of.database->duties().holders(); }
+
+        DnsKeepers& of;
+        std::atomic<unsigned> calls = 0;
+    } duties{*this};
     DnsService service{{"a",
-                        [this]() -> Result<std::unique_ptr<LeaseStore>> {
+                        [this](const SessionPurpose&) {
                             ++opened;
-                            if (!connects()) return fail("the database is away");
-                            return std::make_unique<MemoryLeaseStore>(database, Random(1));
+                            Stores stores = memory_stores(database, Random(1));
+                            stores.duties = &duties;
+                            return stores;
                         },
                         file.log(), counters}};
 };
@@ -63,7 +80,7 @@ TEST_F(DnsKeepers, SendsUpdatesOnceTheDatabaseIsBack) {
     DnsRecord orphan{.id = {Ip::v4(0xc0000201), 1}, .name = "pc.example.org", .dhcid = Bytes(35)};
     orphan.forward = DnsState::Present;
     ASSERT_TRUE(database->dns().request({&orphan, 1}));
-    connects = [this] { return opened > 1; };
+    connects = [this] { return duties.calls > 1; };
     load(true);
     service.start();
     EXPECT_TRUE(test::eventually([&] {
@@ -81,7 +98,7 @@ TEST_F(DnsKeepers, NeitherAReloadNorStopWaitsForAHangingDatabase) {
     connects = [later = answer.get_future().share()] { return later.get(); };
     load(true);
     service.start();
-    EXPECT_TRUE(test::eventually([&] { return opened == 1; }));
+    EXPECT_TRUE(test::eventually([&] { return duties.calls == 1; }));
     load(false);
     EXPECT_FALSE(service.stop(milliseconds(10)));
     answer.set_value(false);

@@ -36,9 +36,9 @@ struct EventsAsService : testing::Test {
     const SubscriberId id{Family::V4, "s"};
     const Log log = silent_log();
     EventsService service{{"a",
-                           [this]() -> Result<std::unique_ptr<LeaseStore>> {
+                           [this](const SessionPurpose&) {
                                ++sessions;
-                               return std::make_unique<MemoryLeaseStore>(database, Random(1));
+                               return memory_stores(database, Random(1));
                            },
                            log, nullptr,
                            [this](const SubscriberSettings&, const RulesInUse&, const Log&) {

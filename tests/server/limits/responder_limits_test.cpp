@@ -104,8 +104,8 @@ TEST(ResponderLimits, HousekeepingDeletesTheSlotsOfEndedLeases) {
         lab.now = lab.now + seconds(1'000'000);
         const Log log = silent_log();
         SharedValue<LeaseCounts> counts;
-        const auto open = [&]() -> Result<std::unique_ptr<LeaseStore>> {
-            return std::make_unique<MemoryLeaseStore>(lab.database, Random(7));
+        const auto open = [&]() -> Result<Stores> {
+            return Stores{std::make_unique<MemoryLeaseStore>(lab.database, Random(7))};
         };
         Housekeeping work(ReconnectingStore(open, {}, "housekeeping", log),
                           {{lab.config, lab.view, lab.cluster}}, counts, log);

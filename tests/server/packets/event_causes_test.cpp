@@ -1,6 +1,6 @@
 // The responder gives each lease event the messages that caused it.
 
-#include "store/event_store.h"
+#include "store/events/event_store.h"
 #include "tests/server/lab.h"
 #include "tests/server/lab6.h"
 
@@ -15,10 +15,10 @@ void expect_cause_with_both_messages(Config config, const Datagram& query) {
     SharedPoolView view(id.family);
     const ClusterHolder cluster{ClusterView{{{kServer}, {kServerDuid}}, {}}};
     Server responder(lab.memory, lab.config, view, cluster, lab.observer, [] { return kHostNow; });
-    ASSERT_TRUE(lab.memory.events()->subscribe({id, ~LeaseEventKinds{0}, true}));
+    ASSERT_TRUE(lab.database->events().subscribe({id, ~LeaseEventKinds{0}, true}));
     ASSERT_TRUE(responder.respond({&query, 1}, into(lab.sent)));
 
-    const auto events = lab.memory.events()->read(id, 10, 0).value();
+    const auto events = lab.database->events().read(id, 10, 0).value();
     ASSERT_EQ(events.size(), 1U);
     ASSERT_NE(events[0].event.cause, nullptr);
     const EventCause& cause = *events[0].event.cause;

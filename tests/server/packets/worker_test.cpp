@@ -5,6 +5,7 @@
 #include <atomic>
 #include <map>
 
+#include "base/text.h"
 #include "server/runtime/clock.h"
 #include "tests/server/lab.h"
 #include "tests/server/lab6.h"
@@ -22,17 +23,18 @@ class Crew {
         config_.publish(std::make_shared<const Config>(std::move(config)));
         config6_.publish(std::make_shared<const Config>(small_config6()));
         view6_.with([&](PoolView& view) { view.serve(config6_.current()->subnets); });
-        group_.emplace(WorkerContext{{config_, view_, cluster_},
-                                     {config6_, view6_, cluster6_},
-                                     observer_,
-                                     log_,
-                                     [this](std::span<const Outgoing> all) { note(all); },
-                                     [this] { return open(); },
-                                     plan,
-                                     reconnects,
-                                     [] {},
-                                     [this](Family) { return may_serve.load(); }},
-                       workers, 1024);
+        group_.emplace(
+            WorkerContext{{config_, view_, cluster_},
+                          {config6_, view6_, cluster6_},
+                          observer_,
+                          log_,
+                          [this](std::span<const Outgoing> all) { note(all); },
+                          [this](const SessionPurpose&) { return [this] { return open(); }; },
+                          plan,
+                          reconnects,
+                          [] {},
+                          [this](Family) { return may_serve.load(); }},
+            workers, 1024);
     }
 
     WorkerGroup& group() { return *group_; }
@@ -84,11 +86,11 @@ class Crew {
         const std::atomic<bool>& away_;
     };
 
-    Result<std::unique_ptr<LeaseStore>> open() {
+    Result<Stores> open() {
         ++tries;
         if (away || --sessions_left < 0) return fail("connection refused");
-        return std::make_unique<Session>(
-            std::make_unique<MemoryLeaseStore>(database_, Random(++seed_)), away);
+        return Stores{std::make_unique<Session>(
+            std::make_unique<MemoryLeaseStore>(database_, Random(++seed_)), away)};
     }
     void note(std::span<const Outgoing> all) {
         const std::lock_guard lock(mutex_);

@@ -3,6 +3,7 @@
 #include <atomic>
 #include <thread>
 
+#include "store/open/sql_stores.h"
 #include "tests/server/control_lab.h"
 #include "tests/server/lab.h"
 
@@ -59,10 +60,11 @@ struct QueryDesk {
     const std::uint16_t port = free_port();
     LeaseQueries queries{{lab.config, lab.view, lab.cluster},
                          {lab.config, lab.view, lab.cluster},
-                         [this]() -> Result<std::unique_ptr<LeaseStore>> {
-                             if (away) return fail("connection refused");
-                             if (endless) return std::make_unique<EndlessStore>(lab.memory, pages);
-                             return std::make_unique<DirectedStore>(lab.memory);
+                         [this]() -> Stores {
+                             if (away) return absent_stores("connection refused");
+                             if (endless)
+                                 return {std::make_unique<EndlessStore>(lab.memory, pages)};
+                             return {std::make_unique<DirectedStore>(lab.memory)};
                          },
                          [this](std::span<const Outgoing> all) {
                              const std::lock_guard lock(mutex);

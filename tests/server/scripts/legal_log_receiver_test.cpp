@@ -7,7 +7,7 @@
 
 #include "domain/events/legal_log_settings.h"
 #include "server/scripts/library_receivers.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 #include "tests/server/scripts/script_lab.h"
 #include "tests/support/private_mariadb.h"
 #include "tests/support/private_postgres.h"

@@ -5,7 +5,7 @@
 
 #include <array>
 
-#include "codec/ip_udp.h"
+#include "codec/frames/ip_udp.h"
 #include "tests/domain/world.h"
 #include "threads/descriptor.h"
 

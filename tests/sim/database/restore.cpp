@@ -1,7 +1,7 @@
 #include "database/restore.h"
 
 #include "admin/import/restore_plan.h"
-#include "store/write_id.h"
+#include "store/lease_table/write_id.h"
 
 namespace leasehold::sim {
 namespace {

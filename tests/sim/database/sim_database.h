@@ -12,8 +12,8 @@
 
 #include "database/stalled_commits.h"
 #include "process.h"
-#include "store/frontend_registry.h"
 #include "store/memory/memory_lease_store.h"
+#include "store/registry/frontend_registry.h"
 #include "store/repair/ledger.h"
 
 namespace leasehold::sim {

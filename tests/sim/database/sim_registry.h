@@ -2,7 +2,7 @@
 // The `frontend` table as frontends reach it: through a session that fails like any other.
 
 #include "database/sim_session.h"
-#include "store/frontend_registry.h"
+#include "store/registry/frontend_registry.h"
 
 namespace leasehold::sim {
 

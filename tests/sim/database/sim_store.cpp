@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "store/write_id.h"
+#include "store/lease_table/write_id.h"
 
 namespace leasehold::sim {
 

@@ -42,7 +42,7 @@ void KeeperPart::run(Fiber& fiber) {
     for (;;) {
         // The sender goes first, so a holder that was frozen repeats its stale updates.
         for (const DnsReply& reply : sender_.poll()) keeper_.take(reply);
-        if (keeper_.due() <= process_.clock()) keeper_.tick(store_);
+        if (keeper_.due() <= process_.clock()) keeper_.tick(store_.all());
         const MonotonicTime now = process_.clock();
         wake_after(std::max(std::min(keeper_.due(), sender_.due()) - now, Duration{1}));
         waiting_ = true;

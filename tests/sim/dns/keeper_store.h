@@ -2,24 +2,26 @@
 // A keeper's session with the simulated database. A failed write may or may not have happened.
 
 #include "database/sim_store.h"
-#include "store/dns_store.h"
+#include "store/dns/dns_store.h"
+#include "tests/support/borrowed.h"
 
 namespace leasehold::sim {
 
-class KeeperStore final : public SimStore, public DnsStore {
+class KeeperStore final : public SimStore, public DnsStore, public DutyStore {
   public:
     KeeperStore(SimDatabase& database, SimSession session, Oracle& oracle, Counts& counts)
         : SimStore(database, std::move(session), oracle, counts), tables_(database.rows.dns()) {}
 
-    DnsStore* dns() override { return this; }
+    Stores all() { return {test::borrowed(*this), this, this}; }
     using SimStore::list;
 
     Result<DutyState> take_duty(const DutyClaim& claim, Duration length) override {
-        return call(&DnsStore::take_duty, claim, length);
+        return call(&DutyStore::take_duty, claim, length);
     }
     Result<void> release_duty(const DutyClaim& claim) override {
-        return call(&DnsStore::release_duty, claim);
+        return call(&DutyStore::release_duty, claim);
     }
+    Result<DutyHolders> holders() override { return fail("not for keepers"); }
     Result<std::vector<Lease>> leases_at(std::span<const Ip> addresses) override {
         return call(&DnsStore::leases_at, copy(addresses));
     }
@@ -56,10 +58,11 @@ class KeeperStore final : public SimStore, public DnsStore {
     }
 
     /// The arguments are copied, because the call may reach the database after its caller died.
-    template <class T, class... Parameters, class... Arguments>
-    Result<T> call(Result<T> (DnsStore::*method)(Parameters...), const Arguments&... arguments) {
-        auto answer = answer_to<Result<T>>(
-            [&tables = tables_, method, arguments...] { return (tables.*method)(arguments...); });
+    template <class T, class Store, class... Parameters, class... Arguments>
+    Result<T> call(Result<T> (Store::*method)(Parameters...), const Arguments&... arguments) {
+        auto answer = answer_to<Result<T>>([&tables = tables_, method, arguments...] {
+            return (dynamic_cast<Store&>(tables).*method)(arguments...);
+        });
         if (!answer) return tl::unexpected(answer.error());
         return *std::move(answer);
     }

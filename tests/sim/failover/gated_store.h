@@ -17,14 +17,13 @@ class GatedStore final : public SimStore, public FailoverGate, private RepairTab
           choice_(choice) {}
 
     Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override;
-    FailoverGate* failover() override { return repair_ != nullptr ? this : nullptr; }
 
-    bool is_barred() const override { return admission_.kind == Admission::Kind::Barred; }
+    bool is_barred() const { return admission_.kind == Admission::Kind::Barred; }
     Result<Epoch> current_epoch() override;
     void pin(Epoch epoch) override { pinned_ = epoch; }
     Result<void> watch() override;
     bool remember(const Lease& lease) override {
-        return repair_->remember(admission_.epoch, lease);
+        return repair_ == nullptr || repair_->remember(admission_.epoch, lease);
     }
     std::vector<Share> risky_shares() const override { return repair_->risky_shares(); }
     void leave() override { repair_->leave(*this); }

@@ -6,6 +6,7 @@
 #include <span>
 
 #include "base/clock_offset.h"
+#include "base/text.h"
 #include "cluster/gossip_seal.h"
 #include "cluster/membership.h"
 #include "gossip/gossip_network.h"

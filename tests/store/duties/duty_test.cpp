@@ -9,7 +9,9 @@ namespace {
 
 class TwoClaimants : public testing::Test {
   protected:
-    bool renews_unbroken(Duty& duty) { return duty.keep(database.dns(), now).value().is_unbroken; }
+    bool renews_unbroken(Duty& duty) {
+        return duty.keep(database.duties(), now).value().is_unbroken;
+    }
 
     MonotonicTime now{seconds(1000).us};
     MemoryDatabase database{[this] { return DatabaseTime{now.us}; }};
@@ -34,7 +36,7 @@ TEST_F(TwoClaimants, ARenewalShowsWhetherAnotherHeldTheDutyMeanwhile) {
     EXPECT_TRUE(renews_unbroken(east));
     now = now + seconds(60);
     renews_unbroken(west);
-    west.resign(database.dns());
+    west.resign(database.duties());
     EXPECT_FALSE(west.is_held());
     EXPECT_FALSE(renews_unbroken(east));
     EXPECT_TRUE(east.is_held());

@@ -144,7 +144,7 @@ void race_for_leases(LeaseStore& store, Random random) {
 class RacingReplay : public Replay {};
 
 TEST_P(RacingReplay, KeepsTheOrderOfEachAddressAcrossFrontends) {
-    std::vector<std::unique_ptr<LeaseStore>> stores(4);
+    std::vector<BedStore> stores(4);
     for (auto& store : stores) store = bed_->store(frontend_options("west"));
     {
         std::vector<std::jthread> frontends;

@@ -51,6 +51,36 @@ TEST(EventBodies, DecodeToWhatWasEncodedInAFractionOfThePackets) {
     EXPECT_EQ(decode_event_body(encode_event_body({}, true).bytes)->cause, nullptr);
 }
 
+// Frontends of two releases read each other's events during an upgrade.
+TEST(EventBodies, KeepTheirReleasedLayout) {
+    const Bytes released =
+        from_hex(
+            "0101000c04000304c0000102012000030100030200030300030104000301050003010603"
+            "00030700030800070900070a00030168010004010b0003010c0003027b7d00070d0001")
+            .value();
+    LeaseEvent event;
+    event.lease = {.address = Ip::v4(0xc0000201),
+                   .subnet_id = 1,
+                   .pool_id = 2,
+                   .iaid = 3,
+                   .owner = {4},
+                   .hwaddr = {5},
+                   .client_id = {6},
+                   .state = LeaseState::Released,
+                   .valid_lifetime = 7,
+                   .preferred_lifetime = 8,
+                   .expires_at = {9},
+                   .changed_at = {10},
+                   .hostname = "h",
+                   .fqdn_forward = true,
+                   .relay_id = {11},
+                   .remote_id = {12},
+                   .user_context = "{}",
+                   .write_id = 13};
+    EXPECT_EQ(decode_event_body(released).value().lease, event.lease);
+    EXPECT_EQ(encode_event_body(event, true).bytes, released);
+}
+
 TEST(EventBodies, LoseTheReplyBeforeTheQuery) {
     LeaseEvent event;
     event.cause = std::make_shared<EventCause>(EventCause{Bytes(kCauseSizeMax, 1), {2}});

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "store/sql/sql_lease_store.h"
+#include "store/open/sql_stores.h"
 
 namespace leasehold::test {
 
@@ -83,8 +83,8 @@ std::vector<LeaseEvent> EventContract::take_events(const SubscriberId& id) {
 }
 
 void EventContract::watch_session() {
-    store_ = std::make_unique<SqlLeaseStore>(
-        std::make_unique<TroubledSession>(bed_->session(), log_), Random(99), options_);
+    store_ =
+        sql_stores(std::make_unique<TroubledSession>(bed_->session(), log_), Random(99), options_);
 }
 
 INSTANTIATE_TEST_SUITE_P(, EventContract,

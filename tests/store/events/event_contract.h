@@ -5,7 +5,8 @@
 #include <atomic>
 #include <mutex>
 
-#include "store/known_subscribers.h"
+#include "store/events/event_store.h"
+#include "store/events/known_subscribers.h"
 #include "tests/store/contract.h"
 #include "tests/store/troubled_session.h"
 
@@ -45,7 +46,7 @@ class EventContract : public Contract {
 
     /// As for another frontend, which has a list of subscribers of its own.
     StoreOptions frontend_options(const std::string& name);
-    EventStore& outbox() { return *store_->events(); }
+    EventStore& outbox() { return *store_.all.events; }
     void subscribe(const SubscriberId& id, LeaseEventKinds kinds = kEveryKind);
     /// Reads and deletes all events of the subscriber.
     std::vector<LeaseEvent> take_events(const SubscriberId& id = kAll4);

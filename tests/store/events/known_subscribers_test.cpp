@@ -1,4 +1,4 @@
-#include "store/known_subscribers.h"
+#include "store/events/known_subscribers.h"
 
 #include <gtest/gtest.h>
 

@@ -8,7 +8,8 @@
 #include <string>
 
 #include "domain/events/lease_event.h"
-#include "store/write_id.h"
+#include "domain/lease_marks.h"
+#include "store/lease_table/write_id.h"
 
 namespace leasehold::test {
 

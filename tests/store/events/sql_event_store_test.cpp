@@ -2,9 +2,9 @@
 
 #include "store/events/audience.h"
 #include "store/events/event_body.h"
-#include "store/statements/statements_events.h"
+#include "store/events/event_statements.h"
 #include "tests/store/events/event_contract.h"
-#include "tests/store/statement_cost.h"
+#include "tests/store/plans/statement_cost.h"
 
 namespace leasehold::test {
 namespace {

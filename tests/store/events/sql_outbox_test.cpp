@@ -117,14 +117,15 @@ TEST_P(SqlEventContract, AnUnusableOutboxStopsNoLeaseAndIsReported) {
     EXPECT_EQ(reclaim(999'999), 3U);
     EXPECT_EQ(listener_->take().size(), 6U);
     EXPECT_EQ(faults.total(OutboxFault::EventsLost), 5U);
-    EXPECT_NE(faults.trouble().find("has lost 5 lease events"), std::string::npos);
+    EXPECT_NE(faults.trouble().full_text().find("has lost 5 lease events"), std::string::npos);
 
     bed_->sql("ALTER TABLE away RENAME TO lease_event");
     bed_->sql("ALTER TABLE subscriber RENAME TO away");
     *host_us_ += OutboxFaults::kRemembered.us;
-    EXPECT_EQ(faults.trouble(), "");
+    EXPECT_EQ(faults.trouble().full_text(), "");
     taken(4, address(4));
-    EXPECT_NE(faults.trouble().find("cannot read the table subscriber"), std::string::npos);
+    EXPECT_NE(faults.trouble().full_text().find("cannot read the table subscriber"),
+              std::string::npos);
     bed_->sql("ALTER TABLE away RENAME TO subscriber");
     EXPECT_EQ(take_texts(), (EventTexts{"assigned 10.0.0.1 of 1", "assigned 10.0.0.4 of 4"}));
 }

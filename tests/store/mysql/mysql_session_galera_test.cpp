@@ -4,10 +4,10 @@
 #include <barrier>
 #include <thread>
 
-#include "store/sql/lease_row.h"
-#include "store/sql/session_factory.h"
-#include "store/sql/sql_lease_store.h"
-#include "store/statements/statements.h"
+#include "store/lease_table/lease_row.h"
+#include "store/leases/claim_statements.h"
+#include "store/open/session_factory.h"
+#include "store/open/sql_stores.h"
 #include "tests/store/contract.h"
 #include "tests/store/troubled_session.h"
 #include "tests/support/private_galera.h"
@@ -32,7 +32,7 @@ class MariaDbGalera : public ::testing::Test {
         return opened ? std::move(*opened) : nullptr;
     }
     std::unique_ptr<Bed> bed_;
-    std::unique_ptr<LeaseStore> here_, there_;  ///< at the first node, at the second
+    BedStore here_, there_;  ///< at the first node, at the second
 };
 
 /// Asks again and again until there is a row. False: it gave up.
@@ -140,8 +140,9 @@ Writes delegate(unsigned n, const char* what) {
 // Neither node sees what the other has written, until it is committed.
 TEST_F(MariaDbGalera, OfTwoNodesThatLeaseAPrefixAndAPartOfItOneSucceeds) {
     SessionLog log;
-    SqlLeaseStore slow(std::make_unique<TroubledSession>(session_at(0), log), Random(7),
-                       patient_options());
+    const Stores slow_stores = sql_stores(std::make_unique<TroubledSession>(session_at(0), log),
+                                          Random(7), patient_options());
+    LeaseStore& slow = *slow_stores.leases;
     const auto race = [&](const Writes& first, const Writes& second) {
         std::vector<Outcome> outcomes;
         log.before_commit = [&] {
@@ -214,8 +215,10 @@ TEST_F(MariaDbGalera, ANodeThatIsCutOffIsNoDatabase) {
     EXPECT_EQ(answer.error().kind, Kind::InDoubt) << answer.error().message;
     const auto refused = open_session(PrivateGalera::cluster().superuser(1, "bed"));
     EXPECT_FALSE(refused) << "a node that takes no statements is no database";
-    SqlLeaseStore cut_off(*make_session(PrivateGalera::cluster().superuser(1, "bed")), Random(7),
-                          {.deadline = seconds(1)});
+    const Stores cut_off_stores =
+        sql_stores(*make_session(PrivateGalera::cluster().superuser(1, "bed")), Random(7),
+                   {.deadline = seconds(1)});
+    LeaseStore& cut_off = *cut_off_stores.leases;
     EXPECT_FALSE(cut_off.commit(std::vector{claim(2, address(2))}));
     // The repeat of a commit in doubt goes to another node, too.
     EXPECT_EQ(here_->commit(std::vector{claim(1, address(1))})->front().kind, kApplied);

@@ -3,9 +3,9 @@
 #include <chrono>
 #include <thread>
 
-#include "store/sql/lease_row.h"
-#include "store/sql/session_factory.h"
-#include "store/statements/statements.h"
+#include "store/lease_table/lease_row.h"
+#include "store/leases/claim_statements.h"
+#include "store/open/session_factory.h"
 #include "tests/store/connect_lab.h"
 #include "tests/store/contract.h"
 #include "tests/store/killed_sessions.h"

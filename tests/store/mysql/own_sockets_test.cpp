@@ -1,4 +1,4 @@
-#include "store/own_sockets.h"
+#include "store/mysql/own_sockets.h"
 
 #include <gtest/gtest.h>
 #include <sys/stat.h>

@@ -5,9 +5,9 @@
 #include <fstream>
 
 #include "admin/migrate/migrator.h"
-#include "store/sql/sql_frontend_registry.h"
-#include "store/sql/sql_lease_store.h"
-#include "store/statements/statements.h"
+#include "store/open/sql_stores.h"
+#include "store/registry/registry_statements.h"
+#include "store/registry/sql_frontend_registry.h"
 #include "tests/store/connect_lab.h"
 #include "tests/store/contract.h"
 #include "tests/support/private_postgres.h"
@@ -65,7 +65,9 @@ TEST(PgBouncerPostgres, PoolsSessionsOfTheMigratorAndTheStore) {
     // More stores, one after the other, than the pool has sessions: what one has set up and
     // prepared is gone when the next one gets it.
     for (unsigned round = 1; round <= 8; ++round) {
-        SqlLeaseStore store(std::move(*make_session(database)), Random(7), patient_options());
+        const Stores stores =
+            sql_stores(std::move(*make_session(database)), Random(7), patient_options());
+        LeaseStore& store = *stores.leases;
         const auto done = store.commit(std::vector{claim(round, address(round))});
         ASSERT_TRUE(done) << done.error().message;
         EXPECT_EQ(done->front().kind, kApplied);
@@ -83,8 +85,9 @@ TEST(PgBouncerPostgres, PoolingTransactionsIsAnErrorOfTheCall) {
     const auto made =
         initialise_schema(PrivatePostgres::server().superuser("lent"), [](const std::string&) {});
     ASSERT_TRUE(made) << made.error().message;
-    SqlLeaseStore store(std::move(*make_session(pooler.database("lent"))), Random(7),
-                        patient_options());
+    const Stores stores =
+        sql_stores(std::move(*make_session(pooler.database("lent"))), Random(7), patient_options());
+    LeaseStore& store = *stores.leases;
     const auto first = store.commit(std::vector{claim(1, address(1))});
     if (!first) {
         // PgBouncer 1.24 renames prepared statements, which the store notices at once.

@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-#include "store/own_sockets.h"
+#include "store/mysql/own_sockets.h"
 #include "tests/store/connect_lab.h"
 #include "tests/support/private_postgres.h"
 #include "tests/support/private_process.h"

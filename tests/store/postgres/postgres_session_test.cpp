@@ -4,7 +4,7 @@
 #include <chrono>
 #include <thread>
 
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 #include "tests/store/connect_lab.h"
 #include "tests/store/contract.h"
 #include "tests/store/killed_sessions.h"
@@ -99,7 +99,7 @@ TEST_F(PostgresServer, ACommitThatWaitsForAStandbyAnswersOnceItHasIt) {
 TEST_F(PostgresServer, AWaitForAStandbyThatIsCancelledIsNoProof) {
     wait_for_standby(true);
     const auto canceller = bed_->session();
-    std::unique_ptr<LeaseStore> store;
+    BedStore store;
     const auto is_cancelled = [&](std::chrono::milliseconds deadline) {
         store = bed_->store({.deadline = milliseconds(deadline.count())});
         std::atomic<bool> done = false;

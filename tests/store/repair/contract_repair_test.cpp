@@ -4,9 +4,10 @@
 #include <set>
 #include <tuple>
 
-#include "store/known_subscribers.h"
+#include "store/events/event_store.h"
+#include "store/events/known_subscribers.h"
 #include "store/repair/failover_repair.h"
-#include "store/sql/sql_repair_tables.h"
+#include "store/repair/sql_repair_tables.h"
 #include "tests/store/slots/slot_words.h"
 
 namespace leasehold::test {
@@ -20,7 +21,7 @@ class RepairContract : public SqlContract {
     struct Frontend {
         std::shared_ptr<FailoverRepair> repair;
         StoreOptions options;
-        std::unique_ptr<LeaseStore> store;
+        BedStore store;
     };
 
     Frontend start(const std::string& name, std::size_t memory_bytes = kWriteMemoryMax) {
@@ -34,7 +35,7 @@ class RepairContract : public SqlContract {
         frontend.options.recorded_as = name;
         frontend.options.subscribers = std::make_shared<KnownSubscribers>();
         reconnect(frontend);
-        EXPECT_TRUE(frontend.store->failover()->watch());
+        EXPECT_TRUE(frontend.store.all.failover->watch());
         return frontend;
     }
     void reconnect(Frontend& frontend) { frontend.store = bed_->store(frontend.options); }
@@ -45,8 +46,9 @@ class RepairContract : public SqlContract {
     bool comes_back(Frontend& frontend) {
         reconnect(frontend);
         for (int call = 0; call < 20; ++call) {
-            if (frontend.store->failover()->watch()) return true;
-            EXPECT_TRUE(frontend.store->busy() && is_barred(*frontend.store));
+            const auto watched = frontend.store.all.failover->watch();
+            if (watched) return true;
+            EXPECT_EQ(watched.error().kind, Error::Kind::Barred);
         }
         return false;
     }
@@ -76,13 +78,13 @@ class RepairContract : public SqlContract {
         const Subscription subscription{
             {family, "routes"},
             bit_of(LeaseEventKind::Assigned) | bit_of(LeaseEventKind::Released)};
-        EXPECT_TRUE(store_->events()->subscribe(subscription));
+        EXPECT_TRUE(store_.all.events->subscribe(subscription));
         return subscription.id;
     }
     /// The events whose ids a subscriber has not seen in an earlier call.
     std::vector<LeaseEvent> new_events(const SubscriberId& id) {
         std::vector<LeaseEvent> events;
-        const std::vector<StoredEvent> stored = store_->events()->read(id, 100, 0).value();
+        const std::vector<StoredEvent> stored = store_.all.events->read(id, 100, 0).value();
         for (const StoredEvent& each : stored) {
             const LeaseEvent& event = each.event;
             if (seen_.emplace(event.write_id, event.kind, event.lease.address).second) {
@@ -155,7 +157,7 @@ TEST_P(RepairContract, ANewSessionNoticesLostCommitsOnTheSameServerAndOtherwiseN
     stop_replication();
     const Lease lease = write(one, claim(1, address(1))).claimed.at(0);
     reconnect(one);
-    EXPECT_TRUE(one.store->failover()->current_epoch());
+    EXPECT_TRUE(one.store.all.failover->current_epoch());
     EXPECT_TRUE(notes_.empty());
     lose_commits();
     EXPECT_TRUE(comes_back(one));
@@ -185,7 +187,7 @@ TEST_P(RepairContract, ALateFrontendIsReportedAndTakesNoAddressBack) {
 
 TEST_P(RepairContract, AFrontendThatHasLeftIsNotAwaitedAndAcknowledgesNothing) {
     Frontend one = start("one"), gone = start("gone");
-    gone.store->failover()->leave();
+    gone.store.all.failover->leave();
     const Writes writes = claim(1, address(1));
     EXPECT_FALSE(gone.store->commit({&writes, 1}));
     stop_replication();
@@ -228,10 +230,10 @@ TEST_P(RepairContract, ARestoredLeaseMakesItsEventAgain) {
     stop_replication();
     write(one, claim(1, address(1)));
     const Subscription subscription{{Family::V4, "billing"}, bit_of(LeaseEventKind::Assigned)};
-    ASSERT_TRUE(store_->events()->subscribe(subscription));
+    ASSERT_TRUE(store_.all.events->subscribe(subscription));
     fail_over();
     EXPECT_TRUE(comes_back(one));
-    const auto events = store_->events()->read(subscription.id, 10, 0).value();
+    const auto events = store_.all.events->read(subscription.id, 10, 0).value();
     ASSERT_EQ(events.size(), 1U);
     EXPECT_EQ(events.front().event.kind, LeaseEventKind::Assigned);
 }
@@ -318,7 +320,7 @@ TEST_P(RepairContract, ALeaseGetsItsSlotBackAfterAnotherFrontendHasRestoredItsRo
     Frontend one = start("one"), two = start("two");
     stop_replication();
     ASSERT_TRUE(lease_on_line(one, 1) && lease_on_line(one, 2));
-    ASSERT_TRUE(two.store->failover()->remember(*row_at(address(1))));
+    ASSERT_TRUE(two.store->remember(*row_at(address(1))));
     fail_over();
     EXPECT_FALSE(comes_back(two));
     EXPECT_TRUE(comes_back(one));

@@ -1,5 +1,5 @@
 // The samples, the cluster's log, the history and the scan, on every SQL database.
-#include "store/report_store.h"
+#include "store/reports/report_store.h"
 
 #include "domain/v4/stashed_information.h"
 #include "tests/store/contract.h"
@@ -9,7 +9,7 @@ namespace {
 
 class ReportContract : public Contract {
   protected:
-    ReportStore& reports() { return *store_->reports(); }
+    ReportStore& reports() { return *store_.all.reports; }
 
     std::vector<std::string> texts(const LineQuery& query) {
         const std::vector<SharedLine> lines = reports().lines(query).value();

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/text.h"
 #include "config/document/normalise.h"
 #include "config/document/text.h"
 #include "config/objects/merge.h"

@@ -65,7 +65,7 @@ class SlotRace : public Contract {
 TEST_P(SlotRace, NoLineEverHasThreeLeases) {
     constexpr unsigned kWriters = 6, kLegsMax = 200;
     const unsigned rounds = is_soak() ? 2000 : 60;
-    std::vector<std::unique_ptr<LeaseStore>> stores(kWriters);
+    std::vector<BedStore> stores(kWriters);
     for (auto& store : stores) store = bed_->store();
     // In memory, a writer may finish before the next one starts.
     const unsigned conflicts_min = GetParam() == BedKind::Memory ? 0 : 5;

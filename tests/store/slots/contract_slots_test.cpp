@@ -1,7 +1,7 @@
 // What every store does with the slots of limited classes.
 
+#include "store/open/sql_stores.h"
 #include "store/slots/slot_look_up.h"
-#include "store/sql/sql_lease_store.h"
 #include "tests/store/slots/slot_words.h"
 #include "tests/store/troubled_session.h"
 
@@ -167,9 +167,8 @@ class SlotsInSql : public Slots {
   protected:
     void SetUp() override {
         Slots::SetUp();
-        store_ = std::make_unique<SqlLeaseStore>(
-            std::make_unique<TroubledSession>(bed_->session(), log_), Random(99),
-            patient_options());
+        store_ = sql_stores(std::make_unique<TroubledSession>(bed_->session(), log_), Random(99),
+                            patient_options());
     }
     SessionLog log_;
 };

@@ -6,7 +6,7 @@
 
 #include <filesystem>
 
-#include "store/statements/statements.h"
+#include "store/sql/statement.h"
 #include "tests/store/contract.h"
 
 namespace leasehold::test {
@@ -30,7 +30,7 @@ class SqliteFile : public ::testing::Test {
     }
 
     std::unique_ptr<Bed> bed_;
-    std::unique_ptr<LeaseStore> store_;
+    BedStore store_;
     std::string file_, said_;
 };
 
@@ -42,8 +42,8 @@ TEST_F(SqliteFile, ThatIsRemovedWhileItIsOpenTakesNoMoreLeases) {
 }
 
 TEST_F(SqliteFile, BatchesOfManySizesTakeBoundedMemory) {
-    static constexpr Statement kCount =
-        in_all_dialects("count", false, "SELECT count(*) FROM (VALUES {($1,$1,$1,$1)})");
+    static constexpr Statement kCount = {{"count", false},
+                                         "SELECT count(*) FROM (VALUES {($1,$1,$1,$1)})"};
     SqliteSession session({.file = file_});
     session.set_deadline(std::chrono::steady_clock::now() + std::chrono::minutes(10));
     ASSERT_TRUE(session.connect());

@@ -49,5 +49,4 @@ def test_the_check_counts_the_sessions_that_a_frontend_takes(database: str) -> N
         expect(counted, f"the check says: {said}")
         lab.serve(settings)
         lab.command("events-test", {"name": "a"})  # opens the session for commands
-        usual = int(counted[1]) - 2  # the DNS keepers take their second sessions only after a failover
-        until(lambda: sessions_of(lab) == usual, PATIENCE, f"{usual} sessions", pause=0.2)
+        until(lambda: sessions_of(lab) == int(counted[1]), PATIENCE, f"{counted[1]} sessions", pause=0.2)

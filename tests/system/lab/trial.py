@@ -19,7 +19,7 @@ ON_ITS_WAY = 3.0
 # When so many questions in a row are answered, every client is served.
 CALM = 200
 # The frontends' sessions, and not what tests ask.
-SESSIONS = "FROM pg_stat_activity WHERE application_name = 'leasehold'"
+SESSIONS = "FROM pg_stat_activity WHERE application_name LIKE 'leasehold%'"
 
 
 def wait_for_all(lab, pattern):

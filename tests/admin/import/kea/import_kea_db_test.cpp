@@ -5,7 +5,7 @@
 #include "admin/import/compared_import.h"
 #include "admin/import/kea/kea_database.h"
 #include "admin/migrate/migrator.h"
-#include "store/sql/session_factory.h"
+#include "store/open/session_factory.h"
 #include "tests/admin/kea_schema.h"
 #include "tests/admin/program.h"
 #include "tests/admin/scratch_database.h"

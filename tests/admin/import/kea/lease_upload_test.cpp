@@ -7,7 +7,7 @@
 #include "admin/import/input_file.h"
 #include "admin/import/kea/kea_csv.h"
 #include "admin/import/kea/kea_files.h"
-#include "store/sql/lease_loader.h"
+#include "store/leases/lease_loader.h"
 #include "tests/admin/admin_words.h"
 #include "tests/support/private_process.h"
 #include "tests/support/scratch_folder.h"

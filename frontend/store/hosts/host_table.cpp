@@ -1,0 +1,169 @@
+#include "store/hosts/host_table.h"
+
+#include <algorithm>
+
+#include "base/check.h"
+#include "base/hash.h"
+#include "store/cells.h"
+#include "store/hosts/host_row.h"
+#include "store/hosts/host_statements.h"
+#include "store/reports/report_store.h"
+
+namespace leasehold {
+namespace {
+
+/// The first three columns of both tables, which are the key of a client.
+constexpr std::size_t kKeyColumns = 3;
+static_assert(std::equal(kHostColumns.begin(), kHostColumns.begin() + kKeyColumns,
+                         kHostColumns6.begin()));
+
+/// What looks at the cell must not outlive it.
+Scalar scalar_of(const Cell& cell) {
+    if (const auto* number = std::get_if<std::int64_t>(&cell)) return *number;
+    if (const auto* text = std::get_if<std::string>(&cell)) return std::string_view(*text);
+    return std::monostate();
+}
+
+/// Subnet, identifier, type.
+std::vector<Argument> key_of(const Row& row) {
+    return {Argument::scalar(scalar_of(row.at(0))), Argument::scalar(scalar_of(row.at(2))),
+            Argument::scalar(scalar_of(row.at(1)))};
+}
+
+bool same_client(const Row& left, const Row& right) {
+    return std::equal(left.begin(), left.begin() + kKeyColumns, right.begin());
+}
+
+constexpr std::size_t kBookmarksMax = 1024;
+
+/// The key that stands before all others.
+Row first_host_key() { return {std::int64_t{-1}, std::string(), std::string()}; }
+
+/// The lower 32 bits count clients. 20 bits of the key's hash above them tell apart readers that
+/// have counted equally far. JavaScript and jq hold the whole exactly.
+std::uint64_t bookmark_number(std::uint32_t clients, const Row& key) {
+    std::string text;
+    for (const Cell& cell : std::span(key).first(kKeyColumns)) {
+        if (const auto* number = std::get_if<std::int64_t>(&cell)) text += std::to_string(*number);
+        if (const auto* word = std::get_if<std::string>(&cell)) text += *word;
+    }
+    return (hash64(as_bytes(text), HashSeed::Name) >> 44U << 32U) | clients;
+}
+
+}  // namespace
+
+HostTable::HostTable(SessionHandle session, bool readonly)
+    : database_(std::move(session)), readonly_(readonly) {}
+
+Result<Answer> HostTable::run(const std::function<SessionResult<Answer>()>& work) {
+    return database_.call([&] {
+        auto answer = work();
+        // These writes are not safe to repeat.
+        if (!answer && answer.error().kind == SessionError::Kind::InDoubt)
+            answer.error().kind = SessionError::Kind::Refused;
+        return answer;
+    });
+}
+
+Result<std::vector<HostRows>> HostTable::find(Family family, const HostSearch& search) {
+    if (!search.identifier && !search.address) return list(family, search, first_host_key(), 0);
+    const std::string identifier = search.identifier ? stored_identifier(*search.identifier) : "";
+    const std::string address = search.address ? search.address->text() : "";
+    const std::string_view type = search.identifier ? name_of(search.identifier->type) : "";
+    return read(family == Family::V4 ? statements::kHostSearch : statements::kHostSearch6, search,
+                {Argument::scalar(std::string_view(identifier)), Argument::scalar(type),
+                 Argument::scalar(std::string_view(address))});
+}
+
+Result<std::set<std::uint32_t>> HostTable::subnet_ids(Family family) {
+    const Statement& statement =
+        family == Family::V4 ? statements::kReservingSubnets : statements::kReservingSubnets6;
+    return run([&] { return session_->run(statement, {}); }).map([](const Answer& answer) {
+        std::set<std::uint32_t> ids;
+        for (const Row& row : answer.rows)
+            ids.insert(static_cast<std::uint32_t>(number_of(row.at(0))));
+        return ids;
+    });
+}
+
+Result<HostPage> HostTable::page(Family family, const HostSearch& search, std::uint64_t from) {
+    const auto before = static_cast<std::uint32_t>(from);
+    const auto mark = std::ranges::find(bookmarks_, from, &Bookmark::number);
+    auto hosts = mark == bookmarks_.end() ? list(family, search, first_host_key(), before)
+                                          : list(family, search, mark->key, 0);
+    if (!hosts) return tl::unexpected(hosts.error());
+    if (hosts->empty()) return HostPage();
+    const Row& last = hosts->back().front();
+    const auto next = bookmark_number(before + static_cast<std::uint32_t>(hosts->size()), last);
+    bookmarks_.push_front({next, Row(last.begin(), last.begin() + kKeyColumns)});
+    if (bookmarks_.size() > kBookmarksMax) bookmarks_.pop_back();
+    return HostPage{std::move(*hosts), next};
+}
+
+Result<std::vector<HostRows>> HostTable::list(Family family, const HostSearch& search,
+                                              const Row& after, std::uint32_t skip) {
+    std::vector<Argument> arguments = key_of(after);
+    arguments.push_back(Argument::scalar(std::int64_t{skip}));
+    const bool v4 = family == Family::V4;
+    if (!search.subnet_id) {
+        return read(v4 ? statements::kHostList : statements::kHostList6, search,
+                    std::move(arguments));
+    }
+    arguments.front() = Argument::scalar(std::int64_t{*search.subnet_id});
+    return read(v4 ? statements::kHostsOfSubnet : statements::kHostsOfSubnet6, search,
+                std::move(arguments));
+}
+
+/// `arguments`: those from $4 on.
+Result<std::vector<HostRows>> HostTable::read(const Statement& statement, const HostSearch& search,
+                                              std::vector<Argument> arguments) {
+    const std::string name = like_literal(search.hostname) + (search.is_name_prefix ? "%" : "");
+    arguments.insert(
+        arguments.begin(),
+        {Argument::scalar(search.subnet_id ? std::int64_t{*search.subnet_id} : std::int64_t{-1}),
+         Argument::scalar(std::string_view(name)),
+         Argument::scalar(static_cast<std::int64_t>(search.limit))});
+    return run([&] { return session_->run(statement, arguments); }).map([](Answer answer) {
+        std::vector<HostRows> hosts;
+        for (Row& row : answer.rows) {
+            if (hosts.empty() || !same_client(hosts.back().front(), row)) hosts.emplace_back();
+            hosts.back().push_back(std::move(row));
+        }
+        return hosts;
+    });
+}
+
+SessionResult<Answer> HostTable::insert(Family family, const HostRows& rows, bool is_shared) {
+    std::vector<Argument> lists(rows.front().size() + 1, Argument::list({}));
+    for (const Row& row : rows) {
+        for (std::size_t i = 0; i < row.size(); ++i) lists[i].values.push_back(scalar_of(row[i]));
+        lists.back().values.push_back(is_shared ? Scalar() : Scalar(std::int64_t{1}));
+    }
+    return session_->run(family == Family::V4 ? statements::kReserve : statements::kReserve6,
+                         lists);
+}
+
+Result<void> HostTable::add(Family family, const HostRows& rows, bool is_shared) {
+    return run([&] { return insert(family, rows, is_shared); }).map([](const Answer&) {});
+}
+
+Result<bool> HostTable::remove(Family family, const HostRows& rows) {
+    const Statement& forget =
+        family == Family::V4 ? statements::kHostForget : statements::kHostForget6;
+    return run([&] { return session_->run(forget, key_of(rows.front())); })
+        .map([](const Answer& gone) { return gone.affected > 0; });
+}
+
+Result<bool> HostTable::replace(Family family, const HostRows& rows, bool is_shared) {
+    const Statement& forget =
+        family == Family::V4 ? statements::kHostForget : statements::kHostForget6;
+    const auto write = [&]() -> SessionResult<bool> {
+        const auto gone = session_->run(forget, key_of(rows.front()));
+        if (!gone) return tl::unexpected(gone.error());
+        if (gone->affected == 0) return false;
+        return insert(family, rows, is_shared).map([](const Answer&) { return true; });
+    };
+    return database_.call([&] { return in_transaction(*session_, write); });
+}
+
+}  // namespace leasehold

@@ -1,0 +1,72 @@
+#include "store/open/sql_stores.h"
+
+#include "store/cells.h"
+#include "store/dns/sql_dns_store.h"
+#include "store/duties/sql_duty_store.h"
+#include "store/leases/sql_lease_store.h"
+#include "store/obstacles/obstacles.h"
+#include "store/open/quiet_statements.h"
+#include "store/reports/sql_report_store.h"
+#include "store/sqlite/sqlite_session.h"
+
+namespace leasehold {
+namespace {
+
+struct SqlStores {
+    SqlStores(SessionHandle session, Random dice, StoreOptions wanted)
+        : random(dice),
+          options(std::move(wanted)),
+          database(std::move(session), options.deadline) {}
+
+    Random random;
+    const StoreOptions options;
+    Database database;
+    /// For the quiet check, which would otherwise double its cost by asking for admission.
+    Database ungated{database.shared(), options.deadline};
+    const std::unique_ptr<SqlFailoverGate> gate =
+        options.repair ? std::make_unique<SqlFailoverGate>(database, random, options) : nullptr;
+    SqlDutyStore duties{database};
+    SqlDnsStore dns{database, random};
+    SqlEventStore events{database, options.subscribers.get()};
+    SqlReportStore reports{database};
+    SqlLeaseStore leases{database, gate.get(), events, random, options};
+};
+
+}  // namespace
+
+bool QuietCheck::is_quiet(Database& database, MonotonicTime now) {
+    // Another thread's session may be stuck.
+    const std::unique_lock lock(mutex_, std::chrono::milliseconds(50));
+    if (!lock) return false;
+    if (now < due_) return is_quiet_;
+    const auto answer = database.run(statements::kQuiet, {});
+    const auto number = [&](std::size_t at) { return number_of(answer->rows.at(0).at(at)); };
+    is_quiet_ = answer && number(1) + kQuietAfter.us < number(0) && number(2) == 0;
+    // An error may concern a table that the callers do not need, so they go on without the check.
+    due_ = is_quiet_ ? next_quiet_check(now) : now + (answer ? kQuietAfter : seconds(60));
+    return is_quiet_;
+}
+
+Stores sql_stores(SessionHandle session, Random random, StoreOptions options,
+                  std::shared_ptr<QuietCheck> quiet) {
+    const auto all = std::make_shared<SqlStores>(std::move(session), random, std::move(options));
+    if (const auto& obstacles = all->options.obstacles) {
+        all->database.on_full_disk(std::bind_front(&Obstacles::met_full_disk, obstacles));
+    }
+    return {{all, &all->leases},
+            &all->duties,
+            &all->dns,
+            &all->events,
+            &all->reports,
+            all->gate.get(),
+            std::bind_front(&QuietCheck::is_quiet, std::move(quiet), std::ref(all->ungated))};
+}
+
+Stores absent_stores(std::string why) {
+    const SessionHandle never_connected = std::make_unique<SqliteSession>(SqliteSettings());
+    never_connected->away = {std::move(why), Error::Kind::Away};
+    never_connected->away_until = Session::Deadline::max();
+    return sql_stores(never_connected, Random(0));
+}
+
+}  // namespace leasehold

@@ -1,0 +1,60 @@
+#include "store/repair/sql_failover_gate.h"
+
+namespace leasehold {
+
+SqlFailoverGate::SqlFailoverGate(Database& database, Random& random, const StoreOptions& options)
+    : repair_(options.repair),
+      tables_(database.session(), random, options),
+      session_(*database.shared(), tables_, *repair_),
+      database_(database) {
+    database.use_gate(session_);
+}
+
+Result<Epoch> SqlFailoverGate::current_epoch() {
+    return database_.call([&] { return session_.pass().map([&] { return session_.epoch(); }); });
+}
+
+Result<void> SqlFailoverGate::watch() {
+    return database_.call([&] { return session_.watch(); });
+}
+
+Result<std::vector<Outcome>> SqlFailoverGate::commit(
+    std::span<const Writes> batch, const std::function<Result<std::vector<Outcome>>()>& write) {
+    const Result<Epoch> epoch = current_epoch();
+    if (!epoch) return tl::unexpected(epoch.error());
+    session_.pin(*epoch);
+    auto outcomes = write();
+    session_.pin(0);
+    if (!outcomes) {
+        if (session_.is_barred()) outcomes.error().kind = Error::Kind::Barred;
+        return outcomes;
+    }
+    return acknowledge(*epoch, *outcomes, batch).map([&] { return std::move(*outcomes); });
+}
+
+Result<void> SqlFailoverGate::acknowledge(Epoch epoch, std::span<const Outcome> outcomes,
+                                          std::span<const Writes> batch) {
+    if (!session_.is_active()) return {};
+    if (repair_->remember(epoch, outcomes, batch)) {
+        if (!session_.is_stale()) return {};
+        const Result<Epoch> now = current_epoch();
+        if (!now) return tl::unexpected(now.error());
+        if (*now == epoch) return {};
+    }
+    return fail(
+        "the writes are not acknowledged, because the database has had a failover or this "
+        "frontend is stopping",
+        Error::Kind::Barred);
+}
+
+bool SqlFailoverGate::remember(const Lease& lease) {
+    return !session_.is_active() || repair_->remember(session_.epoch(), lease);
+}
+
+void SqlFailoverGate::leave() {
+    if (!session_.connected() || !session_.is_active()) return;
+    session_.set_deadline(Session::Deadline::clock::now() + std::chrono::seconds(1));
+    repair_->leave(tables_);
+}
+
+}  // namespace leasehold

@@ -1,0 +1,203 @@
+#include "store/repair/sql_repair_tables.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "store/dns/dns_row.h"
+#include "store/dns/dns_statements.h"
+#include "store/events/change_events.h"
+#include "store/events/event_statements.h"
+#include "store/events/sql_event_store.h"
+#include "store/events/sql_outbox.h"
+#include "store/lease_table/history_statements.h"
+#include "store/lease_table/index_statements.h"
+#include "store/lease_table/lease_row.h"
+#include "store/lease_table/lease_statements.h"
+#include "store/lease_table/records.h"
+#include "store/lease_table/write_id.h"
+#include "store/repair/repair_statements.h"
+#include "store/slots/sql_slots.h"
+
+namespace leasehold {
+namespace {
+
+std::vector<Argument> insert_arguments(std::span<const RowSwap> swaps) {
+    std::vector<ClaimRow> rows;
+    rows.reserve(swaps.size());
+    for (const RowSwap& swap : swaps) rows.push_back({&swap.after, swap.after.write_id});
+    return column_lists(rows, 0);
+}
+
+/// Subscribers skip the ids that they know, which may include those of the lost writes. So each
+/// event gets a new one.
+std::vector<LeaseEvent> events_of_swap(const RowSwap& swap, Random& random) {
+    std::vector<LeaseEvent> events = restore_events(swap.before ? &*swap.before : nullptr,
+                                                    swap.after, written_at(swap.after), swap.cause);
+    for (LeaseEvent& event : events) event.write_id = new_write_id(random);
+    return events;
+}
+
+HistoryEvent history_event_of(const Lease& row) {
+    if (row.state == LeaseState::ExpiredReclaimed) return HistoryEvent::Expired;
+    return row.state == LeaseState::Released ? HistoryEvent::Released
+                                             : HistoryEvent::AssignedOrRenewed;
+}
+
+}  // namespace
+
+SqlRepairTables::SqlRepairTables(Session& session, Random& random, StoreOptions options)
+    : session_(session), ledger_(session), random_(random), options_(std::move(options)) {
+    options_.listener = nullptr;  // local scripts have heard of these writes already
+}
+
+SessionResult<std::vector<Lease>> SqlRepairTables::read_rows(const WantedRows& wanted) {
+    std::vector<Argument> keys(2, Argument::list({}));
+    for (const Bytes& owner : wanted.owners) keys[0].values.emplace_back(ByteView(owner));
+    for (const Ip& address : wanted.addresses) keys[1].values.emplace_back(address.bytes());
+    Answer inside;
+    if (!wanted.prefixes.empty()) {
+        std::vector<Bytes> ends;
+        ends.reserve(wanted.prefixes.size());
+        std::vector<Argument> ranges(3, Argument::list({}));
+        for (const Prefix& prefix : wanted.prefixes) {
+            ends.push_back(to_bytes(prefix.last().bytes()));
+            ends.back().push_back(0);  // sorts just after the last address
+            ranges[0].values.emplace_back(prefix.address.bytes());
+            ranges[1].values.emplace_back(ByteView(ends.back()));
+        }
+        ranges.push_back(Argument::scalar(options_.skew_margin.us));
+        auto found = session_.run(statements::kAround, ranges);
+        if (!found) return tl::unexpected(found.error());
+        inside = std::move(*found);
+    }
+    for (const Row& row : inside.rows) keys[1].values.emplace_back(ByteView(bytes_of(row.front())));
+    auto answer = session_.run(statements::kLookUp, keys);
+    if (!answer) return tl::unexpected(answer.error());
+    std::vector<Lease> rows;
+    for (Row& row : answer->rows) {
+        if (std::holds_alternative<std::monostate>(row.at(1))) continue;
+        if (auto lease = read_lease(std::move(row), 1)) rows.push_back(std::move(*lease));
+    }
+    return rows;
+}
+
+SessionResult<bool> SqlRepairTables::swap_rows(std::span<const RowSwap> swaps) {
+    // Not the frontend's cached list, because refreshing that would have to pass the gate.
+    SubscriberList subscribers;
+    if (options_.subscribers != nullptr) {
+        const auto answer = session_.run(statements::kSubscribers, {});
+        if (!answer && answer.error().kind != SessionError::Kind::Unusable) {
+            return tl::unexpected(answer.error());
+        }
+        if (answer) {
+            subscribers =
+                std::make_shared<const std::vector<Subscription>>(named_subscriptions(*answer));
+        }
+    }
+    SqlOutbox outbox(session_, options_, subscribers);
+    SessionResult<bool> done;
+    // If the outbox refuses the events, its second attempt leaves them out.
+    for (unsigned attempt = 0; attempt < 2; ++attempt) {
+        outbox.start_transaction();
+        if (auto begun = session_.begin(); !begun) return tl::unexpected(begun.error());
+        done = swap_locked_rows(swaps, outbox);
+        if (!done.value_or(false)) {
+            session_.rollback();
+            return done;
+        }
+        done = outbox.commit([&](auto steps) { return session_.commit_with(steps); }).map([] {
+            return true;
+        });
+        if (done || done.error().kind != SessionError::Kind::Retry) break;
+    }
+    if (done) announce(swaps);
+    return done;
+}
+
+/// Deletes and inserts, because an update could not move owners between the rows.
+SessionResult<bool> SqlRepairTables::swap_locked_rows(std::span<const RowSwap> swaps,
+                                                      SqlOutbox& outbox) {
+    std::vector<Argument> replaced = {Argument::list({})};
+    for (const RowSwap& swap : swaps) {
+        if (swap.before) replaced[0].values.emplace_back(swap.before->address.bytes());
+    }
+    if (!replaced[0].values.empty()) {
+        const auto locked =
+            session_.run(statements::kLockLeases, replaced).and_then(LockedLeases::from);
+        if (!locked) return tl::unexpected(locked.error());
+        for (const RowSwap& swap : swaps) {
+            const Lease* row = locked->find(swap.after.address);
+            if (swap.before && (row == nullptr || *row != *swap.before)) return false;
+        }
+        const auto deleted = session_.run(statements::kRowsDelete, replaced);
+        if (!deleted) return tl::unexpected(deleted.error());
+    }
+    const auto inserted = session_.run(statements::kRowsInsert, insert_arguments(swaps));
+    if (!inserted) return tl::unexpected(inserted.error());
+    for (const RowSwap& swap : swaps) outbox.add(events_of_swap(swap, random_), swap.after);
+    return record(swaps).map([] { return true; });
+}
+
+SessionResult<void> SqlRepairTables::restore_slots(std::span<const Claim> claims) {
+    using enum SessionError::Kind;
+    constexpr unsigned kTriesMax = 8;
+    // Other frontends may be restoring slots of the same classes.
+    for (unsigned tries = 0; tries < kTriesMax && !claims.empty(); ++tries) {
+        const auto done = in_transaction(session_, [&] {
+            return write_lost_slots(session_, claims, options_.skew_margin, random_);
+        });
+        if (done.value_or(false)) break;
+        if (done || done.error().kind == Retry) continue;
+        if (!session_.connected()) return tl::unexpected(done.error());
+        break;
+    }
+    return {};
+}
+
+SessionResult<void> SqlRepairTables::record(std::span<const RowSwap> swaps) {
+    if (!options_.recorded_as) return {};
+    for (const HistoryEvent event :
+         {HistoryEvent::AssignedOrRenewed, HistoryEvent::Released, HistoryEvent::Expired}) {
+        HistoryRecords records;
+        for (const RowSwap& swap : swaps) {
+            const Lease& row = swap.after;
+            if (history_event_of(row) == event) records.add(row.address, row.write_id);
+        }
+        if (records.empty()) continue;
+        const auto recorded =
+            session_.run(statements::kRecord, records.arguments(event, *options_.recorded_as));
+        if (!recorded) return tl::unexpected(recorded.error());
+    }
+    return {};
+}
+
+/// Errors do not matter: the index and the keeper also walk the whole table, slowly.
+void SqlRepairTables::announce(std::span<const RowSwap> swaps) {
+    const auto has_name = [](const Lease& row) { return row.fqdn_forward || row.fqdn_reverse; };
+    DatabaseTime oldest_change = DatabaseTime::never();
+    std::vector<DnsRecord> requests;
+    for (const RowSwap& swap : swaps) {
+        if (swap.before && swap.before->changed_at == swap.after.changed_at) continue;
+        // A renewal may leave changed_at far in the past, or set it to 1 us before the write.
+        oldest_change = std::min(oldest_change, written_at(swap.after) - Duration{2});
+        if (has_name(swap.after) || (swap.before && has_name(*swap.before))) {
+            requests.push_back({{swap.after.address}, ""});
+        }
+    }
+    if (oldest_change == DatabaseTime::never()) return;
+    (void)session_.run(statements::kIndexRewind, scalars_of({oldest_change.us}));
+    if (requests.empty()) return;
+    const std::uint64_t first_id = (random_.next() >> 3U) + 1;
+    (void)session_.run(statements::kDnsRequestAdd, request_columns(requests, first_id).lists);
+}
+
+SessionResult<void> cancel_repair(Session& session) {
+    const auto reset = [&] {
+        return session.run(statements::kLedgerReset, {})
+            .and_then([&](const Answer&) { return session.run(statements::kMembersClear, {}); })
+            .map([](const Answer&) { return true; });
+    };
+    return in_transaction(session, reset).map([](bool) {});
+}
+
+}  // namespace leasehold

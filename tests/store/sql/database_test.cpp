@@ -1,0 +1,115 @@
+#include "store/sql/database.h"
+
+#include <future>
+
+#include "store/dns/dns_store.h"
+#include "store/events/event_store.h"
+#include "tests/store/contract.h"
+#include "tests/store/troubled_session.h"
+
+namespace leasehold::test {
+namespace {
+
+class SharedSessions : public Contract {
+  protected:
+    void SetUp() override {
+        Contract::SetUp();
+        shared_ = std::make_shared<SharedSession>(
+            std::make_unique<TroubledSession>(bed_->session(), log_), true);
+    }
+    Stores stores(std::uint64_t seed = 1) {
+        return sql_stores(shared_, Random(seed), patient_options(), quiet_);
+    }
+    /// Asks so much later that no earlier answer counts.
+    bool is_quiet() { return stores().is_quiet(now_ = now_ + seconds(600)); }
+
+    SessionLog log_;
+    std::shared_ptr<SharedSession> shared_;
+    std::shared_ptr<QuietCheck> quiet_ = std::make_shared<QuietCheck>();
+    MonotonicTime now_;
+};
+
+TEST_P(SharedSessions, KeepTheTransactionsOfTheirThreadsApart) {
+    const auto work = [&](unsigned thread) {
+        const Stores own = stores(thread);
+        const DutyClaim duty{"duty " + std::to_string(thread), "east", thread};
+        for (unsigned i = thread * 100; i < thread * 100 + 20; ++i) {
+            EXPECT_TRUE(own.duties->take_duty(duty, seconds(60)).value().held);
+            EXPECT_EQ(own.leases->commit(std::vector{claim(i, address(i))}).value().front().kind,
+                      kApplied);
+            // This one is rolled back.
+            EXPECT_EQ(own.dns->write({duty.duty, "west", 9}, {.requests_done = {1}}), false);
+        }
+    };
+    const std::future<void> others[] = {std::async(std::launch::async, work, 2U),
+                                        std::async(std::launch::async, work, 3U)};
+    work(1);
+    for (const std::future<void>& other : others) other.wait();
+    EXPECT_EQ(bed_->rows().size(), 60U);
+    EXPECT_EQ(stores().duties->holders().value().frontends.size(), 3U);
+    EXPECT_EQ(log_.connects, 0U);
+}
+
+TEST_P(SharedSessions, ReconnectAfterALackOfMemoryInATransaction) {
+    log_.before_commit = [] { throw std::bad_alloc(); };
+    EXPECT_THROW((void)stores().duties->take_duty({"duty", "east", 1}, seconds(60)),
+                 std::bad_alloc);
+    log_.before_commit = nullptr;
+    EXPECT_TRUE(stores().duties->holders().value().frontends.empty());
+    EXPECT_EQ(log_.connects, 1U);
+}
+
+TEST_P(SharedSessions, ServeTheOtherStoresWhileOneLacksItsTable) {
+    bed_->sql("DROP TABLE dns_request");
+    EXPECT_FALSE(stores().dns->requests(Family::V4, 1));
+    EXPECT_FALSE(is_quiet());
+    EXPECT_TRUE(stores().events->subscriptions());
+}
+
+TEST_P(SharedSessions, AreQuietOnlyWithoutChangesEventsAndRequests) {
+    const SubscriberId id{Family::V4, "all"};
+    ASSERT_TRUE(stores().events->subscribe({id}));
+    EXPECT_TRUE(is_quiet());
+    EXPECT_TRUE(stores().is_quiet(now_));
+    EXPECT_EQ(log_.count("quiet"), 1U);
+
+    taken(1, address(1));
+    bed_->sql("UPDATE lease SET changed_at = changed_at + 60000000");  // for a slow machine
+    EXPECT_FALSE(is_quiet());
+    bed_->pass(seconds(600));
+    EXPECT_TRUE(is_quiet());
+
+    ASSERT_TRUE(stores().events->add(id, {}));
+    EXPECT_FALSE(is_quiet());
+    bed_->sql("DELETE FROM lease_event");
+    EXPECT_TRUE(is_quiet());
+
+    ASSERT_TRUE(stores().dns->request(std::vector<DnsRecord>{{{address(1)}, ""}}));
+    EXPECT_FALSE(is_quiet());
+}
+
+INSTANTIATE_TEST_SUITE_P(, SharedSessions,
+                         ::testing::Values(BedKind::Sqlite, BedKind::Postgres, BedKind::MariaDb),
+                         bed_name);
+
+TEST(SharedSession, ConnectsOnlyForACallAndOnceForAllThatWaitMeanwhile) {
+    DatabaseConfig missing;
+    missing.name = "/nonexistent/leases.sqlite";
+    SessionLog log;
+    const auto shared = std::make_shared<SharedSession>(
+        std::make_unique<TroubledSession>(*make_session(missing), log), true);
+    const Stores stores = sql_stores(shared, Random(1));
+    EXPECT_EQ(log.connects, 0U);
+    const Error error = stores.leases->list({}, {}).error();
+    EXPECT_EQ(error.kind, Error::Kind::Away);
+    EXPECT_GT(shared->away_until, shared->connected_at);
+    shared->away_until += std::chrono::hours(1);
+    EXPECT_EQ(stores.leases->commit(std::vector{claim(1, address(1))}).error(), error);
+    EXPECT_EQ(log.connects, 1U);
+    shared->away_until = {};
+    EXPECT_FALSE(stores.duties->holders());
+    EXPECT_EQ(log.connects, 2U);
+}
+
+}  // namespace
+}  // namespace leasehold::test
