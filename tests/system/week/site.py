@@ -56,6 +56,8 @@ def subnet_of(family: int, number: int) -> Settings:
 
 class Site(EventsLab):
     """`programs` is the folder of the release that the cluster begins with."""
+    frontend_count = 3
+
     def __init__(self, database: str, programs: str = BIN) -> None:
         super().__init__(database)
         self.programs = programs
@@ -84,7 +86,7 @@ class Site(EventsLab):
         self.hook_fault = self.write("hook-fault", "")
         shared = {f"Dhcp{family}": self.shared_settings(family) for family in (4, 6)}
         self.admin("config import", self.write("shared.json", json.dumps(shared)))
-        for number in (1, 2, 3):
+        for number in range(1, self.frontend_count + 1):
             frontend, folder = self.frontend(self.own_settings(number)), os.path.join(self.directory, f"data{number}")
             os.mkdir(folder)
             frontend.prefix, frontend.program = ["env", f"KEA_DHCP_DATA_DIR={folder}"], os.path.join(self.programs, "leasehold")

@@ -1,0 +1,109 @@
+"""What one frontend with every feature takes of its host and its database, and whom a slow call delays."""
+import glob
+import os
+import time
+
+from configuration.checking import checked, library
+from lab import PATIENCE, until
+from lab.cases import case
+from lab.claims import expect
+from lab.dns.devices import Device, device
+from lab.dns.site import Settings, wait_for_both
+from lab.process import text_of
+from lab.trial import SESSIONS
+from week.site import LASTING_SUBNET, Site
+
+PURPOSES = ["commands", "dns", "events 1", "housekeeping", "queries", "registration", "worker 1", "worker 2"]
+THREADS_MAX, IDLE_TRANSACTIONS_MAX, IDLE_SECONDS = 28, 20, 20
+
+
+def in_pool(family: int, number: int) -> Device:
+    return device(family, 1024 + number, f"pc{family}-{number}", LASTING_SUBNET)
+
+
+class FullSite(Site):
+    """The settings of the bad week, with a legal log, a hosts database, pings and lease queries."""
+    frontend_count = 1
+
+    def own_settings(self, number: int) -> Settings:
+        settings = super().own_settings(number)
+        for family, requester in ((4, "192.0.2.1"), (6, "2001:db8::1")):
+            section = settings[f"Dhcp{family}"]
+            section["hooks-libraries"] += [library("legal_log", {"path": self.directory, "base-name": f"legal{family}"}),
+                                           library("lease_query", {"requesters": [requester]}), library("ping_check", {})]
+            section.update({"hosts-databases": [section["lease-database"]], "multi-threading": {"thread-pool-size": 2}})
+        return settings
+
+    def open(self) -> None:
+        super().open()
+        wait_for_both(self.frontends[0])
+        self.relay = self.devices()
+        for family in (4, 6):
+            self.relay.lease(in_pool(family, 1))
+        self.wait_for_present(2)
+        self.command("reservation-get-all", {"subnet-id": 1})
+        self.command("config-backend-pull")
+
+    def number(self, query: str) -> int:
+        return int(self.database.rows(query)[0][0])
+
+
+def transactions_per_second(site: FullSite) -> float:
+    query = "SELECT xact_commit + xact_rollback FROM pg_stat_database WHERE datname = current_database()"
+    before, begun = site.number(query), time.monotonic()
+    time.sleep(IDLE_SECONDS)
+    rate = (site.number(query) - before) / (time.monotonic() - begun)
+    print(f"{rate:.1f} transactions a second")
+    return rate
+
+
+@case("postgres")
+def test_an_idle_frontend_needs_few_sessions_threads_and_transactions(database: str) -> None:
+    with FullSite(database) as site:
+        site.open()
+        threads = sorted(text_of(path).strip() for path in glob.glob(f"/proc/{site.frontends[0].process.pid}/task/*/comm"))
+        print(f"{len(threads)} threads: {threads}")
+        # The first measurement includes the end of the work for the leases.
+        expect(any(transactions_per_second(site) <= IDLE_TRANSACTIONS_MAX for _ in range(3)), "too many transactions")
+        name = site.database.rows("SELECT name FROM leasehold.frontend")[0][0]
+        names = sorted(row[0] for row in site.database.rows(f"SELECT application_name {SESSIONS}"))
+        expect(names == [f"leasehold {purpose} of {name}" for purpose in PURPOSES], f"the sessions are {names}")
+        said = checked(site.own_settings(1))
+        expect(f"up to {len(PURPOSES)} sessions" in said, f"the check says: {said}")
+        # A sanitizer has a thread of its own.
+        expect(len(threads) <= THREADS_MAX + ("LEASEHOLD_BIN" in os.environ), "too many threads")
+
+        for family in (4, 6):
+            site.relay.lease(in_pool(family, 2))
+        site.wait_for_present(4)
+        until(lambda: site.number("SELECT count(*) FROM leasehold.lease_event") == 0, PATIENCE, "the events to be delivered")
+
+
+@case("postgres")
+def test_a_slow_report_and_a_slow_outbox_delay_no_lease_beat_or_name(database: str) -> None:
+    with FullSite(database) as site:
+        site.open()
+        site.database.primary.sql("""SET search_path TO leasehold;
+            CREATE FUNCTION slow() RETURNS boolean LANGUAGE sql AS 'SELECT pg_sleep(60) IS NULL';
+            ALTER TABLE lease_change ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY;
+            ALTER TABLE lease_event ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY;
+            CREATE POLICY slow ON lease_change
+                USING (CASE WHEN current_setting('application_name') LIKE '% commands %' THEN slow() ELSE TRUE END);
+            CREATE POLICY slow ON lease_event
+                USING (CASE WHEN current_setting('application_name') LIKE '% events %' THEN slow() ELSE TRUE END)""")
+        site.relay.lease(in_pool(4, 2))
+        for _ in range(8):
+            site.ask(site.frontends[0], "lease-history", {"ip-address": site.rows("address", "lease4")[0][0]}, seconds=0.1)
+        sleeping = f"SELECT count(DISTINCT application_name) {SESSIONS} AND wait_event = 'PgSleep'"
+        until(lambda: site.number(sleeping) == 2, PATIENCE, "the report and the deliverer to wait")
+
+        def is_unhindered(number: int) -> bool:
+            """Behind a slow call, these steps would take up to 5 s each."""
+            beats = "SELECT max(beats) FROM leasehold.failover_member"
+            begun, before = time.monotonic(), site.number(beats)
+            site.relay.lease(in_pool(4, number))
+            site.wait_for_present(number + 1)
+            until(lambda: site.number(beats) >= before + 2, PATIENCE, "two beats")
+            return time.monotonic() < begun + 4 and site.number(sleeping) == 2
+
+        expect(any(is_unhindered(number) for number in range(3, 7)), "leases, names or beats wait for the slow calls")
