@@ -22,7 +22,7 @@ from lab.claims import expect  # noqa: E402
 from lab.conversation4 import Conversation4  # noqa: E402
 from lab.conversation6 import Conversation6  # noqa: E402
 from lab.control import ask_unix  # noqa: E402
-from lab.released import LIFETIMES, admin, configuration6, save  # noqa: E402
+from lab.installs.released import LIFETIMES, admin, configuration6, save  # noqa: E402
 from lab.speaker import speaker  # noqa: E402
 
 END = 4_000_000_000  # in 2096

@@ -26,8 +26,8 @@ from lab.doorway import Doorway  # noqa: E402
 from lab.lab import SERVER_NETWORK  # noqa: E402
 from lab.lab6 import SERVERS as NETWORK6, Lab6, configuration6  # noqa: E402
 from lab.programs import missing  # noqa: E402
-from lab.service import first_said, longest_wait, one_answer_each  # noqa: E402
-from lab.story import Story  # noqa: E402
+from lab.wire.service import first_said, longest_wait, one_answer_each  # noqa: E402
+from lab.wire.story import Story  # noqa: E402
 
 FRONTENDS = 3
 # Two behind the relay, one on the frontends' own link.

@@ -7,8 +7,8 @@ import shutil
 import time
 
 from lab import kea_install
-from lab.database import Postgres, Sqlite
-from lab.mariadb import MariaDb
+from lab.databases.database import Postgres, Sqlite
+from lab.databases.mariadb import MariaDb
 from lab.process import run
 from rig.promises import lease_line
 

@@ -3,8 +3,8 @@ frontend and behind dhcrelay, and configures what it was told."""
 from lab import DNS, PATIENCE, Lab, networkd, until
 from lab.cases import case
 from lab.claims import acks, exactly_what_was_acked, expect, in_use
-from lab.dhcp import DNS as DNS_OPTION
-from lab.dhcp import ROUTER
+from lab.wire.dhcp import DNS as DNS_OPTION
+from lab.wire.dhcp import ROUTER
 
 DECLINED = 1
 # T1 and T2 are for those that follow them; udhcpc goes by half of its lease.

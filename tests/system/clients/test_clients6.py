@@ -14,10 +14,10 @@ from typing import Optional
 from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect
-from lab.claims6 import NOT_ON_LINK, confirmed, extended
 from lab.lab6 import Client6, DhclientLaptop6, DhcpcdLaptop6, Lab6, give_ipv6
 from lab.network import Link, Namespace
 from lab.routers6 import ROUTERS, Dibbler
+from lab.wire.claims6 import NOT_ON_LINK, confirmed, extended
 
 LAPTOPS = {"dhclient -6 laptop": DhclientLaptop6, "dhcpcd -6 laptop": DhcpcdLaptop6}
 # By what each asks for its leases when its link is back. A CONFIRM cannot ask for prefixes (RFC 9915 §18.2.12).

@@ -12,7 +12,7 @@ from lab.lab6 import CLIENTS, SERVERS, Lab6
 from lab.packets import bootrequest
 from lab.programs import SYSTEM_TESTS
 
-SCRIPT = os.path.join(SYSTEM_TESTS, "lab", "query_leases.py")
+SCRIPT = os.path.join(SYSTEM_TESTS, "lab", "tools", "query_leases.py")
 RELAY = f"{SERVERS}2"
 LEASEQUERY, REPLY, DONE = 14, 15, 16
 BY_ADDRESS, BY_LINK = 1, 4

@@ -5,8 +5,8 @@ from lab import DNS, PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import acks, exactly_what_was_acked, expect, in_use, no_address_twice
 from lab.claims import row_is_what_was_heard, settled
-from lab.dhcp import DNS as DNS_OPTION
-from lab.dhcp import ROUTER, T1, T2
+from lab.wire.dhcp import DNS as DNS_OPTION
+from lab.wire.dhcp import ROUTER, T1, T2
 
 
 def serve(lab):

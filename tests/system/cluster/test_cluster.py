@@ -7,8 +7,8 @@ from lab.claims import acks, every_ack_has_its_row, exactly_what_was_acked, expe
 from lab.claims import settled, stop_when_table_agrees
 from lab.lab import SLOW_TO_SUSPECT
 from lab.packets import discover, hwaddr_of, renewal, request
-from lab.service import one_answer_each
 from lab.trial import ENDLESS, WIDE
+from lab.wire.service import one_answer_each
 
 
 def answered(capture, number, *types):

@@ -13,8 +13,8 @@ from lab.claims import acks, exactly_what_was_acked, expect, stop_when_table_agr
 from lab.lab import SLOW_TO_SUSPECT
 from lab.process import text_of
 from lab.programs import LEASEHOLD
-from lab.service import acks_asked_since, wait_for_every_answer
 from lab.trial import ENDLESS, WIDE
+from lab.wire.service import acks_asked_since, wait_for_every_answer
 
 KEA = os.path.join(os.path.dirname(LEASEHOLD), "kea-dhcp4")
 

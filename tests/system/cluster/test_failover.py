@@ -5,8 +5,8 @@ from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect
 from lab.lab import SLOW_TO_SUSPECT
-from lab.service import first_said
 from lab.trial import WIDE, Trial
+from lab.wire.service import first_said
 
 # From a death to the last client that nobody answered: a period (1 s) until it is probed, another one
 # until it is suspected, and one for chance.

@@ -7,10 +7,10 @@ import time
 from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import acks, exactly_what_was_acked, expect
-from lab.gossip import HEADERS, PORT
 from lab.lab import SLOW_TO_SUSPECT
 from lab.load import statistics
-from lab.service import says_nothing_of_leases
+from lab.wire.gossip import HEADERS, PORT
+from lab.wire.service import says_nothing_of_leases
 
 BYTES_GOAL = 2048
 # Lines that are no sign of forged gossip being believed. Configurations differ while two frontends reload.

@@ -13,8 +13,8 @@ from lab.network import Link
 from lab.packets import discover, hwaddr_of
 from lab.pairs import MAX_ACK_DELAY, MAX_RESPONSE_DELAY, MAX_UNACKED, command, in_relationships, pair, relationship
 from lab.pairs import address_of, start_pair, state_is
-from lab.service import acks_asked_since
 from lab.trial import ENDLESS, WIDE
+from lab.wire.service import acks_asked_since
 
 FAILOVER_GOAL = 3.0
 # A heartbeat is a second; Kea may take 21 s from its start to load-balancing.

@@ -12,7 +12,7 @@ from lab.frontend import Frontend
 from lab.lab import SLOW_TO_SUSPECT
 from lab.lab6 import Lab6
 from lab.relay_sockets import RelaySocket, both_families
-from lab.service import one_answer_each
+from lab.wire.service import one_answer_each
 
 EVERYBODY = "255.255.255.255"
 CLIENTS = (("udhcpc", "alice"), ("dhclient", "bob"), ("dhcpcd", "carol"))

@@ -7,7 +7,7 @@ from typing import Any, Optional
 from lab import PATIENCE, until
 from lab.claims import expect
 from lab.control import ask_unix
-from lab.database import Postgres
+from lab.databases.database import Postgres
 from lab.frontend import Frontend
 from lab.lab import SLOW_TO_SUSPECT
 from lab.lab6 import CLIENTS, Lab6

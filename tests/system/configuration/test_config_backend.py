@@ -10,8 +10,8 @@ from configuration.traffic import OWN_OPTION, TEXT_OPTIONS, Clients
 from lab.cases import case
 from lab.claims import expect
 from lab.frontend import Frontend
+from lab.installs.released import admin
 from lab.lab6 import SERVERS, Lab6
-from lab.released import admin
 
 ALL = {"server-tags": ["all"]}
 

@@ -8,9 +8,9 @@ import subprocess
 from configuration.cluster import FOLLOWS, Json, ask, send, start_cluster, subnet
 from lab.cases import case
 from lab.claims import expect
+from lab.installs.released import admin
 from lab.lab6 import Lab6
 from lab.programs import LEASEHOLD_ADMIN
-from lab.released import admin
 
 
 def import_text(lab: Lab6, text: str) -> str:

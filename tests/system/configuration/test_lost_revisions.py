@@ -8,11 +8,11 @@ from configuration.cluster import FAMILIES, FOLLOWS, ask, revision_of, send, sta
 from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect
-from lab.database import Postgres
+from lab.databases.database import Postgres
+from lab.databases.postgres_pair import Standby, hosts
+from lab.installs.released import admin
 from lab.lab import SERVER_NETWORK
 from lab.lab6 import Lab6
-from lab.postgres_pair import Standby, hosts
-from lab.released import admin
 from replicas.replica_lab import ReplicaLab
 
 

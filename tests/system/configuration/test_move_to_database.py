@@ -12,10 +12,10 @@ from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect
 from lab.frontend import Frontend
+from lab.installs.released import admin, restore
 from lab.lab6 import CLIENTS, Lab6
 from lab.programs import LEASEHOLD, ROOT
 from lab.relay_sockets import both_families
-from lab.released import admin, restore
 from tools.test_earlier_release import release
 
 OWN_KEYWORDS = ("interfaces-config", "lease-database", "loggers", "control-socket", "config-control")

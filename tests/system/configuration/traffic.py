@@ -9,13 +9,14 @@ import time
 from collections.abc import Callable, Sequence
 from typing import Optional
 
-from lab import PATIENCE, conversation6, dhcp, until
+from lab import PATIENCE, conversation6, until
 from lab.claims import expect
 from lab.conversation6 import option, options_of
 from lab.frontend import Frontend
 from lab.lab6 import Lab6
 from lab.packets import bootrequest, packed
 from lab.relay_sockets import RelaySocket
+from lab.wire import dhcp
 
 # Two options of each family that hold any text. Every client asks for them, and for OWN_OPTION.
 TEXT_OPTIONS = {4: (15, 66), 6: (41, 42)}

@@ -14,7 +14,7 @@ from lab.pairs import command, in_relationships, pair, socket_of, state_is
 from lab.process import run
 from lab.programs import LEASEHOLD
 from lab.sanitizers import expect_little_memory
-from lab.service import wait_for_every_answer
+from lab.wire.service import wait_for_every_answer
 
 JSON = ("-H", "Content-Type: application/json")
 

@@ -9,8 +9,8 @@ from lab.claims import expect
 from lab.control import ask, ask_unix, crowd, web_attack
 from lab.process import run
 from lab.sanitizers import expect_little_memory
-from lab.service import wait_for_every_answer, waits
 from lab.trial import ENDLESS, WIDE
+from lab.wire.service import wait_for_every_answer, waits
 
 # Seconds, for the median client. A crowd that held up the frontend would do so for seconds; a busy machine does not.
 DELAY_MAX = 0.5

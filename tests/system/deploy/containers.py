@@ -4,8 +4,8 @@ import os
 from typing import Any
 
 from deploy.relays import Relay, Relay4, Relay6
-from lab import images
-from lab.compose import PROJECT, Composition
+from lab.installs import images
+from lab.installs.compose import PROJECT, Composition
 from lab.network import Namespace
 from lab.process import run, until
 from lab.programs import ROOT

@@ -8,10 +8,10 @@ import time
 from typing import Any, Iterable, Optional
 
 from lab import conversation6 as v6
-from lab import dhcp
 from lab.claims import expect
 from lab.packets import bootrequest, hwaddr_of, packed
 from lab.process import PATIENCE, LabError
+from lab.wire import dhcp
 
 REPEAT_SECONDS = 0.25
 RELAY_INFORMATION, LINK_SELECTION = 82, 5

@@ -12,11 +12,11 @@ from deploy.relays import Relay, Relay4, Relay6
 from deploy.test_compose import GIVEN6, given, times_given
 from lab.cases import case
 from lab.claims import expect
-from lab.compose import Composition
+from lab.databases.mariadb import MariaDb
 from lab.frontend import configuration
+from lab.installs.compose import Composition
 from lab.lab import DNS, SERVER_NETWORK
 from lab.lab6 import CLIENTS, SERVERS, Lab6
-from lab.mariadb import MariaDb
 from lab.process import LabError, run, text_of, until
 from lab.programs import LEASEHOLD_ADMIN, ROOT
 

@@ -5,7 +5,7 @@ import time
 from lab import until
 from lab.cases import case
 from lab.claims import expect
-from lab.compose import Composition
+from lab.installs.compose import Composition
 from lab.process import run
 
 THREE = ("--scale", "frontend=3")

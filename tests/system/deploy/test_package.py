@@ -5,9 +5,9 @@ import os
 import re
 
 from lab import Lab, until
-from lab.bare_machine import BareMachine
 from lab.cases import case
 from lab.claims import expect
+from lab.installs.bare_machine import BareMachine
 from lab.process import run
 from lab.programs import ROOT
 

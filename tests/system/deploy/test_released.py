@@ -8,8 +8,8 @@ from lab.cases import case
 from lab.claims import expect, fails
 from lab.conversation4 import Conversation4
 from lab.conversation6 import Conversation6
+from lab.installs.released import LIFETIMES, admin, configuration6, read, restore
 from lab.programs import ROOT
-from lab.released import LIFETIMES, admin, configuration6, read, restore
 from lab.speaker import speaker
 
 RELEASED = pathlib.Path(ROOT) / "tests" / "released"

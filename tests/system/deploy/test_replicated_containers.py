@@ -11,7 +11,7 @@ from deploy.containers import DATABASES, MEMBERS, Replicated
 from deploy.relays import Relay, duid_of
 from lab.cases import case
 from lab.claims import expect
-from lab.compose import PROJECT
+from lab.installs.compose import PROJECT
 from lab.packets import hwaddr_of
 from lab.process import run, until
 

@@ -2,9 +2,9 @@
 from lab import Lab, kea_install
 from lab.cases import case
 from lab.claims import expect
-from lab.dhcp import SERVER_ID
 from lab.frames import DISCOVER, message
 from lab.kea import IN_MEMORY, Kea
+from lab.wire.dhcp import SERVER_ID
 
 # Codes that neither server knows: each class sends an option of its own.
 CODES = [*range(164, 175), *range(178, 208), *range(214, 220), *range(224, 255)]

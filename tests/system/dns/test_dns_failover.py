@@ -4,11 +4,11 @@ import signal
 from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect
+from lab.databases.postgres_pair import Standby, hosts
 from lab.dns.devices import device
 from lab.dns.servers import all_zones_of
 from lab.dns.site import DnsLab, entries_of, log_lines, wait_for_both, wait_for_zones
 from lab.lab import SERVER_NETWORK
-from lab.postgres_pair import Standby, hosts
 
 
 @case("postgres")

@@ -6,7 +6,7 @@ import shutil
 from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect, settled
-from lab.database import Sqlite
+from lab.databases.database import Sqlite
 from lab.dns.kea_ddns import KeaDdns
 from lab.dns.servers import Bind, all_zones_of
 from lab.process import run, text_of

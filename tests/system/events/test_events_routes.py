@@ -8,9 +8,9 @@ import shutil
 
 from events.site import EXAMPLES, EventsLab
 from lab import PATIENCE, until
-from lab.bare_machine import BareMachine, Unit
 from lab.cases import case
 from lab.claims import expect
+from lab.installs.bare_machine import BareMachine, Unit
 from lab.lab6 import SERVERS, Lab6
 from lab.network import Namespace
 from lab.process import run, text_of

@@ -9,10 +9,8 @@ import time
 from typing import Any, Callable
 
 from lab import PATIENCE, kea_install, until
-from lab.capture import DhcpCapture
 from lab.cases import case
 from lab.claims import answers, expect
-from lab.claims6 import extended, given
 from lab.control import ask_unix
 from lab.kea import IN_A_FILE, Kea, KeaDatabase, admin
 from lab.lab import Lab
@@ -20,6 +18,8 @@ from lab.lab6 import SERVERS, Lab6, give_ipv6
 from lab.network import Namespace
 from lab.pairs import pair
 from lab.routers6 import WideDhcp6c
+from lab.wire.capture import DhcpCapture
+from lab.wire.claims6 import extended, given
 from replicas.kea_host import KeaHost
 from replicas.restless_clients import RestlessClients
 

@@ -4,8 +4,8 @@ import os
 from lab import DNS, PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import exactly_what_was_acked, expect
-from lab.dhcp import T1, T2
 from lab.programs import SYSTEM_TESTS
+from lab.wire.dhcp import T1, T2
 
 DATA = os.path.join(SYSTEM_TESTS, "data")
 

@@ -12,14 +12,15 @@ import threading
 import time
 from typing import Any, Optional
 
-from lab import DNS, PATIENCE, conversation6, dhcp, until
+from lab import DNS, PATIENCE, conversation6, until
 from lab.conversation6 import option, options_of
-from lab.database import Sqlite
+from lab.databases.database import Sqlite
 from lab.dns.servers import DOMAIN, Bind, all_zones_of
 from lab.frontend import Frontend
 from lab.lab6 import Lab6
 from lab.packets import bootrequest, packed
 from lab.relay_sockets import RelaySocket, both_families
+from lab.wire import dhcp
 
 PORT = 8000
 HOST_NAME, RELAY_AGENT, CIRCUIT_ID, LINK_SELECTION = 12, 82, 1, 5

@@ -3,8 +3,8 @@ stands against it."""
 import collections
 import time
 
-from lab.dhcp import CLIENT_ID
 from lab.process import PATIENCE, PAUSE_MAX, LabError
+from lab.wire.dhcp import CLIENT_ID
 
 DEFAULT = 0  # the state of a lease in use; others are declined, expired, released
 

@@ -6,7 +6,7 @@ import signal
 
 from lab.process import PATIENCE, PYTHON, LabError, until
 
-EVENT_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "client_event.py")
+EVENT_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "tools", "client_event.py")
 
 
 class Client:

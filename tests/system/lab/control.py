@@ -5,9 +5,9 @@ import socket
 
 from lab.process import PATIENCE, PYTHON
 
-CROWD_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "crowd.py")
-ATTACK_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "web_attack.py")
-LARGE_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "large_commands.py")
+CROWD_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "tools", "crowd.py")
+ATTACK_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "tools", "web_attack.py")
+LARGE_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "tools", "large_commands.py")
 
 
 def curl(host, url, *arguments):

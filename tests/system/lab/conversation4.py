@@ -7,8 +7,8 @@ the answer."""
 import ipaddress
 from typing import Any, Sequence
 
-from lab.dhcp import MAGIC_COOKIE, TYPES
 from lab.differential import Conversation, keys_of
+from lab.wire.dhcp import MAGIC_COOKIE, TYPES
 
 TYPE_OF = {name: number for number, name in TYPES.items()}
 ADDRESS_FIELDS = ("yiaddr", "ciaddr")

@@ -8,7 +8,7 @@ from typing import Any, Sequence
 
 from lab.process import LabError
 
-SCRIPT = __file__.replace("differential.py", "exchange.py")
+SCRIPT = __file__.replace("differential.py", "tools/exchange.py")
 # exchange.py proves silence with two probes, if the server has one thread.
 PROBES = (1, 2)
 ONE_THREAD = {"multi-threading": {"enable-multi-threading": False}}

@@ -3,11 +3,11 @@ import ipaddress
 import os
 import struct
 
-from lab.dhcp import MAGIC_COOKIE
-from lab.pcap import checksum
 from lab.process import PYTHON
+from lab.wire.dhcp import MAGIC_COOKIE
+from lab.wire.pcap import checksum
 
-SEND_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "send_frames.py")
+SEND_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "tools", "send_frames.py")
 EVERY_STATION = b"\xff" * 6
 DISCOVER, REQUEST, INFORM = 1, 3, 8
 

@@ -4,7 +4,7 @@ import os
 import shutil
 
 from lab import kea_install
-from lab.mariadb import MariaDb
+from lab.databases.mariadb import MariaDb
 from lab.process import LabError
 from lab.programs import LEASEHOLD_ADMIN
 

@@ -20,17 +20,17 @@ import signal
 import sys
 import tempfile
 
-from lab.capture import DhcpCapture, GossipCapture
 from lab.clients import Dhclient, Dhcpcd, DhcpcdThatProbes, Udhcpc
-from lab.database import Postgres, Sqlite
+from lab.databases.database import Postgres, Sqlite
+from lab.databases.galera import Galera
+from lab.databases.mariadb import MariaDb
 from lab.frontend import Frontend, configuration
-from lab.galera import Galera
-from lab.mariadb import MariaDb
 from lab.network import Link, Namespace
 from lab.networkd import Networkd
 from lab.packets import Sender
 from lab.perfdhcp import Perfdhcp
 from lab.relay import Relay
+from lab.wire.capture import DhcpCapture, GossipCapture
 
 SERVER_NETWORK = ipaddress.ip_network("198.51.100.0/24")
 DNS = ["198.51.100.53", "198.51.100.54"]

@@ -5,11 +5,11 @@ IPv4 address. Routers of clients' own get their prefixes from 2001:db8:100::/40.
 import json
 import os
 
-from lab.capture import Dhcp6Capture
 from lab.clients import Client, Dhcpcd
 from lab.lab import Lab
 from lab.network import Link, Namespace
 from lab.process import PATIENCE, LabError, text_of, until
+from lab.wire.capture import Dhcp6Capture
 
 CLIENTS, SERVERS, BETWEEN_RELAYS = "2001:db8:1::", "2001:db8:5::", "2001:db8:2::"
 DNS6 = "2001:db8:5::53"

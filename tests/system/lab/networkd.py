@@ -9,9 +9,9 @@ import re
 import shlex
 import signal
 
-from lab.client_event import prefix_length
 from lab.clients import Client
 from lab.process import LabError, run, until
+from lab.tools.client_event import prefix_length
 
 PROGRAM = "/lib/systemd/systemd-networkd"
 CAPABILITIES = ",".join(f"+{name}" for name in ("net_admin", "net_bind_service", "net_broadcast", "net_raw"))

@@ -3,11 +3,11 @@ import ipaddress
 import os
 import struct
 
-from lab.dhcp import MAGIC_COOKIE, REQUESTED, SERVER_ID, TYPE
 from lab.process import PATIENCE, PYTHON, until
+from lab.wire.dhcp import MAGIC_COOKIE, REQUESTED, SERVER_ID, TYPE
 
 HOSTNAME = 12
-SEND_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "send_packets.py")
+SEND_SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "tools", "send_packets.py")
 
 
 class Sender:

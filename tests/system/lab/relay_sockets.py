@@ -10,13 +10,13 @@ from collections.abc import Iterable, Sequence
 from typing import Any
 
 from lab.conversation6 import option
-from lab.dhcp import TYPE
 from lab.frontend import Frontend
 from lab.lab import SERVER_NETWORK, Lab
 from lab.lab6 import CLIENTS, SERVERS, Lab6
 from lab.network import Namespace
 from lab.packets import bootrequest
 from lab.process import PATIENCE, LabError, until
+from lab.wire.dhcp import TYPE
 
 SO_RCVBUFFORCE = 33
 

@@ -2,9 +2,9 @@
 import ipaddress
 
 from lab.claims import expect
-from lab.dhcp import CLIENT_ID, TYPE
 from lab.packets import bootrequest
 from lab.process import PATIENCE, until
+from lab.wire.dhcp import CLIENT_ID, TYPE
 
 
 def renew(lab, frontend, rows, capture):

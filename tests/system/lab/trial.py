@@ -3,7 +3,7 @@ import time
 
 from lab.claims import acks, expect, nothing_lost
 from lab.process import PATIENCE, until
-from lab.service import acks_asked_since, longest_gap, start_of_calm
+from lab.wire.service import acks_asked_since, longest_gap, start_of_calm
 
 # A network with room for every client that perfdhcp can play (RFC 2544).
 WIDE = {"clients": "198.18.0.0/16", "pool_size": 60000}

@@ -6,7 +6,7 @@ import sys
 
 from lab.process import LabError, run
 
-SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "slow_proxy.py")
+SCRIPT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "tools", "slow_proxy.py")
 CLONE_NEWNS = 0x00020000
 
 

@@ -20,7 +20,7 @@ from rig import numbers, prefill, profile, realistic, table  # noqa: E402
 from rig.pairs import in_turn, pick, ratios, sides  # noqa: E402
 from rig.promises import broken, lease_line  # noqa: E402
 
-BAD_SERVER = os.path.join(SYSTEM_TESTS, "lab", "bad_server.py")
+BAD_SERVER = os.path.join(SYSTEM_TESTS, "lab", "tools", "bad_server.py")
 KINDS = ["postgresql", "mariadb", "sqlite", "memfile"]
 
 

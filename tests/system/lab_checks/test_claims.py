@@ -1,14 +1,14 @@
 """Each claim about a capture holds when it should, and fails when it should."""
 import dataclasses
 
-from lab import gossip
 from lab.cases import case
 from lab.claims import every_ack_has_its_row, every_row_lasts_as_long_as_was_heard, exactly_what_was_acked, expect, fails
 from lab.claims import no_address_twice, row_is_what_was_heard
-from lab.database import Lease
-from lab.dhcp import LIFETIME, SERVER_ID, TYPE, Message
-from lab.service import acks_asked_since, first_said, longest_gap, longest_wait, one_answer_each, says_nothing_of_leases
-from lab.service import start_of_calm
+from lab.databases.database import Lease
+from lab.wire import gossip
+from lab.wire.dhcp import LIFETIME, SERVER_ID, TYPE, Message
+from lab.wire.service import acks_asked_since, first_said, longest_gap, longest_wait, one_answer_each, says_nothing_of_leases
+from lab.wire.service import start_of_calm
 from lab_checks.test_readers import KEY, datagram, update
 
 NOW = 1_800_000_000.0

@@ -5,10 +5,10 @@ import os
 import struct
 import tempfile
 
-from lab import dhcp, gossip
 from lab.cases import case
 from lab.claims import expect, fails
-from lab.pcap import Datagram, Reader
+from lab.wire import dhcp, gossip
+from lab.wire.pcap import Datagram, Reader
 
 
 @case()

@@ -7,10 +7,10 @@ import signal
 from lab import Lab, until
 from lab.cases import case
 from lab.claims import expect, settled
-from lab.dhcp import REQUESTED, SERVER_ID, TYPE
 from lab.lab import SLOW_TO_SUSPECT
 from lab.packets import bootrequest, hwaddr_of, packed
 from lab.process import LabError
+from lab.wire.dhcp import REQUESTED, SERVER_ID, TYPE
 
 FRONTENDS, LINES, LIMIT, ROUNDS = 6, 100, 2, 3
 TRIES, RETRANSMIT_S = 10, 4

@@ -9,10 +9,10 @@ from typing import Any
 from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect
-from lab.dhcp import TYPE
 from lab.packets import bootrequest, hwaddr_of, lease_new_clients, packed
 from lab.pairs import command, socket_of
 from lab.troubles import SmallDisk
+from lab.wire.dhcp import TYPE
 
 GONE = "LEASEHOLD_DB_HELD_UP_ENDED the lock is gone"
 

@@ -12,8 +12,8 @@ from lab.load import statistics
 from lab.process import LabError, run
 from lab.programs import ROOT
 from lab.sanitizers import sanitized
-from lab.service import wait_for_every_answer
 from lab.trial import ENDLESS, WIDE
+from lab.wire.service import wait_for_every_answer
 
 DAY = 86400
 # Seconds between two rounds of housekeeping.

@@ -5,9 +5,9 @@ import time
 from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect
+from lab.databases.postgres_pair import Standby, hosts
+from lab.databases.standby_warning import RELIEF, WARNING, checked_standbys
 from lab.lab import SERVER_NETWORK
-from lab.postgres_pair import Standby, hosts
-from lab.standby_warning import RELIEF, WARNING, checked_standbys
 from lab.trial import SESSIONS, WIDE, Trial, wait_for_all
 
 # From the end of the promotion to the first ACK.

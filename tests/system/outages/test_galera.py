@@ -6,8 +6,8 @@ import time
 from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect, nothing_lost
-from lab.service import acks_asked_since
 from lab.trial import WIDE, Trial
+from lab.wire.service import acks_asked_since
 
 # Galera itself calls a node dead after 5 s, and commits wait for it until then. No node writes meanwhile.
 QUICKER = "evs.keepalive_period=PT0.5S;evs.suspect_timeout=PT2S;evs.inactive_timeout=PT4S;evs.join_retrans_period=PT0.5S"

@@ -2,10 +2,10 @@
 from lab import Lab
 from lab.cases import case
 from lab.claims import expect
+from lab.databases.mariadb import MariaDb
+from lab.databases.standby_warning import RELIEF, WARNING, checked_standbys
 from lab.lab import SERVER_NETWORK
-from lab.mariadb import MariaDb
 from lab.outage import killed_under_load, kills_wanted
-from lab.standby_warning import RELIEF, WARNING, checked_standbys
 
 
 @case("mariadb", seconds=240 + 60 * kills_wanted())

@@ -8,13 +8,13 @@ import threading
 import time
 from typing import Any
 
-from lab import dhcp
 from lab.claims import expect
 from lab.conversation6 import ASSOCIATIONS, CLIENT_ID, RELAY_MESSAGE, SERVER_ID, TYPES, option, options_of
 from lab.lab6 import CLIENTS, SERVERS, Lab6
 from lab.packets import bootrequest
 from lab.process import PATIENCE, until
 from lab.relay_sockets import SO_RCVBUFFORCE
+from lab.wire import dhcp
 
 TICK = 0.02
 # Every so many clients release their leases, two seconds after they got them.

@@ -2,7 +2,7 @@
 import contextlib
 import os
 
-from lab.bare_machine import BareMachine, Booted
+from lab.installs.bare_machine import BareMachine, Booted
 from lab.network import Namespace
 from lab.process import LabError, run, text_of
 from replicas.replica_lab import ReplicaLab

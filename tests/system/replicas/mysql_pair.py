@@ -3,8 +3,8 @@ import os
 import shutil
 from typing import Any
 
+from lab.databases.mariadb import MariaDb
 from lab.lab import SERVER_NETWORK
-from lab.mariadb import MariaDb
 from lab.network import Namespace
 from lab.process import PATIENCE, LabError, run, until
 from replicas.pages import DOCS

@@ -7,7 +7,7 @@ import shlex
 import shutil
 from typing import Any
 
-from lab.database import Postgres
+from lab.databases.database import Postgres
 from lab.lab import SERVER_NETWORK
 from lab.process import PATIENCE, LabError, run, text_of, until
 from lab.programs import BIN, ROOT

@@ -3,9 +3,10 @@ import socket
 import time
 from typing import Any
 
-from lab import PATIENCE, dhcp, until
+from lab import PATIENCE, until
 from lab.claims import expect
 from lab.conversation6 import ASSOCIATIONS, CLIENT_ID, RELAY_MESSAGE, SERVER_ID, TYPES, options_of
+from lab.wire import dhcp
 from replicas.clients import ACK, DISCOVER, LEASE_OPTIONS, REQUEST, Clients, leases_in
 
 DECLINE = bytes([4])

@@ -5,7 +5,7 @@ import shutil
 import signal
 from typing import Any
 
-from lab.database import Postgres
+from lab.databases.database import Postgres
 from lab.lab import SERVER_NETWORK, Lab
 from lab.network import Namespace
 from lab.process import PATIENCE, Process, run, until

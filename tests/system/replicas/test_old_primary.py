@@ -10,7 +10,7 @@ from typing import Any
 from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect
-from lab.database import Postgres
+from lab.databases.database import Postgres
 from lab.frontend import Frontend
 from lab.lab import SERVER_NETWORK
 from lab.pairs import command

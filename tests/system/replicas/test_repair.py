@@ -8,9 +8,9 @@ from typing import Any
 from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect
-from lab.database import Postgres
+from lab.databases.database import Postgres
+from lab.databases.postgres_pair import Standby, hosts
 from lab.lab import SERVER_NETWORK
-from lab.postgres_pair import Standby, hosts
 from replicas.clients import Clients
 from replicas.mysql_pair import MariaDbServer, MysqlPair, MysqlServer
 from replicas.patroni import Patroni

@@ -7,9 +7,9 @@ import types
 from typing import Any
 
 from lab import PATIENCE, until
-from lab.bare_machine import BareMachine
 from lab.cases import case
 from lab.claims import expect
+from lab.installs.bare_machine import BareMachine
 from lab.lab6 import SERVERS
 from lab.pairs import pair
 from lab.process import LabError, run

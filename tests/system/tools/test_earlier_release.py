@@ -10,8 +10,8 @@ from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import acks, expect, nothing_lost
 from lab.control import ask_unix
+from lab.installs.released import admin, restore
 from lab.programs import LEASEHOLD, ROOT
-from lab.released import admin, restore
 
 
 def release() -> pathlib.Path:

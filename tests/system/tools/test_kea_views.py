@@ -12,9 +12,9 @@ from lab import Lab, kea_install
 from lab.cases import case
 from lab.claims import expect
 from lab.control import ask_unix
+from lab.installs.released import admin
 from lab.kea import Kea, KeaDatabase
 from lab.process import LabError
-from lab.released import admin
 from tools.kea_reports import COLUMNS, COMMANDS, REPORTS, SUBNETS, WORDS
 
 DATA = pathlib.Path(__file__).parent.parent / "data"

@@ -15,8 +15,8 @@ from lab.cases import case
 from lab.claims import expect
 from lab.conversation4 import Conversation4
 from lab.differential import ONE_THREAD
+from lab.installs.released import admin
 from lab.programs import LEASEHOLD_ADMIN
-from lab.released import admin
 
 CONFIG = "Dhcp4: {subnet4: [{id: 1, subnet: 192.0.2.0/24}]}\nDhcp6: {subnet6: [{id: 6, subnet: '2001:db8::/64'}]}\n"
 END = calendar.timegm((2090, 3, 4, 20, 5, 6))

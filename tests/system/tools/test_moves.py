@@ -9,8 +9,8 @@ from typing import Any
 from lab import Lab
 from lab.cases import case
 from lab.claims import expect
+from lab.installs.released import admin
 from lab.process import LabError
-from lab.released import admin
 from replicas.kea_host import KeaHost
 from tools.test_lease_lists import Target, as_csv, new_target
 

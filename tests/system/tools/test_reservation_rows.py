@@ -12,9 +12,9 @@ from lab.cases import case
 from lab.claims import expect
 from lab.conversation4 import Conversation4
 from lab.differential import ONE_THREAD
+from lab.installs.released import admin, restore, views
 from lab.process import run
 from lab.programs import LEASEHOLD_ADMIN, ROOT
-from lab.released import admin, restore, views
 
 SCHEMA_10 = pathlib.Path(ROOT) / "tests" / "released" / "schema-10"
 INSERT6 = "INSERT INTO reservation_ipv6 (subnet_id, identifier_type, identifier, address) VALUES ({}, 'duid', '0a', '{}')"

@@ -6,8 +6,8 @@ from unittest import mock
 from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect
+from lab.installs.released import restore
 from lab.programs import LEASEHOLD_ADMIN, ROOT
-from lab.released import restore
 
 SCHEMA_10 = pathlib.Path(ROOT) / "tests" / "released" / "schema-10"
 SLEEP = 3 * PATIENCE

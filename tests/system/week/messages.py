@@ -4,7 +4,7 @@ import ipaddress
 import socket
 import struct
 
-from lab import dhcp
+from lab.wire import dhcp
 from lab.conversation6 import (CLIENT, CLIENT_ID, RELAY_FORWARD, RELAY_MESSAGE, SERVER_DUID_OCTETS, SERVER_ID, TYPES, leased,
                                option, options_of, read_lease)
 from lab.dns.devices import ENCODED, FQDN4, FQDN6, SERVER_UPDATES, SUBNET_SELECTION, network

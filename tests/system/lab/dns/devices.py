@@ -8,13 +8,14 @@ import struct
 import time
 from collections.abc import Sequence
 
-from lab import conversation6, dhcp
+from lab import conversation6
 from lab.conversation6 import leased, option, options_of
 from lab.dns.records import wire_name
 from lab.dns.servers import DOMAIN
 from lab.network import Namespace
 from lab.packets import bootrequest, packed
 from lab.process import PATIENCE, LabError
+from lab.wire import dhcp
 
 FQDN4, FQDN6, SUBNET_SELECTION, IA_NA = 81, 39, 118, 3
 SERVER_UPDATES, ENCODED = 1, 4

@@ -8,7 +8,7 @@ import shlex
 import time
 
 from lab.cases import Skip
-from lab.debian import bare_root
+from lab.installs.debian import bare_root
 from lab.process import run
 
 # The mounts exist only for the one command, so that deleting the folder can never reach this machine's /dev.

@@ -6,14 +6,14 @@ import re
 import shutil
 import typing
 
-from lab.database import Postgres, Sqlite
+from lab.databases.database import Postgres, Sqlite
 from lab.differential import ONE_THREAD
 from lab.lab import Lab
 from lab.process import run
 from lab.programs import LEASEHOLD_ADMIN
 
 if typing.TYPE_CHECKING:
-    from lab.mariadb import MariaDb
+    from lab.databases.mariadb import MariaDb
     Database = Sqlite | Postgres | MariaDb
 
 Table = dict[str, list]  # "columns" and "rows"

@@ -2,7 +2,7 @@
 import os
 import shutil
 
-from lab.database import Postgres
+from lab.databases.database import Postgres
 from lab.process import PATIENCE, LabError, until
 
 NAME = "standby"

@@ -4,8 +4,8 @@ import os
 import shutil
 import signal
 
-from lab.database import lease
-from lab.prepared import make_or_copy
+from lab.databases.database import lease
+from lab.databases.prepared import make_or_copy
 from lab.process import PATIENCE, LabError, run, until
 from lab.programs import LEASEHOLD_ADMIN
 

@@ -11,7 +11,7 @@ import shutil
 import signal
 import sqlite3
 
-from lab.prepared import make_or_copy
+from lab.databases.prepared import make_or_copy
 from lab.process import PATIENCE, LabError, run, runs, text_of, until
 from lab.programs import LEASEHOLD_ADMIN
 from lab.sanitizers import sanitized

@@ -2,8 +2,8 @@
 import os
 import re
 
-from lab.database import lease
-from lab.mariadb import SERVER, MariaDb
+from lab.databases.database import lease
+from lab.databases.mariadb import SERVER, MariaDb
 from lab.process import PATIENCE, LabError, run, until
 
 PROVIDER = "/usr/lib/galera/libgalera_smm.so"

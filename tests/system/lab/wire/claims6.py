@@ -1,9 +1,9 @@
 """What DHCPv6 clients were told, by a capture on their link."""
 from typing import Any
 
-from lab.capture import Dhcp6Capture
 from lab.claims import expect
 from lab.process import PATIENCE, until
+from lab.wire.capture import Dhcp6Capture
 
 SUCCESS, NOT_ON_LINK = 0, 4
 

@@ -4,7 +4,7 @@ import os
 import shutil
 import subprocess
 
-from lab.debian import bare_root, this_release
+from lab.installs.debian import bare_root, this_release
 from lab.process import run
 from lab.programs import BIN, ROOT
 

@@ -8,7 +8,7 @@ import subprocess
 import sys
 import tempfile
 
-from lab import images
+from lab.installs import images
 from lab.process import LabError, run, until
 from lab.programs import ROOT
 

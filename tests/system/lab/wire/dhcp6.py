@@ -3,7 +3,7 @@ import dataclasses
 from typing import Optional
 
 from lab.conversation6 import ASSOCIATIONS, NAMES, STATUS, options_of, read_lease
-from lab.pcap import Datagram
+from lab.wire.pcap import Datagram
 
 CLIENT_PORT = 546
 

@@ -5,8 +5,8 @@ import dataclasses
 import math
 
 from lab.claims import acks, expect, settled
-from lab.dhcp import Message
-from lab.gossip import authentic
+from lab.wire.dhcp import Message
+from lab.wire.gossip import authentic
 
 ANSWERS = {"DISCOVER": ("OFFER",), "REQUEST": ("ACK", "NAK")}
 ASKS_FOR = {answer: ask for ask, answers in ANSWERS.items() for answer in answers}

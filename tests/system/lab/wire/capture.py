@@ -4,10 +4,10 @@ import re
 import signal
 import time
 
-from lab import dhcp, dhcp6, gossip
 from lab.frames import send_frames
-from lab.pcap import Reader
 from lab.process import PATIENCE, LabError, until
+from lab.wire import dhcp, dhcp6, gossip
+from lab.wire.pcap import Reader
 
 # The header of a frame that only captures hear: from and to hardware addresses that nobody has, with the EtherType
 # that IEEE 802 reserves for experiments.

@@ -2,8 +2,8 @@
 import time
 
 from lab.claims import acks, expect
-from lab.dhcp import DNS, ROUTER
 from lab.process import PATIENCE, LabError, until
+from lab.wire.dhcp import DNS, ROUTER
 
 EVERYBODY = "255.255.255.255"
 # An event is told when this much time has passed: another capture may still write an earlier one.

@@ -1,0 +1,1 @@
+"""Small programs that the cases run inside a namespace."""

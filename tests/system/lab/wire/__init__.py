@@ -1,0 +1,1 @@
+"""Captures of the traffic in a lab, and what they tell."""
