@@ -80,7 +80,7 @@ void DnsKeeper::take(const DnsReply& reply) {
 
 Result<void> DnsKeeper::work(const Stores& stores) {
     DnsStore& records = *stores.dns;
-    follow_epoch(stores);
+    if (clock_() >= duty_.due() || !stores.is_quiet(clock_())) follow_epoch(stores);
     if (auto reported = report_unnoted(records); !reported) return reported;
     if (auto kept = keep_duty(*stores.duties); !kept) return kept;
     const bool may_check = working_ && !needs_review_ && follower_->has_caught_up();

@@ -17,6 +17,9 @@ struct KeeperContext {
     MonotonicTime now;
     DatabaseTime database_now;  ///< an estimate, from the last renewal of the duty
 
+    /// A pause between two searches for missed work, which are rarer in an idle cluster.
+    Duration relaxed(Duration pause) const { return {pause.us * (stores.is_quiet(now) ? 10 : 1)}; }
+
     /// Commits the changes, and fails if the duty has passed to another frontend.
     Result<void> write(const DnsChanges& changes) const {
         if (changes.empty()) return {};

@@ -101,6 +101,9 @@ void DnsPublisher::queue_trials() {
 }
 
 Result<void> DnsPublisher::scan(const KeeperContext& context) {
+    // New records end the long pause after an empty scan, because their updates may fail.
+    if (scanned_rows_ == 0 && !queued_.empty())
+        scan_due_ = std::min(scan_due_, context.now + kScanPause);
     const bool is_due = scanned_ || missed_ || context.now >= scan_due_;
     if (!is_due || backlog_.size() >= kScanPage) return {};
     const auto page =
@@ -113,7 +116,7 @@ Result<void> DnsPublisher::scan(const KeeperContext& context) {
     for (const DnsRecord& record : *page) enqueue(record, false);
     scanned_rows_ += page->size();
     scanned_ = page->size() == kScanPage ? std::optional(page->back().id) : std::nullopt;
-    scan_due_ = context.now + kScanPause +
+    scan_due_ = context.now + (scanned_rows_ == 0 ? context.relaxed(kScanPause) : kScanPause) +
                 Duration{kScanPausePerRow.us * static_cast<std::int64_t>(scanned_rows_)};
     return {};
 }

@@ -30,7 +30,7 @@ struct Stores {
 inline constexpr Duration kQuietAfter = seconds(2);
 
 constexpr MonotonicTime next_quiet_check(MonotonicTime now) {
-    constexpr Duration kPeriod = milliseconds(250);
+    constexpr Duration kPeriod = milliseconds(500);
     return {now.us - now.us % kPeriod.us + kPeriod.us};
 }
 

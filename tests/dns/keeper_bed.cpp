@@ -53,7 +53,7 @@ void KeeperBed::tick(Frontend& frontend) {
     keeper.tick(frontend.store.all());
     if (keeper.begin_check()) frontend.checker.emplace(keeper.config(), keeper.zones(), lookup);
     while (frontend.checker) {
-        if (const auto outcome = frontend.checker->step(frontend.store)) {
+        if (const auto outcome = frontend.checker->step(frontend.store.all())) {
             frontend.checker.reset();
             keeper.end_check(*outcome);
         } else if (frontend.checker->pause() > Duration{}) {

@@ -194,6 +194,25 @@ TEST_F(KeeperFaults, RemovesARecordThatAnEarlierKeeperAddedWithABorrowedDhcid) {
     EXPECT_TRUE(is_clean());
 }
 
+TEST_F(KeeperFaults, HardlyPollsAnIdleClusterButSendsAndRetriesAsUsual) {
+    WatchedStore& store = frontends.front().store;
+    store.tells_quiet = true;
+    run(seconds(10));
+    const std::size_t before = store.calls;
+    run(seconds(60));
+    EXPECT_LT(store.calls - before, 60U);
+    come(1);
+    run(milliseconds(700));
+    EXPECT_EQ(resolve(name(1)), address(1).text());
+
+    run(seconds(30));
+    server.silent_zones = {"example.org"};
+    come(2);
+    run(seconds(5));
+    server.silent_zones.clear();
+    EXPECT_LT(drain(seconds(60)), seconds(6));
+}
+
 TEST_F(KeeperFaults, ASilentZoneDoesNotStopTheOtherZonesOfItsServer) {
     add_zone("a.org", {{kServer}});
     reload();

@@ -19,15 +19,23 @@ class WatchedStore final : public LeaseStore,
     WatchedStore(MemoryDatabase& database, const Epoch& epoch)
         : database_(database), tables_(database.dns()), epoch_(epoch) {}
 
-    Stores all() { return {test::borrowed(*this), this, this, nullptr, nullptr, this}; }
+    Stores all() {
+        return {test::borrowed(*this), this, this, nullptr, nullptr, this, [this](MonotonicTime) {
+                    return tells_quiet && is_quiet();
+                }};
+    }
 
     std::size_t calls = 0, writes = 0, rows_read = 0;
-    bool down = false;
+    bool down = false, tells_quiet = false;
     bool may_write_records = true;
     std::size_t failing_call = 0;  ///< the number of the call that fails; 0: none does
     bool fails_after_acting = false;
 
   private:
+    bool is_quiet() const {
+        return database_.changed_since({database_.now(), kQuietAfter}).rows.empty() &&
+               tables_.requests(Family::V4, 1)->empty();
+    }
     template <class Action>
     auto call(Action action) -> decltype(action()) {
         if (++calls != failing_call && !down) return action();

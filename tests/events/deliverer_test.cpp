@@ -42,6 +42,19 @@ TEST_F(Delivering, SendsEachEventOnceInFullBatchesThoughTwoFrontendsRun) {
     EXPECT_FALSE(second.holds_duty());
 }
 
+TEST_F(Delivering, KeepsItsDutyButDoesNotReadWhileTheClusterIsQuiet) {
+    bool is_quiet = true;
+    store.is_quiet = [&](MonotonicTime) { return is_quiet; };
+    run_for(seconds(10), first, second);
+    add(id, 1, 1);
+    run_for(seconds(30), first, second);
+    EXPECT_EQ(receiver.calls, 0U);
+    EXPECT_FALSE(second.holds_duty());
+    is_quiet = false;
+    run_for(milliseconds(510), first, second);
+    EXPECT_EQ(receiver.got, numbers_from(1, 1));
+}
+
 TEST_F(Delivering, NoticesAnEventWithinAQuarterOfASecond) {
     run_for(seconds(60), first);
     add(id, 1, 1);

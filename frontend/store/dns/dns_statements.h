@@ -100,11 +100,9 @@ inline constexpr Statement kDnsPut = {
     R"(INSERT INTO dns_record (@record, pending_family)
        SELECT * FROM unnest($family..pending_family)
        ON CONFLICT (family, address, record_key) DO UPDATE SET @replace(@replaced))",
-    R"(INSERT INTO dns_record (@record, pending_family)
-       VALUES ($family..pending_family)
+    R"(INSERT INTO dns_record (@record, pending_family) VALUES ($family..pending_family)
        ON CONFLICT (family, address, record_key) DO UPDATE SET @replace(@replaced))",
-    R"(INSERT INTO dns_record (@record, pending_family)
-       VALUES {($family..pending_family)}
+    R"(INSERT INTO dns_record (@record, pending_family) VALUES {($family..pending_family)}
        ON DUPLICATE KEY UPDATE @replace(@replaced))"};
 
 /// Only the form of DELETE for several tables takes FORCE INDEX.
@@ -126,13 +124,11 @@ inline constexpr Statement kDnsRequestAdd = {
        SELECT v.*, @now
        FROM unnest($family..id) AS v
        ON CONFLICT (request_id) DO NOTHING)",
-    R"(INSERT INTO dns_request (@request, request_id, requested_at)
-       VALUES ($family..id,
+    R"(INSERT INTO dns_request (@request, request_id, requested_at) VALUES ($family..id,
                max(@now, 1 + coalesce((SELECT max(requested_at) FROM dns_request
                                        WHERE family = $family), 0)))
        ON CONFLICT (request_id) DO NOTHING)",
-    R"(INSERT INTO dns_request (@request, request_id, requested_at)
-       VALUES {($family..id, @now)}
+    R"(INSERT INTO dns_request (@request, request_id, requested_at) VALUES {($family..id, @now)}
        ON DUPLICATE KEY UPDATE request_id = dns_request.request_id)"};
 
 inline constexpr Statement kDnsRequests = {

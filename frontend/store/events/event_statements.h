@@ -89,8 +89,7 @@ inline constexpr Statement kEventsFloor = {
                       THEN greatest(s.floor_id, least(s.next_floor_id, q.lowest - 1))
                       ELSE s.floor_id END,
            next_floor_id = q.highest, next_floor_txid = txid_current()
-       FROM (SELECT (SELECT event_id @page) AS lowest,
-                    (SELECT event_id FROM lease_event
+       FROM (SELECT (SELECT event_id @page) AS lowest, (SELECT event_id FROM lease_event
                      WHERE subscriber_key >= $key AND subscriber_key <= $key
                      ORDER BY subscriber_key DESC, event_id DESC LIMIT 1) AS highest,
                     txid_snapshot_xmin(txid_current_snapshot()) AS oldest_running) q

@@ -77,7 +77,7 @@ inline constexpr Statement kReservations = {
     R"(SELECT @host FROM reservation
        WHERE (identifier IN ($identifiers*) OR address IN ($addresses*))
        AND subnet_id + 0 IN ($subnets*))",
-    // By force, as in look_up. Which one is found both ways comes twice.
+    // FORCE INDEX as in kLookUp. A row that matches both conditions comes twice.
     R"(SELECT @host FROM reservation FORCE INDEX (PRIMARY)
        WHERE identifier IN ($identifiers*) AND subnet_id + 0 IN ($subnets*)
        UNION ALL SELECT @host FROM reservation FORCE INDEX (reservation_address_key)

@@ -114,7 +114,7 @@ Result<std::vector<HostRows>> HostTable::list(Family family, const HostSearch& s
                 std::move(arguments));
 }
 
-/// `arguments`: those from $4 on.
+/// `arguments`: those after @search.
 Result<std::vector<HostRows>> HostTable::read(const Statement& statement, const HostSearch& search,
                                               std::vector<Argument> arguments) {
     const std::string name = like_literal(search.hostname) + (search.is_name_prefix ? "%" : "");

@@ -56,8 +56,7 @@ inline constexpr Statement kRecord = {
     {"record", kWrites, "address:bytea[] write_id:bigint[] shown:text[] event:smallint "
      "frontend:text", kHistoryFragments},
     R"(INSERT INTO lease_change (@recorded)
-       SELECT v.shown::inet, l.write_id, @today,
-              @event_of(v.shown::inet),
+       SELECT v.shown::inet, l.write_id, @today, @event_of(v.shown::inet),
               l.kind, l.prefix_length, l.subnet_id, l.pool_id, l.iaid, @hwaddr, @client, l.hostname,
               l.state, l.valid_lifetime, l.expires_at, l.relay_id, l.remote_id, $frontend
        FROM unnest($address, $write_id, $shown) AS v(address, write_id, shown)
@@ -66,8 +65,7 @@ inline constexpr Statement kRecord = {
     // The columns of v are those above, in their order. WHERE TRUE: without it SQLite takes ON for
     // a part of the join.
     R"(INSERT INTO lease_change (@recorded)
-       SELECT v.column3, l.write_id, @today,
-              @event_of(v.column3),
+       SELECT v.column3, l.write_id, @today, @event_of(v.column3),
               l.kind, l.prefix_length, l.subnet_id, l.pool_id, l.iaid, @hwaddr, @client, l.hostname,
               l.state, l.valid_lifetime, l.expires_at, l.relay_id, l.remote_id, $frontend
        FROM (VALUES {($address, $write_id, $shown)}) v
@@ -75,8 +73,7 @@ inline constexpr Statement kRecord = {
        ON CONFLICT DO NOTHING)",
     // Not INSERT IGNORE, which would make warnings of everything that is wrong with a row.
     R"(INSERT INTO lease_change (@recorded)
-       SELECT v.shown, l.write_id, @today,
-              @event_of(v.shown),
+       SELECT v.shown, l.write_id, @today, @event_of(v.shown),
               l.kind, l.prefix_length, l.subnet_id, l.pool_id, l.iaid, @hwaddr, @client, l.hostname,
               l.state, l.valid_lifetime, l.expires_at, l.relay_id, l.remote_id, $frontend
        FROM (SELECT NULL AS address, 0 AS write_id, '' AS shown FROM DUAL WHERE FALSE
@@ -92,13 +89,10 @@ inline constexpr Statement kRecordChange = {
     R"(INSERT INTO lease_change (@recorded)
        SELECT v.shown::inet, v.write_id, @today, v.event,
               l.kind, l.prefix_length, l.subnet_id, l.pool_id, l.iaid, @hwaddr, @client, l.hostname,
-              v.state, l.valid_lifetime,
-              CASE WHEN v.hold = 0 THEN least(l.expires_at, t.now)
+              v.state, l.valid_lifetime, CASE WHEN v.hold = 0 THEN least(l.expires_at, t.now)
                    WHEN v.hold = @infinite THEN @never
-                   ELSE t.now + v.hold * 1000000 END,
-              l.relay_id, l.remote_id, v.writer
-       FROM (SELECT @now AS now) t,
-            unnest($address..writer)
+                   ELSE t.now + v.hold * 1000000 END, l.relay_id, l.remote_id, v.writer
+       FROM (SELECT @now AS now) t, unnest($address..writer)
               AS v(address, seen, state, event, hold, write_id, shown, writer)
        JOIN lease l ON l.address = v.address AND l.write_id = v.seen
        WHERE v.event IN (@decline, @removal) OR l.state <> @released OR l.owner IS NOT NULL
@@ -106,22 +100,18 @@ inline constexpr Statement kRecordChange = {
     R"(INSERT INTO lease_change (@recorded)
        SELECT v.column7, v.column6, @today, v.column4,
               l.kind, l.prefix_length, l.subnet_id, l.pool_id, l.iaid, @hwaddr, @client, l.hostname,
-              v.column3, l.valid_lifetime,
-              CASE WHEN v.column5 = 0 THEN min(l.expires_at, t.now)
+              v.column3, l.valid_lifetime, CASE WHEN v.column5 = 0 THEN min(l.expires_at, t.now)
                    WHEN v.column5 = @infinite THEN @never
-                   ELSE t.now + v.column5 * 1000000 END,
-              l.relay_id, l.remote_id, v.column8
+                   ELSE t.now + v.column5 * 1000000 END, l.relay_id, l.remote_id, v.column8
        FROM (VALUES {($address..writer)}) v, (SELECT @now AS now) t
        JOIN lease l ON l.address = v.column1 AND l.write_id = v.column2
        WHERE v.column4 IN (@decline, @removal) OR l.state <> @released OR l.owner IS NOT NULL)",
     R"(INSERT INTO lease_change (@recorded)
        SELECT v.shown, v.write_id, @today, v.event,
               l.kind, l.prefix_length, l.subnet_id, l.pool_id, l.iaid, @hwaddr, @client, l.hostname,
-              v.state, l.valid_lifetime,
-              CASE WHEN v.hold = 0 THEN least(l.expires_at, @now)
+              v.state, l.valid_lifetime, CASE WHEN v.hold = 0 THEN least(l.expires_at, @now)
                    WHEN v.hold = @infinite THEN @never
-                   ELSE @now + v.hold * 1000000 END,
-              l.relay_id, l.remote_id, v.writer
+                   ELSE @now + v.hold * 1000000 END, l.relay_id, l.remote_id, v.writer
        FROM (SELECT NULL AS address, 0 AS seen, 0 AS state, 0 AS event, 0 AS hold, 0 AS write_id,
                     '' AS shown, '' AS writer FROM DUAL WHERE FALSE
              {+ UNION ALL SELECT $address..writer}) v
@@ -129,8 +119,8 @@ inline constexpr Statement kRecordChange = {
        WHERE v.event IN (@decline, @removal) OR l.state <> @released
        OR l.owner IS NOT NULL FOR UPDATE)"};
 
-/// Deletes up to kForgetMax records that are older. Of several frontends that do it at once, each
-/// takes rows of its own or waits for the other's.
+/// Deletes up to kForgetMax records that are older. Frontends that do this at once take different
+/// rows, or wait for each other.
 inline constexpr Statement kForgetChanges = {
     {"forget_changes", kWrites, "seconds:bigint", kHistoryFragments},
     R"(DELETE FROM lease_change WHERE (address, write_id) IN

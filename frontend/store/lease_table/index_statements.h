@@ -100,14 +100,12 @@ inline constexpr Statement kCountAdd = {
 /// must be added to both.
 inline constexpr Statement kCountErrors = {
     {"count_errors", kReads},
-    R"(SELECT kind, subnet_id, pool_id,
-              sum(assigned)::bigint, sum(declined)::bigint
+    R"(SELECT kind, subnet_id, pool_id, sum(assigned)::bigint, sum(declined)::bigint
        FROM (SELECT kind, subnet_id, pool_id, (state = @assigned)::integer AS assigned,
                     (state = @declined)::integer AS declined FROM lease_index
              UNION ALL SELECT kind, subnet_id, pool_id, -assigned, -declined FROM lease_count) c
        GROUP BY kind, subnet_id, pool_id HAVING sum(assigned) <> 0 OR sum(declined) <> 0)",
-    R"(SELECT kind, subnet_id, pool_id,
-              CAST(SUM(assigned) AS SIGNED), CAST(SUM(declined) AS SIGNED)
+    R"(SELECT kind, subnet_id, pool_id, CAST(SUM(assigned) AS SIGNED), CAST(SUM(declined) AS SIGNED)
        FROM (SELECT kind, subnet_id, pool_id, SUM(state = @assigned) AS assigned,
        SUM(state = @declined) AS declined
              FROM lease_index GROUP BY kind, subnet_id, pool_id
@@ -115,8 +113,8 @@ inline constexpr Statement kCountErrors = {
        GROUP BY kind, subnet_id, pool_id HAVING SUM(c.assigned) <> 0 OR SUM(c.declined) <> 0)"};
 
 /// As kSearch, with the search_hash() of the key. The index may lack the changes from `since` on.
-/// Each hash is looked for in all three columns: what another key has by chance is sorted out with
-/// the lease. STRAIGHT_JOIN, CROSS JOIN: the few addresses that are found come first.
+/// It looks for the hash in all three columns, and the lease rules out false hits. The joins begin
+/// with the few addresses that are found.
 inline constexpr Statement kFind = {
     {"find", kReads, "kind:smallint from:bytea after:bytea to:bytea subnet:bigint limit:bigint "
      "state:smallint by:smallint key:bytea name:text hash:integer since:bigint"},
@@ -130,8 +128,7 @@ inline constexpr Statement kFind = {
        AND @kinds AND address >= $from AND address > $after
        AND address <= $to AND $subnet IN (-1, subnet_id) AND $state IN (-1, state)
        AND @keyed ORDER BY address LIMIT $limit)",
-    R"(SELECT @columns FROM (SELECT @now AS now) d,
-       (SELECT lease.* FROM
+    R"(SELECT @columns FROM (SELECT @now AS now) d, (SELECT lease.* FROM
          (SELECT address AS found FROM lease_index WHERE hwaddr_hash = $hash
           UNION SELECT address FROM lease_index WHERE client_id_hash = $hash
           UNION SELECT address FROM lease_index WHERE hostname_hash = $hash
@@ -140,8 +137,7 @@ inline constexpr Statement kFind = {
         WHERE @kinds AND address >= $from AND address > $after AND address <= $to
         AND $subnet IN (-1, subnet_id) AND $state IN (-1, state) AND @keyed
         ORDER BY address LIMIT $limit) page ORDER BY address)",
-    R"(SELECT @columns FROM (SELECT @now AS now) d,
-       (SELECT lease.* FROM
+    R"(SELECT @columns FROM (SELECT @now AS now) d, (SELECT lease.* FROM
          (SELECT address AS found FROM lease_index WHERE hwaddr_hash = $hash
           UNION SELECT address FROM lease_index WHERE client_id_hash = $hash
           UNION SELECT address FROM lease_index WHERE hostname_hash = $hash

@@ -7,6 +7,15 @@
 namespace leasehold::statements {
 // clang-format off
 
+inline constexpr Fragment kReclaimFragments[] = {
+    {"expired", R"(state NOT IN (@reclaimed, @released) AND expires_at <= @now - $margin)"},
+    {"removable", R"(state IN (@reclaimed, @released) AND expires_at <= @now - $margin AND
+        expires_at <= @now - $hold AND changed_at <= @now - $mark_kept)"},
+    {"due_in_page", R"(SELECT e.last, p.address FROM (SELECT (SELECT address FROM page ORDER BY
+        address DESC LIMIT 1) AS last, @now AS now) e LEFT JOIN page p ON p.expires_at <= e.now -
+        $margin AND (p.state NOT IN (@reclaimed, @released) OR (p.expires_at <= e.now - $hold AND
+        p.changed_at <= e.now - $mark_kept)))"}};
+
 /// Rows: now and the lease columns, which are NULL in a row that only tells the time. MySQL has a
 /// UNION, because a derived table for the clock cost a quarter of the time.
 inline constexpr Statement kLookUp = {
@@ -14,8 +23,8 @@ inline constexpr Statement kLookUp = {
     R"(SELECT @columns FROM (SELECT @now AS now) d
        LEFT JOIN lease ON owner IN ($owners*) OR address IN ($addresses*))",
     kAsAbove,
-    // By force: beyond 200 values the server trusts the statistics, which a table that has just
-    // grown does not have, and reads all of it.
+    // Beyond 200 values the server trusts its statistics, and would scan a table that has just
+    // grown.
     R"(SELECT @now, @nulls
        UNION ALL SELECT @now, @all FROM lease FORCE INDEX (lease_owner_key)
        WHERE owner IN ($owners*)
@@ -25,9 +34,9 @@ inline constexpr Statement kLookUp = {
 
 /// Finds what may overlap new IPv6 leases (overlap.h): the first leases between each `after` and
 /// `before`, and the prefixes at `starts`. Rows: address, prefix length, and 1 if the lease is
-/// live, or 0 if it has expired and is not reclaimed yet. SQLite must be given two addresses at
-/// least. What others have written and not committed yet is waited for: in PostgreSQL by kHold, in
-/// SQLite by being the only writer, in MySQL here.
+/// live, or 0 if it has expired and is not reclaimed yet. SQLite needs at least two addresses. On
+/// MySQL it waits for uncommitted leases; PostgreSQL has kHold for that, and SQLite has only one
+/// writer.
 inline constexpr Statement kAround = {
     {"around", kReads, "after:bytea[] before:bytea[] starts:bytea[] margin:bigint"},
     R"(SELECT f.address, f.prefix_length, f.live
@@ -47,21 +56,18 @@ inline constexpr Statement kAround = {
     R"((SELECT l.address, l.prefix_length, @live
         FROM lease l FORCE INDEX (PRIMARY)
         WHERE (FALSE {+ OR l.address > $after AND l.address < $before}) AND l.kind <> @ipv4
-        AND @in_way
-        LIMIT 1000 LOCK IN SHARE MODE)
+        AND @in_way LIMIT 1000 LOCK IN SHARE MODE)
        UNION ALL
        (SELECT l.address, l.prefix_length, @live FROM lease l FORCE INDEX (PRIMARY)
         WHERE l.address IN ($starts*) AND l.kind = @prefix AND @in_way LOCK IN SHARE MODE))"};
 
-/// `kind` is 0 for both kinds of IPv6. `kind` and `subnet` are -1 for all. Rows as in kLookUp. The
-/// first of a page are found by the index. CASE: `$kind IN (-1, kind)` is to PostgreSQL a condition
-/// that hardly any row meets, if nobody has analysed the table since it grew. It would sort the
-/// whole table for each page, and go on doing so: its statistics change no plan that a session has.
+/// `kind` is 0 for both kinds of IPv6. `kind` and `subnet` are -1 for all. Rows as in kLookUp.
+/// PostgreSQL needs CASE: in a table that has grown since it was analysed, it would expect few rows
+/// for `IN (-1, …)`, sort the whole table for each page, and keep that plan.
 inline constexpr Statement kList = {
     {"list", kReads, "kind:smallint from:bytea after:bytea to:bytea subnet:bigint limit:bigint"},
     R"(SELECT @columns FROM (SELECT @now AS now) d, lease
-       WHERE @kinds
-       AND address >= $from AND address > $after AND address <= $to
+       WHERE @kinds AND address >= $from AND address > $after AND address <= $to
        AND CASE WHEN $subnet = -1 THEN TRUE ELSE subnet_id = $subnet END
        ORDER BY address LIMIT $limit)",
     // SQLite begins at one lower bound, whichever stands there first.
@@ -80,8 +86,7 @@ inline constexpr Statement kSearch = {
     {"search", kReads, "kind:smallint from:bytea after:bytea to:bytea subnet:bigint limit:bigint "
      "state:smallint by:smallint key:bytea name:text"},
     R"(SELECT @columns FROM (SELECT @now AS now) d, lease
-       WHERE @kinds
-       AND address >= $from AND address > $after AND address <= $to
+       WHERE @kinds AND address >= $from AND address > $after AND address <= $to
        AND CASE WHEN $subnet = -1 THEN TRUE ELSE subnet_id = $subnet END
        AND CASE WHEN $state = -1 THEN TRUE ELSE state = $state END
        AND @keyed ORDER BY address LIMIT $limit)",
@@ -100,8 +105,7 @@ inline constexpr Statement kChangedSince = {
     {"changed_since", kReads, "since:bigint after:bytea limit:bigint"},
     R"(SELECT d.now, page.* FROM (SELECT @now AS now OFFSET 0) d
        LEFT JOIN (SELECT @followed FROM lease
-                  WHERE changed_at >= $since
-                  AND (changed_at > $since OR address > $after)
+                  WHERE changed_at >= $since AND (changed_at > $since OR address > $after)
                   ORDER BY changed_at, address LIMIT $limit) page ON TRUE)",
     R"(SELECT d.now, page.* FROM (SELECT @now AS now) d
        LEFT JOIN (SELECT @followed FROM lease
@@ -113,8 +117,7 @@ inline constexpr Statement kChangedSince = {
 inline constexpr Statement kMove = {
     {"move", kWrites, "address:bytea[] seen:bigint[] subnet:bigint[] owner:bytea[]"},
     R"(UPDATE lease AS l SET subnet_id = v.subnet_id, owner = v.owner, changed_at = @now
-       FROM unnest($address..owner)
-            AS v(address, seen, subnet_id, owner)
+       FROM unnest($address..owner) AS v(address, seen, subnet_id, owner)
        WHERE l.address = v.address AND l.write_id = v.seen
        AND coalesce((SELECT o.address FROM lease o WHERE o.owner = v.owner), v.address)
            = v.address)",
@@ -131,55 +134,40 @@ inline constexpr Statement kMove = {
 /// due, or NULL. It walks the primary key: an index on expires_at would cost PostgreSQL over a
 /// third of its renewals, which would be no HOT updates then.
 inline constexpr Statement kReclaimPage = {
-    {"reclaim_page", kReads, "after:bytea limit:bigint margin:bigint hold:bigint mark_kept:bigint"},
+    {"reclaim_page", kReads, "after:bytea limit:bigint margin:bigint hold:bigint mark_kept:bigint",
+     kReclaimFragments},
     R"(WITH page AS MATERIALIZED (SELECT address, state, expires_at, changed_at FROM lease
                                   WHERE address > $after ORDER BY address LIMIT $limit)
-       SELECT e.last, p.address
-       FROM (SELECT (SELECT address FROM page ORDER BY address DESC LIMIT 1) AS last,
-                    @now AS now) e
-       LEFT JOIN page p ON p.expires_at <= e.now - $margin
-       AND (p.state NOT IN (@reclaimed, @released)
-         OR (p.expires_at <= e.now - $hold AND p.changed_at <= e.now - $mark_kept)))",
+       @due_in_page)",
     R"(WITH page AS (SELECT address, state, expires_at, changed_at FROM lease
                      WHERE address > $after ORDER BY address LIMIT $limit)
-       SELECT e.last, p.address
-       FROM (SELECT (SELECT address FROM page ORDER BY address DESC LIMIT 1) AS last,
-                    @now AS now) e
-       LEFT JOIN page p ON p.expires_at <= e.now - $margin
-       AND (p.state NOT IN (@reclaimed, @released)
-         OR (p.expires_at <= e.now - $hold AND p.changed_at <= e.now - $mark_kept)))"};
+       @due_in_page)"};
 
 inline constexpr Statement kReclaimMark = {
-    {"reclaim_mark", kWrites, "addresses:bytea[] margin:bigint write_id:bigint"},
+    {"reclaim_mark", kWrites, "addresses:bytea[] margin:bigint write_id:bigint", kReclaimFragments},
     R"(UPDATE lease SET state = @reclaimed, changed_at = @now, write_id = $write_id
-       WHERE address IN (SELECT address FROM lease WHERE address IN ($addresses*)
-         AND state NOT IN (@reclaimed, @released) AND expires_at <= @now - $margin
+       WHERE address IN (SELECT address FROM lease WHERE address IN ($addresses*) AND @expired
          ORDER BY address FOR UPDATE SKIP LOCKED))",
     R"(UPDATE lease SET state = @reclaimed, changed_at = @now, write_id = $write_id
-       WHERE address IN ($addresses*) AND state NOT IN (@reclaimed, @released)
-       AND expires_at <= @now - $margin)",
+       WHERE address IN ($addresses*) AND @expired)",
     // The LIMIT keeps the inner SELECT a table of its own, which waits for nobody.
     R"(UPDATE (SELECT address FROM lease FORCE INDEX (PRIMARY) WHERE address IN ($addresses*)
-               AND state NOT IN (@reclaimed, @released) AND expires_at <= @now - $margin
+               AND @expired
                ORDER BY address LIMIT 4096 FOR UPDATE SKIP LOCKED) ripe
        STRAIGHT_JOIN lease l ON l.address = ripe.address
        SET l.state = @reclaimed, l.changed_at = @now, l.write_id = $write_id)"};
 
 inline constexpr Statement kReclaimDelete = {
-    {"reclaim_delete", kWrites, "addresses:bytea[] margin:bigint hold:bigint mark_kept:bigint"},
+    {"reclaim_delete", kWrites, "addresses:bytea[] margin:bigint hold:bigint mark_kept:bigint",
+     kReclaimFragments},
     R"(DELETE FROM lease
-       WHERE address IN (SELECT address FROM lease WHERE address IN ($addresses*)
-         AND state IN (@reclaimed, @released) AND expires_at <= @now - $margin
-         AND expires_at <= @now - $hold AND changed_at <= @now - $mark_kept
+       WHERE address IN (SELECT address FROM lease WHERE address IN ($addresses*) AND @removable
          ORDER BY address FOR UPDATE SKIP LOCKED))",
     R"(DELETE FROM lease
-       WHERE address IN ($addresses*) AND state IN (@reclaimed, @released)
-       AND expires_at <= @now - $margin AND expires_at <= @now - $hold
-       AND changed_at <= @now - $mark_kept)",
+       WHERE address IN ($addresses*) AND @removable)",
     R"(DELETE l FROM (
          SELECT address FROM lease FORCE INDEX (PRIMARY) WHERE address IN ($addresses*)
-         AND state IN (@reclaimed, @released) AND expires_at <= @now - $margin
-         AND expires_at <= @now - $hold AND changed_at <= @now - $mark_kept
+         AND @removable
          ORDER BY address LIMIT 4096 FOR UPDATE SKIP LOCKED) ripe
        STRAIGHT_JOIN lease l ON l.address = ripe.address)"};
 
@@ -187,20 +175,15 @@ inline constexpr Statement kReclaimDelete = {
 /// rows in between.
 inline constexpr Statement kReclaimChoose = {
     {"reclaim_choose", kWrites, "addresses:bytea[] margin:bigint hold:bigint mark_kept:bigint "
-     "write_id:bigint"},
+     "write_id:bigint", kReclaimFragments},
     R"(UPDATE lease SET write_id = $write_id
-       WHERE address IN (SELECT address FROM lease WHERE address IN ($addresses*)
-         AND state IN (@reclaimed, @released) AND expires_at <= @now - $margin
-         AND expires_at <= @now - $hold AND changed_at <= @now - $mark_kept
+       WHERE address IN (SELECT address FROM lease WHERE address IN ($addresses*) AND @removable
          ORDER BY address FOR UPDATE SKIP LOCKED))",
     R"(UPDATE lease SET write_id = $write_id
-       WHERE address IN ($addresses*) AND state IN (@reclaimed, @released)
-       AND expires_at <= @now - $margin AND expires_at <= @now - $hold
-       AND changed_at <= @now - $mark_kept)",
+       WHERE address IN ($addresses*) AND @removable)",
     R"(UPDATE (
          SELECT address FROM lease FORCE INDEX (PRIMARY) WHERE address IN ($addresses*)
-         AND state IN (@reclaimed, @released) AND expires_at <= @now - $margin
-         AND expires_at <= @now - $hold AND changed_at <= @now - $mark_kept
+         AND @removable
          ORDER BY address LIMIT 4096 FOR UPDATE SKIP LOCKED) ripe
        STRAIGHT_JOIN lease l ON l.address = ripe.address SET l.write_id = $write_id)"};
 
@@ -233,17 +216,14 @@ inline constexpr Statement kLockLeases = {
 /// As kLockLeases, for the rows that kReclaimMark would mark and those that have this write_id.
 /// Skips rows that others have locked.
 inline constexpr Statement kLockExpired = {
-    {"lock_expired", kReads, "addresses:bytea[] margin:bigint write_id:bigint"},
-    R"(SELECT @now, @all FROM lease WHERE address IN ($addresses*)
-       AND (state NOT IN (@reclaimed, @released) AND expires_at <= @now - $margin
+    {"lock_expired", kReads, "addresses:bytea[] margin:bigint write_id:bigint", kReclaimFragments},
+    R"(SELECT @now, @all FROM lease WHERE address IN ($addresses*) AND (@expired
        OR write_id = $write_id)
        ORDER BY address FOR UPDATE SKIP LOCKED)",
-    R"(SELECT @now, @all FROM lease WHERE address IN ($addresses*)
-       AND (state NOT IN (@reclaimed, @released) AND expires_at <= @now - $margin
+    R"(SELECT @now, @all FROM lease WHERE address IN ($addresses*) AND (@expired
        OR write_id = $write_id))",
     R"(SELECT @now, @all FROM lease FORCE INDEX (PRIMARY) WHERE address IN ($addresses*)
-       AND (state NOT IN (@reclaimed, @released) AND expires_at <= @now - $margin
-       OR write_id = $write_id)
+       AND (@expired OR write_id = $write_id)
        ORDER BY address FOR UPDATE SKIP LOCKED)"};
 
 inline constexpr Statement kRestoreEnd = {

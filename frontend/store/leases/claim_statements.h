@@ -8,53 +8,46 @@
 namespace leasehold::statements {
 // clang-format off
 
+inline constexpr Fragment kClaimFragments[] = {
+    {"insert_claims", R"(INSERT INTO lease AS l (@names, expires_at, changed_at) SELECT v.*,
+        @end_after(v.valid_lifetime), t.now FROM @claims v, (SELECT @now AS now OFFSET 0) t WHERE
+        coalesce((SELECT o.address FROM lease o WHERE o.owner = v.owner), v.address) =
+        v.address)"}};
+
 /// `offers` is Claim::offers of all rows, and `seen` has the write_ids of the rows whose
 /// user_context may change. Rows: address, expires_at and changed_at of each row that was taken.
 /// Without IGNORE, every lost race would be an error on MySQL. With it, long text is cut silently,
 /// so screening.h checks the lengths before.
 inline constexpr Statement kClaim = {
-    {"claim", kWrites, "@claim margin:bigint offers:bigint seen:bigint[]"},
-    R"(INSERT INTO lease AS l (@names, expires_at, changed_at)
-       SELECT v.*, @end_after(v.valid_lifetime), t.now
-       FROM @claims v, (SELECT @now AS now OFFSET 0) t
-       WHERE coalesce((SELECT o.address FROM lease o WHERE o.owner = v.owner), v.address)
-             = v.address
-       ON CONFLICT (address) DO UPDATE SET @take
-       WHERE @takeable
+    {"claim", kWrites, "@claim margin:bigint offers:bigint seen:bigint[]", kClaimFragments},
+    R"(@insert_claims
+       ON CONFLICT (address) DO UPDATE SET @take WHERE @takeable
        RETURNING l.address, l.expires_at, l.changed_at)",
     // column1 is the address, column7 the owner, column11 the lifetime.
     R"(INSERT INTO lease AS l (@names, expires_at, changed_at)
        SELECT v.*, @end_after(v.column11), t.now
-       FROM (VALUES {($address..write_id)}) v,
-            (SELECT @now AS now) t
+       FROM (VALUES {($address..write_id)}) v, (SELECT @now AS now) t
        WHERE coalesce((SELECT o.address FROM lease o WHERE o.owner = v.column7), v.column1)
              = v.column1
-       ON CONFLICT (address) DO UPDATE SET @take
-       WHERE @takeable
+       ON CONFLICT (address) DO UPDATE SET @take WHERE @takeable
        RETURNING address, expires_at, changed_at)",
     // write_id first: MySQL evaluates assignments left to right, and those of @take follow it.
     R"(INSERT IGNORE INTO lease (@names, expires_at, changed_at) VALUES
        {($address..write_id,
          IF($valid_lifetime = @infinite, @never, @now + $valid_lifetime * 1000000), @now)}
        ON DUPLICATE KEY UPDATE
-       write_id = IF(@takeable, VALUES(write_id), write_id),
-       @take)",
-    // A row whose write_id is of this batch has it from there; one that is released, from kChange:
-    // the claim that should have followed found its owner elsewhere.
+       write_id = IF(@takeable, VALUES(write_id), write_id), @take)",
+    // A released row has its write_id from kChange: the claim that followed has failed, because its
+    // owner has another row.
     R"(SELECT address, expires_at, changed_at FROM lease FORCE INDEX (PRIMARY)
        WHERE address IN ($address*) AND write_id IN ($write_id*) AND state <> @released)"};
 
 /// As kClaim, with a fourth column: 1 if the row was inserted, otherwise 0. A row that ON CONFLICT
 /// has updated keeps that statement's lock in xmax.
 inline constexpr Statement kClaimWatched = {
-    {"claim_watched", kWrites, "@claim margin:bigint offers:bigint seen:bigint[]"},
-    R"(INSERT INTO lease AS l (@names, expires_at, changed_at)
-       SELECT v.*, @end_after(v.valid_lifetime), t.now
-       FROM @claims v, (SELECT @now AS now OFFSET 0) t
-       WHERE coalesce((SELECT o.address FROM lease o WHERE o.owner = v.owner), v.address)
-             = v.address
-       ON CONFLICT (address) DO UPDATE SET @take
-       WHERE @takeable
+    {"claim_watched", kWrites, "@claim margin:bigint offers:bigint seen:bigint[]", kClaimFragments},
+    R"(@insert_claims
+       ON CONFLICT (address) DO UPDATE SET @take WHERE @takeable
        RETURNING l.address, l.expires_at, l.changed_at, (l.xmax = 0)::integer)",
     kNone, kNone};
 
@@ -65,13 +58,8 @@ inline constexpr Statement kClaimWatched = {
 inline constexpr Statement kClaimApart = {
     {"claim_apart", kWrites, "@claim margin:bigint offers:bigint seen:bigint[] after:bytea[] "
      "before:bytea[] starts:bytea[] longest:smallint[] network_first:bytea[] "
-     "network_last:bytea[]"},
-    R"(INSERT INTO lease AS l (@names, expires_at, changed_at)
-       SELECT v.*, @end_after(v.valid_lifetime), t.now
-       FROM @claims v, (SELECT @now AS now OFFSET 0) t
-       WHERE coalesce((SELECT o.address FROM lease o WHERE o.owner = v.owner), v.address)
-             = v.address
-       AND (SELECT count(*) = 0 FROM (
+     "network_last:bytea[]", kClaimFragments},
+    R"(@insert_claims AND (SELECT count(*) = 0 FROM (
          SELECT f.address
          FROM unnest($after, $before) AS r(after, before)
          CROSS JOIN LATERAL (SELECT l.address FROM lease l
@@ -87,8 +75,7 @@ inline constexpr Statement kClaimApart = {
                              WHERE l.kind = @prefix AND l.prefix_length > 64
                              AND l.address >= r.first AND l.address <= r.last
                              AND @in_way LIMIT 1) f) AS found)
-       ON CONFLICT (address) DO UPDATE SET @take
-       WHERE @takeable
+       ON CONFLICT (address) DO UPDATE SET @take WHERE @takeable
        RETURNING l.address, l.expires_at, l.changed_at)",
     kNone, kNone};
 
@@ -97,8 +84,8 @@ inline constexpr Statement kClaimApart = {
 inline constexpr Statement kClaimAll = {
     {"claim", kWrites, "@claim margin offers seen"},
     kNone, kNone,
-    // Where it may not have the row the sum overflows, whatever the sql_mode is, and the server
-    // takes all of it back. LAST_INSERT_ID keeps what the first row was given for kClaimedAt.
+    // A refused claim overflows the sum in any sql_mode, which rolls the whole statement back.
+    // LAST_INSERT_ID keeps the time for kClaimedAt.
     R"(INSERT INTO lease (@names, expires_at, changed_at) VALUES
        {($address..write_id,
          IF($valid_lifetime = @infinite, @never, @now + $valid_lifetime * 1000000),
@@ -121,14 +108,13 @@ inline constexpr Statement kClaimedAt = {
 inline constexpr Statement kClaimed = {
     {"claimed", kReads, "addresses write_ids"},
     kNone, kNone,
-    // A row whose write_id is of this batch has it from there.
     R"(SELECT address, expires_at, changed_at FROM lease FORCE INDEX (PRIMARY)
        WHERE address IN ($addresses*) AND write_id IN ($write_ids*))",
     kNone, kPrepared};
 
 inline constexpr Fragment kRenewFragments[] = {{"new", "v.#"}};
-/// Rows as in kClaim. Leases of IPv6 that go on as they are: whatever else is claimed needs a look
-/// around it (overlap.h), and so a transaction, whose BEGIN and COMMIT are two more round trips.
+/// Rows as in kClaim. Renews unchanged IPv6 leases. Other IPv6 claims need a check for overlaps
+/// (overlap.h), and so two more round trips for a transaction.
 inline constexpr Statement kRenew = {
     {"renew", kWrites, "@claim", kRenewFragments},
     R"(UPDATE lease AS l SET @replace(@renewed),
@@ -250,8 +236,7 @@ inline constexpr Statement kLoad = {
     // column1 is the address, column7 the owner.
     R"(INSERT INTO lease AS l (@names, expires_at, changed_at)
        SELECT v.*, t.now
-       FROM (VALUES {($address..expires_at)}) v,
-            (SELECT @now AS now) t
+       FROM (VALUES {($address..expires_at)}) v, (SELECT @now AS now) t
        WHERE coalesce((SELECT o.address FROM lease o WHERE o.owner = v.column7), v.column1)
              = v.column1
        ON CONFLICT (address) DO UPDATE SET @bring

@@ -9,6 +9,9 @@ namespace leasehold::statements {
 // clang-format off
 
 inline constexpr Fragment kRegistryFragments[] = {
+    {"details", R"(instance, server_identifiers, gossip_address, gossip_port, version, state)"},
+    {"pool", R"(kind, subnet_id, prefix, shared_network, pool_id, first_address, last_address,
+        prefix_length, addresses, frontend, configured_at)"},
     number("not_serving", FrontendState::NotServing),
     number("left", FrontendState::Left)};
 
@@ -18,40 +21,33 @@ inline constexpr Statement kSchemaWanted = {
 
 /// Without frontends, one row only tells the time.
 inline constexpr Statement kFrontendRead = {
-    {"frontend_read", kReads, "limit:bigint"},
-    R"(SELECT d.now, name, instance, server_identifiers, gossip_address, gossip_port, version,
-              state, started_at, seen_at
+    {"frontend_read", kReads, "limit:bigint", kRegistryFragments},
+    R"(SELECT d.now, name, @details, started_at, seen_at
        FROM (SELECT @now AS now) d LEFT JOIN frontend ON TRUE
        ORDER BY seen_at DESC LIMIT $limit)",
     kAsAbove,
-    R"(SELECT d.now, CONVERT(name USING utf8mb4) AS name, instance, server_identifiers,
-              gossip_address, gossip_port, version, state, started_at, seen_at
+    R"(SELECT d.now, CONVERT(name USING utf8mb4) AS name, @details, started_at, seen_at
        FROM (SELECT @now AS now) d LEFT JOIN frontend ON TRUE
        ORDER BY seen_at DESC LIMIT $limit)"};
 
 inline constexpr Statement kFrontendLock = {
-    {"frontend_lock", kWrites, "name:text"},
-    R"(SELECT @now AS now, name, instance, server_identifiers, gossip_address, gossip_port, version,
-              state, started_at, seen_at
+    {"frontend_lock", kWrites, "name:text", kRegistryFragments},
+    R"(SELECT @now AS now, name, @details, started_at, seen_at
        FROM frontend WHERE name = $name FOR UPDATE)",
     // SQLite's BEGIN IMMEDIATE has locked everything.
-    R"(SELECT @now AS now, name, instance, server_identifiers, gossip_address, gossip_port, version,
-              state, started_at, seen_at
+    R"(SELECT @now AS now, name, @details, started_at, seen_at
        FROM frontend WHERE name = $name)",
-    R"(SELECT @now AS now, CONVERT(name USING utf8mb4) AS name, instance, server_identifiers,
-              gossip_address, gossip_port, version, state, started_at, seen_at
+    R"(SELECT @now AS now, CONVERT(name USING utf8mb4) AS name, @details, started_at, seen_at
        FROM frontend WHERE name = $name FOR UPDATE)"};
 
-/// Where no row is there is nothing to lock: of two that begin under one name the second waits
-/// here. kFrontendBeat takes this for the row of an instance before.
+/// A missing row cannot be locked, so of two frontends that start under one name, the second waits
+/// here. kFrontendBeat treats this row as that of an earlier instance.
 inline constexpr Statement kFrontendFirst = {
     {"frontend_first", kWrites, "name:text", kRegistryFragments},
-    R"(INSERT INTO frontend (name, instance, server_identifiers, gossip_address, gossip_port,
-                             version, state, started_at, seen_at)
+    R"(INSERT INTO frontend (name, @details, started_at, seen_at)
        VALUES ($name, 0, '', '', 0, '', @not_serving, 0, 0) ON CONFLICT (name) DO NOTHING)",
     kAsAbove,
-    R"(INSERT INTO frontend (name, instance, server_identifiers, gossip_address, gossip_port,
-                             version, state, started_at, seen_at)
+    R"(INSERT INTO frontend (name, @details, started_at, seen_at)
        VALUES ($name, 0, '', '', 0, '', @not_serving, 0, 0)
        ON DUPLICATE KEY UPDATE name = frontend.name)"};
 
@@ -60,35 +56,28 @@ inline constexpr Statement kFrontendFirst = {
 /// (cluster/member.h).
 inline constexpr Statement kFrontendBeat = {
     {"frontend_beat", kWrites, "name:text instance:bigint identifiers:text gossip_address:text "
-     "gossip_port:integer version:text state:smallint"},
-    R"(INSERT INTO frontend AS f (name, instance, server_identifiers, gossip_address, gossip_port,
-                                  version, state, started_at, seen_at)
-       SELECT $name..state, t.now,
-              t.now
+     "gossip_port:integer version:text state:smallint", kRegistryFragments},
+    R"(INSERT INTO frontend AS f (name, @details, started_at, seen_at)
+       SELECT $name..state, t.now, t.now
        FROM (SELECT @now AS now) t
        ON CONFLICT (name) DO UPDATE SET
        started_at = CASE WHEN f.instance = EXCLUDED.instance THEN f.started_at
                     ELSE greatest(EXCLUDED.started_at, f.started_at + 1000000) END,
-       @replace(instance, server_identifiers, gossip_address, gossip_port, version, state,
-       seen_at))",
+       @replace(@details, seen_at))",
     // WHERE TRUE: without it SQLite takes ON for a part of a join.
-    R"(INSERT INTO frontend AS f (name, instance, server_identifiers, gossip_address, gossip_port,
-                                  version, state, started_at, seen_at)
+    R"(INSERT INTO frontend AS f (name, @details, started_at, seen_at)
        SELECT $name..state, t.now, t.now FROM (SELECT @now AS now) t WHERE TRUE
        ON CONFLICT (name) DO UPDATE SET
        started_at = CASE WHEN f.instance = EXCLUDED.instance THEN f.started_at
-                    ELSE max(EXCLUDED.started_at, f.started_at + 1000000) END,
-       @replace(instance, server_identifiers, gossip_address, gossip_port, version, state,
+                    ELSE max(EXCLUDED.started_at, f.started_at + 1000000) END, @replace(@details,
        seen_at))",
     // started_at first: assignments run left to right, and it compares the old instance.
-    R"(INSERT INTO frontend (name, instance, server_identifiers, gossip_address, gossip_port,
-                             version, state, started_at, seen_at)
+    R"(INSERT INTO frontend (name, @details, started_at, seen_at)
        SELECT $name..state, t.now, t.now FROM (SELECT @now AS now) t
        ON DUPLICATE KEY UPDATE
        started_at = IF(frontend.instance = VALUES(instance), frontend.started_at,
                        GREATEST(VALUES(started_at), frontend.started_at + 1000000)),
-       @replace(instance, server_identifiers, gossip_address, gossip_port, version, state,
-       seen_at))"};
+       @replace(@details, seen_at))"};
 
 inline constexpr Statement kFrontendForget = {
     {"frontend_forget", kWrites, "age:bigint"},
@@ -119,16 +108,11 @@ inline constexpr Statement kPoolsClear = {
 inline constexpr Statement kPoolsWrite = {
     {"pools_write", kWrites, "kind:smallint[] subnet:bigint[] prefix:text[] network:text[] "
      "pool:bigint[] first:bytea[] last:bytea[] length:smallint[] addresses:bigint[] frontend:text "
-     "configured_at:bigint"},
-    R"(INSERT INTO configured_pool (kind, subnet_id, prefix, shared_network, pool_id, first_address,
-                                    last_address, prefix_length, addresses, frontend,
-                                    configured_at)
+     "configured_at:bigint", kRegistryFragments},
+    R"(INSERT INTO configured_pool (@pool)
        SELECT v.*, $frontend, $configured_at
        FROM unnest($kind..addresses) AS v)",
-    R"(INSERT INTO configured_pool (kind, subnet_id, prefix, shared_network, pool_id, first_address,
-                                    last_address, prefix_length, addresses, frontend,
-                                    configured_at)
-       VALUES {($kind..configured_at)})"};
+    R"(INSERT INTO configured_pool (@pool) VALUES {($kind..configured_at)})"};
 
 inline constexpr Statement kPoolsForget = {
     {"pools_forget", kWrites, "age:bigint"},
@@ -153,8 +137,8 @@ inline constexpr Statement kServerDuids = {
     {"server_duids", kReads},
     R"(SELECT duid FROM server_duid ORDER BY duid_id DESC LIMIT 64)"};
 
-/// Numbered downwards: beside the server that the DUID comes from, new clients must not take the
-/// cluster for it.
+/// An added DUID comes last, so that new clients do not take the cluster for the server that it
+/// stems from.
 inline constexpr Statement kAddServerDuid = {
     {"add_server_duid", kWrites, "duid:bytea"},
     R"(INSERT INTO server_duid (duid_id, duid, created_at)

@@ -6,6 +6,10 @@
 namespace leasehold::statements {
 // clang-format off
 
+inline constexpr Fragment kReportFragments[] = {
+    {"line", R"(topic, logged_at, line_id, severity, frontend, message_id, client, hostname,
+        message)"}};
+
 inline constexpr Statement kNow = {
     {"now", kReads},
     R"(SELECT @now AS now)"};
@@ -43,22 +47,18 @@ inline constexpr Statement kLeasedSubnets = {
 inline constexpr Statement kLinesAdd = {
     {"lines_add", kWrites, "topic:smallint[] logged_at:bigint[] line_id:bigint[] "
      "severity:smallint[] frontend:text[] message_id:text[] client:text[] hostname:text[] "
-     "message:text[]"},
-    R"(INSERT INTO cluster_log (topic, logged_at, line_id, severity, frontend, message_id, client,
-                                hostname, message)
+     "message:text[]", kReportFragments},
+    R"(INSERT INTO cluster_log (@line)
        SELECT * FROM unnest($topic..message)
        ON CONFLICT DO NOTHING)",
-    R"(INSERT INTO cluster_log (topic, logged_at, line_id, severity, frontend, message_id, client,
-                                hostname, message)
-       VALUES {($topic..message)} ON CONFLICT DO NOTHING)",
-    R"(INSERT INTO cluster_log (topic, logged_at, line_id, severity, frontend, message_id, client,
-                                hostname, message)
+    R"(INSERT INTO cluster_log (@line) VALUES {($topic..message)} ON CONFLICT DO NOTHING)",
+    R"(INSERT INTO cluster_log (@line)
        VALUES {($topic..message)} ON DUPLICATE KEY UPDATE severity = severity)"};
 
 inline constexpr Statement kLines = {
     {"lines", kReads, "topic:smallint since:bigint any_client:smallint clients:text[] name:text "
-     "limit:bigint"},
-    R"(SELECT topic, logged_at, line_id, severity, frontend, message_id, client, hostname, message
+     "limit:bigint", kReportFragments},
+    R"(SELECT @line
        FROM cluster_log WHERE topic = $topic AND logged_at >= $since
        AND ($any_client = 1 OR client IN ($clients*)) AND hostname LIKE $name ESCAPE '!'
        ORDER BY logged_at DESC, line_id DESC LIMIT $limit)"};

@@ -36,8 +36,7 @@ inline constexpr Statement kObjectsChanged = {
     {"config_objects_changed", kReads, "revision:bigint family:smallint kind:smallint name:text "
      "upto:bigint limit:bigint"},
     R"(SELECT revision, family, kind, name, tags, body FROM config_object o
-       WHERE (revision, family, kind, name) > ($revision..name)
-       AND revision <= $upto
+       WHERE (revision, family, kind, name) > ($revision..name) AND revision <= $upto
        AND (SELECT 1 FROM config_object n WHERE n.name = o.name AND n.kind = o.kind
             AND n.family = o.family AND n.revision > o.revision AND n.revision <= $upto
             ORDER BY n.revision LIMIT 1) IS NULL

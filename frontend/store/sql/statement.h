@@ -68,9 +68,8 @@ struct Expanded {
     std::vector<Place> places;
 };
 
-/// Writes the lists of a text out; what it quotes stays. "$1*" is filled up to a power of two by
-/// repeating the last value, so that few different texts need to be prepared; an empty list becomes
-/// NULL.
+/// Writes out the lists of a numbered text, except in quotes. "$1*" repeats its last value up to a
+/// power of two, so that few texts need preparing. An empty list becomes NULL.
 Expanded expand(std::string_view text, std::span<const Argument> arguments);
 
 }  // namespace leasehold

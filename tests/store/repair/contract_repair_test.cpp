@@ -30,7 +30,8 @@ class RepairContract : public SqlContract {
         };
         Frontend frontend{
             std::make_shared<FailoverRepair>(name, Random(++seed_), note, memory_bytes),
-            patient_options(), nullptr};
+            patient_options(),
+            {}};
         frontend.options.repair = frontend.repair;
         frontend.options.recorded_as = name;
         frontend.options.subscribers = std::make_shared<KnownSubscribers>();

@@ -1,6 +1,7 @@
 """What one frontend with every feature takes of its host and its database, and whom a slow call delays."""
 import glob
 import os
+import re
 import time
 
 from configuration.checking import checked, library
@@ -41,7 +42,7 @@ class FullSite(Site):
         for family in (4, 6):
             self.relay.lease(in_pool(family, 1))
         self.wait_for_present(2)
-        self.command("reservation-get-all", {"subnet-id": 1})
+        self.ask(self.frontends[0], "reservation-get-all", {"subnet-id": 1})
         self.command("config-backend-pull")
 
     def number(self, query: str) -> int:
@@ -49,10 +50,14 @@ class FullSite(Site):
 
 
 def transactions_per_second(site: FullSite) -> float:
-    query = "SELECT xact_commit + xact_rollback FROM pg_stat_database WHERE datname = current_database()"
-    before, begun = site.number(query), time.monotonic()
+    """By the server's log, because its statistics lag by up to ten seconds."""
+    for statement in ("ALTER SYSTEM SET log_statement = 'all'", "ALTER SYSTEM SET log_line_prefix = '%a|%v|'",
+                      "SELECT pg_reload_conf()"):
+        site.database.primary.sql(statement)
+    log = glob.glob(os.path.join(site.directory, "**", "db1.postgres.log"), recursive=True)[0]
+    before, begun = len(text_of(log)), time.monotonic()
     time.sleep(IDLE_SECONDS)
-    rate = (site.number(query) - before) / (time.monotonic() - begun)
+    rate = len(set(re.findall(r"^leasehold .*\|(\d+/[1-9]\d*)\|", text_of(log)[before:], re.M))) / (time.monotonic() - begun)
     print(f"{rate:.1f} transactions a second")
     return rate
 
@@ -64,7 +69,7 @@ def test_an_idle_frontend_needs_few_sessions_threads_and_transactions(database: 
         threads = sorted(text_of(path).strip() for path in glob.glob(f"/proc/{site.frontends[0].process.pid}/task/*/comm"))
         print(f"{len(threads)} threads: {threads}")
         # The first measurement includes the end of the work for the leases.
-        expect(any(transactions_per_second(site) <= IDLE_TRANSACTIONS_MAX for _ in range(3)), "too many transactions")
+        expect(any(1 < transactions_per_second(site) <= IDLE_TRANSACTIONS_MAX for _ in range(3)), "too many transactions")
         name = site.database.rows("SELECT name FROM leasehold.frontend")[0][0]
         names = sorted(row[0] for row in site.database.rows(f"SELECT application_name {SESSIONS}"))
         expect(names == [f"leasehold {purpose} of {name}" for purpose in PURPOSES], f"the sessions are {names}")

@@ -1,4 +1,4 @@
-"""A packet capture that runs beside a test: tcpdump writes; lab.dhcp, lab.dhcp6 and lab.gossip read."""
+"""A packet capture that runs beside a test: tcpdump writes; dhcp.py, dhcp6.py and gossip.py read."""
 import os
 import re
 import signal
