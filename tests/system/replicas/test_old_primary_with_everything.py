@@ -111,8 +111,9 @@ def check_names(lab: EverythingLab, dns: DnsServer, named: list[Device]) -> None
 
 def check_events(lab: EverythingLab, log: str) -> None:
     """As a subscriber that skips the ids which it knows."""
-    first_of_each = {event["id"]: event for event in reversed(events_in(log))}
-    order = dict.fromkeys(event["id"] for event in events_in(log))
+    events = events_in(log)
+    first_of_each = {event["id"]: event for event in reversed(events)}
+    order = dict.fromkeys(event["id"] for event in events)
     told = replayed([first_of_each[one] for one in order])
     table = {(row[0].partition("/")[0], *row[1:]) for view in ("lease4", "lease6")
              for row in lab.rows("address, coalesce(hostname, ''), subnet_id, valid_lifetime", view, "state = 0")}
