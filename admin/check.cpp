@@ -191,9 +191,7 @@ void DatabaseCheck::check_shape() {
     const auto drift = differences(*expected, *found, session_.dialect());
     CheckLine line{"tables and indexes", drift.empty(), "as the migrations made them", ""};
     if (!drift.empty()) {
-        line.found.clear();
-        for (std::size_t i = 0; i < std::min(drift.size(), kDifferencesMax); ++i)
-            line.found += (i == 0 ? "" : "; ") + drift[i];
+        line.found = join(std::span(drift).first(std::min(drift.size(), kDifferencesMax)), "; ");
         if (drift.size() > kDifferencesMax)
             line.found += "; and " + counted(drift.size() - kDifferencesMax, "more difference");
         line.remedy = "undo what was changed by hand, as dbschema/ has it";

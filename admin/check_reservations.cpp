@@ -78,12 +78,12 @@ void ReservationCheck::check_row(const Row& row, Family family) {
     ++rows_;
     const Config* config = configs_.of(family).get();
     const OptionSchema& standard = family == Family::V4 ? standard4_ : standard6_;
-    auto host = read_host(row, config != nullptr ? config->option_schema : standard);
+    auto host = read_host(row, config != nullptr ? config->option_schema : standard,
+                          /*with_options=*/config != nullptr);
     if (!host) return name(host.error().message);
     host->problems.push_back(problem_of_subnet(host->reservation, family));
     for (const std::string& problem : host->problems) {
-        if (problem.empty() || (config == nullptr && problem.starts_with("option_data"))) continue;
-        name(describe_host_row(host->reservation) + ": " + problem);
+        if (!problem.empty()) name(describe_host_row(host->reservation) + ": " + problem);
     }
 }
 

@@ -81,15 +81,16 @@ Random system_random() {
 
 /// ensure_schema() initializes an SQLite file, so the default needs no set-up. A newer schema or
 /// foreign tables are fatal, and an unreachable database is retried. `advice_for_kea` explains a
-/// database that is Kea's.
-DatabaseState look_at_schema(const DatabaseConfig& database,
+/// database that is Kea's. `file_label` precedes the problem of a file that cannot be opened.
+DatabaseState look_at_schema(const DatabaseConfig& database, const std::string& file_label,
                              const std::function<std::optional<std::string>()>& advice_for_kea,
                              const Log& log) {
     const auto ready = ensure_schema(database, [&](const std::string& line) {
         log.info(LogTopic::Database, "LEASEHOLD_DB_INIT", line);
     });
     if (ready) return {};
-    if (const auto why = lease_file_problem(database)) return {DatabaseState::Kind::Unfit, *why};
+    if (const auto why = lease_file_problem(database))
+        return {DatabaseState::Kind::Unfit, file_label + *why};
     if (!is_unfit(database)) return {DatabaseState::Kind::Unreachable, ready.error().message};
     return {DatabaseState::Kind::Unfit, advice_for_kea().value_or(ready.error().message)};
 }
@@ -97,8 +98,8 @@ DatabaseState look_at_schema(const DatabaseConfig& database,
 /// Checks the lease database, and registers this frontend in it.
 DatabaseState look_at(const DatabaseConfig& database, const std::string& config_file,
                       ClusterService& cluster, const Log& log) {
-    DatabaseState state =
-        look_at_schema(database, [&] { return advice_if_keas(database, config_file); }, log);
+    DatabaseState state = look_at_schema(
+        database, "lease-database: ", [&] { return advice_if_keas(database, config_file); }, log);
     if (state.kind != DatabaseState::Kind::Ready) return state;
     const auto introduced = cluster.introduce();
     if (introduced) return {};
@@ -141,8 +142,8 @@ std::optional<std::string> advice_for_config_database(const DatabaseConfig& data
 /// Sets `configs` to those of the first revision.
 DatabaseState look_at_revisions(const DatabaseConfig& database, const std::string& file,
                                 RevisionService& revisions, Configs& configs, const Log& log) {
-    DatabaseState state =
-        look_at_schema(database, [&] { return advice_for_config_database(database, file); }, log);
+    DatabaseState state = look_at_schema(
+        database, "", [&] { return advice_for_config_database(database, file); }, log);
     if (state.kind == DatabaseState::Kind::Ready) {
         auto first = revisions.load_first();
         if (first) {
@@ -151,9 +152,6 @@ DatabaseState look_at_revisions(const DatabaseConfig& database, const std::strin
         }
         state = {DatabaseState::Kind::Unreachable, first.error().message};
     }
-    // Some messages assume that it is the lease database.
-    constexpr std::string_view kUsual = "lease-database: ";
-    if (state.message.starts_with(kUsual)) state.message.erase(0, kUsual.size());
     return {state.kind, "config-control: " + state.message};
 }
 

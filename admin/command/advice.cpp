@@ -17,6 +17,8 @@ constexpr std::string_view kName = "Check the name (-n); how to make one: docs/d
 constexpr std::string_view kReach =
     "Check the host (-h) and the port (-P), and that the server runs.";
 
+/// Matched by text, because libpq has no code for a failed connection, and sessions pass on only
+/// the text of the other drivers. A miss costs only the hint.
 constexpr Advice kAdvice[] = {
     {"password authentication failed", kAccess},
     {"no password supplied", "Give the user's password: -p asks for it."},

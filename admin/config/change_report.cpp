@@ -40,11 +40,7 @@ std::string flat_value(const ConfigNode& node) {
     if (node.kind == NodeKind::Plain) return node.text;
     if (node.kind == NodeKind::Quoted) return json_text(node.text);
     if (node.kind == NodeKind::Map) return "{}";
-    std::string items;
-    for (const ConfigNode& item : node.children) {
-        items += (items.empty() ? "" : ", ") + flat_value(item);
-    }
-    return "[" + items + "]";
+    return "[" + join(node.children, ", ", flat_value) + "]";
 }
 
 /// Where a node is: only a user-context has keys that the user chose.

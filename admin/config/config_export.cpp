@@ -79,7 +79,7 @@ Result<ConfigNode> configuration_of_tag(const AdminOptions& options, const Confi
                     "'. --all-tags shows all that it has");
     }
     warn_about_omissions(stored, exported, options.config.tag.has_value(), error);
-    return merge(std::move(tree), exported).map([](ConfigTree merged) {
+    return merge(std::move(tree), exported).map_error(plain_error).map([](ConfigTree merged) {
         return std::move(merged.root);
     });
 }

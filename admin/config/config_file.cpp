@@ -55,10 +55,8 @@ Result<std::string> read_bounded_file(const std::string& path) {
 tl::unexpected<Error> first_errors(ConfigProblems& problems) {
     constexpr std::size_t kListedMax = 10;
     const std::vector<ConfigProblem> errors = problems.take_errors();
-    std::string text;
-    for (std::size_t i = 0; i < std::min(errors.size(), kListedMax); ++i) {
-        text += (i == 0 ? "" : "\n") + errors[i].text();
-    }
+    const std::span listed(errors.data(), std::min(errors.size(), kListedMax));
+    std::string text = join(listed, "\n", &ConfigProblem::text);
     if (errors.size() > kListedMax) {
         text += "\nand " + counted(errors.size() - kListedMax, "more error");
     }

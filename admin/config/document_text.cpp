@@ -70,11 +70,8 @@ std::string line_of_node(const ConfigNode& node, std::string (*quote)(std::strin
     if (node.kind == NodeKind::Plain) return node.text;
     if (node.kind == NodeKind::Quoted) return quote(node.text);
     if (node.kind == NodeKind::Map) return "{}";
-    std::string items;
-    for (const ConfigNode& item : node.children) {
-        items += (items.empty() ? "" : ", ") + line_of_node(item, quote);
-    }
-    return "[" + items + "]";
+    const auto line = [&](const ConfigNode& item) { return line_of_node(item, quote); };
+    return "[" + join(node.children, ", ", line) + "]";
 }
 
 void write_json_node(const ConfigNode& node, const std::string& indent, std::string& out) {

@@ -6,6 +6,7 @@
 
 #include "base/bytes.h"
 #include "base/ip.h"
+#include "base/text.h"
 #include "config/document/value.h"
 
 namespace leasehold {
@@ -222,11 +223,9 @@ nlohmann::json KeaSettings::pd_pool(KeaRecord row, const std::string& where) {
 nlohmann::json KeaSettings::definition(KeaRecord row, const std::string& where) {
     const std::string place = "the option definition '" + row["name"] + "' of " + where;
     row["type"] = kea_option_type(row["type"]);
-    std::string fields;
-    for (const nlohmann::json& field :
-         typed(ValueType::List, take_column(row, "record_types"), "record-types of " + place)) {
-        fields += (fields.empty() ? "" : ", ") + kea_option_type(field.dump());
-    }
+    const std::string fields =
+        join(typed(ValueType::List, take_column(row, "record_types"), "record-types of " + place),
+             ", ", [](const nlohmann::json& field) { return kea_option_type(field.dump()); });
     if (!fields.empty()) row["record_types"] = fields;
     return settings(row, Scope::OptionDef, place);
 }

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "config/objects/merge.h"
 
 namespace leasehold {
@@ -10,11 +11,7 @@ bool has_tag(const Tags& tags, std::string_view tag) {
     return std::ranges::find(tags, tag) != tags.end();
 }
 
-std::string tags_text(const Tags& tags) {
-    std::string text;
-    for (const std::string& tag : tags) text += (text.empty() ? "" : ", ") + tag;
-    return text.empty() ? "no tag" : text;
-}
+std::string tags_text(const Tags& tags) { return tags.empty() ? "no tag" : join(tags, ", "); }
 
 std::optional<ObjectKey> subnet_of_reservation(const ObjectKey& key) {
     if (key.kind != ObjectKind::Reservation || key.name.starts_with("0/")) return std::nullopt;

@@ -80,7 +80,8 @@ Result<SubnetPlan> plan_with_stored_subnets(const AdminOptions& options, const R
         .and_then([](const auto& store) { return read_state(*store, nullptr); })
         .and_then([&](const StatePtr& state) {
             return merge(WrittenConfig(std::move(*file)).tree(),
-                         with_other_tags(state->objects, followed.here, out));
+                         with_other_tags(state->objects, followed.here, out))
+                .map_error(plain_error);
         })
         .and_then(subnet_plan_of);
 }

@@ -7,6 +7,7 @@
 #include <limits>
 
 #include "base/check.h"
+#include "base/typed_ip.h"
 
 namespace leasehold {
 
@@ -20,13 +21,22 @@ Result<Ip> Ip::from_bytes(ByteView bytes) {
     return ip;
 }
 
+static tl::unexpected<Error> no_ip_address(std::string_view text) {
+    return fail("expected an IP address, got '" + std::string(text) + "'");
+}
+
 Result<Ip> Ip::from_text(std::string_view text) {
     const std::string terminated(text);
     Ip ip;
     if (inet_pton(AF_INET, terminated.c_str(), ip.bytes_.data()) == 1) return ip;
     ip.length_ = 16;
     if (inet_pton(AF_INET6, terminated.c_str(), ip.bytes_.data()) == 1) return ip;
-    return fail("expected an IP address, got '" + terminated + "'");
+    return no_ip_address(text);
+}
+
+Result<Ip> typed_ip(std::string_view text, std::string_view typed) {
+    if (auto ip = Ip::from_text(text)) return ip;
+    return no_ip_address(typed);
 }
 
 std::uint32_t Ip::number() const {
@@ -98,15 +108,20 @@ std::uint64_t Ip::distance_from(const Ip& from) const {
 }
 
 Result<Prefix> Prefix::from_text(std::string_view text) {
+    return typed_prefix(text, text, text.substr(0, text.find('/')));
+}
+
+Result<Prefix> typed_prefix(std::string_view text, std::string_view typed,
+                            std::string_view typed_address) {
     const std::size_t slash = text.find('/');
     if (slash == std::string_view::npos) {
         const std::string_view example =
             text.find(':') == text.npos ? "192.0.2.0/24" : "2001:db8::/64";
         return fail("expected a prefix such as " + std::string(example) + ", got '" +
-                    std::string(text) + "'");
+                    std::string(typed) + "'");
     }
-    const auto address = Ip::from_text(text.substr(0, slash));
-    if (!address) return fail(address.error().message + " in '" + std::string(text) + "'");
+    const auto address = typed_ip(text.substr(0, slash), typed_address);
+    if (!address) return fail(address.error().message + " in '" + std::string(typed) + "'");
     const std::string_view digits = text.substr(slash + 1);
     unsigned length = 0;
     const auto [end, problem] =
@@ -114,7 +129,7 @@ Result<Prefix> Prefix::from_text(std::string_view text) {
     const unsigned length_max = address->is_v4() ? 32 : 128;
     if (problem != std::errc{} || end != digits.data() + digits.size() || length > length_max) {
         return fail("expected a prefix length from 0 to " + std::to_string(length_max) + " in '" +
-                    std::string(text) + "'");
+                    std::string(typed) + "'");
     }
     const Prefix prefix{*address, static_cast<std::uint8_t>(length)};
     Prefix network = prefix;
@@ -124,7 +139,7 @@ Result<Prefix> Prefix::from_text(std::string_view text) {
     }
     network.address = *Ip::from_bytes(bytes);
     if (network != prefix) {
-        return fail("'" + std::string(text) + "' has bits set beyond its length; did you mean " +
+        return fail("'" + std::string(typed) + "' has bits set beyond its length; did you mean " +
                     network.text() + "?");
     }
     return prefix;

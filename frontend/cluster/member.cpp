@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/hash.h"
+#include "base/text.h"
 
 namespace leasehold {
 
@@ -22,8 +23,7 @@ std::string Endpoint::text() const {
 
 std::string some_names(std::span<const std::string> names) {
     const std::size_t shown = std::min<std::size_t>(names.size(), 5);
-    std::string text;
-    for (const std::string& name : names.first(shown)) text += (text.empty() ? "" : ", ") + name;
+    std::string text = join(names.first(shown), ", ");
     if (shown < names.size()) text += " and " + std::to_string(names.size() - shown) + " more";
     return text;
 }

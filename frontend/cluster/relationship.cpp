@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/text.h"
+
 namespace leasehold {
 
 namespace {
@@ -423,8 +425,7 @@ HaAnswer Relationship::maintain(const std::string& partner) {
                 "This server does not serve (its database, or dhcp-disable): nobody would answer "
                 "the partner's clients."};
     }
-    std::string names;
-    for (const Partner& each : partners_) names += (names.empty() ? "" : ", ") + each.name;
+    const std::string names = join(partners_, ", ", &Partner::name);
     if (partner.empty() && partners_.size() > 1) {
         return {1, "several partners are there: name the one to be shut down by 'server-name': " +
                        names};

@@ -86,12 +86,12 @@ class ClassReader {
         } else if (!is_built_in(name)) {
             const std::string column = "column " + std::to_string(reference.column) + ": ";
             const auto later = places_.find(name);
-            entry.error(key, later == places_.end()
-                                 ? column + "the class '" + name + "' is not defined"
-                                 : column + "the class '" + name + "' is defined at " +
-                                       later->second +
-                                       ", not before this one: a class can only ask about those "
-                                       "before it");
+            if (later == places_.end())
+                return entry.error(key, column + "the class '" + name + "' is not defined");
+            entry.error(key,
+                        column + "the class '" + name + "' is defined at " + later->second +
+                            ", not before this one: a class can only ask about those before it",
+                        later->second);
         }
     }
 

@@ -304,9 +304,12 @@ OptionSchema read_option_defs(const Section& section, const OptionSchema* outer)
         if (same_code != codes.end() || same_name != names.end()) {
             const std::size_t same =
                 same_code != codes.end() ? same_code->second : same_name->second;
-            entry.error("", "the option '" + options[same].name + "' (" +
-                                std::to_string(options[same].code) + ") is defined already, at " +
-                                entry.problems().place(sections[same].origin()));
+            const std::string there = entry.problems().place(sections[same].origin());
+            entry.error("",
+                        "the option '" + options[same].name + "' (" +
+                            std::to_string(options[same].code) + ") is defined already, at " +
+                            there,
+                        there);
             continue;
         }
         codes[{option->space, option->code}] = options.size();

@@ -180,12 +180,14 @@ void PoolReader::check_units() {
             if (other->leaves_out(units) || units.leaves_out(*other)) continue;
             const std::string_view other_key = other->entry.has("prefix") ? "prefix" : "pool";
             ConfigProblems& problems = units.entry.problems();
-            const std::string overlaps =
-                "overlaps the pool at " + problems.place(other->entry.origin(other_key));
+            const std::string there = problems.place(other->entry.origin(other_key));
+            const std::string overlaps = "overlaps the pool at " + there;
             if (length != units.length) {
-                units.entry.error(key, overlaps + ", which gives " + units_of(length) +
-                                           " where this one gives " + units_of(units.length) +
-                                           ": two clients could have the same addresses");
+                units.entry.error(key,
+                                  overlaps + ", which gives " + units_of(length) +
+                                      " where this one gives " + units_of(units.length) +
+                                      ": two clients could have the same addresses",
+                                  there);
             } else if (!problems.has_error_at(units.entry.origin(key), units.entry.path(key))) {
                 problems.note_once("overlapping pools", units.entry.origin(key),
                                    units.entry.path(key),

@@ -264,16 +264,20 @@ bool ReservationReader::is_new(const Section& entry, const Reservation& host) {
     const auto [known, is_first] =
         identifiers_.emplace(std::pair(host.identifier, host.subnet_id), here);
     if (!is_first) {
-        entry.error(name_of(host.identifier.type), host.identifier.text() + " has a reservation " +
-                                                       where + " already, at " + known->second);
+        entry.error(name_of(host.identifier.type),
+                    host.identifier.text() + " has a reservation " + where + " already, at " +
+                        known->second,
+                    known->second);
         return false;
     }
     const auto is_free = [&](const Ip& address, std::string_view key, const std::string& text) {
         const auto [holder, is_alone] =
             addresses_.emplace(std::tuple(address, host.subnet_id, key == "prefixes"), here);
         if (is_alone || !unique_) return true;
-        entry.error(key, text + " is reserved " + where + " already, at " + holder->second +
-                             " (for several hosts: ip-reservations-unique false)");
+        entry.error(key,
+                    text + " is reserved " + where + " already, at " + holder->second +
+                        " (for several hosts: ip-reservations-unique false)",
+                    holder->second);
         return false;
     };
     if (host.address) return is_free(*host.address, "ip-address", host.address->text());
@@ -332,9 +336,9 @@ void ReservationReader::check_overlaps() {
         if (kept.prefix == outer->prefix || kept.entry.path() == outer->entry.path() || on_link) {
             continue;
         }
-        const std::string inside = " is a part of " + outer->prefix.text() +
-                                   ", which is reserved at " +
-                                   kept.entry.problems().place(outer->entry.origin());
+        const std::string there = kept.entry.problems().place(outer->entry.origin());
+        const std::string inside =
+            " is a part of " + outer->prefix.text() + ", which is reserved at " + there;
         if (kept.prefix.length == kAddressLength6) {
             kept.entry.note("ip-addresses",
                             kept.prefix.address.text() + inside +
@@ -342,7 +346,7 @@ void ReservationReader::check_overlaps() {
                                 "its reservation. Move the address, or name its link in "
                                 "'excluded-prefixes' there");
         } else {
-            kept.entry.error("prefixes", kept.prefix.text() + inside);
+            kept.entry.error("prefixes", kept.prefix.text() + inside, there);
         }
     }
 }

@@ -154,11 +154,13 @@ class SectionCompiler {
             };
             const std::string_view here = named_in(second.dhcp), there = named_in(first.dhcp);
             if (same || !second.dhcp.has(here) || !first.dhcp.has(there)) return;
+            const std::string place = first.dhcp.problems().place(first.dhcp.origin(there));
             second.dhcp.error(
-                here, "is not what stands in " + first.dhcp.path() + " at " +
-                          first.dhcp.problems().place(first.dhcp.origin(there)) +
-                          ": one server serves both, so " +
-                          (key == "config-control" ? "make them equal" : "keep one of them"));
+                here,
+                "is not what stands in " + first.dhcp.path() + " at " + place +
+                    ": one server serves both, so " +
+                    (key == "config-control" ? "make them equal" : "keep one of them"),
+                place);
         };
         agree("lease-database", one.lease_database == other.lease_database);
         agree("hosts-databases", one.hosts_databases == other.hosts_databases);

@@ -13,6 +13,7 @@ StoredOptions read_stored_options(std::string_view json, const OptionSchema& sch
     if (json.empty()) return stored;
     ConfigProblems problems("option_data");
     const std::string dhcp = numbered("Dhcp", schema.family());
+    // Wrapped as text, so that the configuration's reader judges it and reports its lines.
     const std::string text = "{\"" + dhcp + "\": {\"option-data\": " + std::string(json) + "}}";
     // A row has no files to include.
     const ReadFile none = [](const std::string& path) -> Result<std::string> {

@@ -260,7 +260,8 @@ void check_prefixes(std::vector<Placed>& subnets) {
         const Prefix& outer = subnets[widest].subnet.prefix;
         const std::string written = subnets[i].subnet.written_text();
         if (key(subnets[i]) == key(subnets[i - 1])) {
-            section.error("subnet", written + " is the subnet at " + place(i - 1) + " already");
+            section.error("subnet", written + " is the subnet at " + place(i - 1) + " already",
+                          place(i - 1));
         } else if (prefix == subnets[i - 1].subnet.prefix) {
             subnets[i].subnet.shares_prefix = subnets[i - 1].subnet.shares_prefix = true;
             section.problems().note_once(

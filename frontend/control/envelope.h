@@ -34,6 +34,8 @@ struct CommandAnswer {
     Json arguments;    ///< left out if null
     /// If set, it gives the answer, and the members above do not count.
     std::shared_ptr<LongList> list = nullptr;
+    /// The ObjectError::places of a change that does not load. They are not sent.
+    std::vector<std::string> faulty_places = {};
     bool operator==(const CommandAnswer&) const = default;
 };
 

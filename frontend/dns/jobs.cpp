@@ -140,6 +140,7 @@ void DnsJobs::advance(std::uint64_t id, Running& running, DnsCode code, Monotoni
         // A probe says nothing about SERVFAIL, because an empty update needs no journal. But if the
         // record has failed like this before, and the zone has recovered since, the name is at
         // fault.
+        // The row keeps only the text of that failure, which another frontend may have written.
         const bool failed_before =
             job.record.attempted_at > job.record.planned_at && job.record.error.ends_with(advice);
         if (!may_be_name && failed_before && health_.works(job.zone, *running.server)) {

@@ -22,6 +22,7 @@ std::string webhook_signature(ByteView secret, const std::string& id, const std:
 
 WebhookRequest webhook_request(const WebhookSettings& webhook, std::span<const LeaseEvent> events,
                                WallTime now) {
+    // Joined event by event, because the size of the text decides where the batch ends.
     WebhookRequest request{R"({"events":[)"};
     for (const LeaseEvent& event : events) {
         const std::string json = event_json(event);

@@ -216,7 +216,7 @@ std::optional<std::string> lease_file_problem(const DatabaseConfig& database) {
     constexpr std::array kLasting{EACCES, EPERM, EROFS,        ENOENT, ENOTDIR,
                                   EISDIR, ELOOP, ENAMETOOLONG, EINVAL, ENXIO};
     if (std::ranges::count(kLasting, cause) == 0) return std::nullopt;
-    return "lease-database: the file " + database.name + " cannot be opened (" +
+    return "the file " + database.name + " cannot be opened (" +
            std::generic_category().message(cause) + "): name one that the user " +
            std::to_string(geteuid()) + " can make and write";
 }

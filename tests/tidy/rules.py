@@ -50,7 +50,7 @@ ROOMS = (
 THIRD_PARTY = {
     r"tl/": r"frontend/(base/result|store/session)\.h",
     r"nlohmann/": r"frontend/(codec/|control/|events/|config/document/tree_json\.|config/objects/).*|admin/config/.*|"
-                  r"admin/import/lists/windows_json\.cpp",
+                  r"admin/import/lists/windows_json\.cpp|frontend/dns/wire/name_change\.cpp",
     r"expat\.h": r"admin/import/lists/windows_xml\.cpp",
     r"yaml-cpp/": r"frontend/config/document/\w+\.(h|cpp)",
     r"sqlite3\.h": r"frontend/store/sqlite/\w+\.(h|cpp)",

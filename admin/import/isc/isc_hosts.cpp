@@ -58,7 +58,8 @@ std::string line_text(const std::vector<IscToken>& words) {
     return text;
 }
 
-/// As option-data has them.
+/// As option-data has them. Joined, because a repeated import compares it with the stored
+/// text, whose blanks nlohmann would not write.
 std::optional<std::string> options_of(const IscHost& host) {
     std::string json;
     for (const auto& [code, value] : host.options) {

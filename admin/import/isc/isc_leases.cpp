@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "admin/import/isc/isc_tokens.h"
+#include "base/text.h"
 #include "domain/hostname.h"
 
 namespace leasehold {
@@ -40,13 +41,10 @@ std::optional<Number> number_in(std::string_view text) {
 /// "2026/11/21" and "15:04:05".
 std::optional<std::vector<int>> parts_of(std::string_view text, char separator) {
     std::vector<int> parts;
-    while (true) {
-        const std::size_t end = std::min(text.find(separator), text.size());
-        const auto part = number_in<int>(text.substr(0, end));
+    for (const std::string_view digits : split(text, separator)) {
+        const auto part = number_in<int>(digits);
         if (!part || *part < 0) return std::nullopt;
         parts.push_back(*part);
-        if (end == text.size()) break;
-        text.remove_prefix(end + 1);
     }
     if (parts.size() != 3) return std::nullopt;
     return parts;

@@ -178,7 +178,8 @@ void put_prefix(const Row& row, SourceHost& host) {
     host.shares_address = number_of(row[kPrefixSharers]) > 1;
 }
 
-/// As an entry of option-data.
+/// As an entry of option-data. Joined, because a repeated import compares it with the stored
+/// text, whose blanks nlohmann would not write.
 std::string option_of(const Row& row) {
     std::string json = R"({"code": )" + std::to_string(number_of(row[kCode]));
     if (const std::string space = text_of(row[kSpace]); !space.empty())
@@ -200,9 +201,7 @@ std::string option_of(const Row& row) {
 }
 
 std::string list_of(const std::map<std::int64_t, std::size_t>& places) {
-    std::string list;
-    for (const auto& [id, place] : places) list += (list.empty() ? "" : ", ") + std::to_string(id);
-    return list;
+    return join(places, ", ", [](const auto& place) { return std::to_string(place.first); });
 }
 
 }  // namespace

@@ -47,8 +47,8 @@ int import_list(const ListFormat& format, const AdminOptions& options, std::ostr
     if (const auto read = format.read(file->text, list); !read) {
         const std::string why = options.input + ":" + read.error().message;
         // Damaged JSON would be taken for an answer of Kea.
-        return refuse(error,
-                      why.ends_with("export it again") ? Error{why} : wrong_list(options, why));
+        const bool is_damaged = read.error().kind == Error::Kind::Damaged;
+        return refuse(error, is_damaged ? Error{why} : wrong_list(options, why));
     }
     if (!list.empty()) return list.import(format.server, options, out, error);
     if (list.problems().empty())

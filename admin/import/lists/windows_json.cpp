@@ -62,7 +62,7 @@ class WindowsJson final : public nlohmann::json::json_sax_t {
 Result<void> read_windows_json(std::string_view text, const TakeWindowsRecord& take) {
     WindowsJson reader(take);
     if (nlohmann::json::sax_parse(text, &reader)) return {};
-    return fail(reader.refusal());
+    return fail(reader.refusal(), Error::Kind::Damaged);
 }
 
 }  // namespace leasehold

@@ -95,7 +95,8 @@ Result<void> read_windows_xml(std::string_view text, const TakeWindowsRecord& ta
     const std::string line = std::to_string(xml_line(parser.get())) + ": ";
     if (!reader.refusal().empty()) return fail(line + reader.refusal());
     return fail(line + "the XML is damaged (" + XML_ErrorString(XML_GetErrorCode(parser.get())) +
-                "): export it again");
+                    "): export it again",
+                Error::Kind::Damaged);
 }
 
 }  // namespace leasehold

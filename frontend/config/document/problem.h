@@ -14,7 +14,9 @@ struct ConfigProblem {
     int line = 0;      ///< from 1; 0: the file as a whole
     std::string path;  ///< Dhcp4/subnet4[0]/pools[1]/pool
     std::string message;
-    bool is_warning = false;  ///< a note that the log shows with the severity WARN
+    bool is_warning = false;       ///< a note that the log shows with the severity WARN
+    bool is_of_object = false;     ///< `file` is an ObjectKey::text()
+    std::string other_place = {};  ///< the second place of a conflict, which the message names
     bool operator==(const ConfigProblem&) const = default;
     /// "kea-dhcp4.conf:12: Dhcp4/subnet4[0]/pools[1]/pool: …"
     std::string text() const;

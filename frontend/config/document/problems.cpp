@@ -19,12 +19,18 @@ std::string ConfigProblem::text() const {
 ConfigProblem ConfigProblems::problem(Origin origin, const std::string& path,
                                       const std::string& message) const {
     Origins::Place place = origins_.place_of(origin);
-    return {std::move(place.source), place.line, without_secrets(path, secrets_),
-            without_secrets(message, secrets_)};
+    return {std::move(place.source),
+            place.line,
+            without_secrets(path, secrets_),
+            without_secrets(message, secrets_),
+            /*is_warning=*/false,
+            place.is_object};
 }
 
-void ConfigProblems::error(Origin origin, const std::string& path, const std::string& message) {
-    const ConfigProblem found = problem(origin, path, message);
+void ConfigProblems::error(Origin origin, const std::string& path, const std::string& message,
+                           const std::string& other_place) {
+    ConfigProblem found = problem(origin, path, message);
+    found.other_place = other_place;
     if (!topics_.insert("error " + found.text()).second) return;
     errors_.push_back(found);
     error_places_.insert(ConfigProblem{found.file, found.line, found.path, ""}.text());

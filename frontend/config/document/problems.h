@@ -22,7 +22,9 @@ class ConfigProblems {
     void hide(std::vector<std::string_view> secrets) { secrets_ = std::move(secrets); }
 
     /// A repeated error is reported once. Every subnet may inherit the same wrong global value.
-    void error(Origin origin, const std::string& path, const std::string& message);
+    /// `other_place` is the place() that the message names, if that may be an object.
+    void error(Origin origin, const std::string& path, const std::string& message,
+               const std::string& other_place = "");
     bool has_error_at(Origin origin, const std::string& path) const;
     void note(Origin origin, const std::string& path, const std::string& message);
     /// A note about a protection that the configuration asks for and does not get.

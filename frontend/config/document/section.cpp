@@ -64,7 +64,8 @@ std::vector<Section::Item> Section::texts(std::string_view key) const {
     return items;
 }
 
-void Section::error(std::string_view key, const std::string& message) const {
+void Section::error(std::string_view key, const std::string& message,
+                    const std::string& other_place) const {
     // Of a value one error is enough: what has the wrong type often breaks a rule besides.
     const ConfigNode* value = node_->find(key);
     const bool scalar =
@@ -72,7 +73,7 @@ void Section::error(std::string_view key, const std::string& message) const {
     if (scalar && problems_->has_error_at(origin(key), path(key))) return;
     const std::string sign = scalar ? odd_sign(value->text) : "";
     problems_->error(origin(key), has(key) ? path(key) : path_,
-                     sign.empty() ? message : message + " (it has " + sign + ")");
+                     sign.empty() ? message : message + " (it has " + sign + ")", other_place);
 }
 
 void Section::note(std::string_view key, const std::string& message) const {

@@ -43,7 +43,8 @@ class Section {
     std::vector<Item> texts(std::string_view key) const;
 
     /// At the value of `key`, or at this map if it has none.
-    void error(std::string_view key, const std::string& message) const;
+    void error(std::string_view key, const std::string& message,
+               const std::string& other_place = "") const;
     void note(std::string_view key, const std::string& message) const;
     Origin origin(std::string_view key) const;
     Origin origin() const { return node_->origin; }

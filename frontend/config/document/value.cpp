@@ -7,6 +7,7 @@
 #include "base/signs.h"
 
 #include "base/text.h"
+#include "base/typed_ip.h"
 
 namespace leasehold {
 namespace {
@@ -81,15 +82,9 @@ static std::string without_blanks(std::string text) {
     return text;
 }
 
-/// An error about `typed` without its blanks, changed to quote what was typed.
-static Error as_typed(Error error, const std::string& typed) {
-    for (const std::string& part : {typed, typed.substr(0, typed.find('/'))}) {
-        const std::string quoted = "'" + without_blanks(part) + "'";
-        const std::size_t at = error.message.find(quoted);
-        if (at == std::string::npos) continue;
-        error.message.replace(at, quoted.size(), "'" + std::string(trimmed(part)) + "'");
-    }
-    return error;
+static Result<Prefix> prefix_with_blanks(const std::string& typed) {
+    return typed_prefix(without_blanks(typed), trimmed(typed),
+                        trimmed(typed.substr(0, typed.find('/'))));
 }
 
 Result<Prefix> network_of(const std::string& typed) {
@@ -98,10 +93,7 @@ Result<Prefix> network_of(const std::string& typed) {
     const auto address = Ip::from_text(text.substr(0, slash));
     const bool v4 = address && address->is_v4();
     const auto length = Prefix::from_text((v4 ? "0.0.0.0" : "::") + text.substr(slash));
-    if (!address || !length) {
-        return Prefix::from_text(text).map_error(
-            [&](const Error& error) { return as_typed(error, typed); });
-    }
+    if (!address || !length) return prefix_with_blanks(typed);
     return Prefix{first_of_network(*address, length->length), length->length};
 }
 
@@ -112,18 +104,17 @@ Result<Ip> written_address_of(const std::string& typed) {
 Result<IpRange> pool_range(const std::string& typed) {
     const std::size_t dash = typed.find('-');
     if (dash == std::string::npos) {
-        const auto prefix = Prefix::from_text(without_blanks(typed));
+        const auto prefix = prefix_with_blanks(typed);
         if (!prefix) {
-            return fail("expected a range 'first - last' or a prefix; " +
-                        as_typed(prefix.error(), typed).message);
+            return fail("expected a range 'first - last' or a prefix; " + prefix.error().message);
         }
         return IpRange{prefix->first(), prefix->last()};
     }
     const std::string from = typed.substr(0, dash), to = typed.substr(dash + 1);
-    const auto first = Ip::from_text(without_blanks(from));
-    const auto last = Ip::from_text(without_blanks(to));
-    if (!first) return fail(as_typed(first.error(), from).message);
-    if (!last) return fail(as_typed(last.error(), to).message);
+    const auto first = typed_ip(without_blanks(from), trimmed(from));
+    const auto last = typed_ip(without_blanks(to), trimmed(to));
+    if (!first) return tl::unexpected(first.error());
+    if (!last) return tl::unexpected(last.error());
     if (first->is_v4() != last->is_v4() || *last < *first) {
         return fail("expected the first address of the range to be the lower one");
     }

@@ -257,6 +257,7 @@ YamlSlip find_slip(std::string_view text, int line, const std::string& parser_wo
         }
     }
     if (auto slip = slip_of_indentation(lines); !slip.empty()) return {line, std::move(slip)};
+    // yaml-cpp's exceptions have a text, but no code.
     for (const ParserWords& one : kMeanings) {
         if (!parser_words.starts_with(one.words)) continue;
         const bool in_brackets = one.words.find("flow not") != std::string_view::npos;

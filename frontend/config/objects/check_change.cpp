@@ -12,19 +12,20 @@ namespace {
 
 constexpr std::size_t kProblemsShownMax = 10;
 
-Result<void> check_object_sizes(const ConfigObjects& changes) {
+ObjectResult<void> check_object_sizes(const ConfigObjects& changes) {
     for (const auto& [key, object] : changes) {
         if (key.name.empty() || key.name.size() > kObjectNameMax || !is_storable_text(key.name)) {
-            return fail(printable(ObjectKey{key.family, key.kind, key.name.substr(0, 60)}.text()) +
-                        ": expected a name of 1 to 1020 bytes of UTF-8");
+            return bad_object(
+                printable(ObjectKey{key.family, key.kind, key.name.substr(0, 60)}.text()),
+                "expected a name of 1 to 1020 bytes of UTF-8");
         }
         if (object != nullptr && object->body.size() > kObjectBodyMax) {
-            return fail(key.text() + ": it has more than 4 MB of JSON, the most for one object");
+            return bad_object(key.text(), "it has more than 4 MB of JSON, the most for one object");
         }
         // The loader reads all other kinds. An export must be able to read this one too.
         if (object != nullptr && key.kind == ObjectKind::Server) {
             const auto body = tree_of_body(object->body);
-            if (!body) return fail(key.text() + ": " + body.error().message);
+            if (!body) return bad_object(key.text(), body.error().message);
         }
     }
     return {};
@@ -87,32 +88,35 @@ class ChangeCheck {
     }
 
     /// `before` is called only if `after` has errors.
-    Result<void> compare(const ConfigObjects& after, const std::function<ConfigObjects()>& before,
-                         const std::string& whose) {
-        std::vector<std::string> errors = errors_of(after, &notes_);
+    ObjectResult<void> compare(const ConfigObjects& after,
+                               const std::function<ConfigObjects()>& before,
+                               const std::string& whose) {
+        std::vector<ObjectError> errors = errors_of(after, &notes_);
         if (errors.empty()) return {};
-        const std::vector<std::string> old = errors_of(before(), nullptr);
-        const std::set<std::string> known(old.begin(), old.end());
+        std::set<std::string> known;
+        for (const ObjectError& old : errors_of(before(), nullptr)) known.insert(old.message);
         // An object that cannot be merged hides all other errors, so it must be repaired first.
-        if (!unmerged_) std::erase_if(errors, [&](const auto& one) { return known.contains(one); });
+        if (!unmerged_)
+            std::erase_if(errors, [&](const auto& one) { return known.contains(one.message); });
         if (errors.empty()) return {};
-        std::string text = whose;
+        ObjectError all{whose};
         for (std::size_t i = 0; i < std::min(errors.size(), kProblemsShownMax); ++i) {
-            text += (i == 0 ? "" : "; ") + errors[i];
+            all.message += (i == 0 ? "" : "; ") + errors[i].message;
+            all.places.insert(all.places.end(), errors[i].places.begin(), errors[i].places.end());
         }
         if (errors.size() > kProblemsShownMax) {
-            text += "; and " + counted(errors.size() - kProblemsShownMax, "more error");
+            all.message += "; and " + counted(errors.size() - kProblemsShownMax, "more error");
         }
-        return fail(text);
+        return tl::unexpected(std::move(all));
     }
 
     std::vector<std::string> notes() const { return {notes_.begin(), notes_.end()}; }
 
   private:
-    std::vector<std::string> errors_of(const ConfigObjects& objects, std::set<std::string>* notes) {
+    std::vector<ObjectError> errors_of(const ConfigObjects& objects, std::set<std::string>* notes) {
         auto tree = merge(file_, objects);
         if (notes != nullptr) unmerged_ = !tree;
-        if (!tree) return {tree.error().message};
+        if (!tree) return {tree.error()};
         const LoadedConfig loaded = compile_(std::move(*tree));
         for (const ConfigProblem& note : loaded.notes) {
             if (notes != nullptr && notes->size() < kProblemsShownMax &&
@@ -120,9 +124,10 @@ class ChangeCheck {
                 notes->insert(text_of_merged(note));
             }
         }
-        std::vector<std::string> errors;
+        std::vector<ObjectError> errors;
         errors.reserve(loaded.errors.size());
-        for (const ConfigProblem& error : loaded.errors) errors.push_back(text_of_merged(error));
+        for (const ConfigProblem& error : loaded.errors)
+            errors.push_back({text_of_merged(error), {error.file, error.other_place}});
         return errors;
     }
 
@@ -136,7 +141,7 @@ class ChangeCheck {
 }  // namespace
 
 std::string text_of_merged(const ConfigProblem& problem) {
-    if (problem.line != 0 || !problem.file.starts_with("DHCPv")) return problem.text();
+    if (!problem.is_of_object) return problem.text();
     ConfigProblem shown = problem;
     const auto skip = [&](std::string_view list) {
         if (!shown.path.starts_with(list)) return false;
@@ -145,19 +150,19 @@ std::string text_of_merged(const ConfigProblem& problem) {
         return true;
     };
     skip("Dhcp");
-    skip("shared-networks[");
+    const bool in_network = skip("shared-networks[");
     const bool in_subnet = skip("subnet4[") || skip("subnet6[");
-    const bool is_global = problem.file.find(" global ") == std::string_view("DHCPv4").size();
-    skip("reservations[");
+    const bool is_global = !skip("reservations[") && !in_network;
     if (!in_subnet && !skip("client-classes[") && !skip("option-def[") && is_global) {
         skip("option-data[");
     }
     return shown.text();
 }
 
-Result<std::vector<std::string>> check_change(const ConfigTree& file, const ConfigObjects& before,
-                                              const Draft& draft, const CompileTree& compile) {
-    Result<void> valid = check_object_sizes(draft.changes());
+ObjectResult<std::vector<std::string>> check_change(const ConfigTree& file,
+                                                    const ConfigObjects& before, const Draft& draft,
+                                                    const CompileTree& compile) {
+    ObjectResult<void> valid = check_object_sizes(draft.changes());
     ChangeCheck checker(file, draft, compile);
     for (const Family family : {Family::V4, Family::V6}) {
         for (const std::string& tag : affected_tags(family, before, draft)) {

@@ -9,6 +9,7 @@
 
 #include "config/load.h"
 #include "config/objects/draft.h"
+#include "config/objects/object_error.h"
 
 namespace leasehold {
 
@@ -17,8 +18,9 @@ using CompileTree = std::function<LoadedConfig(ConfigTree)>;
 /// `before` is the draft's base. Returns the loader's notes about the changed objects, or its
 /// errors. An error that `before` has too does not count: another tag's objects may rely on
 /// definitions in that tag's own file.
-Result<std::vector<std::string>> check_change(const ConfigTree& file, const ConfigObjects& before,
-                                              const Draft& draft, const CompileTree& compile);
+ObjectResult<std::vector<std::string>> check_change(const ConfigTree& file,
+                                                    const ConfigObjects& before, const Draft& draft,
+                                                    const CompileTree& compile);
 
 /// A problem of a merged tree in one line, such as "DHCPv4 subnet 7: pools[0]/pool: …". For an
 /// object it omits the position in the merged lists, which nobody has written.

@@ -68,7 +68,8 @@ void replace_pieces(std::vector<Piece>& pieces, std::vector<Piece> added) {
 
 enum class ObjectSource : std::uint8_t { Database, Command };
 
-Result<ConfigTree> overlay(ConfigTree tree, const ConfigObjects& objects, ObjectSource source) {
+ObjectResult<ConfigTree> overlay(ConfigTree tree, const ConfigObjects& objects,
+                                 ObjectSource source) {
     const bool stored = source == ObjectSource::Database;
     std::map<Family, std::vector<Piece>> added;
     for (const auto& [key, object] : objects) {
@@ -78,7 +79,7 @@ Result<ConfigTree> overlay(ConfigTree tree, const ConfigObjects& objects, Object
         const Origin origin =
             stored ? tree.origins.add_object(key.text()) : tree.origins.add("the command");
         auto node = tree_of_body(object->body, origin);
-        if (!node) return fail(key.text() + ": " + node.error().message);
+        if (!node) return bad_object(key.text(), node.error().message);
         pieces.push_back({key, std::move(*node)});
     }
     for (auto& [family, pieces] : added) {
@@ -148,12 +149,12 @@ ConfigObjects objects_for(const ConfigObjects& stored, const FamilyTags& tags) {
     return used;
 }
 
-Result<ConfigTree> merge(ConfigTree file, const ConfigObjects& objects) {
+ObjectResult<ConfigTree> merge(ConfigTree file, const ConfigObjects& objects) {
     return overlay(std::move(file), objects, ObjectSource::Database);
 }
 
 Result<ConfigTree> with_changes(ConfigTree tree, const ConfigObjects& changes) {
-    return overlay(std::move(tree), changes, ObjectSource::Command);
+    return overlay(std::move(tree), changes, ObjectSource::Command).map_error(plain_error);
 }
 
 }  // namespace leasehold

@@ -7,6 +7,7 @@
 
 #include "config/document/tree.h"
 #include "config/objects/object.h"
+#include "config/objects/object_error.h"
 
 namespace leasehold {
 
@@ -26,7 +27,7 @@ ConfigObjects objects_for(const ConfigObjects& stored, const FamilyTags& tags);
 /// Lays the result of objects_for() over a frontend's file. As in Kea, an object replaces the
 /// file's object with the same name, a subnet also the file's subnet with the same prefix, and any
 /// class all of the file's classes. The added subnets are ordered by id.
-Result<ConfigTree> merge(ConfigTree file, const ConfigObjects& objects);
+ObjectResult<ConfigTree> merge(ConfigTree file, const ConfigObjects& objects);
 
 /// Applies changes to the result of split(). Unchanged objects keep their places and origins.
 Result<ConfigTree> with_changes(ConfigTree tree, const ConfigObjects& changes);

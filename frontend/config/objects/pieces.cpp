@@ -121,15 +121,15 @@ class Disassembly {
     std::vector<Piece> pieces_;
 };
 
-tl::unexpected<Error> bad_piece(const Piece& piece, const std::string& why) {
-    return fail(piece.key.text() + ": " + why);
+tl::unexpected<ObjectError> bad_piece(const Piece& piece, const std::string& why) {
+    return bad_object(piece.key.text(), why);
 }
 
 class Assembly {
   public:
     Assembly(ConfigNode& dhcp, Family family) : dhcp_(dhcp), family_(family) {}
 
-    Result<void> run(std::vector<Piece> pieces) {
+    ObjectResult<void> run(std::vector<Piece> pieces) {
         for (Piece& piece : pieces) {
             if (auto sorted = sort_in(piece); !sorted) return sorted;
         }
@@ -145,7 +145,7 @@ class Assembly {
     }
 
   private:
-    Result<void> sort_in(Piece& piece) {
+    ObjectResult<void> sort_in(Piece& piece) {
         const ObjectKind kind = piece.key.kind;
         if (kind == ObjectKind::Global) return add_global(piece);
         const bool is_list = kind == ObjectKind::Option || kind == ObjectKind::ClassOrder;
@@ -186,7 +186,7 @@ class Assembly {
         }
     }
 
-    Result<void> add_global(Piece& piece) {
+    ObjectResult<void> add_global(Piece& piece) {
         const std::string name = piece.key.name.substr(0, piece.key.name.rfind('@'));
         if (!is_shared_global(family_, name)) {
             return bad_piece(piece,
@@ -217,7 +217,7 @@ class Assembly {
             append_item(parent, "reservations", std::move(host->node));
     }
 
-    Result<void> add_subnet(Piece& subnet) {
+    ObjectResult<void> add_subnet(Piece& subnet) {
         if (subnet.node.text_at("id") != subnet.key.name) {
             return bad_piece(subnet, "expected the 'id' " + subnet.key.name);
         }
@@ -249,7 +249,7 @@ std::vector<Piece> take_apart(ConfigNode& dhcp, Family family) {
     return Disassembly(family).run(dhcp);
 }
 
-Result<void> put_together(ConfigNode& dhcp, Family family, std::vector<Piece> pieces) {
+ObjectResult<void> put_together(ConfigNode& dhcp, Family family, std::vector<Piece> pieces) {
     return Assembly(dhcp, family).run(std::move(pieces));
 }
 

@@ -6,6 +6,7 @@
 
 #include "config/document/tree.h"
 #include "config/objects/object.h"
+#include "config/objects/object_error.h"
 
 namespace leasehold {
 
@@ -21,6 +22,6 @@ std::vector<Piece> take_apart(ConfigNode& dhcp, Family family);
 
 /// The reverse. It drops the reservations of subnets that are not among the pieces. It fails for a
 /// subnet whose network is missing, and for a piece that must not be in the database.
-Result<void> put_together(ConfigNode& dhcp, Family family, std::vector<Piece> pieces);
+ObjectResult<void> put_together(ConfigNode& dhcp, Family family, std::vector<Piece> pieces);
 
 }  // namespace leasehold

@@ -145,23 +145,18 @@ CommandAnswer failed_at(const Json& commands, std::size_t place, const std::stri
 /// For each object, the position of the last edit that touched it.
 using LastEdits = std::map<ObjectKey, std::size_t>;
 
-/// The edit of the first changed object that an error of the loader names.
-std::optional<std::size_t> edit_named_in(const std::string& error, const LastEdits& last_edits) {
-    const std::string text = error + " ";
-    std::size_t first = std::string::npos;
-    std::optional<std::size_t> found;
-    for (const auto& [key, place] : last_edits) {
-        // The loader sees the objects of a tag under the names of those for "all".
-        const std::string name =
-            is_per_tag(key.kind) ? key.text().substr(0, key.text().find('@')) + "@all" : key.text();
-        for (const char* end : {":", ";", ",", " "}) {
-            const std::size_t at = text.find(name + end);
-            if (at >= first) continue;
-            first = at;
-            found = place;
+/// The edit of the first changed object among the places of the loader's errors.
+std::optional<std::size_t> edit_at_fault(std::span<const std::string> places,
+                                         const LastEdits& last_edits) {
+    for (const std::string& place : places) {
+        for (const auto& [key, position] : last_edits) {
+            // The loader sees the objects of a tag under the names of those for "all".
+            const std::string name = key.text();
+            if (place == (is_per_tag(key.kind) ? name.substr(0, name.find('@')) + "@all" : name))
+                return position;
         }
     }
-    return found;
+    return std::nullopt;
 }
 
 /// Deltas keep their subnets open, and these commands do not look into a subnet.
@@ -222,9 +217,7 @@ CommandAnswer config_apply(const CommandContext& context) {
                                  "] has the unknown key '" + ignoring->ignored_key +
                                  "', which was ignored.");
     }
-    // An error of the loader has no arguments.
-    if (answer.result != CommandResult::Error || !answer.arguments.is_null()) return answer;
-    const auto place = edit_named_in(answer.text, last_edits);
+    const auto place = edit_at_fault(answer.faulty_places, last_edits);
     return place ? failed_at(commands, *place, answer.text) : answer;
 }
 

@@ -46,19 +46,24 @@ std::vector<std::string> differing_frontends(ControlledFrontend& frontend) {
 void name_differing_frontends(CommandAnswer& answer, ControlledFrontend& frontend) {
     const std::vector<std::string> names = differing_frontends(frontend);
     if (names.empty()) return;
-    std::string list;
-    for (const std::string& name : names) list += (list.empty() ? "" : ", ") + name;
-    add_sentence(answer, "These frontends now have another configuration: " + list +
+    add_sentence(answer, "These frontends now have another configuration: " + join(names, ", ") +
                              ". Send them the command too, or use config-control.");
     answer.arguments["differing-frontends"] = names;
 }
 
 /// Loads the draft as separate objects, so that errors and notes name the object and not a place in
 /// the tree. Errors about files and the host do not count, because the base has them too.
-Result<std::vector<std::string>> check_as_objects(const ConfigTree& tree, const ConfigObjects& base,
-                                                  const Draft& draft) {
+ObjectResult<std::vector<std::string>> check_as_objects(const ConfigTree& tree,
+                                                        const ConfigObjects& base,
+                                                        const Draft& draft) {
     return check_change({without_objects(tree.root), tree.origins}, base, draft,
                         [](ConfigTree merged) { return compile_config(std::move(merged)); });
+}
+
+CommandAnswer invalid_change(const ObjectError& error) {
+    CommandAnswer answer = failed(error.message);
+    answer.faulty_places = error.places;
+    return answer;
 }
 
 CommandAnswer edit_draft(Draft& draft, const ConfigObjects& of_file, const DraftChange& change,
@@ -104,7 +109,7 @@ CommandAnswer change_memory(const CommandContext& context, const ChangeRequest& 
         return answer;
     }
     const auto notes = check_as_objects(tree, base, draft);
-    if (!done) return failed(notes ? done.error().message : notes.error().message);
+    if (!done) return notes ? failed(done.error().message) : invalid_change(notes.error());
     if (notes) add_notes(answer, *notes);
     return answer;
 }
@@ -141,6 +146,7 @@ CommandAnswer change_database(const CommandContext& context, ChangeRequest reque
         return review.check(address_changes(of_file, before, after, frontends));
     };
     CommandAnswer answer;
+    request.on_invalid = [&](const ObjectError& error) { answer = invalid_change(error); };
     const auto edit = [&](Draft& draft, const ConfigState&) -> Result<void> {
         answer = edit_draft(draft, of_file, change, review);
         if (answer.result != CommandResult::Done) return fail(answer.text);

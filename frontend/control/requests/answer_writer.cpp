@@ -42,6 +42,7 @@ std::string AnswerWriter::next(const Stores* stores, std::size_t size) {
     return out;
 }
 
+// The frame is joined from texts, because the list is sent before its end is known.
 // "result" and "text" follow the list, so they can still report a database that failed halfway.
 bool AnswerWriter::write_list(LongList& list, const Stores& stores, std::size_t size,
                               std::string& out) {

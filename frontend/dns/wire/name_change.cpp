@@ -2,8 +2,7 @@
 
 #include <array>
 #include <ctime>
-
-#include "base/text.h"
+#include <nlohmann/json.hpp>
 
 namespace leasehold {
 namespace {
@@ -20,29 +19,23 @@ std::string kea_timestamp(WallTime when) {
 }  // namespace
 
 Bytes encode_name_change(const NameChange& change, WallTime now) {
-    const auto flag = [](bool value) { return value ? "true" : "false"; };
     const bool resolves_conflicts = change.mode == ConflictMode::CheckWithDhcid ||
                                     change.mode == ConflictMode::CheckExistsWithDhcid;
-    const std::pair<std::string_view, std::string> members[] = {
-        {"change-type", change.adds ? "0" : "1"},
-        {"forward-change", flag(change.forward)},
-        {"reverse-change", flag(change.reverse)},
-        {"fqdn", json_text(change.name + ".")},
-        {"ip-address", json_text(change.address.text())},
-        {"dhcid", json_text(to_hex(change.dhcid))},
+    const nlohmann::ordered_json members = {
+        {"change-type", change.adds ? 0 : 1},
+        {"forward-change", change.forward},
+        {"reverse-change", change.reverse},
+        {"fqdn", change.name + "."},
+        {"ip-address", change.address.text()},
+        {"dhcid", to_hex(change.dhcid)},
         // Kea requires this member, but only logs it.
-        {"lease-expires-on", json_text(kea_timestamp(now + seconds(change.ttl)))},
+        {"lease-expires-on", kea_timestamp(now + seconds(change.ttl))},
         // Despite its name, this is the TTL of the records.
-        {"lease-length", std::to_string(change.ttl)},
-        {"conflict-resolution-mode",
-         json_text(kConflictModeNames[static_cast<std::size_t>(change.mode)])},
+        {"lease-length", change.ttl},
+        {"conflict-resolution-mode", kConflictModeNames[static_cast<std::size_t>(change.mode)]},
         // Kea 2.2 knows only this one.
-        {"use-conflict-resolution", flag(resolves_conflicts)}};
-    std::string json;
-    for (const auto& [name, value] : members) {
-        json += (json.empty() ? "{" : ",") + json_text(name) + ":" + value;
-    }
-    json += '}';
+        {"use-conflict-resolution", resolves_conflicts}};
+    const std::string json = members.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
     Writer out;
     out.u16(static_cast<std::uint16_t>(json.size()));
     out.bytes(as_bytes(json));

@@ -8,6 +8,7 @@
 namespace leasehold {
 
 std::string user_context_with(ByteView information) {
+    // Joined, because it runs for each relayed lease: nlohmann takes 0.9 µs instead of 0.05.
     return R"({"ISC":{"relay-agent-info":{"sub-options":"0x)" + to_hex(information) + R"("}}})";
 }
 

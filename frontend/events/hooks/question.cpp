@@ -17,7 +17,8 @@ namespace {
 /// Longer values are cut, so that a client cannot make its question fail.
 constexpr std::size_t kFieldSizeMax = 255, kWantedOptionSizeMax = 1024;
 
-/// Appends fields to a question, and leaves out those that are empty.
+/// Appends fields to a question, and leaves out those that are empty. It runs for each packet, and
+/// nlohmann takes ten times as long (3.7 µs instead of 0.3).
 class QuestionWriter {
   public:
     QuestionWriter(Family family, std::string_view type) {
@@ -199,6 +200,7 @@ void HookQuestion::write_line(std::uint64_t id, std::string& out) const {
 }
 
 std::string hook_greeting(Family family, std::string_view frontend) {
+    // Joined, so that the name is escaped like the texts of the questions.
     return R"({"version":)" + std::to_string(kHookVersion) + R"(,"family":)" +
            (family == Family::V4 ? "4" : "6") + R"(,"frontend":)" + json_text(printable(frontend)) +
            "}\n";

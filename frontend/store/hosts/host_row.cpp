@@ -108,7 +108,7 @@ std::string text_of(const HostCells& cells, std::string_view column, std::size_t
 
 }  // namespace
 
-Result<HostRow> read_host(const Row& row, const OptionSchema& schema) {
+Result<HostRow> read_host(const Row& row, const OptionSchema& schema, bool with_options) {
     const HostCells cells(row, schema.family());
     HostRow read;
     Reservation& host = read.reservation;
@@ -132,10 +132,11 @@ Result<HostRow> read_host(const Row& row, const OptionSchema& schema) {
     host.server_hostname = text_of(cells, "server_hostname", kServerHostnameMax, read);
     host.boot_file_name = text_of(cells, "boot_file_name", kBootFileNameMax, read);
     host.classes = read_stored_classes(cells.text("client_classes"));
+    host.user_context = cells.text("user_context");
+    if (!with_options) return read;
     StoredOptions options = read_stored_options(cells.text("option_data"), schema);
     host.options = std::move(options.options);
     for (std::string& problem : options.problems) read.problems.push_back(std::move(problem));
-    host.user_context = cells.text("user_context");
     return read;
 }
 

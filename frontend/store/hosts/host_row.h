@@ -29,7 +29,7 @@ struct HostRow {
 
 /// Of the schema's family; of IPv6 a row has one address or prefix of its client. Error: a row that
 /// is no reservation at all (a view of somebody else's, say). Says which.
-Result<HostRow> read_host(const Row& row, const OptionSchema& schema);
+Result<HostRow> read_host(const Row& row, const OptionSchema& schema, bool with_options = true);
 
 /// Why the reserved address cannot be given in its subnet, and what to do. Empty if it can.
 std::string misplacement(const Reservation& host, const Prefix& subnet);

@@ -117,6 +117,7 @@ Result<ChangeResult> write_change(ConfigStore& store, StatePtr known, const Chan
         if (auto edited = edit(draft, *known); !edited) return tl::unexpected(edited.error());
         if (draft.changes().empty()) return ChangeResult{Unchanged, known, known};
         auto notes = check_change(file, known->objects, draft, compile);
+        if (!notes && request.on_invalid) request.on_invalid(notes.error());
         if (!notes) return tl::unexpected(notes.error());
         if (request.review) {
             const auto accepted = request.review(known->objects, draft.objects());

@@ -35,6 +35,8 @@ struct ChangeRequest {
     /// If set, it sees each valid change before that is written. Its error stops the change.
     std::function<Result<void>(const ConfigObjects& before, const ConfigObjects& after)> review =
         {};
+    /// If set, it learns why check_change() has refused the change.
+    std::function<void(const ObjectError&)> on_invalid = {};
 };
 
 struct ChangeResult {

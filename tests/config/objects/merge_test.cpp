@@ -154,6 +154,16 @@ TEST_F(ConfigObjectsTest, AChangeForAllIsCheckedAgainstEveryTag) {
     EXPECT_NE(verdict(draft_.objects(), next).find("DHCPv4 subnet 8"), std::string::npos);
 }
 
+TEST_F(ConfigObjectsTest, AConflictHasThePlacesOfBothObjects) {
+    put_subnet(draft_, 7, "10.7.0.0/24");
+    put_subnet(draft_, 8, "10.7.0.0/24");
+    const auto notes = check_change(file_tree(kBareFile), none_, draft_, [](ConfigTree tree) {
+        return compile_config(std::move(tree));
+    });
+    ASSERT_FALSE(notes);
+    EXPECT_EQ(join(notes.error().places, ", "), "DHCPv4 subnet 8, DHCPv4 subnet 7");
+}
+
 TEST_F(ConfigObjectsTest, AnObjectWithoutTagsIsCheckedToo) {
     put_subnet(draft_, 7, "10.7.0.0/33", {});
     EXPECT_NE(verdict(none_, draft_), "valid");
