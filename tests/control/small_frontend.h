@@ -243,7 +243,7 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
     std::string rest_of_answer() {
         std::string text;
         const auto rest = std::exchange(access.rest, nullptr);
-        for (std::string piece; rest && !(piece = rest(leases)).empty();) text += piece;
+        for (std::string piece; rest && !(piece = rest(stores)).empty();) text += piece;
         return text;
     }
 
