@@ -48,7 +48,6 @@ constexpr Advice kAdvice[] = {
     {"Lost connection to server", kReach},
     {"command denied to user", kOwner},
     {"is not allowed to connect to this", "The server lets this user in from other hosts only."},
-    {"the server is read-only", "Name the primary (-h, -P)."},
     {"BINLOG_FORMAT = STATEMENT",
      "Set the server's binlog_format to ROW, or to MIXED (SET GLOBAL, and in its my.cnf), and "
      "connect "

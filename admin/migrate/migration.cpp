@@ -36,8 +36,7 @@ tl::unexpected<Error> session_failed(const SessionError& error) { return fail(er
 
 /// Other errors of the kind Retry, such as a violated key or a cancelled statement, end the step.
 bool is_about_a_lock(const SessionError& error) {
-    return error.cause == SessionError::Cause::Lock ||
-           lower_case(error.message).find("deadlock") != std::string::npos;
+    return error.cause == SessionError::Cause::Lock || error.cause == SessionError::Cause::Deadlock;
 }
 
 }  // namespace

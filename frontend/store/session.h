@@ -34,6 +34,7 @@ struct SessionError {
     enum class Cause : std::uint8_t {
         Other,
         Lock,         ///< a Retry: another session did not release its lock in time
+        Deadlock,     ///< a Retry too
         FullDisk,     ///< the database has no space left
         IndexExists,  ///< on MySQL, which has no CREATE INDEX IF NOT EXISTS
         Pooler,       ///< a pooler has moved the session to another connection to the server

@@ -55,19 +55,15 @@ class JsonLines : public spdlog::formatter {
     void format(const spdlog::details::log_msg& message, spdlog::memory_buf_t& out) override {
         const std::string_view all(message.payload.data(), message.payload.size());
         const std::size_t id_size = std::min(all.find(' '), all.size());
-        const std::string time = utc(message.time);
-        const std::pair<std::string_view, std::string_view> members[] = {
-            {"time", time},
+        const nlohmann::ordered_json members = {
+            {"time", utc(message.time)},
             {"severity", trimmed(word_of(message.level))},
-            {"logger", {message.logger_name.data(), message.logger_name.size()}},
+            {"logger", std::string_view(message.logger_name.data(), message.logger_name.size())},
             {"id", all.substr(0, id_size)},
             {"text", trimmed(all.substr(id_size))},
             {"frontend", frontend_}};
-        std::string line;
-        for (const auto& [key, value] : members) {
-            line += (line.empty() ? "{" : ",") + json_text(key) + ":" + to_text(Json(value));
-        }
-        line += "}\n";
+        const std::string line =
+            members.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
         out.append(line.data(), line.data() + line.size());
     }
     std::unique_ptr<formatter> clone() const override {

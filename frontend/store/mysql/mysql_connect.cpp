@@ -211,8 +211,9 @@ SessionResult<MySqlServer> set_up_mysql(const DatabaseConfig& database, const st
     const auto answer = run(std::string(statements::kTakesNoWrites), nullptr);
     if (!answer) return tl::unexpected(answer.error());
     if (!database.readonly && answer->rows.at(0).at(0) != Cell(std::int64_t{0})) {
-        return tl::unexpected(
-            SessionError{Kind::Lost, where + "the server is read-only, perhaps a standby"});
+        return tl::unexpected(SessionError{
+            Kind::Lost,
+            where + "the server is read-only, perhaps a standby; writing needs the primary"});
     }
     // An answer, or nothing where the server does not know the variable.
     const auto ask = [&run](const std::string& sql) -> SessionResult<std::optional<Answer>> {

@@ -57,6 +57,7 @@ bool mysql_takes_no_writes(int code) { return code == 1290 || code == 1792 || co
 SessionError::Cause mysql_error_cause(int code, std::string_view message) {
     using enum SessionError::Cause;
     if (code == 1205 || code == 3572) return Lock;  // lock wait, NOWAIT
+    if (code == 1213) return Deadlock;
     if (code == 1061) return IndexExists;
     // Disk full, table full; or the system's ENOSPC, as a file or the storage engine reports it.
     constexpr std::string_view kNoSpace[] = {"rrcode: 28 ", "rrno: 28 ", "rror 28 "};

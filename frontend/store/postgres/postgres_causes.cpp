@@ -10,6 +10,7 @@ constexpr const char* kUnknownStatement = "26000";
 constexpr const char* kDuplicateStatement = "42P05";
 constexpr const char* kUndefinedTable = "42P01";
 constexpr const char* kLockNotAvailable = "55P03";
+constexpr const char* kDeadlockDetected = "40P01";
 constexpr const char* kDiskFull = "53100";
 
 }  // namespace
@@ -39,6 +40,7 @@ SessionError with_cause(SessionError error, const std::exception& thrown) {
     if (from_server == nullptr) return error;
     const std::string code(from_server->sqlstate());
     if (code == kLockNotAvailable) error.cause = SessionError::Cause::Lock;
+    if (code == kDeadlockDetected) error.cause = SessionError::Cause::Deadlock;
     if (code == kDiskFull) error.cause = SessionError::Cause::FullDisk;
     if (code == kUnknownStatement || code == kDuplicateStatement) {
         error.cause = SessionError::Cause::Pooler;
