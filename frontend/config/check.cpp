@@ -27,18 +27,6 @@ constexpr Scopes kOfCallers = Scope::Authentication | Scope::AuthenticationClien
 constexpr Scopes kHighAvailability = Scope::HaRelationship | Scope::HaThreads |
                                      Scope::HaStateMachine | Scope::HaState | Scope::HaPeer;
 
-/// Does the keyword take an expression? Those of classes all end in "test".
-bool takes_expression(std::string_view keyword) {
-    constexpr std::string_view kOfHooks[] = {"add",
-                                             "supersede",
-                                             "remove",
-                                             "identifier-expression",
-                                             "hostname-expr",
-                                             "request-parser-format",
-                                             "response-parser-format"};
-    return keyword.ends_with("test") || std::ranges::find(kOfHooks, keyword) != std::end(kOfHooks);
-}
-
 class Checker {
   public:
     Checker(bool json, ConfigProblems& problems) : json_(json), problems_(problems) {}
@@ -113,20 +101,20 @@ class Checker {
             value.kind == NodeKind::Null ? origin : std::max(value.origin, origin);
         if (!has_type(value, keyword)) {
             // What stands where a secret belongs may be one: it is not repeated.
-            const bool hides = is_secret(keyword)
+            const bool hides = keyword.has(kIsSecret)
                                    ? value.kind == NodeKind::Plain
                                    : keyword.name == "tsig-keys" && !value.text.empty();
             const std::string got = hides ? "something else" : describe(value);
             return problems_.error(value_origin, path,
                                    "expected " + expected(keyword) + ", got " + got);
         }
-        if (is_secret(keyword) && value.text == kHiddenSecret) {
+        if (keyword.has(kIsSecret) && value.text == kHiddenSecret) {
             problems_.error(value_origin, path,
                             "was hidden by config-get, which shows it to an admin only: write the "
                             "secret itself");
         }
-        if (keyword.name != "comment" && !is_secret(keyword)) {
-            check_signs(value, value_origin, path, takes_expression(keyword.name));
+        if (keyword.name != "comment" && !keyword.has(kIsSecret)) {
+            check_signs(value, value_origin, path, keyword.has(kIsExpression));
         }
         if (keyword.type == ValueType::Text && kOfCallers.contain(scope) &&
             trimmed(value.text).size() != value.text.size()) {
@@ -242,11 +230,6 @@ class Checker {
                 return value.kind == NodeKind::List || value.kind == NodeKind::Map;
         }
         return false;
-    }
-
-    static bool is_secret(const Keyword& keyword) {
-        return keyword.name.ends_with("password") || keyword.name == "key" ||
-               keyword.name == "previous-key" || keyword.name == "secret";
     }
 
     static bool is_word(std::string_view text, std::string_view words) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "codec/option_value.h"
 #include "config/document/section.h"
 #include "config/document/tree_json.h"
@@ -12,66 +13,15 @@
 namespace leasehold {
 namespace {
 
-// The defaults that we share with Kea. Completion adds those that depend on the configuration. In
-// names, '#' stands for 4 or 6.
-constexpr const char* kServer = R"({
-    "allocator": "iterative", "cache-threshold": 0.25, "client-classes": [],
-    "ddns-conflict-resolution-mode": "check-with-dhcid", "ddns-generated-prefix": "myhost",
-    "ddns-override-client-update": false, "ddns-override-no-update": false,
-    "ddns-replace-client-name": "never", "ddns-send-updates": true, "ddns-update-on-renew": false,
-    "dhcp-ddns": {
-        "enable-updates": false, "max-queue-size": 1024, "ncr-format": "JSON",
-        "ncr-protocol": "UDP", "sender-ip": "0.0.0.0", "sender-port": 0, "server-ip": "127.0.0.1",
-        "server-port": 53001 },
-    "dhcp-queue-control": { "capacity": 64, "enable-queue": false, "queue-type": "kea-ring#" },
-    "dhcp4o6-port": 0, "early-global-reservations-lookup": false,
-    "expired-leases-processing": {
-        "flush-reclaimed-timer-wait-time": 25, "max-reclaim-leases": 100, "max-reclaim-time": 250,
-        "reclaim-timer-wait-time": 10, "unwarned-reclaim-cycles": 5 },
-    "hooks-libraries": [], "interfaces-config": { "interfaces": [], "re-detect": true },
-    "ip-reservations-unique": true, "loggers": [],
-    "multi-threading": { "enable-multi-threading": true }, "option-data": [], "option-def": [],
-    "parked-packet-limit": 256, "reservations": [], "reservations-lookup-first": false,
-    "sanity-checks": { "extended-info-checks": "fix", "lease-checks": "warn" }, "server-tag": "",
-    "shared-networks": [], "statistic-default-sample-age": 0, "statistic-default-sample-count": 20,
-    "store-extended-info": false, "subnet#": [], "t1-percent": 0.5 })";
-constexpr const char* kServer4 = R"({
-    "authoritative": false, "boot-file-name": "", "calculate-tee-times": false,
-    "echo-client-id": true, "match-client-id": true, "next-server": "0.0.0.0",
-    "server-hostname": "", "stash-agent-options": false, "t2-percent": 0.875 })";
-constexpr const char* kServer6 = R"({
-    "calculate-tee-times": true, "mac-sources": ["any"], "pd-allocator": "iterative",
-    "relay-supplied-options": ["65"], "t2-percent": 0.8,
-    "server-id": { "enterprise-id": 0, "htype": 0, "identifier": "", "persist": true, "time": 0,
-                   "type": "LLT" } })";
-constexpr const char* kModes = R"({
-    "reservations-global": false, "reservations-in-subnet": true,
-    "reservations-out-of-pool": false })";
-constexpr const char* kNames = R"({
-    "ddns-qualifying-suffix": "", "hostname-char-replacement": "",
-    "hostname-char-set": "[^A-Za-z0-9.-]" })";
-constexpr const char* kNetwork = R"({
-    "interface": "", "option-data": [], "relay": { "ip-addresses": [] }, "subnet#": [] })";
-constexpr const char* kSubnet = R"({
-    "interface": "", "option-data": [], "pools": [], "relay": { "ip-addresses": [] },
-    "reservations": [] })";
-constexpr const char* kSubnet4 =
-    R"({ "4o6-interface": "", "4o6-interface-id": "", "4o6-subnet": "" })";
-constexpr const char* kSubnet6 = R"({ "pd-pools": [] })";
-constexpr const char* kPool = R"({ "option-data": [] })";
-constexpr const char* kDefinition =
-    R"({ "array": false, "encapsulate": "", "record-types": "", "space": "dhcp#" })";
-constexpr const char* kOption =
-    R"({ "always-send": false, "never-send": false, "space": "dhcp#" })";
-constexpr const char* kBoot4 =
-    R"({ "boot-file-name": "", "next-server": "0.0.0.0", "server-hostname": "" })";
-constexpr const char* kClass = R"({ "option-data": [] })";
-constexpr const char* kClass4 = R"({
-    "boot-file-name": "", "next-server": "0.0.0.0", "option-def": [], "server-hostname": "" })";
-constexpr const char* kLogOutput =
-    R"({ "flush": true, "maxsize": 10240000, "maxver": 1, "pattern": "" })";
-constexpr const char* kHost = R"({ "client-classes": [], "hostname": "", "option-data": [] })";
-constexpr const char* kHost6 = R"({ "ip-addresses": [], "prefixes": [] })";
+/// The defaults that config-get adds to a map. Completion adds those that depend on other settings.
+Json shown_defaults(Scope scope, Family family) {
+    Json map = Json::object();
+    for (const Keyword& row : keywords()) {
+        if (!row.scopes.contain(scope) || !row.standard.shown_in.contain(scope)) continue;
+        map[std::string(row.name)] = default_of(row, family);
+    }
+    return map;
+}
 
 /// Adds the entries of `standard` that `map` lacks, also within nested maps.
 void fill(Json& map, const Json& standard) {
@@ -129,27 +79,15 @@ void complete_loggers(Json& loggers, const std::string& program) {
         if (own.is_string()) severity = own.get<std::string>();
     }
     for (Json& one : loggers) {
-        fill(one, {{"debuglevel", 0}, {"severity", severity}});
+        fill(one, {{"severity", severity}});
+        fill(one, shown_defaults(Scope::Logger, Family::V4));
         for (const char* key : {"output-options", "output_options"}) {
             if (!one.contains(key)) continue;
-            for (Json& output : one[key]) fill(output, Json::parse(kLogOutput));
+            for (Json& output : one[key])
+                fill(output, shown_defaults(Scope::LogOutput, Family::V4));
         }
     }
 }
-
-/// The defaults for one kind of map, parsed once: those of both families, plus those of this one.
-class Defaults {
-  public:
-    Defaults(Family family, std::string both, const char* of4 = "{}", const char* of6 = "{}") {
-        std::ranges::replace(both, '#', family == Family::V4 ? '4' : '6');
-        map_ = Json::parse(both);
-        fill(map_, Json::parse(family == Family::V4 ? of4 : of6));
-    }
-    void operator()(Json& map) const { fill(map, map_); }
-
-  private:
-    Json map_;
-};
 
 /// Roughly the length of the node as JSON text.
 std::size_t text_size_of(const ConfigNode& node) {
@@ -190,15 +128,22 @@ class Completion {
     void run(Json& dhcp, const ProcessSettings& process, bool has_old_mode) {
         move_comments(dhcp);
         if (config_.dhcp_ddns.enable_updates) translate_old_ddns_keywords(dhcp);
-        Defaults(config_.family, kServer, kServer4, kServer6)(dhcp);
-        add_libraries(dhcp["hooks-libraries"]);
+        Json standard = defaults(Scope::Dhcp4, Scope::Dhcp6);
         // The defaults of newer keywords would override the older keywords that they replace.
-        if (!has_old_mode) fill(dhcp, Json::parse(kModes));
+        for (const char* key :
+             {"reservations-global", "reservations-in-subnet", "reservations-out-of-pool"}) {
+            if (has_old_mode) standard.erase(key);
+        }
         const Json& ddns = dhcp["dhcp-ddns"];
         const bool old_names = ddns.contains("qualifying-suffix") ||
                                ddns.contains("hostname-char-set") ||
                                ddns.contains("hostname-char-replacement");
-        if (!old_names) fill(dhcp, Json::parse(kNames));
+        for (const char* key :
+             {"ddns-qualifying-suffix", "hostname-char-set", "hostname-char-replacement"}) {
+            if (old_names) standard.erase(key);
+        }
+        fill(dhcp, standard);
+        add_libraries(dhcp["hooks-libraries"]);
         if (!dhcp.contains("control-socket")) fill(dhcp, {{"control-sockets", Json::array()}});
         fill(dhcp, server_values(process));
         fill_lifetime(dhcp, Json::object());
@@ -214,7 +159,7 @@ class Completion {
     /// `dhcp` must have at least the global lifetimes.
     void complete_network(Json& network, Json& dhcp) {
         fill_lifetime(dhcp, Json::object());
-        network_defaults_(network);
+        fill(network, network_defaults_);
         if (!config_.follows_database) fill_lifetime(network, dhcp);
         options(network);
         for (Json& subnet : network[numbered("subnet", family_)]) complete_subnet(subnet);
@@ -222,7 +167,7 @@ class Completion {
 
     void complete_subnet(Json& json) {
         json["id"] = ids_.of(json.value("id", 0U));
-        subnet_defaults_(json);
+        fill(json, subnet_defaults_);
         const Subnet* subnet = config_.subnet(json["id"].get<std::uint32_t>());
         if (subnet != nullptr) {
             if (!config_.follows_database) fill(json, values_of(*subnet));
@@ -233,23 +178,23 @@ class Completion {
         for (const char* key : {"pools", "pd-pools"}) {
             if (!json.contains(key)) continue;
             for (Json& pool : json[key]) {
-                pool_defaults_(pool);
+                fill(pool, pool_defaults_);
                 options(pool);
             }
         }
     }
 
     void complete_class(Json& one) {
-        class_defaults_(one);
+        fill(one, class_defaults_);
         for (Json& option : one["option-data"]) {
-            option_defaults_(option);
+            fill(option, option_defaults_);
             // An option that the class defines itself is not in the global schema.
             if (definition_of(option)) complete_option(option);
         }
     }
 
     void complete_host(Json& host) const {
-        host_defaults_(host);
+        fill(host, host_defaults_);
         for (const auto type :
              {IdentifierType::HwAddress, IdentifierType::Duid, IdentifierType::CircuitId,
               IdentifierType::ClientId, IdentifierType::FlexId}) {
@@ -261,6 +206,10 @@ class Completion {
     }
 
   private:
+    Json defaults(Scope of4, Scope of6) const {
+        return shown_defaults(family_ == Family::V4 ? of4 : of6, family_);
+    }
+
     /// Stork and pykeadhcp decide by the libraries which commands they may send.
     void add_libraries(Json& libraries) const {
         std::vector<std::string> names = {"libdhcp_lease_cmds.so", "libdhcp_host_cmds.so",
@@ -325,13 +274,13 @@ class Completion {
     }
 
     void definitions(Json& dhcp) {
-        for (Json& one : dhcp["option-def"]) definition_defaults_(one);
+        for (Json& one : dhcp["option-def"]) fill(one, definition_defaults_);
     }
 
     void options(Json& around) const {
         for (Json& option : around["option-data"]) {
             if (!is_option(option)) continue;
-            option_defaults_(option);
+            fill(option, option_defaults_);
             complete_option(option);
         }
     }
@@ -355,13 +304,26 @@ class Completion {
     const Config& config_;
     SubnetIds ids_;
     const Family family_ = config_.family;
-    const Defaults network_defaults_{family_, kNetwork},
-        subnet_defaults_{family_, kSubnet, kSubnet4, kSubnet6}, pool_defaults_{family_, kPool},
-        host_defaults_{family_, kHost, kBoot4, kHost6}, definition_defaults_{family_, kDefinition},
-        option_defaults_{family_, kOption}, class_defaults_{family_, kClass, kClass4};
+    const Json network_defaults_ = defaults(Scope::SharedNetwork4, Scope::SharedNetwork6);
+    const Json subnet_defaults_ = defaults(Scope::Subnet4, Scope::Subnet6);
+    const Json pool_defaults_ = defaults(Scope::Pool4, Scope::Pool6);
+    const Json host_defaults_ = defaults(Scope::Reservation4, Scope::Reservation6);
+    const Json class_defaults_ = defaults(Scope::ClientClass4, Scope::ClientClass6);
+    const Json definition_defaults_ = shown_defaults(Scope::OptionDef, family_);
+    const Json option_defaults_ = shown_defaults(Scope::OptionData, family_);
 };
 
 }  // namespace
+
+Json default_of(const Keyword& row, Family family) {
+    const std::string_view text = row.standard.of(family);
+    if (row.type == ValueType::Map) return shown_defaults(row.inside, family);
+    if (row.type == ValueType::MapList || row.type == ValueType::TextList) {
+        return text.empty() ? Json::array() : Json(split(text, ','));
+    }
+    const bool is_text = row.type == ValueType::Text || !Json::accept(text);
+    return is_text ? Json(text) : Json::parse(text);
+}
 
 Json effective_document(const Configs& configs) {
     Json document = Json::object();
@@ -444,10 +406,8 @@ Json effective_classes(const Configs& configs, Family family) {
 }
 
 void remove_late_defaults(Json& dhcp) {
-    const Json defaults = Json::parse(kServer6);
-    for (const char* key : {"mac-sources", "server-id"}) {
-        if (dhcp.contains(key) && dhcp[key] == defaults[key]) dhcp.erase(key);
-    }
+    const Json standard = default_of(*find_keyword(Scope::Dhcp6, "mac-sources"), Family::V6);
+    if (dhcp.value("mac-sources", Json()) == standard) dhcp.erase("mac-sources");
 }
 
 void complete_hosts(std::vector<Json>& hosts, const Config& config) {

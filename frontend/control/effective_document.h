@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "config/keywords/keywords.h"
 #include "control/envelope.h"
 #include "domain/config.h"
 #include "domain/configs.h"
@@ -36,5 +37,8 @@ void complete_hosts(std::vector<Json>& hosts, const Config& config);
 /// Removes the defaults that earlier releases did not show, so that frontends of different releases
 /// agree on a configuration's hash. `dhcp` is a section of effective_document().
 void remove_late_defaults(Json& dhcp);
+
+/// The row's default. A map has those of its keywords that config-get shows.
+Json default_of(const Keyword& row, Family family);
 
 }  // namespace leasehold

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/check.h"
+#include "config/keywords/keywords.h"
 #include "domain/settings/process_settings.h"
 #include "server/control/control_keys.h"
 #include "server/file_guard.h"
@@ -98,24 +100,31 @@ std::vector<std::string> needs_restart(const Configs& running, const Configs& wa
     }
     if (!keywords.empty()) return keywords;
     const ProcessSettings &before = *running.process, &after = *wanted.process;
-    const auto compare = [&](const auto& was, const auto& is, const char* keyword) {
+    // Effective values are compared, because two spellings may mean the same.
+    auto flagged = keyword_paths(kNeedsRestart);
+    const auto compare = [&](const auto& was, const auto& is, const char* keyword,
+                             const char* other_spelling = "") {
+        check(flagged.erase(keyword) == 1, "a compared keyword has kNeedsRestart");
+        flagged.erase(other_spelling);
         if (was != is) keywords.push_back(section_of(wanted.main_family()) + "/" + keyword);
     };
     compare(without_password(before.lease_database), without_password(after.lease_database),
             "lease-database");
     // With use-lease-database, one change would otherwise be named twice.
-    if (before.config_control && after.config_control && keywords.empty()) {
-        compare(without_password(before.config_control->database),
-                without_password(after.config_control->database),
-                "config-control/config-databases");
-    }
+    const bool counts = before.config_control && after.config_control && keywords.empty();
+    const auto database_of = [&](const ProcessSettings& process) {
+        return counts ? without_password(process.config_control->database) : DatabaseConfig{};
+    };
+    compare(database_of(before), database_of(after), "config-control/config-databases",
+            "config-control/use-lease-database");
     compare(without_passwords(before.hosts_databases), without_passwords(after.hosts_databases),
-            "hosts-databases");
+            "hosts-databases", "hosts-database");
     compare(before.lease_history.enabled, after.lease_history.enabled, "lease-history/enabled");
     compare(before.cluster.address, after.cluster.address, "cluster/address");
     compare(before.cluster.port, after.cluster.port, "cluster/port");
     compare(before.workers, after.workers, "multi-threading/thread-pool-size");
     compare(before.lane_size, after.lane_size, "multi-threading/packet-queue-size");
+    check(flagged.empty(), "every keyword with kNeedsRestart is compared");
     return keywords;
 }
 

@@ -6,6 +6,7 @@
 #include "base/signs.h"
 #include "base/text.h"
 #include "config/document/value.h"
+#include "config/keywords/keywords.h"
 
 namespace leasehold {
 namespace {
@@ -200,6 +201,8 @@ void add_from_tree(const ConfigNode& node, bool is_secret, std::vector<std::stri
 }  // namespace
 
 bool names_secret(std::string_view key) {
+    static const std::vector<Keyword> kSecretRows = keywords_with(kIsSecret);
+    if (std::ranges::count(kSecretRows, key, &Keyword::name) > 0) return true;
     std::string_view rest = key;
     std::string word = take_last_word(rest);
     if (std::ranges::any_of(kPlaceWords, [&](auto place) { return word.ends_with(place); })) {

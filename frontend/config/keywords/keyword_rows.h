@@ -8,6 +8,9 @@
 
 namespace leasehold {
 
+/// For KeywordDefault::shown_in.
+constexpr Scopes kShown = Scopes::all(), kShownGlobally = Scope::Dhcp4 | Scope::Dhcp6;
+
 std::span<const Keyword> keyword_rows4();
 std::span<const Keyword> keyword_rows6();
 /// Databases, sockets, loggers, D2: what both families share.

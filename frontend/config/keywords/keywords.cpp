@@ -36,10 +36,11 @@ static_assert(std::size(kScopeNames) == kScopeCount);
 
 constexpr Keyword kEverywhere[] = {
     // Kea's two ways of remarking on anything.
-    {Scope::File, "user-context", ValueType::Map, KeywordStatus::Built,
+    {Scopes::all(), "user-context", ValueType::Map, "", kFromDatabase,
+     "Any data of your own, and the settings of some libraries.",
      "ConfigKeywords.WelcomesRemarksEverywhere"},
-    {Scope::File, "comment", ValueType::Text, KeywordStatus::Built,
-     "ConfigKeywords.WelcomesRemarksEverywhere"},
+    {Scopes::all(), "comment", ValueType::Text, "", kIsPlain | kFromDatabase,
+     "A remark of your own.", "ConfigKeywords.WelcomesRemarksEverywhere"},
 };
 
 std::vector<Keyword> all_rows() {
@@ -48,12 +49,7 @@ std::vector<Keyword> all_rows() {
          {keyword_rows4(), keyword_rows6(), keyword_rows_common(), keyword_rows_hooks()}) {
         rows.insert(rows.end(), part.begin(), part.end());
     }
-    for (Keyword row : kEverywhere) {
-        for (std::size_t scope = 0; scope < kScopeCount; ++scope) {
-            row.scopes = row.scopes | Scopes(static_cast<Scope>(scope));
-        }
-        rows.push_back(row);
-    }
+    rows.insert(rows.end(), std::begin(kEverywhere), std::end(kEverywhere));
     return rows;
 }
 
@@ -93,6 +89,42 @@ std::size_t distance(std::string_view left, std::string_view right) {
 std::span<const Keyword> keywords() {
     static const std::vector<Keyword> kRows = all_rows();
     return kRows;
+}
+
+std::string_view KeywordDefault::of(Family family) const {
+    const std::size_t bar = text.find('|');
+    if (bar == std::string_view::npos) return text;
+    return family == Family::V4 ? text.substr(0, bar) : text.substr(bar + 1);
+}
+
+std::vector<Keyword> keywords_with(unsigned flags) {
+    std::vector<Keyword> rows;
+    for (const Keyword& row : keywords()) {
+        if (row.has(flags)) rows.push_back(row);
+    }
+    return rows;
+}
+
+std::map<std::string, const Keyword*> keyword_paths(unsigned flags,
+                                                    const std::vector<Scope>& scopes) {
+    std::map<std::string, const Keyword*> paths;
+    for (const Scope scope : scopes) {
+        if (scope == Scope::Free) continue;
+        for (const auto& [name, row] : index()[static_cast<std::size_t>(scope)]) {
+            if (row->has(flags)) {
+                paths.emplace(name, row);
+                continue;
+            }
+            const auto inside =
+                scope == Scope::Hook && name == "parameters"
+                    ? std::vector{Scope::HaParameters, Scope::HookParameters, Scope::EventLibrary}
+                    : std::vector{row->inside};
+            for (const auto& [path, inner] : keyword_paths(flags, inside)) {
+                paths.emplace(std::string(name) + "/" + path, inner);
+            }
+        }
+    }
+    return paths;
 }
 
 const Keyword* find_keyword(Scope scope, std::string_view name) {

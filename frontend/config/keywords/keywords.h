@@ -2,10 +2,14 @@
 // Every keyword of Kea's configuration as a table: one row says where it may stand, what its value
 // is, and what it does here. A setting is added by its row, its reader and its talk.
 
+#include <bit>
 #include <cstdint>
+#include <cstdlib>
+#include <map>
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "codec/family.h"
 
@@ -79,6 +83,12 @@ enum class Scope : std::uint8_t {
 /// A set of scopes.
 class Scopes {
   public:
+    constexpr Scopes() = default;
+    static constexpr Scopes all() {
+        Scopes scopes;
+        scopes.low_ = scopes.high_ = UINT64_MAX;
+        return scopes;
+    }
     constexpr Scopes(Scope scope) {
         const auto number = static_cast<unsigned>(scope);
         (number < 64 ? low_ : high_) = std::uint64_t{1} << (number % 64);
@@ -87,6 +97,7 @@ class Scopes {
         const Scopes one(scope);
         return ((low_ & one.low_) | (high_ & one.high_)) != 0;
     }
+    bool operator==(const Scopes&) const = default;
     friend constexpr Scopes operator|(Scopes left, Scopes right) {
         left.low_ |= right.low_;
         left.high_ |= right.high_;
@@ -116,24 +127,130 @@ enum class KeywordStatus : std::uint8_t {
     NotYet,    ///< refused; `says` which part of the work brings it
 };
 
-struct Keyword {
-    Scopes scopes;
-    std::string_view name;
+/// The values that a keyword takes: Text, {Integer, 1, 99}, {Word, "a|b"}, {Map, Scope::Relay}.
+struct KeywordValues {
+    constexpr KeywordValues(ValueType of, Scope scope = Scope::Free) : type(of), inside(scope) {}
+    constexpr KeywordValues(ValueType of, std::string_view choice) : type(of), words(choice) {}
+    constexpr KeywordValues(ValueType of, std::uint64_t from, std::uint64_t to,
+                            std::string_view choice = "")
+        : type(of), min(from), max(to), words(choice) {}
+
     ValueType type;
-    KeywordStatus status;
-    std::string_view says;
-    /// The value (true, 0, iterative …), or several ("a|b"), that asks for nothing: accepted
-    /// silently whatever the status. An empty text, list or map never asks for anything.
-    std::string_view harmless = {};
     /// Of the maps of Map and MapList.
     Scope inside = Scope::Free;
     /// Of Integer; `max` 0 means 4294967295.
     std::uint64_t min = 0, max = 0;
     /// Of Word: "a|b|c", compared without regard to case. Of Integer: what may stand there instead.
-    std::string_view words = {};
+    std::string_view words;
+};
+
+struct KeywordDefault {
+    constexpr KeywordDefault(const char* value, Scopes shown = {}) : text(value), shown_in(shown) {}
+    std::string_view of(Family family) const;
+
+    /// Without quotes, a list with commas, "DHCPv4's|DHCPv6's" if they differ. "": there is none,
+    /// it is empty, or it depends on other settings. An inherited value comes before it.
+    std::string_view text;
+    /// Where config-get adds it. Showing a further one changes the hash of every configuration.
+    Scopes shown_in;
+};
+
+// What a value is. A text is exactly one of these.
+constexpr unsigned kIsPlain = 1U << 0;
+constexpr unsigned kIsExpression = 1U << 1;
+constexpr unsigned kIsSecret = 1U << 2;       ///< hidden wherever a key has this name
+constexpr unsigned kReadsFile = 1U << 3;      ///< guarded wherever a key has this name
+constexpr unsigned kWritesFile = 1U << 4;     ///< likewise
+constexpr unsigned kOpensDatabase = 1U << 5;  ///< which may be a file
+constexpr unsigned kRunsProgram = 1U << 6;    ///< or names the socket of one
+constexpr unsigned kNamesFile = kReadsFile | kWritesFile | kOpensDatabase | kRunsProgram;
+// How a setting changes.
+constexpr unsigned kNeedsRestart = 1U << 7;
+constexpr unsigned kFromDatabase = 1U << 8;  ///< a revision may hold it as a global setting
+constexpr unsigned kPerHost = 1U << 9;       ///< may differ in a cluster, so the hash leaves it out
+
+struct KeywordUse {
+    constexpr KeywordUse(unsigned all, std::string_view of = "", std::string_view with = "")
+        : flags(all), library(of), fixed_with(with) {}
+
+    unsigned flags;
+    /// Of a hook's parameter that names a file or a program: the library that uses it.
+    std::string_view library;
+    /// Of a program, or a file whose secret leaves the host: the keywords beside it ("a|b") that a
+    /// command may not change either.
+    std::string_view fixed_with;
+};
+
+/// The tables are constexpr, so a row that breaks a rule does not compile.
+struct Keyword : KeywordValues {
+    /// A keyword that is built.
+    constexpr Keyword(Scopes where, std::string_view key, KeywordValues values,
+                      KeywordDefault usual, KeywordUse used, std::string_view sentence,
+                      std::string_view test, std::string_view idle = "")
+        : KeywordValues(values),
+          scopes(where),
+          name(key),
+          says(test),
+          harmless(idle),
+          meaning(sentence),
+          standard(usual),
+          use(used) {
+        const bool is_text =
+            type == ValueType::Text || type == ValueType::TextList || type == ValueType::List;
+        const unsigned kind = use.flags & (kIsPlain | kIsExpression | kIsSecret | kNamesFile);
+        const bool of_hook =
+            scopes.contain(Scope::HookParameters) || scopes.contain(Scope::EventLibrary);
+        rule(meaning.ends_with('.') && !says.empty(), "give a sentence of meaning, and a test");
+        rule(is_text ? std::has_single_bit(kind) : use.flags != 0, "say what the value is");
+        rule(!has(kFromDatabase) || !has(kIsSecret | kNamesFile), "this must stay in the file");
+        rule(!has(kNamesFile) || type == ValueType::Text, "the guard sees only single texts");
+        rule(!of_hook || !is_fixed() || !use.library.empty(), "name the library");
+        rule(!name.ends_with("password") || has(kIsSecret), "a password is secret");
+    }
+    /// A keyword that nothing reads.
+    constexpr Keyword(Scopes where, std::string_view key, KeywordValues values, KeywordStatus state,
+                      std::string_view reason, std::string_view idle = "",
+                      KeywordDefault usual = "", unsigned flags = 0)
+        : KeywordValues(values),
+          scopes(where),
+          name(key),
+          status(state),
+          says(reason),
+          harmless(idle),
+          standard(usual),
+          use(flags) {
+        rule(status != KeywordStatus::Built, "give a default, flags and a meaning");
+    }
+
+    /// Does it have any of these flags?
+    constexpr bool has(unsigned flags) const { return (use.flags & flags) != 0; }
+    /// A command may keep or remove such a setting, but not add or change it.
+    constexpr bool is_fixed() const { return has(kRunsProgram) || !use.fixed_with.empty(); }
+
+    Scopes scopes;
+    std::string_view name;
+    KeywordStatus status = KeywordStatus::Built;
+    std::string_view says;
+    /// The value (true, 0, iterative …), or several ("a|b"), that asks for nothing: accepted
+    /// silently whatever the status. An empty text, list or map never asks for anything.
+    std::string_view harmless;
+    std::string_view meaning;
+    KeywordDefault standard;
+    KeywordUse use;
+
+  private:
+    static constexpr void rule(bool holds, const char* /*remedy*/) {
+        if (!holds) std::abort();
+    }
 };
 
 std::span<const Keyword> keywords();
+/// The rows that have any of these flags.
+std::vector<Keyword> keywords_with(unsigned flags);
+/// The outermost of those within `scopes`, by their paths, such as "cluster/port".
+std::map<std::string, const Keyword*> keyword_paths(unsigned flags,
+                                                    const std::vector<Scope>& scopes = {
+                                                        Scope::Dhcp4, Scope::Dhcp6});
 /// nullptr: no such keyword in this scope.
 const Keyword* find_keyword(Scope scope, std::string_view name);
 /// Is it a keyword of some scope?

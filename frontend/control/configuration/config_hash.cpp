@@ -90,10 +90,6 @@ std::string hash_of_settings(Json document, const Configs& configs, const std::s
     // Leave out the settings that may differ from host to host.
     for (Json& dhcp : document) {
         for (Json* relationship : relationships_in(dhcp)) relationship->erase("this-server-name");
-        for (const char* key : {"control-socket", "control-sockets", "interfaces-config",
-                                "lease-database", "loggers", "multi-threading"}) {
-            dhcp.erase(key);
-        }
         if (configs.merged_from != nullptr) dhcp.erase("config-control");
         remove_late_defaults(dhcp);
         erase_own_settings(dhcp);

@@ -8,6 +8,7 @@
 
 #include "config/document/section.h"
 #include "config/document/value.h"
+#include "config/keywords/keywords.h"
 #include "domain/settings/control_settings.h"
 
 namespace leasehold {
@@ -22,13 +23,20 @@ struct Kept {
         return dhcp.has(key) || (!older.empty() && dhcp.has(older));
     }
 };
-/// The control sockets, and the keywords for which needs_restart() asks for a restart.
-constexpr Kept kKept[] = {{"control-sockets", "control-socket"},
-                          {"hosts-databases", "hosts-database", false},
-                          {"lease-database"},
-                          {"lease-history"},
-                          {"cluster"},
-                          {"multi-threading"}};
+
+/// The control sockets, and the maps in which a change needs a restart.
+std::vector<Kept> kept_settings() {
+    static const auto kPaths = keyword_paths(kNeedsRestart);
+    std::vector<Kept> all = {{"control-sockets", "control-socket"},
+                             {"hosts-databases", "hosts-database", false}};
+    for (const auto& [path, row] : kPaths) {
+        const std::string_view key = std::string_view(path).substr(0, path.find('/'));
+        if (key == "config-control") continue;  // see keep_config_control()
+        const auto is_it = [&](const Kept& kept) { return kept.key == key || kept.older == key; };
+        if (std::ranges::none_of(all, is_it)) all.push_back({key});
+    }
+    return all;
+}
 
 std::vector<ConfigNode*> subnets_of(ConfigNode& dhcp, Family family) {
     std::vector<ConfigNode*> subnets;
@@ -108,7 +116,7 @@ void keep_settings(ConfigNode& sent, const ConfigNode& in_use) {
     };
     // A shared setting in a section that was sent also replaces the one in the other section.
     std::vector<Kept> replaced;
-    for (const Kept& kept : kKept) {
+    for (const Kept& kept : kept_settings()) {
         const auto has_it = [&](const ConfigNode& dhcp) { return kept.stands_in(dhcp); };
         if (kept.shared && is_sent(has_it)) replaced.push_back(kept);
     }
@@ -132,7 +140,7 @@ void keep_settings(ConfigNode& sent, const ConfigNode& in_use) {
             continue;
         }
         ConfigNode& dhcp = *sent.find(name);
-        for (const Kept& kept : kKept) {
+        for (const Kept& kept : kept_settings()) {
             if (kept.stands_in(dhcp) || std::ranges::count(replaced, kept.key, &Kept::key) > 0) {
                 continue;
             }

@@ -19,9 +19,6 @@ constexpr std::string_view kWritten[] = {
 /// The folders for certificates and password files.
 constexpr std::string_view kRead[] = {"/etc/kea/", "/etc/leasehold/", "/etc/ssl/"};
 
-constexpr std::string_view kDatabases[] = {"lease-database", "hosts-database", "hosts-databases",
-                                           "config-databases"};
-
 bool is_in(auto& folders, std::string_view path) {
     return std::ranges::any_of(folders,
                                [&](std::string_view folder) { return path.starts_with(folder); });
@@ -38,15 +35,13 @@ bool is_outside(const NamedFile& file, const std::vector<std::string>& own_folde
 }
 
 std::optional<NamedFile::Use> use_of(const MapPlace& place, std::string_view keyword) {
-    if (names_program(place, keyword)) return NamedFile::Use::Program;
-    if (keyword == "output" || keyword == "socket-name") return NamedFile::Use::Output;
-    if (keyword == "name" && std::ranges::count(kDatabases, place.keyword) > 0) {
-        return NamedFile::Use::Database;
+    if (const Keyword* row = file_keyword(place, keyword)) {
+        if (row->has(kRunsProgram)) return NamedFile::Use::Program;
+        if (row->has(kOpensDatabase)) return NamedFile::Use::Database;
+        return row->has(kWritesFile) ? NamedFile::Use::Output : NamedFile::Use::Read;
     }
-    if (place.library == "legal_log" && keyword == "path") return NamedFile::Use::Output;
-    if (keyword.ends_with("-file") || keyword == "trust-anchor" || keyword == "directory") {
-        return NamedFile::Use::Read;
-    }
+    // A library's parameters may have keywords without a row.
+    if (keyword.ends_with("-file")) return NamedFile::Use::Read;
     return std::nullopt;
 }
 

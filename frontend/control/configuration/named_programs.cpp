@@ -1,36 +1,18 @@
 #include "control/configuration/named_programs.h"
 
 #include <algorithm>
-#include <array>
 
+#include "base/text.h"
 #include "config/keywords/keywords.h"
 
 namespace leasehold {
 namespace {
 
-struct FixedUse {
-    std::string_view map, library, keyword;
-    bool is_program = false;
-    std::array<std::string_view, 3> fixed_with = {};
-};
-
-/// legal_log gives the name of its file to the programs that run when it rotates.
-constexpr FixedUse kFixedUses[] = {
-    {"event-subscribers", "", "program", true, {"arguments"}},
-    {"event-subscribers", "", "secret-file", false, {"url", "proxy"}},
-    {"packet-hook", "", "program", true, {"arguments"}},
-    {"packet-hook", "", "socket", true},
-    {"parameters", "run_script", "name", true},
-    {"parameters", "legal_log", "prerotate", true, {"path", "base-name"}},
-    {"parameters", "legal_log", "postrotate", true, {"path", "base-name"}},
-    {"parameters", "legal_log", "password-file", false, {"type", "host", "port"}},
-};
-
-const FixedUse* fixed_use_row(const MapPlace& place, std::string_view keyword) {
-    const auto* const row = std::ranges::find_if(kFixedUses, [&](const FixedUse& one) {
-        return one.keyword == keyword && one.map == place.keyword && one.library == place.library;
+bool is_place_of(const Keyword& row, const MapPlace& place) {
+    if (!row.use.library.empty()) return place.keyword == "parameters";
+    return std::ranges::any_of(keywords(), [&](const Keyword& map) {
+        return map.name == place.keyword && row.scopes.contain(map.inside);
     });
-    return row == std::end(kFixedUses) ? nullptr : row;
 }
 
 /// Each text has its length before it, so that no two values look alike.
@@ -50,22 +32,32 @@ MapPlace place_within(const ConfigNode& map, const MapPlace& place, std::string_
     return inner;
 }
 
-bool names_program(const MapPlace& place, std::string_view keyword) {
-    const FixedUse* row = fixed_use_row(place, keyword);
-    return row != nullptr && row->is_program;
+const Keyword* file_keyword(const MapPlace& place, std::string_view keyword) {
+    static const std::vector<Keyword> kFileRows = keywords_with(kNamesFile);
+    const Keyword* found = nullptr;
+    for (const Keyword& row : kFileRows) {
+        if (row.name != keyword) continue;
+        const bool of_library = row.use.library == place.library;
+        if (row.is_fixed()) {
+            if (of_library && is_place_of(row, place)) return &row;
+        } else if (of_library || row.use.library.empty()) {
+            if (!row.has(kOpensDatabase) || is_place_of(row, place)) found = &row;
+        }
+    }
+    return found;
 }
 
 std::optional<std::string> fixed_use_of(const ConfigNode& map, const MapPlace& place,
                                         std::string_view keyword) {
-    const FixedUse* row = fixed_use_row(place, keyword);
-    if (row == nullptr) return std::nullopt;
+    const Keyword* row = file_keyword(place, keyword);
+    if (row == nullptr || !row->is_fixed()) return std::nullopt;
     std::string text;
     for (const std::string_view part : {place.section, place.keyword, keyword}) {
         text.append(part).append("/");
     }
     const ConfigNode absent;
     append_fixed_value(*map.find(keyword), text);
-    for (const std::string_view other : row->fixed_with) {
+    for (const std::string_view other : split(row->use.fixed_with, '|')) {
         text += "/";
         append_fixed_value(!other.empty() && map.has(other) ? *map.find(other) : absent, text);
     }

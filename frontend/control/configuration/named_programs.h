@@ -7,6 +7,7 @@
 #include <string_view>
 
 #include "config/document/tree.h"
+#include "config/keywords/keywords.h"
 
 namespace leasehold {
 
@@ -20,8 +21,9 @@ struct MapPlace {
 /// The place of the value under `keyword` in `map`.
 MapPlace place_within(const ConfigNode& map, const MapPlace& place, std::string_view keyword);
 
-/// Does `keyword` name a program, or the socket of one?
-bool names_program(const MapPlace& place, std::string_view keyword);
+/// The row by which `keyword` names a file or a program here, or nullptr. The tree may be unchecked
+/// or only a part, so files that are read or written count in any map.
+const Keyword* file_keyword(const MapPlace& place, std::string_view keyword);
 
 /// For a program or a secret that leaves the host: a text with everything in `map` that decides how
 /// it is used, such as the arguments or the URL. Nothing for all other files.

@@ -2,48 +2,15 @@
 
 #include <string>
 #include <string_view>
-#include <utility>
+
+#include "config/keywords/keywords.h"
 
 namespace leasehold {
 
 namespace {
 
-/// Each is a path of keywords. Where a path meets a list, it applies to every item.
-constexpr std::string_view kOwnSettings[] = {
-    "server-id",
-    "data-directory",
-    "user-context/comment",
-    "dhcp-ddns/config-file",
-    "cluster/address",
-    "cluster/weight",
-    "cluster/port",
-    "cluster/seeds",
-    "hooks-libraries/parameters/path",
-    "hooks-libraries/parameters/base-name",
-    "hooks-libraries/parameters/advanced/lease-query-ip",
-    "hooks-libraries/parameters/high-availability/multi-threading",
-    "hooks-libraries/parameters/high-availability/trust-anchor",
-    "hooks-libraries/parameters/high-availability/cert-file",
-    "hooks-libraries/parameters/high-availability/key-file",
-    "hooks-libraries/parameters/high-availability/peers/trust-anchor",
-    "hooks-libraries/parameters/high-availability/peers/cert-file",
-    "hooks-libraries/parameters/high-availability/peers/key-file",
-};
-
-/// These stand in every effective document. They get their default values, so that a plain file
-/// keeps the hash that it has in earlier releases.
-constexpr std::pair<std::string_view, const char*> kOwnDefaults[] = {
-    {"server-tag", ""},
-    {"dhcp-ddns/sender-ip", "0.0.0.0"},
-    {"subnet4/interface", ""},
-    {"subnet6/interface", ""},
-    {"shared-networks/interface", ""},
-    {"shared-networks/subnet4/interface", ""},
-    {"shared-networks/subnet6/interface", ""},
-};
-
 /// Gives the setting the value `standard`, or removes it if that is nullptr. A map that becomes
-/// empty is removed too, as if it had not been written.
+/// empty is removed too, as if it had not been written. A path applies to every item of a list.
 void erase_at(Json& json, std::string_view path, const char* standard = nullptr) {
     if (json.is_array()) {
         for (Json& entry : json) erase_at(entry, path, standard);
@@ -65,14 +32,15 @@ void erase_at(Json& json, std::string_view path, const char* standard = nullptr)
 }  // namespace
 
 void erase_own_settings(Json& dhcp) {
-    for (const std::string_view path : kOwnSettings) erase_at(dhcp, path);
-    for (const auto& [path, standard] : kOwnDefaults) erase_at(dhcp, path, standard);
-    for (const std::string databases : {"hosts-database/", "hosts-databases/"}) {
-        for (const char* key : {"host", "port", "user", "password", "password-file", "trust-anchor",
-                                "cert-file", "key-file"}) {
-            erase_at(dhcp, databases + key);
-        }
+    static const auto kPaths = keyword_paths(kPerHost);
+    for (const auto& [path, row] : kPaths) {
+        // Released hashes have all of config-control or none of it, and the texts that stand in
+        // every effective document with their default values.
+        if (path.starts_with("config-control/")) continue;
+        const bool stays = row->type == ValueType::Text && row->standard.shown_in != Scopes();
+        erase_at(dhcp, path, stays ? std::string(row->standard.text).c_str() : nullptr);
     }
+    erase_at(dhcp, "user-context/comment");
     const auto libraries = dhcp.find("hooks-libraries");
     if (libraries == dhcp.end()) return;
     // Their folder depends on the distribution and the processor.

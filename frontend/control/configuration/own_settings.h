@@ -1,5 +1,5 @@
 #pragma once
-// The nested settings that may differ between the frontends of one cluster.
+// The settings that may differ between the frontends of one cluster.
 
 #include "control/envelope.h"
 
