@@ -12,9 +12,6 @@
 
 namespace leasehold {
 
-/// The error for a LeaseStore without events().
-inline constexpr const char* kNoEventTables =
-    "the lease database has no tables for events: run leasehold-admin db-upgrade";
 /// A frontend renews its subscriptions well within this time, so an older one has no frontend.
 inline constexpr Duration kUnnamedAfter = seconds(30);
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/check.h"
+#include "base/text.h"
 #include "config/keywords/keywords.h"
 #include "domain/settings/process_settings.h"
 #include "server/control/control_keys.h"
@@ -13,17 +14,11 @@ namespace leasehold {
 
 namespace {
 
-std::string joined(const std::vector<std::string>& errors) {
-    std::string all;
-    for (const std::string& error : errors) all += (all.empty() ? "" : "; ") + error;
-    return all;
-}
-
 tl::unexpected<Error> refused(const std::vector<std::string>& errors, const Log& log) {
     for (const std::string& error : errors) {
         log.error(LogTopic::Server, "DHCP4_CONFIG_LOAD_FAIL", error);
     }
-    return fail(joined(errors));
+    return fail(join(errors, "; "));
 }
 
 /// A reload may change the password, which ServerWatch passes on.
@@ -146,7 +141,7 @@ Result<std::string> test_sent_tree(ConfigTree tree, const ConfigSource& source,
         const auto chosen = interfaces_of(*wanted.of(family));
         if (!chosen) errors.push_back(chosen.error().message);
     }
-    if (!errors.empty()) return fail(joined(errors));
+    if (!errors.empty()) return fail(join(errors, "; "));
     if (const auto keys = check_control_keys(*wanted.process); !keys) {
         return tl::unexpected(keys.error());
     }
@@ -155,7 +150,7 @@ Result<std::string> test_sent_tree(ConfigTree tree, const ConfigSource& source,
     if (const auto free = check_files_to_write(wanted, running, source.file); !free) {
         fixed.push_back(free.error().message);
     }
-    return joined(fixed);
+    return join(fixed, "; ");
 }
 
 Result<Configs> read_sent_tree(ConfigTree tree, const ConfigSource& source, const Configs& running,

@@ -125,8 +125,7 @@ Result<std::vector<DnsRecord>> SqlDnsStore::list(Family family, DnsRows which,
 }
 
 Result<DnsBacklog> SqlDnsStore::backlog(Family family, const std::string& duty) {
-    const std::vector<Argument> arguments = {Argument::scalar(family_column(family)),
-                                             Argument::scalar(std::string_view(duty))};
+    const auto arguments = scalars_of({family_column(family), std::string_view(duty)});
     return database_.run(statements::kDnsBacklog, arguments).map([](const Answer& answer) {
         const Row& row = answer.rows.at(0);
         DnsBacklog backlog{.now = {number_of(row.at(0))},

@@ -220,8 +220,7 @@ Result<EventBacklog> SqlEventStore::backlog(const SubscriberId& id) {
 
 Result<void> SqlEventStore::add(const SubscriberId& id, const LeaseEvent& event) {
     const Bytes body = encode_event_body(event, true).bytes;
-    const std::vector<Argument> arguments = {Argument::scalar(subscriber_key(id)),
-                                             Argument::scalar(ByteView(body))};
+    const auto arguments = scalars_of({subscriber_key(id), ByteView(body)});
     return database_.run(statements::kEventAdd, arguments).map([](const Answer&) {});
 }
 

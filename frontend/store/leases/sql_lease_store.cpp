@@ -222,13 +222,13 @@ bool SqlLeaseStore::only_renews(const Writes& writes) const {
 Result<Page<Lease>> SqlLeaseStore::list(const LeaseFilter& filter, const Cursor& cursor) {
     const Bytes lowest;
     const Bytes highest(17, 0xff);  // sorts after every address of 4 or 16 bytes
-    std::vector<Argument> arguments = {
-        Argument::scalar(filter.with_prefixes ? 0 : static_cast<std::int64_t>(filter.kind)),
-        Argument::scalar(filter.range ? filter.range->first.bytes() : ByteView(lowest)),
-        Argument::scalar(cursor.after ? cursor.after->bytes() : ByteView(lowest)),
-        Argument::scalar(filter.range ? filter.range->last.bytes() : ByteView(highest)),
-        Argument::scalar(filter.subnet_id ? std::int64_t{*filter.subnet_id} : std::int64_t{-1}),
-        Argument::scalar(static_cast<std::int64_t>(cursor.limit) + 1)};
+    auto arguments =
+        scalars_of({filter.with_prefixes ? 0 : static_cast<std::int64_t>(filter.kind),
+                    filter.range ? filter.range->first.bytes() : ByteView(lowest),
+                    cursor.after ? cursor.after->bytes() : ByteView(lowest),
+                    filter.range ? filter.range->last.bytes() : ByteView(highest),
+                    filter.subnet_id ? std::int64_t{*filter.subnet_id} : std::int64_t{-1},
+                    static_cast<std::int64_t>(cursor.limit) + 1});
     const bool searches = filter.state || filter.key;
     const bool by_name = filter.key && filter.key->by == LeaseKey::By::Hostname;
     const std::string name = by_name ? to_string(filter.key->value) : "";
@@ -275,10 +275,10 @@ Result<Answer> SqlLeaseStore::search(const LeaseFilter& filter, std::vector<Argu
 
 Result<Changes> SqlLeaseStore::changed_since(const Mark& mark) {
     const Bytes highest(17, 0xff);  // sorts after every address of 4 or 16 bytes
-    const std::vector<Argument> arguments = {
-        Argument::scalar((mark.place ? mark.place->changed_at : mark.seen - mark.overlap).us),
-        Argument::scalar(mark.place ? mark.place->address.bytes() : ByteView(highest)),
-        Argument::scalar(static_cast<std::int64_t>(kChangesPage))};
+    const auto arguments =
+        scalars_of({(mark.place ? mark.place->changed_at : mark.seen - mark.overlap).us,
+                    mark.place ? mark.place->address.bytes() : ByteView(highest),
+                    static_cast<std::int64_t>(kChangesPage)});
     return database_.run(statements::kChangedSince, arguments)
         .and_then([](Answer answer) { return read_leases(std::move(answer), column::kFollowed); })
         .map([&](LeasesRead read) {
@@ -312,10 +312,9 @@ Result<std::size_t> SqlLeaseStore::reclaim_pages(Share share, std::size_t max,
     bool wrapped = false;
     std::size_t touched = 0;
     for (unsigned pages = 0; touched < max && pages < pages_max; ++pages) {
-        const std::vector<Argument> arguments = {
-            Argument::scalar(ByteView(reclaim_cursor_)), Argument::scalar(kReclaimPage),
-            Argument::scalar(options_.skew_margin.us), Argument::scalar(seconds(hold_seconds).us),
-            Argument::scalar(kMarkKept.us)};
+        const auto arguments =
+            scalars_of({ByteView(reclaim_cursor_), kReclaimPage, options_.skew_margin.us,
+                        seconds(hold_seconds).us, kMarkKept.us});
         const auto page = database_.run(statements::kReclaimPage, arguments);
         if (!page) return tl::unexpected(page.error());
 

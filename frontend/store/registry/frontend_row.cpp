@@ -37,20 +37,10 @@ const std::string& text_in(const Cell& cell) {
     return *text;
 }
 
-std::string joined(const std::vector<Ip>& addresses) {
-    std::string text;
-    for (const Ip& address : addresses) text += (text.empty() ? "" : ",") + address.text();
-    return text;
-}
-
 std::vector<Ip> split_addresses(std::string_view text) {
     std::vector<Ip> addresses;
-    while (!text.empty()) {
-        const std::size_t comma = std::min(text.find(','), text.size());
-        if (const auto address = Ip::from_text(trimmed(text.substr(0, comma)))) {
-            addresses.push_back(*address);
-        }
-        text.remove_prefix(std::min(comma + 1, text.size()));
+    for (const std::string_view part : split(text, ',')) {
+        if (const auto address = Ip::from_text(trimmed(part))) addresses.push_back(*address);
     }
     return addresses;
 }
@@ -93,7 +83,7 @@ std::string not_registered(const FrontendRow& own) {
 }
 
 FrontendArguments::FrontendArguments(const FrontendRow& own)
-    : server_identifiers(joined(own.server_identifiers)),
+    : server_identifiers(join(own.server_identifiers, ",", &Ip::text)),
       gossip_address(own.gossip_address.text()) {
     const auto number = [](std::uint64_t value) {
         return Argument::scalar(std::bit_cast<std::int64_t>(value));

@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "base/text.h"
+
 namespace leasehold {
 namespace {
 
@@ -98,9 +100,7 @@ void ServerChoice::refuse_only(const std::set<std::string>& servers) {
 
 std::string ServerChoice::refusal() const {
     const std::lock_guard lock(mutex_);
-    std::string servers;
-    for (const std::string& server : refused_) servers += (servers.empty() ? "" : ", ") + server;
-    return servers.empty() ? "" : refusal_of(servers);
+    return refused_.empty() ? "" : refusal_of(join(refused_, ", "));
 }
 
 void ServerChoice::set_listener(Listener listener) {

@@ -249,10 +249,9 @@ std::vector<std::string> LeaseImpact::warnings(std::size_t listed_max) const {
             unlisted += group.count;
             continue;
         }
-        std::string names;
-        for (const std::string& name : group.examples) names += (names.empty() ? "" : ", ") + name;
         lines.push_back(subnet_key(group.family, group.subnet_id).text() + ": " +
-                        counted(group.count, "live lease") + " " + group.cause + ": " + names +
+                        counted(group.count, "live lease") + " " + group.cause + ": " +
+                        join(group.examples, ", ") +
                         (group.count > group.examples.size() ? ", ..." : ""));
     }
     if (unlisted > 0) lines.push_back("and " + counted(unlisted, "more live lease"));

@@ -6,6 +6,7 @@
 #include <limits>
 #include <utility>
 
+#include "base/text.h"
 #include "store/cells.h"
 #include "store/open/session_factory.h"
 #include "store/repair/repair_statements.h"
@@ -29,20 +30,9 @@ Argument text_argument(std::string_view text) { return Argument::scalar(text); }
 
 std::uint64_t unsigned_of(const Cell& cell) { return static_cast<std::uint64_t>(number_of(cell)); }
 
-std::string tags_column(const Tags& tags) {
-    std::string text;
-    for (const std::string& tag : tags) text += (text.empty() ? "" : ",") + tag;
-    return text;
-}
-
 Tags tags_of_column(std::string_view text) {
-    Tags tags;
-    while (!text.empty()) {
-        const std::size_t end = std::min(text.find(','), text.size());
-        tags.emplace_back(text.substr(0, end));
-        text.remove_prefix(std::min(end + 1, text.size()));
-    }
-    return tags;
+    const std::vector<std::string_view> tags = split(text, ',');
+    return text.empty() ? Tags() : Tags(tags.begin(), tags.end());
 }
 
 SessionResult<std::vector<Revision>> select_revisions(Session& session, std::uint64_t newest,
@@ -74,7 +64,7 @@ SessionResult<Answer> insert_objects(Session& session, std::uint64_t revision,
             const auto& [key, object] = *at;
             const std::string_view body = object == nullptr ? std::string_view() : object->body;
             const std::string_view joined =
-                tags.emplace_back(object == nullptr ? "" : tags_column(object->tags));
+                tags.emplace_back(object == nullptr ? "" : join(object->tags, ","));
             columns.add({family_column(key.family), static_cast<std::int64_t>(key.kind),
                          std::string_view(key.name), joined, body});
             bytes += key.name.size() + joined.size() + body.size();
@@ -188,8 +178,8 @@ Result<bool> SqlConfigStore::append(const Revision& base, const Revision& revisi
 }
 
 Result<std::set<std::uint32_t>> SqlConfigStore::subnet_ids(Family family) {
-    const std::vector arguments = {Argument::scalar(family_column(family)),
-                                   Argument::scalar(static_cast<std::int64_t>(ObjectKind::Subnet))};
+    const auto arguments =
+        scalars_of({family_column(family), static_cast<std::int64_t>(ObjectKind::Subnet)});
     return database_.run(statements::kObjectNames, arguments).map([](const Answer& answer) {
         std::set<std::uint32_t> ids;
         for (const Row& row : answer.rows) {
