@@ -69,6 +69,22 @@ std::vector<NearMiss> near_misses(const KnownArguments& names, const Json& argum
 
 }  // namespace
 
+Result<std::vector<const ArgumentRow*>> describe_arguments(std::string_view command,
+                                                           const KnownArguments& names) {
+    const auto is_prefix = [&](std::string_view prefix) { return command.starts_with(prefix); };
+    const auto all = argument_rows();
+    std::vector<const ArgumentRow*> rows;
+    for (const auto name : names_in(names.known.empty() ? names.self_checked : names.known)) {
+        const auto found = std::ranges::find_if(all, [&](const ArgumentRow& row) {
+            return row.name == name &&
+                   (row.commands.empty() || std::ranges::any_of(names_in(row.commands), is_prefix));
+        });
+        if (found == all.end()) return fail("argument_rows.cpp lacks " + std::string(name));
+        rows.push_back(&*found);
+    }
+    return rows;
+}
+
 std::string argument_fault(const KnownArguments& names, const Json& arguments) {
     if (!arguments.is_object()) return "";
     if (arguments.size() > kArgumentsMax) {

@@ -3,9 +3,12 @@
 // meant. Other unknown arguments are ignored, as in Kea: programs send back what they were
 // shown, with fields of their own.
 
+#include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
+#include "base/result.h"
 #include "control/envelope.h"
 
 namespace leasehold {
@@ -18,7 +21,23 @@ struct KnownArguments {
     std::string_view related = {};
     /// Known names that the command does not need once it has `ip-address`.
     std::string_view needless_with_address = {};
+    /// In place of `known`, for a command that checks the names itself.
+    std::string_view self_checked = {};
 };
+
+enum class ArgumentType { Boolean, Integer, String, StringOrInteger, List, Map };
+
+struct ArgumentRow {
+    std::string_view name;
+    std::string_view commands;  ///< prefixes of their names, separated by spaces; empty for all
+    ArgumentType type;
+    std::string_view meaning;
+};
+
+std::span<const ArgumentRow> argument_rows();
+/// The rows of a command's arguments. Fails if one has none, which a test rules out.
+Result<std::vector<const ArgumentRow*>> describe_arguments(std::string_view command,
+                                                           const KnownArguments& names);
 
 /// Shorthand for the rows of commands.
 constexpr KnownArguments takes(std::string_view known, std::string_view related = {}) {

@@ -99,7 +99,7 @@ class Frontend {
     /// The names of the interfaces that are served.
     std::vector<std::string> interfaces(bool look_again);
     std::string started_text(std::span<FamilyState* const> families) const;
-    void log_started(std::string_view id) const;
+    void log_started(LogId id) const;
     /// Announces the departure, and keeps serving until another frontend has heard of it.
     void hand_over(const Signals& signals);
     ExitCode leave(const Signals& signals);

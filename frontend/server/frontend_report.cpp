@@ -73,7 +73,7 @@ std::string Frontend::started_text(std::span<FamilyState* const> families) const
 }
 
 /// Writes a line for each family, as Kea's two servers would.
-void Frontend::log_started(std::string_view id) const {
+void Frontend::log_started(LogId id) const {
     for (FamilyState* const& each : families_.served()) {
         log_.info(LogTopic::Server, log_id(each->family, id), started_text({&each, 1}));
     }

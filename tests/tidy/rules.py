@@ -61,7 +61,7 @@ THIRD_PARTY = {
     # And the simulator's fibers.
     r"boost/": r"frontend/server/(cluster/gossip_loop\.cpp|(control/control|queries/bulk)_\w+\.(h|cpp))",
     r"curl/": r"frontend/server/receivers/http_client\.cpp",
-    r"prometheus/": r"frontend/control/monitoring/exposition\.(h|cpp)",
+    r"prometheus/": r"frontend/control/monitoring/(exposition|metric_rows)\.(h|cpp)",
     r"openssl/": r"frontend/domain/limits/limits\.cpp|"
                  r"frontend/(cluster/gossip_seal|control/configuration/config_hash|dns/dhcid|dns/wire/\w+"
                  r"|events/webhook_request|server/receivers/http_client|codec/base64)\.cpp",

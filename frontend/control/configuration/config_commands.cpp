@@ -191,6 +191,9 @@ CommandAnswer with_review(const CommandContext& context) {
     return review.added_to(run(context, review));
 }
 
+constexpr KnownArguments kSendsConfiguration{
+    .self_checked = "Control-agent Dhcp4 Dhcp6 DhcpDdns hash protect-leases"};
+
 constexpr CommandRow kConfigCommands[] = {
     {"config-get", "shows the configuration in use, and its hash", config_get,
      CommandFamily::ByService},
@@ -198,10 +201,11 @@ constexpr CommandRow kConfigCommands[] = {
      "shows only the hash, which is the same on frontends that are configured alike",
      config_hash_get, CommandFamily::ByService},
     {"config-test", "checks a configuration, and does not use it", with_review<test_reviewed, true>,
-     CommandFamily::ByService, Role::Admin, RunsOn::ConfigThread, takes(""), kTakesConfiguration},
+     CommandFamily::ByService, Role::Admin, RunsOn::ConfigThread, kSendsConfiguration,
+     kTakesConfiguration},
     {"config-set", "uses a configuration until the next reload, or makes a revision of it",
      with_review<set_reviewed>, CommandFamily::ByService, Role::Admin, RunsOn::ConfigThread,
-     takes(""), kTakesConfiguration},
+     kSendsConfiguration, kTakesConfiguration},
     {"config-reload", "reads the configuration file again, as SIGHUP does",
      with_review<reload_reviewed>, CommandFamily::ByService, Role::Admin, RunsOn::ConfigThread},
 };

@@ -2,6 +2,7 @@
 // are served, with a message that says no more than the command does.
 #include <algorithm>
 
+#include "base/text.h"
 #include "codec/option_defs.h"
 #include "codec/option_defs6.h"
 #include "control/arguments.h"
@@ -22,12 +23,17 @@ CommandAnswer selected(const Subnet* subnet, const Config& config) {
             nullptr};
 }
 
+constexpr KnownArguments kPlace4{.self_checked =
+                                     "address classes interface link local relay remote subnet"};
+constexpr KnownArguments kPlace6{.self_checked = "classes interface interface-id link remote"};
+
 /// What the commands of both families say.
 class Place {
   public:
-    Place(const Json& given, std::initializer_list<std::string_view> known, Family family)
+    Place(const Json& given, const KnownArguments& names, Family family)
         : arguments(given), family_(family) {
         if (given.is_null()) arguments.complain("the command needs a map of 'arguments'");
+        const auto known = split(names.self_checked, ' ');
         for (const auto& [key, value] : given.items()) {
             if (std::ranges::find(known, key) == known.end()) {
                 arguments.complain("unknown entry '" + key + "'");
@@ -77,9 +83,7 @@ CommandAnswer select4(const CommandContext& context) {
     const Config& config = context.config;
     const Json& given = context.arguments;
     ControlledFrontend& frontend = context.frontend();
-    Place place(given,
-                {"interface", "address", "relay", "local", "remote", "link", "subnet", "classes"},
-                Family::V4);
+    Place place(given, kPlace4, Family::V4);
     Packet4 packet;
     packet.ciaddr = place.address("address");
     packet.giaddr = place.address("relay");
@@ -105,7 +109,7 @@ CommandAnswer select6(const CommandContext& context) {
     const Config& config = context.config;
     const Json& given = context.arguments;
     ControlledFrontend& frontend = context.frontend();
-    Place place(given, {"interface", "interface-id", "remote", "link", "classes"}, Family::V6);
+    Place place(given, kPlace6, Family::V6);
     Relay6 relay;
     relay.link = place.address("link");
     const Bytes id = place.arguments.bytes("interface-id", "");
@@ -124,9 +128,9 @@ CommandAnswer select4o6(const CommandContext&) {
 
 constexpr CommandRow kSelectCommands[] = {
     {"subnet4-select-test", "shows which subnet a client with these properties would get", select4,
-     CommandFamily::V4},
+     CommandFamily::V4, Role::ReadOnly, RunsOn::CommandThread, kPlace4},
     {"subnet6-select-test", "shows which subnet a client with these properties would get", select6,
-     CommandFamily::V6},
+     CommandFamily::V6, Role::ReadOnly, RunsOn::CommandThread, kPlace6},
     {"subnet4o6-select-test", "is refused: there is no DHCPv4 over DHCPv6 yet", select4o6,
      CommandFamily::V4, Role::ReadOnly, RunsOn::CommandThread, takes(""), kPlaceholder},
 };

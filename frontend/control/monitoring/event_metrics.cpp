@@ -9,27 +9,23 @@ void add_event_metrics(Exposition& page, const EventsStatus& status, const Confi
     std::erase_if(shown, [](const SubscriberStatus& one) { return !one.is_own; });
     // Zeros under an empty name, so that the page always has the same metrics.
     if (shown.empty()) shown.push_back({configs.main_family(), ""});
-    const auto add = [&](std::string_view name, std::string_view help, MetricType type,
-                         auto value_of) {
-        page.begin(name, help, type);
+    const auto add = [&](MetricName name, auto value_of) {
+        page.begin(name);
         for (const SubscriberStatus& one : shown) {
             page.add(
                 {{"family", one.family == Family::V4 ? "ipv4" : "ipv6"}, {"subscriber", one.name}},
                 static_cast<double>(value_of(one)));
         }
     };
-    add("leasehold_events_backlog", "Events that wait for the subscriber.", MetricType::Gauge,
-        [](const SubscriberStatus& one) { return one.backlog; });
-    add("leasehold_events_backlog_age_seconds", "How long the oldest of them has waited.",
-        MetricType::Gauge, [](const SubscriberStatus& one) { return one.age.us / seconds(1).us; });
-    add("leasehold_events_dropped_total", "Events that any frontend deleted undelivered.",
-        MetricType::Counter, [](const SubscriberStatus& one) { return one.dropped; });
-    add("leasehold_events_delivered_total", "Events that this frontend delivered.",
-        MetricType::Counter, [](const SubscriberStatus& one) { return one.tally.delivered; });
-    add("leasehold_events_failures_total", "Deliveries by this frontend that failed.",
-        MetricType::Counter, [](const SubscriberStatus& one) { return one.tally.failures; });
-    page.begin("leasehold_events_database_failing",
-               "1 if this frontend cannot use the database for events.", MetricType::Gauge);
+    add("leasehold_events_backlog", [](const SubscriberStatus& one) { return one.backlog; });
+    add("leasehold_events_backlog_age_seconds",
+        [](const SubscriberStatus& one) { return one.age.us / seconds(1).us; });
+    add("leasehold_events_dropped_total", [](const SubscriberStatus& one) { return one.dropped; });
+    add("leasehold_events_delivered_total",
+        [](const SubscriberStatus& one) { return one.tally.delivered; });
+    add("leasehold_events_failures_total",
+        [](const SubscriberStatus& one) { return one.tally.failures; });
+    page.begin("leasehold_events_database_failing");
     page.add({}, status.store_error.empty() ? 0 : 1);
 }
 

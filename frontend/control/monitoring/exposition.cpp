@@ -7,11 +7,13 @@
 
 namespace leasehold {
 
-void Exposition::begin(std::string_view name, std::string_view help, MetricType type) {
+void Exposition::begin(MetricName name) {
+    const MetricRow& row = name.row();
+    if (metric_[0].name == row.name) return;
     end();
-    metric_[0].name = name;
-    metric_[0].help = help;
-    metric_[0].type = type;
+    metric_[0].name = row.name;
+    metric_[0].help = row.help;
+    metric_[0].type = row.type;
 }
 
 void Exposition::add(Labels labels, double value) {

@@ -10,16 +10,32 @@
 #include <vector>
 
 #include "base/histogram.h"
+#include "control/monitoring/metric_rows.h"
 
 namespace leasehold {
 
-using MetricType = prometheus::MetricType;
 using Labels = std::vector<prometheus::ClientMetric::Label>;
+
+/// Refers to the row of a metric. A name that metric_rows.h lacks does not compile.
+class MetricName {
+  public:
+    consteval MetricName(const char* name) : row_(kMetricRows) {
+        while (row_->name != name) ++row_;  // an error here means that the row is missing
+    }
+    /// For tests. `row` must outlive this object.
+    explicit MetricName(const MetricRow& row) : row_(&row) {}
+
+    const MetricRow& row() const { return *row_; }
+
+  private:
+    const MetricRow* row_;
+};
 
 class Exposition {
   public:
     /// What is added from now on is of this metric. One without values does not appear.
-    void begin(std::string_view name, std::string_view help, MetricType type);
+    /// Naming the current metric again continues it.
+    void begin(MetricName name);
     void add(Labels labels, double value);
     /// `scale`: so many of the histogram's units are one of the metric's.
     void add(Labels labels, const Histogram& histogram, double scale);

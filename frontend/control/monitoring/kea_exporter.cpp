@@ -40,21 +40,21 @@ constexpr Operation kReceived6[] = {
 };
 
 struct PacketMetric {
-    std::string_view name, help;
+    MetricName name;
     std::span<const Operation> operations;
 };
 
 constexpr PacketMetric kPackets[] = {
-    {"kea_dhcp4_packets_sent_total", "Packets sent", kSent4},
-    {"kea_dhcp4_packets_received_total", "Packets received", kReceived4},
-    {"kea_dhcp6_packets_sent_total", "Packets sent", kSent6},
-    {"kea_dhcp6_packets_received_total", "Packets received", kReceived6},
+    {"kea_dhcp4_packets_sent_total", kSent4},
+    {"kea_dhcp4_packets_received_total", kReceived4},
+    {"kea_dhcp6_packets_sent_total", kSent6},
+    {"kea_dhcp6_packets_received_total", kReceived6},
 };
 
 void add_packets(Exposition& page, const StatisticsTopic& frontend) {
     const auto counters = frontend.counters();
     for (const PacketMetric& metric : kPackets) {
-        page.begin(metric.name, metric.help, MetricType::Counter);
+        page.begin(metric.name);
         for (const auto& [name, value] : counters) {
             const auto row = std::ranges::find(metric.operations, name, &Operation::statistic);
             if (row == metric.operations.end()) continue;
@@ -65,8 +65,7 @@ void add_packets(Exposition& page, const StatisticsTopic& frontend) {
 
 /// A metric with a value for each pool.
 struct PoolMetric {
-    std::string_view name, help;
-    MetricType type;
+    MetricName name;
     LeaseKind kind;
     double (*value)(const PoolLevel& level);
 };
@@ -82,26 +81,20 @@ double restored_of(const PoolLevel& level) {
     return static_cast<double>(level.leases.reclaimed_declined);
 }
 
-/// Prometheus objects to a gauge whose name ends in _total, so gauges are untyped. No query depends
-/// on the type.
-constexpr MetricType kNow = MetricType::Untyped, kEver = MetricType::Counter;
-
 constexpr PoolMetric kPools[] = {
     // tidy: table
-    {"kea_dhcp4_addresses_total", "Addresses in pools", kNow, LeaseKind::V4, size_of},
-    {"kea_dhcp4_addresses_assigned_total", "Leases", kNow, LeaseKind::V4, assigned_of},
-    {"kea_dhcp4_addresses_declined_total", "Found in use", kNow, LeaseKind::V4, declined_of},
-    {"kea_dhcp4_addresses_reclaimed_total", "Expired", kEver, LeaseKind::V4, reclaimed_of},
-    {"kea_dhcp4_addresses_declined_reclaimed_total", "Free again", kEver, LeaseKind::V4,
-     restored_of},
-    {"kea_dhcp6_na_total", "Addresses in pools", kNow, LeaseKind::Na, size_of},
-    {"kea_dhcp6_na_assigned_total", "Leases", kNow, LeaseKind::Na, assigned_of},
-    {"kea_dhcp6_addresses_declined_total", "Found in use", kNow, LeaseKind::Na, declined_of},
-    {"kea_dhcp6_addresses_reclaimed_total", "Expired", kEver, LeaseKind::Na, reclaimed_of},
-    {"kea_dhcp6_addresses_declined_reclaimed_total", "Free again", kEver, LeaseKind::Na,
-     restored_of},
-    {"kea_dhcp6_pd_total", "Prefixes in pools", kNow, LeaseKind::Pd, size_of},
-    {"kea_dhcp6_pd_assigned_total", "Delegated prefixes", kNow, LeaseKind::Pd, assigned_of},
+    {"kea_dhcp4_addresses_total", LeaseKind::V4, size_of},
+    {"kea_dhcp4_addresses_assigned_total", LeaseKind::V4, assigned_of},
+    {"kea_dhcp4_addresses_declined_total", LeaseKind::V4, declined_of},
+    {"kea_dhcp4_addresses_reclaimed_total", LeaseKind::V4, reclaimed_of},
+    {"kea_dhcp4_addresses_declined_reclaimed_total", LeaseKind::V4, restored_of},
+    {"kea_dhcp6_na_total", LeaseKind::Na, size_of},
+    {"kea_dhcp6_na_assigned_total", LeaseKind::Na, assigned_of},
+    {"kea_dhcp6_addresses_declined_total", LeaseKind::Na, declined_of},
+    {"kea_dhcp6_addresses_reclaimed_total", LeaseKind::Na, reclaimed_of},
+    {"kea_dhcp6_addresses_declined_reclaimed_total", LeaseKind::Na, restored_of},
+    {"kea_dhcp6_pd_total", LeaseKind::Pd, size_of},
+    {"kea_dhcp6_pd_assigned_total", LeaseKind::Pd, assigned_of},
 };
 
 /// Adds a line for each pool, and one for the subnet with an empty "pool" label. Prefixes get only
@@ -129,25 +122,24 @@ void add_pools_of(Exposition& page, const PoolMetric& metric, const std::vector<
 
 /// A metric that counts events in each subnet.
 struct SubnetMetric {
-    std::string_view name, help, statistic;
+    MetricName name;
+    std::string_view statistic;
     std::string_view context;  ///< the value of the label "context", if it has one
 };
 
 constexpr SubnetMetric kSubnets[] = {
     // tidy: table
-    {"kea_dhcp4_allocations_failed_total", "No address", "v4-allocation-fail-subnet", "subnet"},
-    {"kea_dhcp4_allocations_failed_total", "", "v4-allocation-fail-shared-network",
-     "shared-network"},
-    {"kea_dhcp4_allocations_failed_total", "", "v4-allocation-fail-no-pools", "no-pools"},
-    {"kea_dhcp4_allocations_failed_total", "", "v4-allocation-fail-classes", "classes"},
-    {"kea_dhcp4_reservation_conflicts_total", "Another has it", "v4-reservation-conflicts", ""},
-    {"kea_dhcp4_leases_reused_total", "Renewed without a write", "v4-lease-reuses", ""},
-    {"kea_dhcp6_allocations_failed_total", "No address", "v6-allocation-fail-subnet", "subnet"},
-    {"kea_dhcp6_allocations_failed_total", "", "v6-allocation-fail-shared-network",
-     "shared-network"},
-    {"kea_dhcp6_allocations_failed_total", "", "v6-allocation-fail-no-pools", "no-pools"},
-    {"kea_dhcp6_allocations_failed_total", "", "v6-allocation-fail-classes", "classes"},
-    {"kea_dhcp6_reservation_conflicts_total", "Another has it", "v6-reservation-conflicts", ""},
+    {"kea_dhcp4_allocations_failed_total", "v4-allocation-fail-subnet", "subnet"},
+    {"kea_dhcp4_allocations_failed_total", "v4-allocation-fail-shared-network", "shared-network"},
+    {"kea_dhcp4_allocations_failed_total", "v4-allocation-fail-no-pools", "no-pools"},
+    {"kea_dhcp4_allocations_failed_total", "v4-allocation-fail-classes", "classes"},
+    {"kea_dhcp4_reservation_conflicts_total", "v4-reservation-conflicts", ""},
+    {"kea_dhcp4_leases_reused_total", "v4-lease-reuses", ""},
+    {"kea_dhcp6_allocations_failed_total", "v6-allocation-fail-subnet", "subnet"},
+    {"kea_dhcp6_allocations_failed_total", "v6-allocation-fail-shared-network", "shared-network"},
+    {"kea_dhcp6_allocations_failed_total", "v6-allocation-fail-no-pools", "no-pools"},
+    {"kea_dhcp6_allocations_failed_total", "v6-allocation-fail-classes", "classes"},
+    {"kea_dhcp6_reservation_conflicts_total", "v6-reservation-conflicts", ""},
 };
 
 struct SubnetCounter {
@@ -180,7 +172,7 @@ void add_subnets(Exposition& page, const StatisticsTopic& frontend) {
         }
     }
     for (const SubnetMetric& metric : kSubnets) {
-        if (!metric.help.empty()) page.begin(metric.name, metric.help, MetricType::Counter);
+        page.begin(metric.name);
         const Family family = metric.statistic.starts_with("v4") ? Family::V4 : Family::V6;
         for (const auto& [id, name, value] : counters) {
             const auto prefix = prefixes.find({family, id});
@@ -199,7 +191,7 @@ std::string kea_exporter_page(StatisticsTopic& frontend) {
     add_packets(page, frontend);
     const PoolLevels levels = pool_levels(frontend);
     for (const PoolMetric& metric : kPools) {
-        page.begin(metric.name, metric.help, metric.type);
+        page.begin(metric.name);
         if (levels.counted || metric.value == size_of) add_pools_of(page, metric, levels.pools);
     }
     add_subnets(page, frontend);

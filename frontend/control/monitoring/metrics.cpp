@@ -16,9 +16,7 @@ namespace {
 
 /// A metric that is built from the frontend's counters.
 struct CountedMetric {
-    std::string_view name, help;
-    bool by_family;          ///< each family has its own statistics, such as "pkt4-sent"
-    std::string_view label;  ///< empty if the metric has no label
+    MetricName name;  ///< its labels are "family", one other, both in that order, or none
     /// The statistics, without a prefix such as "pkt4-". The part that '*' matches becomes the
     /// label's value. Without a '*', the whole name does.
     std::array<std::string_view, 10> statistics;
@@ -27,110 +25,31 @@ struct CountedMetric {
 /// A statistic that matches two rows belongs to the first.
 constexpr CountedMetric kCounters[] = {
     // tidy: table
-    {"leasehold_packets_received_total",
-     "Messages read, by their type.",
-     true,
-     "type",
-     {"*-received"}},
-    {"leasehold_packets_sent_total", "Answers, by their type.", true, "type", {"*-sent"}},
+    {"leasehold_packets_received_total", {"*-received"}},
+    {"leasehold_packets_sent_total", {"*-sent"}},
     {"leasehold_packets_dropped_total",
-     "Messages without an answer, by the reason.",
-     true,
-     "reason",
      {"parse-failed", "admin-filtered", "rfc-violation", "not-for-us", "not-elected", "duplicate",
       "queue-full", "rate-limited", "processing-failed", "send-failed"}},
-    {"leasehold_allocation_failures_total",
-     "Clients without an address: none was free, or no pool lets them in.",
-     true,
-     "reason",
-     {"allocation-fail", "allocation-fail-no-pools"}},
-    {"leasehold_reservation_conflicts_total",
-     "Reserved addresses that another client has.",
-     true,
-     "",
-     {"reservation-conflicts"}},
-    {"leasehold_lease_events_total", "What became of leases.", false, "event", {"leases-*"}},
-    {"leasehold_client_limit_refusals_total",
-     "Leases and declines that a client was refused, by the limit that it had reached.",
-     false,
-     "limit",
-     {"limit-*"}},
-    {"leasehold_claim_conflicts_total",
-     "Addresses that another client took first.",
-     false,
-     "",
-     {"claim-conflicts"}},
-    {"leasehold_pings_sent_total",
-     "Addresses that were pinged before an offer.",
-     false,
-     "",
-     {"pings-sent"}},
-    {"leasehold_hook_cache_hits_total",
-     "Messages that got a cached verdict of packet-hook.",
-     false,
-     "",
-     {"hook-cache-hits"}},
-    {"leasehold_hook_failures_total",
-     "Questions that packet-hook did not answer, by the reason.",
-     false,
-     "reason",
-     {"hook-failure-*"}},
-    {"leasehold_hook_stale_verdicts_total",
-     "Failed questions for which an expired verdict was used.",
-     false,
-     "",
-     {"hook-stale-verdicts"}},
-    {"leasehold_hook_restarts_total",
-     "Times that packet-hook ended, or could not be reached.",
-     false,
-     "",
-     {"hook-restarts"}},
-    {"leasehold_gossip_received_total",
-     "Datagrams from other frontends.",
-     false,
-     "",
-     {"gossip-received"}},
-    {"leasehold_gossip_sent_total", "Datagrams to other frontends.", false, "", {"gossip-sent"}},
-    {"leasehold_gossip_errors_total",
-     "Datagrams that were refused or not sent.",
-     false,
-     "reason",
-     {"gossip-*"}},
-    {"leasehold_dns_records_added_total",
-     "Forward and reverse records that this frontend added to DNS.",
-     false,
-     "",
-     {"dns-records-added"}},
-    {"leasehold_dns_records_removed_total",
-     "Forward and reverse records that this frontend removed from DNS.",
-     false,
-     "",
-     {"dns-records-removed"}},
-    {"leasehold_dns_conflicts_total",
-     "Names that belonged to another client or to a static record.",
-     false,
-     "",
-     {"dns-conflicts"}},
-    {"leasehold_dns_refused_total",
-     "Names whose update a DNS server refused.",
-     false,
-     "",
-     {"dns-refused"}},
-    {"leasehold_dns_no_zone_total",
-     "Records that no configured zone contains.",
-     false,
-     "",
-     {"dns-no-zone"}},
-    {"leasehold_dns_server_failures_total",
-     "Times that a DNS server or a zone stopped taking updates.",
-     false,
-     "",
-     {"dns-server-failures"}},
-    {"leasehold_database_errors_total",
-     "Calls that the database did not answer.",
-     false,
-     "call",
-     {"*-failed"}},
+    {"leasehold_allocation_failures_total", {"allocation-fail", "allocation-fail-no-pools"}},
+    {"leasehold_reservation_conflicts_total", {"reservation-conflicts"}},
+    {"leasehold_lease_events_total", {"leases-*"}},
+    {"leasehold_client_limit_refusals_total", {"limit-*"}},
+    {"leasehold_claim_conflicts_total", {"claim-conflicts"}},
+    {"leasehold_pings_sent_total", {"pings-sent"}},
+    {"leasehold_hook_cache_hits_total", {"hook-cache-hits"}},
+    {"leasehold_hook_failures_total", {"hook-failure-*"}},
+    {"leasehold_hook_stale_verdicts_total", {"hook-stale-verdicts"}},
+    {"leasehold_hook_restarts_total", {"hook-restarts"}},
+    {"leasehold_gossip_received_total", {"gossip-received"}},
+    {"leasehold_gossip_sent_total", {"gossip-sent"}},
+    {"leasehold_gossip_errors_total", {"gossip-*"}},
+    {"leasehold_dns_records_added_total", {"dns-records-added"}},
+    {"leasehold_dns_records_removed_total", {"dns-records-removed"}},
+    {"leasehold_dns_conflicts_total", {"dns-conflicts"}},
+    {"leasehold_dns_refused_total", {"dns-refused"}},
+    {"leasehold_dns_no_zone_total", {"dns-no-zone"}},
+    {"leasehold_dns_server_failures_total", {"dns-server-failures"}},
+    {"leasehold_database_errors_total", {"*-failed"}},
 };
 
 struct MeasuredMetric {
@@ -140,23 +59,10 @@ struct MeasuredMetric {
 
 constexpr MeasuredMetric kHistograms[] = {
     // tidy: table
-    {{"leasehold_answer_duration_seconds",
-      "From a message's arrival to its answer.",
-      true,
-      "type",
-      {"*-sent"}},
-     1e6},
-    {{"leasehold_hook_answer_duration_seconds",
-      "How long packet-hook took for its valid answers.",
-      false,
-      "",
-      {"hook-answers"}},
-     1e6},
-    {{"leasehold_batch_messages", "Messages that shared one commit.", false, "", {"batches"}}, 1},
+    {{"leasehold_answer_duration_seconds", {"*-sent"}}, 1e6},
+    {{"leasehold_hook_answer_duration_seconds", {"hook-answers"}}, 1e6},
+    {{"leasehold_batch_messages", {"batches"}}, 1},
     {{"leasehold_database_call_duration_seconds",
-      "How long the database took to answer.",
-      false,
-      "call",
       {"database-reads", "database-writes", "reservation-reads"}},
      1e6},
 };
@@ -176,9 +82,11 @@ std::optional<std::string_view> value_in(std::string_view statistic, std::string
 /// "pkt4-ack-sent" → family="ipv4", type="ack". Returns nothing for another metric's statistic.
 std::optional<Labels> labels_of(std::string_view statistic, const CountedMetric& metric) {
     Labels labels;
+    const std::string_view names = metric.name.row().labels;
+    const std::string_view last = names.substr(names.rfind(' ') + 1);
     const std::size_t digit = statistic.find_first_of("46");
     const bool has_family = statistic.starts_with("pkt") || statistic.starts_with("v");
-    if (has_family != metric.by_family) return std::nullopt;
+    if (has_family != names.starts_with("family")) return std::nullopt;
     if (has_family) {
         labels.push_back({"family", statistic[digit] == '4' ? "ipv4" : "ipv6"});
         statistic.remove_prefix(digit + 2);
@@ -186,8 +94,8 @@ std::optional<Labels> labels_of(std::string_view statistic, const CountedMetric&
     for (const std::string_view pattern : metric.statistics) {
         const auto value = value_in(statistic, pattern);
         if (!value || pattern.empty()) continue;
-        if (!metric.label.empty()) {
-            labels.push_back({std::string(metric.label), std::string(*value)});
+        if (!last.empty() && last != "family") {
+            labels.push_back({std::string(last), std::string(*value)});
         }
         return labels;
     }
@@ -197,7 +105,7 @@ std::optional<Labels> labels_of(std::string_view statistic, const CountedMetric&
 void add_counters(Exposition& page, const StatisticsTopic& frontend) {
     auto left = frontend.counters();
     for (const CountedMetric& metric : kCounters) {
-        page.begin(metric.name, metric.help, MetricType::Counter);
+        page.begin(metric.name);
         std::erase_if(left, [&](const auto& statistic) {
             auto labels = labels_of(statistic.first, metric);
             if (labels) page.add(std::move(*labels), static_cast<double>(statistic.second));
@@ -205,7 +113,7 @@ void add_counters(Exposition& page, const StatisticsTopic& frontend) {
         });
     }
     for (const auto& [metric, scale] : kHistograms) {
-        page.begin(metric.name, metric.help, MetricType::Histogram);
+        page.begin(metric.name);
         for (const auto& [statistic, histogram] : frontend.histograms()) {
             auto labels = labels_of(statistic, metric);
             if (labels) page.add(std::move(*labels), *histogram, scale);
@@ -224,13 +132,12 @@ void add_pools(Exposition& page, const PoolLevels& levels) {
                       {"subnet_id", std::to_string(subnet_id)},
                       {"pool", pool_id == kOutsidePools ? "" : std::to_string(pool_id)}};
     };
-    page.begin("leasehold_pool_size", "Addresses or prefixes that a pool has.", MetricType::Gauge);
+    page.begin("leasehold_pool_size");
     for (const PoolLevel& level : levels.pools) {
         if (level.pool.pool_id != kOutsidePools) page.add(labels_of_pool(level), level.size);
     }
     if (!levels.counted) return;
-    page.begin("leasehold_pool_leases", "How many of them are not free, in the whole cluster.",
-               MetricType::Gauge);
+    page.begin("leasehold_pool_leases");
     for (const PoolLevel& level : levels.pools) {
         for (const auto& [state, count] : {std::pair("assigned", level.leases.assigned),
                                            std::pair("declined", level.leases.declined)}) {
@@ -239,13 +146,12 @@ void add_pools(Exposition& page, const PoolLevels& levels) {
             page.add(std::move(labels), static_cast<double>(count));
         }
     }
-    page.begin("leasehold_pool_reserved", "How many of them are reserved, and have no lease.",
-               MetricType::Gauge);
+    page.begin("leasehold_pool_reserved");
     for (const PoolLevel& level : levels.pools) {
         if (level.pool.pool_id == kOutsidePools) continue;
         page.add(labels_of_pool(level), static_cast<double>(level.reserved));
     }
-    page.begin("leasehold_pool_free", "How many of them a new client can get.", MetricType::Gauge);
+    page.begin("leasehold_pool_free");
     for (const PoolLevel& level : levels.pools) {
         if (level.pool.pool_id != kOutsidePools) page.add(labels_of_pool(level), level.free());
     }
@@ -253,62 +159,45 @@ void add_pools(Exposition& page, const PoolLevels& levels) {
 
 /// A family without DNS updates shows zeros, so that the page always has the same metrics.
 void add_dns(Exposition& page, const FrontendStatus& status, const Configs& configs) {
-    const auto add = [&](std::string_view name, std::string_view help, auto value_of) {
-        page.begin(name, help, MetricType::Gauge);
+    const auto add = [&](MetricName name, auto value_of) {
+        page.begin(name);
         for (const Family family : configs.families()) {
             const auto found = status.dns.find(family);
             page.add({{"family", family == Family::V4 ? "ipv4" : "ipv6"}},
                      found == status.dns.end() ? 0 : static_cast<double>(value_of(found->second)));
         }
     };
-    add("leasehold_dns_backlog", "Names that wait for a DNS update, in the whole cluster.",
-        [](const DnsBacklog& backlog) { return backlog.records; });
-    add("leasehold_dns_backlog_age_seconds", "How long the oldest of them has waited.",
+    add("leasehold_dns_backlog", [](const DnsBacklog& backlog) { return backlog.records; });
+    add("leasehold_dns_backlog_age_seconds",
         [](const DnsBacklog& backlog) { return age_of(backlog).us / seconds(1).us; });
-    add("leasehold_dns_keeper", "1 if some frontend sends the DNS updates of the cluster.",
-        [](const DnsBacklog& backlog) { return !backlog.keeper.empty(); });
-    page.begin("leasehold_dns_database_failing",
-               "1 if this frontend cannot use the database for DNS updates.", MetricType::Gauge);
+    add("leasehold_dns_keeper", [](const DnsBacklog& backlog) { return !backlog.keeper.empty(); });
+    page.begin("leasehold_dns_database_failing");
     page.add({}, status.dns_errors.empty() ? 0 : 1);
 }
 
 /// A frontend without config-control shows zeros.
 void add_revision(Exposition& page, const FrontendStatus& status) {
     const ServedRevision served = status.revision.value_or(ServedRevision{});
-    page.begin("leasehold_config_revision", "The revision that this frontend serves.",
-               MetricType::Gauge);
+    page.begin("leasehold_config_revision");
     page.add({}, static_cast<double>(served.number));
-    page.begin("leasehold_config_refused_revision",
-               "A newer revision that this frontend cannot load, or 0.", MetricType::Gauge);
+    page.begin("leasehold_config_refused_revision");
     page.add({}, static_cast<double>(served.refused));
-    page.begin("leasehold_config_refusals_total", "Revisions that this frontend could not load.",
-               MetricType::Counter);
+    page.begin("leasehold_config_refusals_total");
     page.add({}, static_cast<double>(status.revisions_refused));
 }
 
 void add_failover(Exposition& page, const FailoverStatus& status) {
-    const auto add = [&](std::string_view name, std::string_view help, MetricType type,
-                         std::uint64_t value) {
-        page.begin(name, help, type);
+    const auto add = [&](MetricName name, std::uint64_t value) {
+        page.begin(name);
         page.add({}, static_cast<double>(value));
     };
-    add("leasehold_failovers_total", "Failovers of the database that this frontend has noticed.",
-        MetricType::Counter, status.failovers);
-    add("leasehold_failover_restored_leases_total",
-        "Leases that this frontend has written again after a failover.", MetricType::Counter,
-        status.restored);
-    add("leasehold_failover_conflicts_total",
-        "Leases that it could not restore, because other clients had their addresses.",
-        MetricType::Counter, status.conflicts);
-    add("leasehold_failover_incomplete", "1 if leases may be missing after a recent failover.",
-        MetricType::Gauge, status.last && status.last->needs_attention ? 1 : 0);
-    add("leasehold_failover_refusing", "1 if this frontend refuses a replaced database server.",
-        MetricType::Gauge, status.refusal.empty() ? 0 : 1);
-    add("leasehold_failover_unprotected",
-        "1 if this frontend would be unable to repair a failover.", MetricType::Gauge,
-        status.unprotected.empty() ? 0 : 1);
-    add("leasehold_failover_memory_bytes", "Memory for the writes that this frontend remembers.",
-        MetricType::Gauge, status.memory_bytes);
+    add("leasehold_failovers_total", status.failovers);
+    add("leasehold_failover_restored_leases_total", status.restored);
+    add("leasehold_failover_conflicts_total", status.conflicts);
+    add("leasehold_failover_incomplete", status.last && status.last->needs_attention ? 1 : 0);
+    add("leasehold_failover_refusing", status.refusal.empty() ? 0 : 1);
+    add("leasehold_failover_unprotected", status.unprotected.empty() ? 0 : 1);
+    add("leasehold_failover_memory_bytes", status.memory_bytes);
 }
 
 /// Adds a line for each level, with the value 1 for the current one.
@@ -320,8 +209,7 @@ void add_health(Exposition& page, const Health& health) {
 }
 
 void add_troubles(Exposition& page, std::span<const Trouble> troubles) {
-    page.begin("leasehold_troubles", "The troubles that this frontend has now, by their part.",
-               MetricType::Gauge);
+    page.begin("leasehold_troubles");
     std::array<unsigned, std::size(kTroubleParts)> counts{};
     for (const Trouble& each : troubles) ++counts[static_cast<std::size_t>(each.part)];
     for (std::size_t i = 0; i < counts.size(); ++i) {
@@ -338,13 +226,10 @@ std::size_t state_of(const Member& member) {
 }
 
 void add_cluster(Exposition& page, const ClusterStatus& cluster, std::span<const Trouble> own) {
-    page.begin("leasehold_cluster_health", "How the cluster does, as this frontend sees it.",
-               MetricType::Gauge);
+    page.begin("leasehold_cluster_health");
     add_health(page, health_of(cluster, own));
     std::array<unsigned, std::size(kSeenAs)> counts{};
-    page.begin("leasehold_config_info",
-               "The configuration in use: config-hash-get begins with this hash.",
-               MetricType::Gauge);
+    page.begin("leasehold_config_info");
     for (const MemberStatus& each : cluster.members) {
         ++counts[state_of(each.member)];
         if (each.member.name != cluster.self) continue;
@@ -353,8 +238,7 @@ void add_cluster(Exposition& page, const ClusterStatus& cluster, std::span<const
                       static_cast<unsigned long long>(each.member.report.configuration));
         page.add({{"hash", hash.data()}}, 1);
     }
-    page.begin("leasehold_cluster_members", "Frontends as this one sees them, itself included.",
-               MetricType::Gauge);
+    page.begin("leasehold_cluster_members");
     for (std::size_t i = 0; i < counts.size(); ++i) {
         page.add({{"state", std::string(kSeenAs[i])}}, counts[i]);
     }
@@ -364,7 +248,7 @@ void add_cluster(Exposition& page, const ClusterStatus& cluster, std::span<const
 
 std::string metrics_page(ControlledFrontend& frontend) {
     Exposition page;
-    page.begin("leasehold_build_info", "The version that runs.", MetricType::Gauge);
+    page.begin("leasehold_build_info");
     page.add({{"version", frontend.version().own}}, 1);
     add_counters(page, frontend);
     add_pools(page, pool_levels(frontend));
@@ -381,7 +265,7 @@ std::string metrics_page(ControlledFrontend& frontend) {
     add_dns(page, status, frontend.configs());
     const std::vector<Trouble> troubles = troubles_of(status);
     add_troubles(page, troubles);
-    page.begin("leasehold_health", "How this frontend does.", MetricType::Gauge);
+    page.begin("leasehold_health");
     add_health(page, health_of(troubles));
     if (const auto cluster = frontend.cluster()) add_cluster(page, *cluster, troubles);
     return page.text();

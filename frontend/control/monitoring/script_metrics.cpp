@@ -14,18 +14,13 @@ void add_script_metrics(Exposition& page, std::span<const ScriptStatus> scripts)
             page.add(std::move(labels), static_cast<double>(script.counts.*count));
         }
     };
-    page.begin("leasehold_script_calls_total", "Calls of a local script, by their result.",
-               MetricType::Counter);
+    page.begin("leasehold_script_calls_total");
     add(&ScriptCounts::succeeded, "succeeded");
     add(&ScriptCounts::failed, "failed");
     add(&ScriptCounts::timed_out, "timed-out");
-    page.begin(
-        "leasehold_script_dropped_total",
-        "Exchanges and expiries for which a local script was not called: its queue was full.",
-        MetricType::Counter);
+    page.begin("leasehold_script_dropped_total");
     add(&ScriptCounts::dropped);
-    page.begin("leasehold_script_backlog", "Exchanges and expiries that wait for a local script.",
-               MetricType::Gauge);
+    page.begin("leasehold_script_backlog");
     add(&ScriptCounts::waiting);
 }
 

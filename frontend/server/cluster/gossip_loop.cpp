@@ -374,7 +374,7 @@ void GossipLoop::Loop::look(MonotonicTime now) {
     for (const HaNews& news : views_->take_news()) {
         views_->note_change();
         neighbours_.log.write(LogTopic::Cluster, news.warns ? LogSeverity::Warn : LogSeverity::Info,
-                              news.id, news.text);
+                              LogId::unchecked(news.id), news.text);
     }
     const std::uint64_t incarnation = membership_->self().incarnation;
     send(membership_->announce(neighbours_.serving(), report(now), now));

@@ -81,7 +81,7 @@ void ReconnectingStore::tell_used_up() {
     if (plan_.may_exit || std::exchange(told_used_up_, true)) return;
     const bool disabled = plan_.tries_max == 0U;
     log_.error(LogTopic::Database,
-               disabled ? "DHCP4_DB_RECONNECT_DISABLED" : "DHCP4_DB_RECONNECT_FAILED",
+               disabled ? LogId("DHCP4_DB_RECONNECT_DISABLED") : LogId("DHCP4_DB_RECONNECT_FAILED"),
                owner_ + ": max-reconnect-tries is " + std::to_string(*plan_.tries_max) +
                    "; on-fail is serve-retry-continue, so the tries go on");
 }

@@ -12,7 +12,7 @@
 namespace leasehold {
 namespace {
 
-constexpr std::string_view kWritesNotKept = "LEASEHOLD_FAILOVER_WRITES_NOT_KEPT";
+constexpr LogId kWritesNotKept = "LEASEHOLD_FAILOVER_WRITES_NOT_KEPT";
 
 void log_repair(const Log& log, RepairNote note, const std::string& text) {
     switch (note) {

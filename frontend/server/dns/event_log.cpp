@@ -10,7 +10,7 @@ namespace {
 
 struct DnsEventRow {
     LogSeverity severity = LogSeverity::Info;
-    std::string_view id;
+    LogId id;
     std::optional<Counter> counter = {};
 };
 

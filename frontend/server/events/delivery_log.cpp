@@ -9,7 +9,7 @@ namespace {
 
 struct DeliveryNoteRow {
     LogSeverity severity = LogSeverity::Info;
-    std::string_view id;
+    LogId id;
     bool is_rare = false;  ///< at most one line a minute
     std::string_view advice = {};
 };
@@ -48,7 +48,7 @@ void DeliveryLog::note(DeliveryNote note, const std::string& text, MonotonicTime
     if (row.is_rare) {
         if (rare_.size() > kKindsMax) rare_.clear();
         const std::string about = note == DeliveryNote::Lost ? text.substr(0, text.find(':')) : "";
-        const auto count = rare_[std::string(row.id) + about].happened(now);
+        const auto count = rare_[std::string(row.id.text()) + about].happened(now);
         if (!count) return;
         if (*count > 1) line += " (" + counted(*count, "time") + " since the last such line)";
     }

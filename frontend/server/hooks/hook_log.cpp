@@ -9,7 +9,7 @@ namespace {
 
 struct IncidentRow {
     LogSeverity severity;
-    std::string_view id;
+    LogId id;
     std::optional<Counter> counter = std::nullopt;
 };
 

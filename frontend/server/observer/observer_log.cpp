@@ -15,7 +15,6 @@
 #include "control/event_titles.h"
 #include "domain/settings/log_settings.h"
 #include "server/observer/journal.h"
-#include "server/observer/log_ids.h"
 #include "server/observer/log_output.h"
 #include "server/observer/observer_pattern.h"
 #include "server/runtime/clock.h"
@@ -98,7 +97,8 @@ class OutputSink : public spdlog::sinks::base_sink<std::mutex> {
   private:
     void sink_it_(const spdlog::details::log_msg& message) override {
         if (const std::size_t lost = output_->take_lost(); lost > 0) {
-            const std::string text = "LEASEHOLD_LOG_LINES_LOST " + std::to_string(lost) +
+            constexpr LogId kLost = "LEASEHOLD_LOG_LINES_LOST";
+            const std::string text = std::string(kLost.text()) + " " + std::to_string(lost) +
                                      " lines are missing here: they could not be written, or not "
                                      "as fast as they came";
             add({message.time, {}, logger_, spdlog::level::warn, text});
@@ -301,34 +301,35 @@ bool Log::wants(LogTopic topic, LogSeverity severity, unsigned debug_level) cons
     return outputs()->want(topic, severity, debug_level);
 }
 
-void Log::write(LogTopic topic, LogSeverity severity, std::string_view id, std::string_view text,
+void Log::write(LogTopic topic, LogSeverity severity, LogId id, std::string_view text,
                 unsigned debug_level) const {
-    if (severity != LogSeverity::Debug && !event_title(id).empty()) {
-        journal().add({.severity = severity, .id = std::string(id), .text = std::string(text)},
-                      monotonic_now());
+    if (severity != LogSeverity::Debug && !event_title(id.text()).empty()) {
+        journal().add(
+            {.severity = severity, .id = std::string(id.text()), .text = std::string(text)},
+            monotonic_now());
     }
     if (wants(topic, severity, debug_level)) write_anyway(topic, severity, id, text);
 }
 
 Journal& Log::journal() const { return state_->journal; }
 
-void Log::write_anyway(LogTopic topic, LogSeverity severity, std::string_view id,
+void Log::write_anyway(LogTopic topic, LogSeverity severity, LogId id,
                        std::string_view text) const {
     // Every message passes here, so callers may quote clients, commands and databases as they are.
     if (text.ends_with('\n')) text.remove_suffix(1);
     std::string escaped;
     if (!is_plain_line(text)) text = escaped = escaped_line(text, kTextMax);
     outputs()->topics[static_cast<std::size_t>(topic)].logger->log(
-        level_of(severity), "{} {}", log_id(state_->family, id), text);
+        level_of(severity), "{} {}", log_id(state_->family, id).text(), text);
 }
 
-void Log::info(LogTopic topic, std::string_view id, std::string_view text) const {
+void Log::info(LogTopic topic, LogId id, std::string_view text) const {
     write(topic, LogSeverity::Info, id, text);
 }
-void Log::warn(LogTopic topic, std::string_view id, std::string_view text) const {
+void Log::warn(LogTopic topic, LogId id, std::string_view text) const {
     write(topic, LogSeverity::Warn, id, text);
 }
-void Log::error(LogTopic topic, std::string_view id, std::string_view text) const {
+void Log::error(LogTopic topic, LogId id, std::string_view text) const {
     write(topic, LogSeverity::Error, id, text);
 }
 

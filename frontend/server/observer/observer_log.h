@@ -13,6 +13,7 @@
 #include "base/time.h"
 #include "codec/family.h"
 #include "domain/settings/log_severity.h"
+#include "server/observer/log_ids.h"
 
 namespace leasehold {
 
@@ -61,19 +62,18 @@ class Log {
     bool wants(LogTopic topic, LogSeverity severity, unsigned debug_level = 0) const;
     /// Writes `id` and `text` as one line, if the topic's severity allows it. `text` may hold
     /// anything: it is escaped and shortened here (base/escape.h).
-    void write(LogTopic topic, LogSeverity severity, std::string_view id, std::string_view text,
+    void write(LogTopic topic, LogSeverity severity, LogId id, std::string_view text,
                unsigned debug_level = 0) const;
 
     /// Ignores the topic's severity. It is for clients that are traced.
-    void write_anyway(LogTopic topic, LogSeverity severity, std::string_view id,
-                      std::string_view text) const;
+    void write_anyway(LogTopic topic, LogSeverity severity, LogId id, std::string_view text) const;
 
     /// The lines for the cluster's log. write() adds the events, whatever the topic's severity.
     Journal& journal() const;
 
-    void info(LogTopic topic, std::string_view id, std::string_view text) const;
-    void warn(LogTopic topic, std::string_view id, std::string_view text) const;
-    void error(LogTopic topic, std::string_view id, std::string_view text) const;
+    void info(LogTopic topic, LogId id, std::string_view text) const;
+    void warn(LogTopic topic, LogId id, std::string_view text) const;
+    void error(LogTopic topic, LogId id, std::string_view text) const;
 
   private:
     struct Outputs;

@@ -15,7 +15,7 @@ constexpr std::size_t kReplacedMax = 1024;
 
 bool RepeatedLines::admit(const LineKind& kind, std::string_view client, MonotonicTime now) {
     const std::hash<std::string_view> hash_of;
-    const std::size_t hash = hash_of(kind.id) * 31 + hash_of(client);
+    const std::size_t hash = hash_of(kind.id.text()) * 31 + hash_of(client);
     const std::uint32_t lines_max = client.empty() ? kLinesMax : kLinesMaxForClient;
     const std::lock_guard lock(mutex_);
     Slot& slot = slots_[hash % slots_.size()];

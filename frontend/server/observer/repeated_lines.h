@@ -21,7 +21,7 @@ inline constexpr std::uint32_t kLinesMax = 20, kLinesMaxForClient = 5;
 struct LineKind {
     LogTopic topic = LogTopic::Server;
     LogSeverity severity = LogSeverity::Info;
-    std::string_view id;  ///< of a table: it stays
+    LogId id;
 };
 
 class RepeatedLines {

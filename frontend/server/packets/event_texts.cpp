@@ -121,8 +121,13 @@ constexpr EventText kEvents[] = {
      "DHCP4_PACKET_DROP_0007", "the message breaks a rule%d"},
 };
 
+struct PrefixLogId {
+    EventKind kind;
+    LogId id;
+};
+
 /// The log ids for events about delegated prefixes.
-constexpr std::pair<EventKind, std::string_view> kPrefixIds[] = {
+constexpr PrefixLogId kPrefixIds[] = {
     // tidy: table
     {EventKind::Offered, "DHCP6_PD_LEASE_ADVERT"}, {EventKind::Allocated, "DHCP6_PD_LEASE_ALLOC"},
     {EventKind::Renewed, "DHCP6_PD_LEASE_RENEW"},  {EventKind::Reused, "DHCP6_PD_LEASE_REUSE"},
@@ -150,7 +155,7 @@ const EventText& text_of(EventKind kind) {
     return kEvents[0];
 }
 
-std::string_view id_of(const EventText& row, const Event& event, Family family) {
+LogId id_of(const EventText& row, const Event& event, Family family) {
     if (event.prefix_length > 0) {
         for (const auto& [kind, id] : kPrefixIds) {
             if (kind == event.kind) return id;

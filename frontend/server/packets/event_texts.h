@@ -18,12 +18,12 @@ struct EventText {
     std::optional<Counter> counter;
     LogTopic topic;
     LogSeverity severity;
-    std::string_view id;
+    LogId id;
     std::string_view text;
 };
 
 const EventText& text_of(EventKind kind);
 /// The id of the event's log line, which depends on the family and on the kind of lease.
-std::string_view id_of(const EventText& row, const Event& event, Family family);
+LogId id_of(const EventText& row, const Event& event, Family family);
 
 }  // namespace leasehold

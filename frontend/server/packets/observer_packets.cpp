@@ -242,7 +242,7 @@ void PacketObserver::share_refusal(const Request& request, const Event& event,
     if (refuses ? !journal.admits_refusal(hash, now) : !journal.ends_refusal(hash, now)) return;
     journal.add({.topic = LineTopic::Refusal,
                  .severity = refuses ? LogSeverity::Warn : LogSeverity::Info,
-                 .id = std::string(log_id(family_of(request), kind.id)),
+                 .id = std::string(log_id(family_of(request), kind.id).text()),
                  .client = best_known_identifier(request).text(),
                  .hostname = sent_hostname(request),
                  .text = expand_text(text_of(event.kind).text, request, event)},
@@ -253,7 +253,7 @@ void PacketObserver::share_trace(const HostIdentifier& client, const LineKind& k
                                  std::string_view text) const {
     log_.journal().add({.topic = LineTopic::Trace,
                         .severity = kind.severity,
-                        .id = std::string(kind.id),
+                        .id = std::string(kind.id.text()),
                         .client = client.text(),
                         .text = std::string(text)},
                        monotonic_now());
@@ -271,7 +271,7 @@ std::string PacketObserver::line_start(const Request& request, const LineKind& k
 
 void PacketObserver::write(const Request& request, const LineKind& kind,
                            const std::string& line) const {
-    const std::string_view id = log_id(family_of(request), kind.id);
+    const LogId id = log_id(family_of(request), kind.id);
     log_.write_anyway(kind.topic, kind.severity, id, line);
     if (const auto trace = traced(request)) {
         const std::size_t label_size = std::min(label_of(request).size() + 2, line.size());

@@ -57,7 +57,7 @@ void QueryContext::listens(const std::string& where) {
 }
 
 /// Logs with a rate limit, because strangers may send a thousand queries a second.
-void QueryContext::tell(LogLimiter& line, std::string_view id, const std::string& text) {
+void QueryContext::tell(LogLimiter& line, LogId id, const std::string& text) {
     const std::lock_guard lock(mutex_);
     const auto count = line.happened(monotonic_now());
     if (!count) return;

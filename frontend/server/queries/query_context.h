@@ -38,7 +38,7 @@ class QueryContext {
 
   private:
     const ServedFamily& of(Family family) const { return family == Family::V4 ? v4_ : v6_; }
-    void tell(LogLimiter& line, std::string_view id, const std::string& text);
+    void tell(LogLimiter& line, LogId id, const std::string& text);
 
     const ServedFamily v4_, v6_;
     StoreThread& desk_;

@@ -35,7 +35,7 @@ void ScriptRunner::add(ScriptJob job, Weight weight) {
                " wait already: make the script faster, or raise max-processes");
 }
 
-void ScriptRunner::report(LogLimiter& line, std::string_view id, std::string text) {
+void ScriptRunner::report(LogLimiter& line, LogId id, std::string text) {
     trouble_ = std::move(text);
     trouble_at_ = monotonic_now();
     const auto times = line.happened(trouble_at_);

@@ -61,7 +61,7 @@ class ScriptRunner {
     bool advance(Slot& slot, bool may_take);
     void count(const ScriptEnd& end);
     /// Needs the lock.
-    void report(LogLimiter& line, std::string_view id, std::string text);
+    void report(LogLimiter& line, LogId id, std::string text);
 
     const std::string name_;
     const Log& log_;

@@ -1,6 +1,10 @@
 // The pages that a GET shows, as text.
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <regex>
+#include <sstream>
+
 #include "control/http/routes.h"
 #include "control/monitoring/exposition.h"
 #include "tests/control/small_frontend.h"
@@ -24,9 +28,9 @@ void expect_line(const std::string& page, const std::string& line) {
 
 TEST(Exposition, EscapesWhatLabelsSay) {
     Exposition page;
-    page.begin("a", "Helps.", MetricType::Gauge);
+    page.begin(MetricName(MetricRow{"a", MetricType::Gauge, "", "Helps."}));
     page.add({{"pool", "a \"b\" \\ c\nd"}}, 1.5);
-    page.begin("without_values", "Is left out.", MetricType::Gauge);
+    page.begin(MetricName(MetricRow{"without_values", MetricType::Gauge, "", "Is left out."}));
     EXPECT_EQ(page.text(),
               "# HELP a Helps.\n# TYPE a gauge\na{pool=\"a \\\"b\\\" \\\\ c\\nd\"} 1.5\n");
 }
@@ -36,7 +40,7 @@ TEST(Exposition, SumsAHistogramUpToEachBound) {
     Histogram histogram(bounds);
     for (const std::uint64_t value : {0U, 1000U, 1001U, 10'001U}) histogram.observe(value);
     Exposition page;
-    page.begin("a_seconds", "Helps.", MetricType::Histogram);
+    page.begin(MetricName(MetricRow{"a_seconds", MetricType::Histogram, "", "Helps."}));
     page.add({}, histogram, 1e6);
     const std::string text = page.text();
     expect_line(text, "a_seconds_bucket{le=\"0.001\"} 2");
@@ -44,6 +48,24 @@ TEST(Exposition, SumsAHistogramUpToEachBound) {
     expect_line(text, "a_seconds_bucket{le=\"+Inf\"} 4");
     expect_line(text, "a_seconds_count 4");
     expect_line(text, "a_seconds_sum 0.012002");
+}
+
+TEST(Metrics, HaveTheLabelsOfTheirRows) {
+    test::SmallFrontend frontend;
+    std::istringstream lines(shown(frontend, "/metrics") +
+                             shown(frontend, "/metrics/kea-exporter"));
+    const std::regex label("[{,](\\w+)=\"");
+    std::string name;
+    for (std::string line; std::getline(lines, line);) {
+        if (line.starts_with("# TYPE ")) name = line.substr(7, line.rfind(' ') - 7);
+        if (line.starts_with('#')) continue;
+        std::string labels;
+        for (std::sregex_iterator at(line.begin(), line.end(), label), end; at != end; ++at) {
+            if (at->str(1) != "le") labels += (labels.empty() ? "" : " ") + at->str(1);
+        }
+        ASSERT_EQ(std::ranges::count(kMetricRows, name, &MetricRow::name), 1) << line;
+        EXPECT_EQ(std::ranges::find(kMetricRows, name, &MetricRow::name)->labels, labels) << line;
+    }
 }
 
 TEST(Metrics, NamesWhatIsCountedByFamilyAndType) {

@@ -123,7 +123,7 @@ def views(folder: pathlib.Path) -> Iterator[tuple[str, Check]]:
 
 def names_in_source() -> Iterator[tuple[str, Check]]:
     source = "\n".join(file.read_text(encoding="utf-8") for folder in ("frontend", "admin")
-                       for file in (ROOT / folder).rglob("*.cpp"))
+                       for pattern in ("*.cpp", "log_rows.h") for file in (ROOT / folder).rglob(pattern))
     for what, file in (("log line", "log-ids.txt"), ("metric", "metrics.txt")):
         for name in lines(file):
             yield f"the {what} {name}", lambda name=name: None if f'"{name}"' in source else "no program has it"

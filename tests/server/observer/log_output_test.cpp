@@ -72,7 +72,8 @@ TEST(LogOutput, DropsAndCountsWhatAHangingReaderDoesNotTake) {
     Pipe pipe;
     const std::string file = pipe.folder.path() + "/file";
     const Log log = log_into({{pipe.path, "%m"}, {file, "%m", 0}});
-    for (std::size_t i = 0; i < kLines; ++i) log.info(LogTopic::Server, "FLOOD", kText);
+    for (std::size_t i = 0; i < kLines; ++i)
+        log.info(LogTopic::Server, LogId::unchecked("FLOOD"), kText);
     // Nobody waited for the reader, neither we nor the other output.
     EXPECT_FALSE(log.settle({}));
     EXPECT_TRUE(comes_true([&] { return counted(test::text_of(file)).first > kLines / 2; }));
@@ -81,7 +82,7 @@ TEST(LogOutput, DropsAndCountsWhatAHangingReaderDoesNotTake) {
         pipe.read();
         return log.settle({});
     }));
-    log.info(LogTopic::Server, "END", "at last");
+    log.info(LogTopic::Server, LogId::unchecked("END"), "at last");
     EXPECT_TRUE(comes_true([&] {
         pipe.read();
         return pipe.text.ends_with("END at last\n");
@@ -96,7 +97,7 @@ TEST(LogOutput, DoesNotKeepTheProcessFromEnding) {
     const MonotonicTime start = monotonic_now();
     {
         const Log log = log_into({{pipe.path, "%m"}});
-        for (int i = 0; i < 1000; ++i) log.info(LogTopic::Server, "FLOOD", kText);
+        for (int i = 0; i < 1000; ++i) log.info(LogTopic::Server, LogId::unchecked("FLOOD"), kText);
     }
     EXPECT_LT((monotonic_now() - start).us, kPatience.us);
 }
@@ -109,7 +110,8 @@ TEST(LogOutput, WritesEverythingBeforeTheLogEnds) {
         const std::string file = folder.path() + "/file";
         for (const bool flush : {true, false}) {
             const Log log = log_into({{file, "%m", 0, 1, flush}});
-            for (int i = 0; i < 1000; ++i) log.info(LogTopic::Server, "FLOOD", kText);
+            for (int i = 0; i < 1000; ++i)
+                log.info(LogTopic::Server, LogId::unchecked("FLOOD"), kText);
         }
         return counted(test::text_of(file)) == std::pair<std::size_t, std::size_t>{2000, 0};
     }));
@@ -122,7 +124,7 @@ TEST(LogOutputDeathTest, WritesWhatWasSaidBeforeACrash) {
     const auto crash = [&] {
         const auto signals = Signals::open();
         const Log log = log_into({{file, "%m"}});
-        for (int i = 0; i < 5000; ++i) log.info(LogTopic::Server, "FLOOD", kText);
+        for (int i = 0; i < 5000; ++i) log.info(LogTopic::Server, LogId::unchecked("FLOOD"), kText);
         check(false, "what must not be is");
     };
     std::size_t written = 0;
@@ -139,7 +141,7 @@ TEST(LogOutput, GathersLinesWhereFlushIsOff) {
     const std::string file = folder.path() + "/file";
     const Log log = log_into({{file, "%m", 0, 1, false}});
     const MonotonicTime start = monotonic_now();
-    log.info(LogTopic::Server, "END", "at last");
+    log.info(LogTopic::Server, LogId::unchecked("END"), "at last");
     EXPECT_TRUE(comes_true([&] { return test::text_of(file) == "END at last\n"; }));
     EXPECT_GE((monotonic_now() - start).us, milliseconds(900).us);
 }

@@ -60,8 +60,9 @@ TEST(Log, WritesAnObjectOfJsonForEachLine) {
     all.outputs = {{folder.path() + "/all", std::string(kJsonPattern)}};
     const auto log = Log::open({all}, false, Family::V4, "host \"1\"");
     ASSERT_TRUE(log);
-    log->warn(LogTopic::Leases, "DHCP4_X", "a \"quote\", a line\nend, \x1b, \xc3\xa9 and \xff");
-    log->info(LogTopic::Server, "DHCP4_Y", "");
+    log->warn(LogTopic::Leases, LogId::unchecked("DHCP4_X"),
+              "a \"quote\", a line\nend, \x1b, \xc3\xa9 and \xff");
+    log->info(LogTopic::Server, LogId::unchecked("DHCP4_Y"), "");
     ASSERT_TRUE(log->settle(kPatience));
     std::istringstream lines(test::text_of(folder.path() + "/all"));
     std::string line, date = R"(\{"time":"20\d\d-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{6}Z",)";
@@ -85,11 +86,13 @@ TEST(Log, EscapesAndLimitsEveryMessage) {
     all.outputs = {{folder.path() + "/all", "%m"}};
     const auto log = Log::open({all}, false);
     ASSERT_TRUE(log);
-    log->info(LogTopic::Server, "A", "x\r\nINFO FORGED \x1b[31m\x7f\xc2\x9b\xc3\xbc\n");
-    log->write_anyway(LogTopic::Server, LogSeverity::Debug, "B",
+    log->info(LogTopic::Server, LogId::unchecked("A"),
+              "x\r\nINFO FORGED \x1b[31m\x7f\xc2\x9b\xc3\xbc\n");
+    log->write_anyway(LogTopic::Server, LogSeverity::Debug, LogId::unchecked("B"),
                       "\xe2\x80\xa8 \xe2\x80\xae \xe2\x80\xac \xc0\x8a \xed\xa0\x80 \xe2\x80");
-    log->info(LogTopic::Server, "C", std::string(4096, 'c'));
-    log->info(LogTopic::Server, "D", std::string(4095, 'd') + "\xc3\xbc" + std::string(98, 'd'));
+    log->info(LogTopic::Server, LogId::unchecked("C"), std::string(4096, 'c'));
+    log->info(LogTopic::Server, LogId::unchecked("D"),
+              std::string(4095, 'd') + "\xc3\xbc" + std::string(98, 'd'));
     ASSERT_TRUE(log->settle(kPatience));
     EXPECT_EQ(test::text_of(folder.path() + "/all"),
               "A x\\x0d\\x0aINFO FORGED \\x1b[31m\\x7f\\x9b\xc3\xbc\n"
@@ -122,7 +125,7 @@ TEST(Log, LoggerTakesFromTheProgramsOneWhatItDoesNotSay) {
     ASSERT_TRUE(log);
     EXPECT_TRUE(log->wants(LogTopic::Leases, LogSeverity::Debug, 20));
     EXPECT_FALSE(log->wants(LogTopic::Leases, LogSeverity::Debug, 21));
-    log->info(LogTopic::Leases, "A", "lease");
+    log->info(LogTopic::Leases, LogId::unchecked("A"), "lease");
     ASSERT_TRUE(log->settle(kPatience));
     EXPECT_EQ(test::text_of(folder.path() + "/all"), "A lease\n");
 }
@@ -135,10 +138,10 @@ TEST(Log, WritesToANewFileOnceItIsReopened) {
     config.name = "kea-dhcp4";
     config.outputs = {{path, "%m"}};
     auto log = Log::open({config}, false);
-    log->info(LogTopic::Server, "A", "before");
+    log->info(LogTopic::Server, LogId::unchecked("A"), "before");
     std::rename(path.c_str(), rotated.c_str());
     ASSERT_TRUE(log->reopen({config}));
-    log->info(LogTopic::Server, "B", "after");
+    log->info(LogTopic::Server, LogId::unchecked("B"), "after");
     ASSERT_TRUE(log->settle(kPatience));
     EXPECT_EQ(test::text_of(rotated), "A before\n");
     EXPECT_EQ(test::text_of(path), "B after\n");

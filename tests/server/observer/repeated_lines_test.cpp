@@ -5,8 +5,8 @@
 namespace leasehold {
 namespace {
 
-constexpr LineKind kOffer{LogTopic::Leases, LogSeverity::Info, "OFFER"};
-constexpr LineKind kAlloc{LogTopic::Leases, LogSeverity::Info, "ALLOC"};
+constexpr LineKind kOffer{LogTopic::Leases, LogSeverity::Info, LogId::unchecked("OFFER")};
+constexpr LineKind kAlloc{LogTopic::Leases, LogSeverity::Info, LogId::unchecked("ALLOC")};
 constexpr MonotonicTime kStart{seconds(1000).us};
 
 /// How many of so many lines are written.
@@ -25,7 +25,7 @@ TEST(RepeatedLines, AreSummedUpAfterTheFirstOfASecond) {
     EXPECT_TRUE(lines.take(kStart + milliseconds(900)).empty());
     const auto left_out = lines.take(kStart + milliseconds(1900));
     ASSERT_EQ(left_out.size(), 1U);
-    EXPECT_EQ(left_out[0].kind.id, "OFFER");
+    EXPECT_EQ(left_out[0].kind.id.text(), "OFFER");
     EXPECT_EQ(left_out[0].count, 500 - kLinesMax);
     EXPECT_TRUE(lines.take(kStart + seconds(10)).empty());
     EXPECT_EQ(admitted(lines, kOffer, "", 500, kStart + seconds(10)), kLinesMax);

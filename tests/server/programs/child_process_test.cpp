@@ -140,7 +140,8 @@ TEST(LineReader, CutsLongLinesAndKeepsTheOthers) {
 
 TEST(ErrorOutput, LogsAFloodAtABoundedRate) {
     const LogFile file;
-    ErrorOutput errors(file.log(), {LogTopic::Server, LogSeverity::Warn, "ID"}, "p");
+    ErrorOutput errors(file.log(), {LogTopic::Server, LogSeverity::Warn, LogId::unchecked("ID")},
+                       "p");
     auto child = ChildProcess::start({{"/bin/sh", "-c", "seq 1000 >&2"}});
     ASSERT_TRUE(child->wait(kPatience));
     EXPECT_EQ(errors.finish(child->errors(), {}), "1000");

@@ -1,0 +1,108 @@
+#pragma once
+// tidy: table
+// Every metric: those of /metrics begin with leasehold_, and those of /metrics/kea-exporter with
+// kea_. The table is in a header so that the compiler can check each MetricName against it.
+
+#include <prometheus/metric_type.h>
+
+#include <string_view>
+
+namespace leasehold {
+
+using MetricType = prometheus::MetricType;
+
+struct MetricRow {
+    std::string_view name;
+    MetricType type;
+    std::string_view labels;  ///< separated by spaces, in the order of the page
+    std::string_view help;
+};
+
+/// Prometheus objects to a gauge whose name ends in _total, so kea-exporter's gauges are untyped.
+// clang-format off
+inline constexpr MetricRow kMetricRows[] = {
+    {"leasehold_packets_received_total", MetricType::Counter, "family type", "Messages read, by their type."},
+    {"leasehold_packets_sent_total", MetricType::Counter, "family type", "Answers, by their type."},
+    {"leasehold_packets_dropped_total", MetricType::Counter, "family reason", "Messages without an answer, by the reason."},
+    {"leasehold_allocation_failures_total", MetricType::Counter, "family reason", "Clients without an address: none was free, or no pool lets them in."},
+    {"leasehold_reservation_conflicts_total", MetricType::Counter, "family", "Reserved addresses that another client has."},
+    {"leasehold_lease_events_total", MetricType::Counter, "event", "What became of leases."},
+    {"leasehold_client_limit_refusals_total", MetricType::Counter, "limit", "Leases and declines that a client was refused, by the limit that it had reached."},
+    {"leasehold_claim_conflicts_total", MetricType::Counter, "", "Addresses that another client took first."},
+    {"leasehold_pings_sent_total", MetricType::Counter, "", "Addresses that were pinged before an offer."},
+    {"leasehold_hook_cache_hits_total", MetricType::Counter, "", "Messages that got a cached verdict of packet-hook."},
+    {"leasehold_hook_failures_total", MetricType::Counter, "reason", "Questions that packet-hook did not answer, by the reason."},
+    {"leasehold_hook_stale_verdicts_total", MetricType::Counter, "", "Failed questions for which an expired verdict was used."},
+    {"leasehold_hook_restarts_total", MetricType::Counter, "", "Times that packet-hook ended, or could not be reached."},
+    {"leasehold_gossip_received_total", MetricType::Counter, "", "Datagrams from other frontends."},
+    {"leasehold_gossip_sent_total", MetricType::Counter, "", "Datagrams to other frontends."},
+    {"leasehold_gossip_errors_total", MetricType::Counter, "reason", "Datagrams that were refused or not sent."},
+    {"leasehold_dns_records_added_total", MetricType::Counter, "", "Forward and reverse records that this frontend added to DNS."},
+    {"leasehold_dns_records_removed_total", MetricType::Counter, "", "Forward and reverse records that this frontend removed from DNS."},
+    {"leasehold_dns_conflicts_total", MetricType::Counter, "", "Names that belonged to another client or to a static record."},
+    {"leasehold_dns_refused_total", MetricType::Counter, "", "Names whose update a DNS server refused."},
+    {"leasehold_dns_no_zone_total", MetricType::Counter, "", "Records that no configured zone contains."},
+    {"leasehold_dns_server_failures_total", MetricType::Counter, "", "Times that a DNS server or a zone stopped taking updates."},
+    {"leasehold_database_errors_total", MetricType::Counter, "call", "Calls that the database did not answer."},
+    {"leasehold_answer_duration_seconds", MetricType::Histogram, "family type", "From a message's arrival to its answer."},
+    {"leasehold_hook_answer_duration_seconds", MetricType::Histogram, "", "How long packet-hook took for its valid answers."},
+    {"leasehold_batch_messages", MetricType::Histogram, "", "Messages that shared one commit."},
+    {"leasehold_database_call_duration_seconds", MetricType::Histogram, "call", "How long the database took to answer."},
+    {"leasehold_pool_size", MetricType::Gauge, "kind subnet subnet_id pool", "Addresses or prefixes that a pool has."},
+    {"leasehold_pool_leases", MetricType::Gauge, "kind subnet subnet_id pool state", "How many of them are not free, in the whole cluster."},
+    {"leasehold_pool_reserved", MetricType::Gauge, "kind subnet subnet_id pool", "How many of them are reserved, and have no lease."},
+    {"leasehold_pool_free", MetricType::Gauge, "kind subnet subnet_id pool", "How many of them a new client can get."},
+    {"leasehold_dns_backlog", MetricType::Gauge, "family", "Names that wait for a DNS update, in the whole cluster."},
+    {"leasehold_dns_backlog_age_seconds", MetricType::Gauge, "family", "How long the oldest of them has waited."},
+    {"leasehold_dns_keeper", MetricType::Gauge, "family", "1 if some frontend sends the DNS updates of the cluster."},
+    {"leasehold_dns_database_failing", MetricType::Gauge, "", "1 if this frontend cannot use the database for DNS updates."},
+    {"leasehold_config_revision", MetricType::Gauge, "", "The revision that this frontend serves."},
+    {"leasehold_config_refused_revision", MetricType::Gauge, "", "A newer revision that this frontend cannot load, or 0."},
+    {"leasehold_config_refusals_total", MetricType::Counter, "", "Revisions that this frontend could not load."},
+    {"leasehold_failovers_total", MetricType::Counter, "", "Failovers of the database that this frontend has noticed."},
+    {"leasehold_failover_restored_leases_total", MetricType::Counter, "", "Leases that this frontend has written again after a failover."},
+    {"leasehold_failover_conflicts_total", MetricType::Counter, "", "Leases that it could not restore, because other clients had their addresses."},
+    {"leasehold_failover_incomplete", MetricType::Gauge, "", "1 if leases may be missing after a recent failover."},
+    {"leasehold_failover_refusing", MetricType::Gauge, "", "1 if this frontend refuses a replaced database server."},
+    {"leasehold_failover_unprotected", MetricType::Gauge, "", "1 if this frontend would be unable to repair a failover."},
+    {"leasehold_failover_memory_bytes", MetricType::Gauge, "", "Memory for the writes that this frontend remembers."},
+    {"leasehold_troubles", MetricType::Gauge, "part", "The troubles that this frontend has now, by their part."},
+    {"leasehold_cluster_health", MetricType::Gauge, "level", "How the cluster does, as this frontend sees it."},
+    {"leasehold_config_info", MetricType::Gauge, "hash", "The configuration in use: config-hash-get begins with this hash."},
+    {"leasehold_cluster_members", MetricType::Gauge, "state", "Frontends as this one sees them, itself included."},
+    {"leasehold_build_info", MetricType::Gauge, "version", "The version that runs."},
+    {"leasehold_health", MetricType::Gauge, "level", "How this frontend does."},
+    {"leasehold_events_backlog", MetricType::Gauge, "family subscriber", "Events that wait for the subscriber."},
+    {"leasehold_events_backlog_age_seconds", MetricType::Gauge, "family subscriber", "How long the oldest of them has waited."},
+    {"leasehold_events_dropped_total", MetricType::Counter, "family subscriber", "Events that any frontend deleted undelivered."},
+    {"leasehold_events_delivered_total", MetricType::Counter, "family subscriber", "Events that this frontend delivered."},
+    {"leasehold_events_failures_total", MetricType::Counter, "family subscriber", "Deliveries by this frontend that failed."},
+    {"leasehold_events_database_failing", MetricType::Gauge, "", "1 if this frontend cannot use the database for events."},
+    {"leasehold_script_calls_total", MetricType::Counter, "family subscriber result", "Calls of a local script, by their result."},
+    {"leasehold_script_dropped_total", MetricType::Counter, "family subscriber", "Exchanges and expiries for which a local script was not called: its queue was full."},
+    {"leasehold_script_backlog", MetricType::Gauge, "family subscriber", "Exchanges and expiries that wait for a local script."},
+    {"kea_dhcp4_packets_sent_total", MetricType::Counter, "operation", "Packets sent"},
+    {"kea_dhcp4_packets_received_total", MetricType::Counter, "operation", "Packets received"},
+    {"kea_dhcp6_packets_sent_total", MetricType::Counter, "operation", "Packets sent"},
+    {"kea_dhcp6_packets_received_total", MetricType::Counter, "operation", "Packets received"},
+    {"kea_dhcp4_addresses_total", MetricType::Untyped, "subnet subnet_id pool", "Addresses in pools"},
+    {"kea_dhcp4_addresses_assigned_total", MetricType::Untyped, "subnet subnet_id pool", "Leases"},
+    {"kea_dhcp4_addresses_declined_total", MetricType::Untyped, "subnet subnet_id pool", "Found in use"},
+    {"kea_dhcp4_addresses_reclaimed_total", MetricType::Counter, "subnet subnet_id pool", "Expired"},
+    {"kea_dhcp4_addresses_declined_reclaimed_total", MetricType::Counter, "subnet subnet_id pool", "Free again"},
+    {"kea_dhcp6_na_total", MetricType::Untyped, "subnet subnet_id pool", "Addresses in pools"},
+    {"kea_dhcp6_na_assigned_total", MetricType::Untyped, "subnet subnet_id pool", "Leases"},
+    {"kea_dhcp6_addresses_declined_total", MetricType::Untyped, "subnet subnet_id pool", "Found in use"},
+    {"kea_dhcp6_addresses_reclaimed_total", MetricType::Counter, "subnet subnet_id pool", "Expired"},
+    {"kea_dhcp6_addresses_declined_reclaimed_total", MetricType::Counter, "subnet subnet_id pool", "Free again"},
+    {"kea_dhcp6_pd_total", MetricType::Untyped, "subnet subnet_id", "Prefixes in pools"},
+    {"kea_dhcp6_pd_assigned_total", MetricType::Untyped, "subnet subnet_id", "Delegated prefixes"},
+    {"kea_dhcp4_allocations_failed_total", MetricType::Counter, "subnet subnet_id context", "No address"},
+    {"kea_dhcp4_reservation_conflicts_total", MetricType::Counter, "subnet subnet_id", "Another has it"},
+    {"kea_dhcp4_leases_reused_total", MetricType::Counter, "subnet subnet_id", "Renewed without a write"},
+    {"kea_dhcp6_allocations_failed_total", MetricType::Counter, "subnet subnet_id context", "No address"},
+    {"kea_dhcp6_reservation_conflicts_total", MetricType::Counter, "subnet subnet_id", "Another has it"},
+};
+// clang-format on
+
+}  // namespace leasehold
