@@ -195,8 +195,8 @@ Result<void> LeaseFollower::walk(const KeeperContext& context, std::vector<DnsRe
     if (table_is_done) next.in_records = !next.in_records;
     walk_ = next;
     if (round_is_over) walks_fast_ = false;
-    walk_due_ = context.now +
-                (walks_fast_ ? Duration{} : context.relaxed(round_is_over ? kWalkPause : period));
+    const Duration pause = round_is_over ? context.relaxed(kWalkPause) : period;
+    walk_due_ = context.now + (walks_fast_ ? Duration{} : pause);
     return {};
 }
 

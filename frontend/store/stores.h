@@ -46,7 +46,7 @@ struct SessionPurpose {
     static SessionPurpose housekeeping() { return {"housekeeping", false}; }
     static SessionPurpose registration() { return {"registration", false}; }
     static SessionPurpose commands() { return {"commands"}; }
-    /// Short reads that must not wait for a command: lease queries, revisions, reserved addresses.
+    /// Reads that must not wait for a command: lease queries, revisions, reserved addresses.
     static SessionPurpose queries() { return {"queries"}; }
     static SessionPurpose dns() { return {"dns"}; }
     /// Four subscribers share a session, and there are four sessions at most.

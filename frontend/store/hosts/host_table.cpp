@@ -50,19 +50,19 @@ std::uint64_t bookmark_number(std::uint32_t clients, const Row& key) {
     return (hash64(as_bytes(text), HashSeed::Name) >> 44U << 32U) | clients;
 }
 
+/// A write of a reservation that may have been committed is not safe to repeat.
+SessionError no_repeat(SessionError error) {
+    if (error.kind == SessionError::Kind::InDoubt) error.kind = SessionError::Kind::Refused;
+    return error;
+}
+
 }  // namespace
 
 HostTable::HostTable(SessionHandle session, bool readonly)
     : database_(std::move(session)), readonly_(readonly) {}
 
 Result<Answer> HostTable::run(const std::function<SessionResult<Answer>()>& work) {
-    return database_.call([&] {
-        auto answer = work();
-        // These writes are not safe to repeat.
-        if (!answer && answer.error().kind == SessionError::Kind::InDoubt)
-            answer.error().kind = SessionError::Kind::Refused;
-        return answer;
-    });
+    return database_.call([&] { return work().map_error(no_repeat); });
 }
 
 Result<std::vector<HostRows>> HostTable::find(Family family, const HostSearch& search) {
@@ -163,7 +163,7 @@ Result<bool> HostTable::replace(Family family, const HostRows& rows, bool is_sha
         if (gone->affected == 0) return false;
         return insert(family, rows, is_shared).map([](const Answer&) { return true; });
     };
-    return database_.call([&] { return in_transaction(*session_, write); });
+    return database_.call([&] { return in_transaction(*session_, write).map_error(no_repeat); });
 }
 
 }  // namespace leasehold

@@ -32,13 +32,25 @@ struct SqlStores {
     SqlLeaseStore leases{database, gate.get(), events, random, options};
 };
 
+/// A proxy may leave connections to the old primary open, where all is quiet for ever. The next
+/// call through the gate replaces such a connection.
+bool may_reach_old_primary(Database& database, const FailoverRepair& repair) {
+    const auto ask = [&]() -> Result<bool> {
+        const SharedSession& shared = *database.shared();
+        return shared.session->sees_all_locks() && (!shared.is_admitted || shared.is_outdated ||
+                                                    shared.admission.epoch != repair.epoch());
+    };
+    return database.in_turn(ask).value_or(true);
+}
+
 }  // namespace
 
-bool QuietCheck::is_quiet(Database& database, MonotonicTime now) {
+bool QuietCheck::is_quiet(Database& database, const FailoverRepair* repair, MonotonicTime now) {
     // Another thread's session may be stuck.
     const std::unique_lock lock(mutex_, std::chrono::milliseconds(50));
     if (!lock) return false;
     if (now < due_) return is_quiet_;
+    if (repair != nullptr && may_reach_old_primary(database, *repair)) return false;
     const auto answer = database.run(statements::kQuiet, {});
     const auto number = [&](std::size_t at) { return number_of(answer->rows.at(0).at(at)); };
     is_quiet_ = answer && number(1) + kQuietAfter.us < number(0) && number(2) == 0;
@@ -59,7 +71,8 @@ Stores sql_stores(SessionHandle session, Random random, StoreOptions options,
             &all->events,
             &all->reports,
             all->gate.get(),
-            std::bind_front(&QuietCheck::is_quiet, std::move(quiet), std::ref(all->ungated))};
+            std::bind_front(&QuietCheck::is_quiet, std::move(quiet), std::ref(all->ungated),
+                            all->options.repair.get())};
 }
 
 Stores absent_stores(std::string why) {

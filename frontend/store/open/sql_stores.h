@@ -11,7 +11,7 @@ namespace leasehold {
 /// Stores::is_quiet for all stores of a frontend. Thread-safe.
 class QuietCheck {
   public:
-    bool is_quiet(Database& database, MonotonicTime now);
+    bool is_quiet(Database& database, const FailoverRepair* repair, MonotonicTime now);
 
   private:
     std::timed_mutex mutex_;

@@ -104,7 +104,10 @@ std::string postgres_conninfo(const DatabaseConfig& database, const ConnectTarge
         if (!value.empty()) text += " " + std::string(key) + "=" + in_quotes(value);
     };
     text = "keepalives_idle=5 keepalives_interval=2 keepalives_count=3";
-    add("application_name", database.session_name);
+    // The server would cut a longer name, with a notice that libpq prints outside the log.
+    std::string name = database.session_name.substr(0, 63);
+    std::ranges::replace_if(name, [](char c) { return c < ' ' || c > '~'; }, '?');
+    add("application_name", name);
     add("target_session_attrs", "any");  // check_writable() decides
     add("tcp_user_timeout", std::to_string(database.tcp_user_timeout_s.value_or(5) * 1000));
     add("host", target.host.name);

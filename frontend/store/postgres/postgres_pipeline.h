@@ -35,7 +35,7 @@ void prepare_statement(PGconn& connection, const std::string& name, const std::s
 
 PostgresResult run_prepared(PGconn& connection, const PreparedCall& call);
 
-/// Runs `database`, which is not empty, in one round trip, and returns the last one's result. The
+/// Runs `calls`, which is not empty, in one round trip, and returns the last one's result. The
 /// server treats them as one transaction, which the end of the pipeline commits, and skips what
 /// follows an error.
 PostgresResult run_pipeline(PGconn& connection, std::span<const PreparedCall> calls,

@@ -26,7 +26,7 @@ SessionResult<void> GatedSession::watch() { return pass(true); }
 SessionResult<void> GatedSession::pass(bool keeps_beat) {
     using enum SessionError::Kind;
     is_barred_ = false;
-    if (in_transaction_ || !inner_.connected() || !is_active()) return {};
+    if (shared_.in_transaction || !inner_.connected() || !is_active()) return {};
     const bool is_unguarded = shared_.admission.kind == Admission::Kind::Unguarded;
     if (shared_.is_admitted && shared_.admission.epoch != repair_.epoch()) {
         shared_.is_outdated = true;
@@ -55,7 +55,7 @@ SessionResult<void> GatedSession::pass(bool keeps_beat) {
 }
 
 SessionResult<void> GatedSession::connect() {
-    shared_.is_admitted = shared_.is_outdated = is_barred_ = in_transaction_ = false;
+    shared_.is_admitted = shared_.is_outdated = is_barred_ = shared_.in_transaction = false;
     return inner_.connect();
 }
 
@@ -74,27 +74,29 @@ SessionResult<Answer> GatedSession::run_raw(std::string_view sql) {
 
 SessionResult<Answer> GatedSession::begin_with(std::span<const BoundStatement> steps) {
     return pass().and_then([&] {
-        in_transaction_ = true;
+        shared_.in_transaction = true;
         return inner_.begin_with(steps);
     });
 }
 
 SessionResult<void> GatedSession::begin() {
-    return pass().and_then([&] { return inner_.begin(); }).map([&] { in_transaction_ = true; });
+    return pass().and_then([&] { return inner_.begin(); }).map([&] {
+        shared_.in_transaction = true;
+    });
 }
 
 SessionResult<void> GatedSession::commit() {
-    in_transaction_ = false;
+    shared_.in_transaction = false;
     return inner_.commit();
 }
 
 SessionResult<void> GatedSession::commit_with(std::span<const BoundStatement> steps) {
-    in_transaction_ = false;
+    shared_.in_transaction = false;
     return inner_.commit_with(steps);
 }
 
 void GatedSession::rollback() {
-    in_transaction_ = false;
+    shared_.in_transaction = false;
     if (!is_barred_) inner_.rollback();
 }
 

@@ -54,7 +54,7 @@ class GatedSession final : public Session {
     RepairTables& tables_;
     FailoverRepair& repair_;
     Epoch pinned_ = 0;
-    bool is_barred_ = false, in_transaction_ = false;
+    bool is_barred_ = false;
 };
 
 }  // namespace leasehold

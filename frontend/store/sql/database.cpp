@@ -30,8 +30,20 @@ Result<void> Database::take_turn() {
 void Database::end_turn() {
     if (!std::exchange(has_turn_, false)) return;
     // A lack of memory may have left a transaction open.
-    if (std::uncaught_exceptions() > 0) shared_->must_reconnect = true;
+    if (std::uncaught_exceptions() > 0) {
+        shared_->must_reconnect = true;
+        try {
+            shared_->session->rollback();
+        } catch (const std::bad_alloc&) {  // the reconnect then frees the locks
+        }
+    }
     shared_->turns.give_back();
+}
+
+Result<void> Database::yield_turn(Session::Deadline& deadline) {
+    const auto left = deadline - CallClock::now();
+    end_turn();
+    return take_turn().map([&] { session_->set_deadline(deadline = CallClock::now() + left); });
 }
 
 Session::Deadline Database::start() {
@@ -48,7 +60,7 @@ Result<void> Database::connect() {
     SharedSession& shared = *shared_;
     if (session_->connected() && !shared.must_reconnect) return {};
     const auto begun = CallClock::now();
-    shared.must_reconnect = shared.is_admitted = shared.is_outdated = false;
+    shared.must_reconnect = shared.is_admitted = shared.is_outdated = shared.in_transaction = false;
     const auto made = session_->connect();
     const auto now = shared.connected_at = CallClock::now();
     if (made) return {};

@@ -33,6 +33,7 @@ struct SharedSession {
     Session::Deadline admitted_at;
     bool is_admitted = false;  ///< on this connection
     bool is_outdated = false;  ///< the connection may lead to the old primary
+    bool in_transaction = false;
 };
 
 /// A shared session, or one for a single user.
@@ -75,13 +76,16 @@ class Database {
     /// Runs `work` as one call. It must be a read, or a write that is safe to repeat.
     template <class Work, class Value = typename std::invoke_result_t<Work>::value_type>
     Result<Value> call(Work work) {
+        const bool may_yield = !has_turn_;
         return in_turn([&]() -> Result<Value> {
-            const Session::Deadline deadline = start();
+            Session::Deadline deadline = start();
             for (unsigned tries = 1;; ++tries) {
                 if (auto made = connect(); !made) return tl::unexpected(made.error());
                 auto answer = work();
-                if (!answer && should_repeat(answer.error(), tries, deadline)) continue;
-                return std::move(answer).map_error(std::bind_front(&Database::give_up, this));
+                if (answer || !should_repeat(answer.error(), tries, deadline))
+                    return std::move(answer).map_error(std::bind_front(&Database::give_up, this));
+                if (!may_yield || answer.error().cause != SessionError::Cause::Lock) continue;
+                if (auto back = yield_turn(deadline); !back) return tl::unexpected(back.error());
             }
         });
     }
@@ -92,6 +96,8 @@ class Database {
   private:
     Result<void> take_turn();
     void end_turn();
+    /// Lets the waiting threads go first, and postpones `deadline` by the time that they take.
+    Result<void> yield_turn(Session::Deadline& deadline);
     /// Does nothing if the session is connected.
     Result<void> connect();
     bool should_repeat(const SessionError& error, unsigned tries, Session::Deadline deadline);

@@ -2,6 +2,7 @@
 #include "store/hosts/host_table.h"
 
 #include "tests/store/contract.h"
+#include "tests/store/troubled_session.h"
 
 namespace leasehold::test {
 namespace {
@@ -110,6 +111,16 @@ TEST_P(HostTableContract, ReplacesAllOrNothing) {
     EXPECT_EQ(found({}), (Hosts{host4(1, 1, "10.0.0.3"), host4(2, 1, "10.0.0.2")}));
     EXPECT_FALSE(table_.add(Family::V4, host4(4, 1, "10.0.0.2"), false));
     EXPECT_FALSE(table_.remove(Family::V4, host4(3, 1, "")).value());
+}
+
+TEST_P(HostTableContract, DoesNotRepeatAReplacementThatIsInDoubt) {
+    ASSERT_TRUE(table_.add(Family::V4, host4(1, 1, "10.0.0.1"), false));
+    SessionLog log;
+    log.trouble = Trouble::AfterCommit;
+    log.times = 1;
+    HostTable troubled(std::make_unique<TroubledSession>(bed_->session(), log));
+    EXPECT_FALSE(troubled.replace(Family::V4, host4(1, 1, "10.0.0.2"), false));
+    EXPECT_EQ(log.count("begin"), 1U);
 }
 
 INSTANTIATE_TEST_SUITE_P(Every, HostTableContract,

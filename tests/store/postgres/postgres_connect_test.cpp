@@ -41,6 +41,15 @@ TEST(PostgresHosts, TheFirstIsDeadSoTheSecondServes) {
               std::to_string(port));
 }
 
+TEST(PostgresHosts, ALongSessionNameIsCutWithoutANotice) {
+    DatabaseConfig database = over_tcp(on_loopback(PrivatePostgres::server().port()));
+    database.session_name = "\xc3\xb6" + std::string(200, 'x');
+    ::testing::internal::CaptureStderr();
+    const std::string name = ask(database, "SHOW application_name");
+    EXPECT_EQ(::testing::internal::GetCapturedStderr(), "");
+    EXPECT_EQ(name, "??" + std::string(61, 'x'));
+}
+
 TEST(PostgresHosts, AStandbyIsPassedOver) {
     const PrivatePostgres& standby = PrivatePostgres::standby();
     PrivatePostgres::server().run("postgres", "ALTER ROLE postgres PASSWORD 'p'");

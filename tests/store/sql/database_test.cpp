@@ -4,6 +4,7 @@
 
 #include "store/dns/dns_store.h"
 #include "store/events/event_store.h"
+#include "store/repair/failover_repair.h"
 #include "tests/store/contract.h"
 #include "tests/store/troubled_session.h"
 
@@ -19,6 +20,12 @@ class SharedSessions : public Contract {
     }
     Stores stores(std::uint64_t seed = 1) {
         return sql_stores(shared_, Random(seed), patient_options(), quiet_);
+    }
+    Stores gated_stores() {
+        StoreOptions options = patient_options();
+        options.repair = std::make_shared<FailoverRepair>("east", Random(1),
+                                                          [](RepairNote, const std::string&) {});
+        return sql_stores(shared_, Random(1), options, quiet_);
     }
     /// Asks so much later that no earlier answer counts.
     bool is_quiet() { return stores().is_quiet(now_ = now_ + seconds(600)); }
@@ -55,8 +62,48 @@ TEST_P(SharedSessions, ReconnectAfterALackOfMemoryInATransaction) {
     EXPECT_THROW((void)stores().duties->take_duty({"duty", "east", 1}, seconds(60)),
                  std::bad_alloc);
     log_.before_commit = nullptr;
+    EXPECT_EQ(log_.statements.back(), "rollback");
     EXPECT_TRUE(stores().duties->holders().value().frontends.empty());
     EXPECT_EQ(log_.connects, 1U);
+}
+
+TEST_P(SharedSessions, AskForAdmissionAfterAnotherThreadHasEndedTheirTransaction) {
+    if (GetParam() == BedKind::Sqlite) return;  // it has no failover
+    const Stores gated = gated_stores();
+    ASSERT_TRUE(gated.duties->holders());
+    log_.before_statement = [&](std::string_view) {
+        if (shared_->in_transaction) throw std::bad_alloc();
+    };
+    EXPECT_THROW((void)gated.duties->take_duty({"duty", "east", 1}, seconds(60)), std::bad_alloc);
+    log_.before_statement = nullptr;
+    ASSERT_TRUE(stores().duties->holders());
+    EXPECT_FALSE(shared_->is_admitted);
+    ASSERT_TRUE(gated.duties->holders());
+    EXPECT_TRUE(shared_->is_admitted);
+}
+
+TEST_P(SharedSessions, DoNotBelieveTheQuietOfAConnectionFromBeforeAFailover) {
+    if (GetParam() == BedKind::Sqlite) return;
+    const Stores gated = gated_stores();
+    ASSERT_TRUE(gated.duties->holders());
+    --shared_->admission.epoch;
+    EXPECT_FALSE(gated.is_quiet(now_));
+    ASSERT_TRUE(gated.duties->holders());
+    EXPECT_TRUE(gated.is_quiet(now_));
+}
+
+TEST_P(SharedSessions, LetOthersGoFirstBeforeTheyWaitForALockAgain) {
+    std::future<bool> other;
+    const auto wait_for_other = [&]() -> SessionResult<bool> {
+        if (!other.valid())
+            other = std::async(std::launch::async,
+                               [&] { return stores().duties->holders().has_value(); });
+        if (other.wait_for(std::chrono::seconds(1)) == std::future_status::ready)
+            return other.get();
+        return tl::unexpected(
+            SessionError{SessionError::Kind::Retry, "locked", SessionError::Cause::Lock});
+    };
+    EXPECT_EQ(Database(shared_).call(wait_for_other), true);
 }
 
 TEST_P(SharedSessions, ServeTheOtherStoresWhileOneLacksItsTable) {
