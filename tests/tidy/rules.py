@@ -123,7 +123,7 @@ BANS = [
     ("catch", r"(frontend|admin)/",
      r"frontend/store/(postgres|mysql|sqlite)/|frontend/config/|main\.cpp|"
      r"frontend/server/(observer/|packets/observer_|control/(control_server|loop_calls)\."
-     r"|queries/bulk_server\.)|frontend/threads/thread\."
+     r"|queries/bulk_server\.)|frontend/threads/thread\.|frontend/store/sql/database\."
      r"|frontend/control/(requests/command_table|envelope)\.|frontend/domain/expression/pattern\.|admin/command/options\.cpp",
      r"\bcatch\s*\(",
      "only the file that adapts a driver or library catches: return Result<T>"),
