@@ -45,7 +45,7 @@ MonotonicTime BacklogWatch::tick(const Stores& stores) {
     if (clock_() < due_) return due_;
     if (const auto done = work(stores); !done) {
         store_error_ = {store_error_ ? store_error_->since : clock_(), done.error().message};
-        notes_(DeliveryNote::StoreFailed, done.error().message);
+        notes_(DeliveryNote::StoreFailed, "", done.error().message);
         for (auto& [id, watched] : watched_) watched.lapsed_since.reset();
         due_ = clock_() + kWatchRetry;
         return due_;
@@ -100,10 +100,9 @@ Result<std::vector<Subscription>> BacklogWatch::subscribe(EventStore& store,
                                     ? watched_.contains(row.id)
                                     : row.named_at - before->named_at > before->kept_for;
         if (!had_lapsed) continue;
-        notes_(DeliveryNote::Lost,
-               text_of(row.id) +
-                   ": its subscription had lapsed. Leases that changed meanwhile have no events, "
-                   "so let the receiver read all leases again");
+        notes_(DeliveryNote::Lost, text_of(row.id),
+               ": its subscription had lapsed. Leases that changed meanwhile have no events, "
+               "so let the receiver read all leases again");
     }
     return renewed;
 }
@@ -165,8 +164,8 @@ Result<void> BacklogWatch::trim(EventStore& store, const Subscription& row,
         total += count.value_or(0);
     } while (count.value_or(0) > 0 && clock_() < deadline);
     if (total > 0 && !removes) {
-        notes_(DeliveryNote::Lost,
-               text_of(row.id) + ": dropped its oldest " + counted(total, "event") +
+        notes_(DeliveryNote::Lost, text_of(row.id),
+               ": dropped its oldest " + counted(total, "event") +
                    " (events-status counts all), because its backlog may have " +
                    counted(count_max, "event") + " of at most " + whole_seconds_text(age_max));
     }
@@ -174,9 +173,8 @@ Result<void> BacklogWatch::trim(EventStore& store, const Subscription& row,
     if (*count > 0) watched.due = clock_();
     if (!removes || *count > 0) return {};
     return store.unsubscribe(row.id).map([&] {
-        notes_(DeliveryNote::Removed,
-               text_of(row.id) +
-                   " and its backlog were removed, because no frontend has named it for " +
+        notes_(DeliveryNote::Removed, text_of(row.id),
+               " and its backlog were removed, because no frontend has named it for " +
                    whole_seconds_text(watched.status.unnamed_for));
     });
 }

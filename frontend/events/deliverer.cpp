@@ -216,7 +216,7 @@ void Deliverer::resign(const Stores& stores) {
 }
 
 void Deliverer::say(DeliveryNote note, const std::string& text) const {
-    notes_(note, text_of(subscriber_.id) + ": " + text);
+    notes_(note, text_of(subscriber_.id), ": " + text);
 }
 
 }  // namespace leasehold

@@ -23,8 +23,9 @@ enum class DeliveryNote : std::uint8_t {
     StoreFailed,
 };
 
-/// Each text begins with its subscriber, if it has one.
-using DeliveryNotes = std::function<void(DeliveryNote note, const std::string& text)>;
+/// `text` continues a line that begins with `subscriber`, which may be empty.
+using DeliveryNotes =
+    std::function<void(DeliveryNote note, const std::string& subscriber, const std::string& text)>;
 
 /// The work of this frontend's deliverer since it started.
 struct DeliveryTally {

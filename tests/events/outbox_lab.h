@@ -65,8 +65,9 @@ struct OutboxLab {
         std::make_shared<MemoryDatabase>([this] { return DatabaseTime{now.us}; });
     Stores store = memory_stores(database, Random(1));
     std::vector<std::pair<DeliveryNote, std::string>> noted;
-    DeliveryNotes notes = [this](DeliveryNote note, const std::string& text) {
-        noted.emplace_back(note, text);
+    DeliveryNotes notes = [this](DeliveryNote note, const std::string& about,
+                                 const std::string& text) {
+        noted.emplace_back(note, about + text);
     };
 
     static DurableSubscriber subscriber(const std::string& name, SubscriberSettings settings = {}) {

@@ -40,14 +40,15 @@ DeliveryNoteRow delivery_row_of(DeliveryNote note) {
 
 }  // namespace
 
-void DeliveryLog::note(DeliveryNote note, const std::string& text, MonotonicTime now) {
+void DeliveryLog::note(DeliveryNote note, const std::string& subscriber, const std::string& text,
+                       MonotonicTime now) {
     constexpr std::size_t kKindsMax = 1000;
     const DeliveryNoteRow row = delivery_row_of(note);
     if (note == DeliveryNote::Recovered && !std::exchange(owes_recovery_, false)) return;
-    std::string line = text + std::string(row.advice);
+    std::string line = subscriber + text + std::string(row.advice);
     if (row.is_rare) {
         if (rare_.size() > kKindsMax) rare_.clear();
-        const std::string about = note == DeliveryNote::Lost ? text.substr(0, text.find(':')) : "";
+        const std::string about = note == DeliveryNote::Lost ? subscriber : "";
         const auto count = rare_[std::string(row.id.text()) + about].happened(now);
         if (!count) return;
         if (*count > 1) line += " (" + counted(*count, "time") + " since the last such line)";

@@ -15,7 +15,8 @@ class DeliveryLog {
   public:
     explicit DeliveryLog(const Log& log) : log_(log) {}
 
-    void note(DeliveryNote note, const std::string& text, MonotonicTime now);
+    void note(DeliveryNote note, const std::string& subscriber, const std::string& text,
+              MonotonicTime now);
 
   private:
     const Log& log_;

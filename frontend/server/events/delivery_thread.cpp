@@ -62,10 +62,11 @@ void DeliveryThread::use(DurableSubscriber subscriber) {
     if (deliverer_) {
         deliverer_->configure(std::move(subscriber), *receiver);
     } else {
-        deliverer_.emplace(std::move(subscriber), *receiver, claim_, monotonic_now,
-                           [this](DeliveryNote note, const std::string& text) {
-                               log_.note(note, text, monotonic_now());
-                           });
+        deliverer_.emplace(
+            std::move(subscriber), *receiver, claim_, monotonic_now,
+            [this](DeliveryNote note, const std::string& about, const std::string& text) {
+                log_.note(note, about, text, monotonic_now());
+            });
     }
     // The old receiver may take a while to end, so it is destroyed after the lock is released.
     const std::lock_guard lock(mutex_);

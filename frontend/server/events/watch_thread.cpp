@@ -19,8 +19,8 @@ WatchThread::WatchThread(EventsSetup setup, std::function<std::vector<DutyClaim>
       duties_to_renew_(std::move(duties_to_renew)),
       log_(setup_.log),
       watch_(setup_.frontend, monotonic_now,
-             [this](DeliveryNote note, const std::string& text) {
-                 log_.note(note, text, monotonic_now());
+             [this](DeliveryNote note, const std::string& about, const std::string& text) {
+                 log_.note(note, about, text, monotonic_now());
              }),
       rests_until_(monotonic_now() + kFirstIdleLook),
       thread_("backlog watch", [this] { return tick(); }) {}
