@@ -78,7 +78,7 @@ HttpAnswer play(const Json& step, test::SmallFrontend& frontend, std::unique_ptr
                                                    : std::nullopt);
     }
     if (step.contains("subscribed")) {
-        BacklogWatch watch("a", [&] { return frontend.now; }, [](auto, const auto&) {});
+        BacklogWatch watch("a", [&] { return frontend.now; }, [](auto, const auto&...) {});
         if (step["subscribed"] == true)
             watch.configure(durable_subscribers(frontend.configs(), "a"));
         watch.tick(frontend.stores);

@@ -12,6 +12,7 @@
 #include "server/database/served_family.h"
 #include "server/database/store_thread.h"
 #include "server/observer/counters.h"
+#include "server/observer/observer_log.h"
 
 namespace leasehold {
 

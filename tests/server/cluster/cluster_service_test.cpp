@@ -13,10 +13,10 @@ namespace leasehold {
 namespace {
 
 /// A SQLite database as a first start leaves it.
-struct Database {
+struct RegistryDatabase {
     test::ScratchFolder folder;
     DatabaseConfig config;
-    Database() {
+    RegistryDatabase() {
         config.name = folder.path() + "/leases.sqlite";
         EXPECT_TRUE(ensure_schema(config, [](const std::string&) {}));
     }
@@ -74,7 +74,7 @@ TEST(ClusterService, IsAClusterOfOneOverADatabaseInMemory) {
 }
 
 TEST(ClusterService, NewcomersFindEachOtherByTheTable) {
-    const Database database;
+    const RegistryDatabase database;
     Part a(setup("a", database.config));
     ASSERT_TRUE(a.cluster->introduce());
     a.cluster->join();
@@ -95,7 +95,7 @@ TEST(ClusterService, NewcomersFindEachOtherByTheTable) {
 
 // A message that is answered before gossip has said anything has the cluster's DUID, too.
 TEST(ClusterService, KnowsTheDatabasesDuidsBeforeItJoinsAndHearsOfNewOnes) {
-    const Database database;
+    const RegistryDatabase database;
     Part a(setup("a", database.config));
     const auto duids = [&] { return a.cluster->view().current()->identifiers.duids; };
     ASSERT_TRUE(a.cluster->introduce());
@@ -106,7 +106,7 @@ TEST(ClusterService, KnowsTheDatabasesDuidsBeforeItJoinsAndHearsOfNewOnes) {
 }
 
 TEST(ClusterService, ServesByOtherAddressesAtOnce) {
-    const Database database;
+    const RegistryDatabase database;
     Part a(setup("a", database.config));
     ASSERT_TRUE(a.cluster->introduce());
     a.cluster->join();
@@ -116,7 +116,7 @@ TEST(ClusterService, ServesByOtherAddressesAtOnce) {
 }
 
 TEST(ClusterService, TellsReportsItsPoolsAtStartAndAfterAReload) {
-    const Database database;
+    const RegistryDatabase database;
     const auto session = open_session(database.config, MissingFile::Refuse).value();
     const auto addresses = [&] {
         const auto read = session->run_raw("SELECT sum(addresses) FROM configured_pool");
@@ -134,7 +134,7 @@ TEST(ClusterService, TellsReportsItsPoolsAtStartAndAfterAReload) {
 }
 
 TEST(ClusterService, NeedsAKeyOfTheDatabaseOrOfTheConfiguration) {
-    const Database database;
+    const RegistryDatabase database;
     const auto session = open_session(database.config, MissingFile::Refuse).value();
     ASSERT_TRUE(session->run_raw("DELETE FROM gossip_key"));
     Part without(setup("a", database.config));

@@ -117,7 +117,7 @@ TEST_F(HostsTest, EndTheProgramWhenTheTriesThatAreGivenAreUsedUp) {
 
 TEST_F(HostsTest, ThatAreNotConfiguredCostNothing) {
     const HostDatabasesMaker maker({}, {}, log_.log(), {});
-    EXPECT_EQ(maker.make(), nullptr);
+    EXPECT_EQ(maker.make(SessionPurpose::commands()), nullptr);
 }
 
 }  // namespace
