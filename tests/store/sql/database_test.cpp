@@ -74,7 +74,8 @@ TEST_P(SharedSessions, AskForAdmissionAfterAnotherThreadHasEndedTheirTransaction
     log_.before_statement = [&](std::string_view) {
         if (shared_->in_transaction) throw std::bad_alloc();
     };
-    EXPECT_THROW((void)gated.duties->take_duty({"duty", "east", 1}, seconds(60)), std::bad_alloc);
+    EXPECT_THROW((void)gated.dns->write({"duty", "east", 1}, {.requests_done = {1}}),
+                 std::bad_alloc);
     log_.before_statement = nullptr;
     ASSERT_TRUE(stores().duties->holders());
     EXPECT_FALSE(shared_->is_admitted);
