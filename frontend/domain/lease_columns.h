@@ -32,7 +32,7 @@ inline constexpr unsigned kFollowed = 32;  ///< changed_since() reads it
 inline constexpr unsigned kNullIfEmpty = 64;
 
 template <auto kMember>
-struct Of {
+struct Of {  // NOLINT(cppcoreguidelines-pro-type-member-init): a row must give rank and flags
     using Value = std::remove_cvref_t<decltype(std::declval<Lease>().*kMember)>;
 
     std::string_view name;

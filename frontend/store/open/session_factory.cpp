@@ -89,7 +89,7 @@ StoreOptions store_options_of(const HistoryConfig& history, const std::string& f
     return options;
 }
 
-MakeStores store_maker(const DatabaseConfig& database, Random random, StoreOptions options) {
+MakeStores store_maker(const DatabaseConfig& database, Random random, const StoreOptions& options) {
     const auto memory = database.type == DatabaseType::Memory
                             ? std::make_shared<MemoryDatabase>(system_now, options)
                             : nullptr;

@@ -31,7 +31,8 @@ void inspect_servers(const DatabaseConfig& database);
 StoreOptions store_options_of(const HistoryConfig& history, const std::string& frontend);
 
 /// Makes the stores of one process, all over one database.
-MakeStores store_maker(const DatabaseConfig& database, Random random, StoreOptions options = {});
+MakeStores store_maker(const DatabaseConfig& database, Random random,
+                       const StoreOptions& options = {});
 
 /// The leases, for a tool that needs one session.
 inline std::shared_ptr<LeaseStore> open_leases(const DatabaseConfig& database, Random random,
