@@ -72,7 +72,7 @@ TEST_P(Deadlock, AndSerializationFailuresOfADatabaseThatWantsThemLoseNothing) {
     {
         std::vector<std::jthread> writers;
         for (unsigned writer = 0; writer < applied.size(); ++writer) {
-            writers.emplace_back([&, writer, store = std::shared_ptr(bed_->store())] {
+            writers.emplace_back([&, writer, store = bed_->store()] {
                 for (unsigned round = 0; round < 25; ++round) {
                     const auto outcomes =
                         store->commit(std::vector{claim(1, address(1)), claim(2, address(2)),

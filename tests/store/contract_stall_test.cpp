@@ -146,7 +146,7 @@ TEST_P(ServerLog, HasNoDuplicateKeyWhereTwoFrontendsGiveOneClientALeaseAtOnce) {
     constexpr unsigned kClients = 30;
     const std::size_t before = PrivatePostgres::server().log().size();
     std::barrier together(2);
-    const auto serve = [&](unsigned frontend, BedStore store) {
+    const auto serve = [&](unsigned frontend, const BedStore& store) {
         for (unsigned n = 1; n <= kClients; ++n) {
             const unsigned place = 100 * frontend + n;
             const Claim offer{wish(n, address(place)), /*offers=*/true};

@@ -223,7 +223,7 @@ Race run_race(Bed& bed, BedKind kind, RaceKind race_kind,
         {
             std::vector<std::jthread> writers;
             for (unsigned i = 0; i < kWriters; ++i) {
-                writers.emplace_back([&, i, store = std::shared_ptr(bed.store(options))] {
+                writers.emplace_back([&, i, store = bed.store(options)] {
                     write(*store, Random(leg * kWriters + i));
                 });
             }

@@ -8,7 +8,7 @@ namespace leasehold {
 namespace {
 
 struct IncidentRow {
-    LogSeverity severity;
+    LogSeverity severity = LogSeverity::Info;
     LogId id;
     std::optional<Counter> counter = std::nullopt;
 };

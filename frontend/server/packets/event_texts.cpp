@@ -122,7 +122,7 @@ constexpr EventText kEvents[] = {
 };
 
 struct PrefixLogId {
-    EventKind kind;
+    EventKind kind{};
     LogId id;
 };
 

@@ -35,7 +35,7 @@ Reservations name_for_client(std::uint8_t number, std::uint32_t subnet_id,
 TEST_P(ResponderOverStore, OneBadHostnameAmongSixtyFourCostsOneCountedDrop) {
     const auto bed = test::make_bed(GetParam());
     ASSERT_TRUE(bed);
-    const std::shared_ptr<LeaseStore> store = bed->store();
+    const auto store = bed->store();
     Config config = config_with_pool("192.0.2.100", "192.0.2.200");
     config.reservations = name_for_client(31, config.subnets[0].id, "\xff");
     Lab lab(config);

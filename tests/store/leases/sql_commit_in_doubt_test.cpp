@@ -16,7 +16,7 @@ class InDoubt : public SqlContract {
     }
     BedStore troubled(StoreOptions options) {
         return sql_stores(std::make_unique<TroubledSession>(bed_->session(), log_), Random(99),
-                          options);
+                          std::move(options));
     }
     void next_commits(Trouble trouble, unsigned times) {
         log_.statements.clear();
