@@ -1,5 +1,5 @@
 #pragma once
-// Writers of one process take turns at one SQLite file, first come, first served. Thread-safe.
+// A lock with a deadline, which threads get in the order in which they asked. Thread-safe.
 
 #include <chrono>
 #include <condition_variable>

@@ -213,6 +213,18 @@ TEST_F(KeeperFaults, HardlyPollsAnIdleClusterButSendsAndRetriesAsUsual) {
     EXPECT_LT(drain(seconds(60)), seconds(6));
 }
 
+TEST_F(KeeperFaults, WalksThePagesOfAnIdleClusterAtTheUsualPace) {
+    WatchedStore& store = frontends.front().store;
+    for (unsigned client = 1; client <= 1001; ++client) come(client);
+    run(seconds(30));
+    store.tells_quiet = true;
+    run(seconds(15));  // into the long pause between two rounds
+    store.walked_pages = 0;
+    for (unsigned i = 0; i < 120 && store.walked_pages == 0; ++i) run();
+    run();
+    EXPECT_EQ(store.walked_pages, 2U);
+}
+
 TEST_F(KeeperFaults, ASilentZoneDoesNotStopTheOtherZonesOfItsServer) {
     add_zone("a.org", {{kServer}});
     reload();

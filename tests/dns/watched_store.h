@@ -26,6 +26,7 @@ class WatchedStore final : public LeaseStore,
     }
 
     std::size_t calls = 0, writes = 0, rows_read = 0;
+    std::size_t walked_pages = 0;  ///< of dns_record
     bool down = false, tells_quiet = false;
     bool may_write_records = true;
     std::size_t failing_call = 0;  ///< the number of the call that fails; 0: none does
@@ -93,6 +94,7 @@ class WatchedStore final : public LeaseStore,
     Result<std::vector<DnsRecord>> list(Family family, DnsRows which,
                                         const std::optional<DnsRecordId>& after,
                                         std::size_t limit) override {
+        if (which == DnsRows::All) ++walked_pages;
         return read(limit, [&] { return tables_.list(family, which, after, limit); });
     }
     Result<DnsBacklog> backlog(Family family, const std::string& duty) override {

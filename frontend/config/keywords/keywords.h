@@ -155,7 +155,7 @@ struct KeywordDefault {
     Scopes shown_in;
 };
 
-// What a value is. A text is exactly one of these.
+// The kinds of value. A keyword that takes text must have exactly one of these flags.
 constexpr unsigned kIsPlain = 1U << 0;
 constexpr unsigned kIsExpression = 1U << 1;
 constexpr unsigned kIsSecret = 1U << 2;       ///< hidden wherever a key has this name
@@ -174,10 +174,10 @@ struct KeywordUse {
         : flags(all), library(of), fixed_with(with) {}
 
     unsigned flags;
-    /// Of a hook's parameter that names a file or a program: the library that uses it.
+    /// The hook library that owns this parameter. Set only if it names a file or a program.
     std::string_view library;
-    /// Of a program, or a file whose secret leaves the host: the keywords beside it ("a|b") that a
-    /// command may not change either.
+    /// Sibling keywords ("a|b") that commands may not change, such as a program's arguments, or the
+    /// address to which a file's secret is sent.
     std::string_view fixed_with;
 };
 

@@ -26,7 +26,8 @@ using ObstacleNotes = std::function<void(ObstacleNote, const std::string&)>;
 struct Locks {
     std::set<Ip> rows = {};  ///< of the table lease
     bool on_tables = false;
-    /// Of those that were found: what is locked and what to do, and who holds it if that is known.
+    /// A search fills these in. `text` names the locks and the remedy; `holder` names their
+    /// session, if it is known.
     std::string text = {}, holder = {};
 };
 

@@ -21,7 +21,7 @@ Result<void> Database::take_turn() {
     if (!has_turn_)
         return fail(
             "no answer in time: other work of this frontend is waiting for the database on the "
-            "same session",
+            "same session. Look there for a slow or blocked statement of this frontend",
             Error::Kind::Away);
     if (CallClock::now() >= shared_->away_until) return {};
     return tl::unexpected(shared_->away);

@@ -1,5 +1,5 @@
-// What the compiler cannot check about log ids. The tests read the sources, so they run in the root
-// of the repository.
+// Checks that log_rows.h and the sources use the same log ids. The tests read the sources, so they
+// run in the root of the repository.
 #include <gtest/gtest.h>
 
 #include <algorithm>

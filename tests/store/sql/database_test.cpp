@@ -67,8 +67,12 @@ TEST_P(SharedSessions, ReconnectAfterALackOfMemoryInATransaction) {
     EXPECT_EQ(log_.connects, 1U);
 }
 
-TEST_P(SharedSessions, AskForAdmissionAfterAnotherThreadHasEndedTheirTransaction) {
-    if (GetParam() == BedKind::Sqlite) return;  // it has no failover
+/// SQLite has no failover.
+class SharedServerSessions : public SharedSessions {};
+INSTANTIATE_TEST_SUITE_P(, SharedServerSessions,
+                         ::testing::Values(BedKind::Postgres, BedKind::MariaDb), bed_name);
+
+TEST_P(SharedServerSessions, AskForAdmissionAfterAnotherThreadHasEndedTheirTransaction) {
     const Stores gated = gated_stores();
     ASSERT_TRUE(gated.duties->holders());
     log_.before_statement = [&](std::string_view) {
@@ -83,8 +87,7 @@ TEST_P(SharedSessions, AskForAdmissionAfterAnotherThreadHasEndedTheirTransaction
     EXPECT_TRUE(shared_->is_admitted);
 }
 
-TEST_P(SharedSessions, DoNotBelieveTheQuietOfAConnectionFromBeforeAFailover) {
-    if (GetParam() == BedKind::Sqlite) return;
+TEST_P(SharedServerSessions, DoNotBelieveTheQuietOfAConnectionFromBeforeAFailover) {
     const Stores gated = gated_stores();
     ASSERT_TRUE(gated.duties->holders());
     --shared_->admission.epoch;

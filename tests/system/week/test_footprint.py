@@ -1,4 +1,4 @@
-"""What one frontend with every feature takes of its host and its database, and whom a slow call delays."""
+"""Counts the sessions, threads and transactions of a frontend with every feature, and checks that slow calls delay no lease."""
 import glob
 import os
 import re
