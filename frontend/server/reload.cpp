@@ -4,7 +4,10 @@
 
 #include "base/check.h"
 #include "base/text.h"
+#include "config/document/tree_json.h"
 #include "config/keywords/keywords.h"
+#include "config/written.h"
+#include "control/effective_document.h"
 #include "domain/settings/process_settings.h"
 #include "server/control/control_keys.h"
 #include "server/file_guard.h"
@@ -31,6 +34,18 @@ DatabaseConfig without_password(DatabaseConfig database) {
 std::vector<DatabaseConfig> without_passwords(std::vector<DatabaseConfig> databases) {
     std::ranges::transform(databases, databases.begin(), without_password);
     return databases;
+}
+
+/// The setting at a path such as "cluster/port", from the section that has it, or else its default.
+Json written_value(const Configs& configs, std::string_view path, const Keyword& row) {
+    for (const Family family : configs.families()) {
+        const ConfigNode* node = configs.written ? configs.written->section(family).node : nullptr;
+        for (const std::string_view key : split(path, '/')) {
+            if (node != nullptr) node = node->find(key);
+        }
+        if (node != nullptr) return json_of(*node);
+    }
+    return default_of(row, configs.main_family());
 }
 
 std::string needs_start(const std::string& keyword) {
@@ -95,7 +110,7 @@ std::vector<std::string> needs_restart(const Configs& running, const Configs& wa
     }
     if (!keywords.empty()) return keywords;
     const ProcessSettings &before = *running.process, &after = *wanted.process;
-    // Effective values are compared, because two spellings may mean the same.
+    // These keywords depend on others, so their effective values are compared.
     auto flagged = keyword_paths(kNeedsRestart);
     const auto compare = [&](const auto& was, const auto& is, const char* keyword,
                              const char* other_spelling = "") {
@@ -116,10 +131,12 @@ std::vector<std::string> needs_restart(const Configs& running, const Configs& wa
             "hosts-databases", "hosts-database");
     compare(before.lease_history.enabled, after.lease_history.enabled, "lease-history/enabled");
     compare(before.cluster.address, after.cluster.address, "cluster/address");
-    compare(before.cluster.port, after.cluster.port, "cluster/port");
     compare(before.workers, after.workers, "multi-threading/thread-pool-size");
     compare(before.lane_size, after.lane_size, "multi-threading/packet-queue-size");
-    check(flagged.empty(), "every keyword with kNeedsRestart is compared");
+    for (const auto& [path, row] : flagged) {
+        if (written_value(running, path, *row) != written_value(wanted, path, *row))
+            keywords.push_back(section_of(wanted.main_family()) + "/" + path);
+    }
     return keywords;
 }
 

@@ -126,6 +126,24 @@ TEST(Reload, ListsEveryKeywordThatNeedsARestart) {
             "Dhcp4/multi-threading/thread-pool-size", "Dhcp4/multi-threading/packet-queue-size"}));
 }
 
+TEST(Reload, ComparesAKeywordThatOnlyItsRowFlags) {
+    Reload reload;
+    const auto changes = [&](const std::string& more) {
+        const Configs wanted = load_tree(sent(kGood + more), reload.source, reload.running).configs;
+        EXPECT_FALSE(wanted.empty()) << more;
+        return needs_restart(reload.running, wanted);
+    };
+    const std::vector<std::string> port = {"Dhcp4/cluster/port"};
+    EXPECT_EQ(changes("  cluster: {port: 7950}\n"), port);
+    EXPECT_TRUE(changes("  cluster: {port: 7946}\n").empty());  // the default
+    EXPECT_TRUE(changes("  cluster: {port: '7946'}\n").empty());
+
+    const std::string both = kGood + "Dhcp6:\n  cluster: {port: 7950}\n";
+    reload.running = load_tree(sent(both), reload.source, reload.running).configs;
+    EXPECT_TRUE(changes("  cluster: {port: 7950}\nDhcp6: {subnet6: []}\n").empty());
+    EXPECT_EQ(changes("Dhcp6: {subnet6: []}\n"), port);
+}
+
 TEST(Reload, BringsAndTakesNoFamily) {
     const auto config = std::make_shared<const Config>();
     EXPECT_EQ(needs_restart({config, nullptr}, {config, config}),
