@@ -294,7 +294,8 @@ Result<void> check_connection(const DatabaseConfig& database, const std::string&
             ssl_mode);
     if (const auto hosts = database_hosts(database.host, database.port); !hosts)
         return fail("-h: " + hosts.error().message);
-    if (const auto tls = check_tls(database.tls); !tls) return fail("--" + tls.error().message);
+    if (const auto bad = find_tls_conflict(database.tls))
+        return fail("--" + bad->keyword + ": " + bad->message);
     if (database.type != DatabaseType::MySql && !database.tls.cipher_list.empty())
         return fail("--cipher-list is for mysql");
     return {};

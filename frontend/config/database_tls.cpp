@@ -20,7 +20,7 @@ std::optional<SslMode> ssl_mode_of(std::string_view word) {
     return std::nullopt;
 }
 
-Result<void> check_tls(const DatabaseTls& tls) {
+std::optional<TlsConflict> find_tls_conflict(const DatabaseTls& tls) {
     if (tls.mode == SslMode::Disable) {
         const std::pair<const char*, const std::string*> given[] = {
             {"trust-anchor", &tls.trust_anchor},
@@ -29,18 +29,17 @@ Result<void> check_tls(const DatabaseTls& tls) {
             {"cipher-list", &tls.cipher_list}};
         for (const auto& [key, value] : given) {
             if (value->empty()) continue;
-            return fail(std::string(key) +
-                        ": has no use with 'ssl-mode: disable': remove one of them");
+            return TlsConflict{key, "has no use with 'ssl-mode: disable': remove one of them"};
         }
     }
     if (tls.mode >= SslMode::VerifyCa && tls.trust_anchor.empty()) {
-        return fail("ssl-mode: needs 'trust-anchor', the file of the CA to verify by");
+        return TlsConflict{"ssl-mode", "needs 'trust-anchor', the file of the CA to verify by"};
     }
     if (tls.cert_file.empty() != tls.key_file.empty()) {
-        return fail(std::string(tls.cert_file.empty() ? "key-file" : "cert-file") +
-                    ": 'cert-file' and 'key-file' go together: give both");
+        return TlsConflict{tls.cert_file.empty() ? "key-file" : "cert-file",
+                           "'cert-file' and 'key-file' go together: give both"};
     }
-    return {};
+    return std::nullopt;
 }
 
 std::optional<SslMode> DatabaseTls::effective_mode() const {

@@ -127,6 +127,10 @@ BANS = [
      r"|frontend/control/(requests/command_table|envelope)\.|frontend/domain/expression/pattern\.|admin/command/options\.cpp",
      r"\bcatch\s*\(",
      "only the file that adapts a driver or library catches: return Result<T>"),
+    # Drivers have only a text for some errors, and so has the table dns_record.
+    ("error-text", r"(frontend|admin)/", r"frontend/store/(postgres|mysql|sqlite)/|frontend/dns/jobs\.",
+     r"(\.|->)(message|error|what\(\))\.(r?find|starts_with|ends_with)\(",
+     "decide by the error's kind, or by a value beside it, and not by its text"),
     ("singleton", r"(frontend|admin|tests)/", r"", r"\binstance\s*\(\s*\)",
      "no singletons: pass the collaborator in"),
     ("macro", r"(frontend|admin|tests)/", r"\.h\.in$", r"^[ \t]*#\s*define\b",

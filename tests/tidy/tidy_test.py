@@ -113,6 +113,10 @@ class Tidy(unittest.TestCase):
         self.passes("frontend/store/x.cpp", "// SELECT address FROM lease")
         self.passes("frontend/domain/x.cpp", 'auto s = "select an address from the pool";')
 
+    def test_only_adapters_search_the_text_of_an_error(self) -> None:
+        self.catches("frontend/server/x.cpp", 'bool b = done.error().message.ends_with("again");', "error-text")
+        self.passes("frontend/store/mysql/x.cpp", 'auto at = error.message.find("rrno: 28 ");')
+
     def test_only_adapters_catch(self):
         self.catches("frontend/server/x.cpp", "} catch (...) {", "catch")
         self.passes("frontend/store/postgres/postgres_session.cpp", "} catch (const pqxx::failure&) {")

@@ -100,11 +100,7 @@ DatabaseTls read_tls(const Section& section) {
     tls.key_file = section.text("key-file").value_or("");
     tls.cipher_list = section.text("cipher-list").value_or("");
     tls.mode = ssl_mode_of(section.text("ssl-mode").value_or(""));
-    if (const auto fits = check_tls(tls); !fits) {
-        const std::string& text = fits.error().message;
-        const std::size_t key_size = text.find(": ");
-        section.error(text.substr(0, key_size), text.substr(key_size + 2));
-    }
+    if (const auto bad = find_tls_conflict(tls)) section.error(bad->keyword, bad->message);
     return tls;
 }
 
