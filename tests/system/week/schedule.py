@@ -50,6 +50,8 @@ def play_rolling_upgrade(story: Story) -> None:
             story.pass_time(story.random.uniform(2, 6))
         story.wait_for_service()
         acts.upgrade(story, frontend)
+    story.site.uses_proxy = True
+    acts.reload_all(story)
 
 
 def episodes(seed: int) -> Iterator[list[str]]:
@@ -93,6 +95,7 @@ def play_week(database: str, seed: int, seconds: float, first: Sequence[Sequence
             text = f"seed {seed} on {database}: {error}\n{story.short_timeline(getattr(error, 'lease', ''))}"
             raise (type(error) if isinstance(error, Violation) else LabError)(text) from None
         expect(played, "the week was too short for an episode; raise WEEK_MINUTES, or name episodes in WEEK_FIRST")
+        expect(site.proxied, "no event has passed through the proxy")
         print(f"seed {seed} on {database}: {' '.join(played)}\n{story.ledger.acknowledgements} leases were acknowledged, "
               f"and {len(story.audit.subscriber.known)} events delivered")
         for condition, cases in story.ledger.excused.items():

@@ -6,6 +6,7 @@ import socket
 import sys
 from typing import Any
 
+from events.proxy import serve_proxy
 from events.site import EventsLab
 from lab.dns.devices import network
 from lab.dns.servers import all_zones_of
@@ -63,6 +64,7 @@ class Site(EventsLab):
         self.programs = programs
         self.disks: dict[str, SmallDisk] = {}
         self.reloads = 0
+        self.uses_proxy = programs == BIN  # the last release lacks the keyword
 
     def host(self, name: str, number: int) -> Namespace:
         host = super().host(name, number)
@@ -83,6 +85,7 @@ class Site(EventsLab):
         self.dns = self.dns_server().start()
         self.receiver_host = Lab.host(self, "receiver", 80)
         self.start_receiver()
+        self.proxied = serve_proxy(self, self.receiver_host, 3128, 8080, str(SERVER_NETWORK[80]))
         self.hook_fault = self.write("hook-fault", "")
         shared = {f"Dhcp{family}": self.shared_settings(family) for family in (4, 6)}
         self.admin("config import", self.write("shared.json", json.dumps(shared)))
@@ -122,6 +125,8 @@ class Site(EventsLab):
                                        "secret-file": self.secret_file(), "max-batch": 100 + self.reloads}],
                 "packet-hook": {"program": sys.executable, "arguments": ["-I", "-S", "-c", HOOK, self.hook_fault],
                                 "on-failure": "drop", "timeout": 3000 + self.reloads}})
+        if self.uses_proxy:
+            settings["Dhcp6"]["event-subscribers"][0]["proxy"] = f"http://{SERVER_NETWORK[80]}:3128"
         return self.with_socket(settings, number)
 
     def admin(self, command: str, *more: str) -> str:
