@@ -201,7 +201,6 @@ MonotonicTime Membership::next_due() const {
 bool Membership::leave_heard() const { return state_->leave_heard; }
 bool Membership::joined() const { return state_->joined; }
 const Member& Membership::self() const { return state_->self; }
-std::uint64_t Membership::members_refused() const { return state_->table.refused(); }
 std::span<const Member> Membership::members() const { return state_->table.members(); }
 std::optional<MonotonicTime> Membership::heard_at(std::string_view name) const {
     if (!state_->table.find(name)) return std::nullopt;

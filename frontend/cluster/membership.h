@@ -69,8 +69,6 @@ class Membership {
     /// A message of another member came in answer to join(): the view is not only of ourselves.
     bool joined() const;
     const Member& self() const;
-    /// New members that were refused, because there are kMembersMax.
-    std::uint64_t members_refused() const;
     /// Everybody known, ourselves included, ascending by name; the dead stay for a while, so that
     /// old news do not bring them back.
     std::span<const Member> members() const;

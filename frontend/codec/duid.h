@@ -19,8 +19,6 @@ inline bool is_duid(ByteView duid) {
 
 /// Made of a hardware address and a time in seconds since 2000 (UTC), modulo 2^32.
 Bytes make_duid_llt(std::uint16_t hardware_type, std::uint32_t time, ByteView hwaddr);
-/// What the time counts from, in seconds since 1970.
-inline constexpr std::int64_t kDuidEpoch = 946'684'800;
 Bytes make_duid_ll(std::uint16_t hardware_type, ByteView hwaddr);
 /// What a vendor of this enterprise number gave the device.
 Bytes make_duid_en(std::uint32_t enterprise, ByteView identifier);

@@ -29,8 +29,8 @@ class DnsKeeper {
     /// Call it before the first tick, and after each reload. Without `zones`, requests go to
     /// kea-dhcp-ddns.
     void configure(std::shared_ptr<const Config> config, std::shared_ptr<const DnsSettings> zones);
-    /// Does the work that is due, and blocks as long as the database does. The store must have
-    /// dns(). Returns the time of the next call; take() may make that earlier, see due().
+    /// Does the work that is due, and blocks as long as the database does. Returns the time of the
+    /// next call; take() may make that earlier, see due().
     MonotonicTime tick(const Stores& stores);
     MonotonicTime due() const;
     /// Takes a reply from the sender.

@@ -55,8 +55,8 @@ class DnsRepair {
     DnsRepair(std::vector<std::shared_ptr<const Config>> families, const DnsSettings& settings,
               DnsLookup& lookup, RepairOptions options);
 
-    /// Transfers one zone, or compares one page of rows with a few dozen queries at most. The store
-    /// must have dns(). True: the repair is complete. An error of the database ends it.
+    /// Transfers one zone, or compares one page of rows with a few dozen queries at most.
+    /// True: the repair is complete. An error of the database ends it.
     Result<bool> step(const Stores& stores);
     RepairReport report() const;
 

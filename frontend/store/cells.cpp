@@ -29,10 +29,15 @@ std::string string_of(const Cell& cell) {
     return text != nullptr ? *text : to_string(bytes_of(cell));
 }
 
-void ColumnLists::add(std::initializer_list<Scalar> row) {
-    if (lists.empty()) lists.assign(row.size(), Argument::list({}));
+void add_row(std::span<Argument> lists, std::initializer_list<Scalar> row) {
+    check(row.size() == lists.size(), "a row has one value for each list");
     auto list = lists.begin();
     for (const Scalar& value : row) (list++)->values.push_back(value);
+}
+
+void ColumnLists::add(std::initializer_list<Scalar> row) {
+    if (lists.empty()) lists.assign(row.size(), Argument::list({}));
+    add_row(lists, row);
 }
 
 std::int64_t family_column(Family family) { return family == Family::V4 ? 4 : 6; }

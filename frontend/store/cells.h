@@ -13,12 +13,14 @@ const Bytes& bytes_of(const Cell& cell);
 /// Text or bytes as a string; empty for NULL.
 std::string string_of(const Cell& cell);
 
+/// Appends one value to each list.
+void add_row(std::span<Argument> lists, std::initializer_list<Scalar> row);
+
 /// The parameters of a statement that takes a batch: one list for each column. The lists point
 /// into the values that were added.
 struct ColumnLists {
     std::vector<Argument> lists;
 
-    /// Appends one value to each list.
     void add(std::initializer_list<Scalar> row);
     std::size_t size() const { return lists.empty() ? 0 : lists.front().values.size(); }
 };

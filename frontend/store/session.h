@@ -1,7 +1,7 @@
 #pragma once
-// One connection to a database, as the store and the migrator need it: statements
-// and transactions. One thread at a time uses it; every call blocks until the deadline at
-// most. Drivers' exceptions and types stop behind this interface.
+// One connection to a database, as the store and the migrator need it: statements and transactions.
+// One thread at a time uses it; every call blocks until the deadline at most. Drivers' exceptions
+// and types stop behind this interface.
 
 #include <chrono>
 #include <cstdint>

@@ -1,6 +1,6 @@
 #pragma once
-// Runs one FailoverCheck on a thread of its own, so that a slow zone
-// transfer does not hold up the keeper. One thread owns the object.
+// Runs one FailoverCheck on a thread of its own, so that a slow zone transfer does not hold up the
+// keeper. One thread owns the object.
 
 #include <memory>
 #include <optional>

@@ -1,6 +1,6 @@
 #pragma once
-// Runs the DnsKeeper of one family on a thread. Only stop() and
-// the destructor wait for that thread. Thread-safe.
+// Runs the DnsKeeper of one family on a thread. Only stop() and the destructor wait for that
+// thread. Thread-safe.
 
 #include <memory>
 #include <mutex>

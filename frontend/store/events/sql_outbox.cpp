@@ -4,6 +4,7 @@
 #include <bit>
 #include <utility>
 
+#include "store/cells.h"
 #include "store/events/change_events.h"
 #include "store/events/event_statements.h"
 #include "store/lease_table/lease_row.h"
@@ -25,9 +26,7 @@ void add_inserts(std::span<const EventRow> rows, Dialect dialect,
             bytes = 0;
         }
         std::vector<Argument>& columns = steps.back().arguments;
-        columns[0].values.emplace_back(row.subscriber_key);
-        columns[1].values.emplace_back(row.at.us);
-        columns[2].values.emplace_back(ByteView(row.body));
+        add_row(columns, {row.subscriber_key, row.at.us, ByteView(row.body)});
         bytes += row.body.size();
     }
 }

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/check.h"
+#include "store/cells.h"
 
 namespace leasehold {
 namespace {
@@ -96,8 +97,7 @@ std::vector<Argument> claim_arguments(std::span<const ClaimRow> rows, Duration s
 std::vector<Argument> claimed_arguments(std::span<const ClaimRow> rows) {
     std::vector<Argument> arguments(2, Argument::list({}));
     for (const ClaimRow& row : rows) {
-        arguments[0].values.emplace_back(row.lease->address.bytes());
-        arguments[1].values.push_back(number(row.write_id));
+        add_row(arguments, {row.lease->address.bytes(), number(row.write_id)});
     }
     return arguments;
 }
@@ -105,12 +105,10 @@ std::vector<Argument> claimed_arguments(std::span<const ClaimRow> rows) {
 std::vector<Argument> change_arguments(std::span<const ChangeRow> rows) {
     std::vector<Argument> arguments(6, Argument::list({}));
     for (const auto& [change, write_id, writes] : rows) {
-        arguments[0].values.emplace_back(change->address.bytes());
-        arguments[1].values.push_back(number(change->write_id_seen));
-        arguments[2].values.push_back(number(static_cast<std::uint64_t>(change->state)));
-        arguments[3].values.push_back(number(change->keep_owner ? 1 : 0));
-        arguments[4].values.push_back(number(change->hold_seconds));
-        arguments[5].values.push_back(number(write_id));
+        add_row(arguments, {change->address.bytes(), number(change->write_id_seen),
+                            number(static_cast<std::uint64_t>(change->state)),
+                            number(change->keep_owner ? 1 : 0), number(change->hold_seconds),
+                            number(write_id)});
     }
     return arguments;
 }

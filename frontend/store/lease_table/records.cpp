@@ -3,6 +3,7 @@
 #include <bit>
 
 #include "domain/events/lease_event.h"
+#include "store/cells.h"
 
 namespace leasehold {
 namespace {
@@ -25,9 +26,8 @@ std::vector<Argument> HistoryRecords::arguments(HistoryEvent event,
                                                 const std::string& frontend) const {
     std::vector<Argument> arguments(3, Argument::list({}));
     for (const auto& [address, write_id, text] : rows_) {
-        arguments[0].values.emplace_back(address.bytes());
-        arguments[1].values.emplace_back(std::bit_cast<std::int64_t>(write_id));
-        arguments[2].values.emplace_back(std::string_view(text));
+        add_row(arguments,
+                {address.bytes(), std::bit_cast<std::int64_t>(write_id), std::string_view(text)});
     }
     arguments.push_back(Argument::scalar(static_cast<std::int64_t>(event)));
     arguments.push_back(Argument::scalar(std::string_view(frontend)));

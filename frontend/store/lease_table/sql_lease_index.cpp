@@ -42,32 +42,19 @@ IndexedLease read_indexed(const Row& row) {
 }
 
 void append(std::vector<Argument>& lists, const Bytes& address, const IndexedLease& lease) {
-    const std::array<Scalar, 8> values = {
-        ByteView(address),
-        static_cast<std::int64_t>(lease.pool.kind),
-        std::int64_t{lease.pool.subnet_id},
-        std::int64_t{lease.pool.pool_id},
-        static_cast<std::int64_t>(lease.state),
-        std::int64_t{lease.hashes[0]},
-        std::int64_t{lease.hashes[1]},
-        std::int64_t{lease.hashes[2]},
-    };
-    for (std::size_t i = 0; i < values.size(); ++i) lists[i].values.push_back(values[i]);
+    add_row(lists,
+            {ByteView(address), static_cast<std::int64_t>(lease.pool.kind), lease.pool.subnet_id,
+             lease.pool.pool_id, static_cast<std::int64_t>(lease.state), lease.hashes[0],
+             lease.hashes[1], lease.hashes[2]});
 }
 
 std::vector<Argument> count_arguments(const PoolCounts& counted, std::int64_t version) {
     std::vector<Argument> lists(8, Argument::list({}));
     for (const auto& [pool, count] : counted) {
         if (count == LeaseCount{}) continue;
-        const std::array<std::int64_t, 8> values = {static_cast<std::int64_t>(pool.kind),
-                                                    pool.subnet_id,
-                                                    pool.pool_id,
-                                                    count.assigned,
-                                                    count.declined,
-                                                    count.given,
-                                                    count.reclaimed,
-                                                    count.reclaimed_declined};
-        for (std::size_t i = 0; i < values.size(); ++i) lists[i].values.emplace_back(values[i]);
+        add_row(lists,
+                {static_cast<std::int64_t>(pool.kind), pool.subnet_id, pool.pool_id, count.assigned,
+                 count.declined, count.given, count.reclaimed, count.reclaimed_declined});
     }
     lists.push_back(scalar(version));
     return lists;

@@ -31,10 +31,8 @@ SessionResult<void> Announcement::publish() {
     if (queued_.empty()) return {};
     std::vector<Argument> arguments(4, Argument::list({}));
     for (const Lease& lease : queued_) {
-        arguments[0].values.emplace_back(static_cast<std::int64_t>(lease.kind));
-        arguments[1].values.emplace_back(std::int64_t{lease.subnet_id});
-        arguments[2].values.emplace_back(lease.address.bytes());
-        arguments[3].values.emplace_back(std::int64_t{lease.prefix_length});
+        add_row(arguments, {static_cast<std::int64_t>(lease.kind), std::int64_t{lease.subnet_id},
+                            lease.address.bytes(), std::int64_t{lease.prefix_length}});
         announced_.insert(lease.address);
     }
     arguments.push_back(Argument::scalar(ByteView(key_)));

@@ -4,6 +4,7 @@
 #include <bit>
 #include <utility>
 
+#include "store/cells.h"
 #include "store/lease_table/lease_row.h"
 #include "store/lease_table/written_rows.h"
 #include "store/leases/claim_statements.h"
@@ -34,14 +35,9 @@ std::vector<Argument> extension_arguments(std::span<const Pending> batch, Dialec
         const Lease& lease = claim->lease;
         const Duration least_left = lease.kind == LeaseKind::V4 ? Duration{1} : kEndsSoon;
         const Duration most_left = seconds(lease.valid_lifetime - *claim->extends_from_age);
-        const Scalar values[] = {lease.address.bytes(),
-                                 ByteView(lease.owner),
-                                 std::int64_t{lease.prefix_length},
-                                 std::int64_t{lease.valid_lifetime},
-                                 least_left.us,
-                                 most_left.us,
-                                 std::bit_cast<std::int64_t>(write_id)};
-        for (std::size_t i = 0; i < lists.size(); ++i) lists[i].values.push_back(values[i]);
+        add_row(lists, {lease.address.bytes(), ByteView(lease.owner),
+                        std::int64_t{lease.prefix_length}, std::int64_t{lease.valid_lifetime},
+                        least_left.us, most_left.us, std::bit_cast<std::int64_t>(write_id)});
     }
     return lists;
 }

@@ -9,6 +9,7 @@
 #include "base/check.h"
 #include "domain/lease_columns.h"
 #include "domain/lease_marks.h"
+#include "store/cells.h"
 #include "store/events/change_events.h"
 #include "store/lease_table/history_statements.h"
 #include "store/lease_table/index_statements.h"
@@ -363,11 +364,9 @@ Result<std::size_t> SqlLeaseStore::reclaim_rows(const std::vector<Ip>& addresses
 Result<std::size_t> SqlLeaseStore::move_leases(std::span<const LeaseMove> moves) {
     std::vector<Argument> arguments(4, Argument::list({}));
     for (const LeaseMove& move : moves) {
-        arguments[0].values.emplace_back(move.address.bytes());
-        arguments[1].values.emplace_back(static_cast<std::int64_t>(move.write_id_seen));
-        arguments[2].values.emplace_back(std::int64_t{move.subnet_id});
-        arguments[3].values.emplace_back();
-        if (!move.owner.empty()) arguments[3].values.back() = ByteView(move.owner);
+        add_row(arguments, {move.address.bytes(), static_cast<std::int64_t>(move.write_id_seen),
+                            std::int64_t{move.subnet_id},
+                            move.owner.empty() ? Scalar() : ByteView(move.owner)});
     }
     const auto subscribers = events_.named_subscribers();
     if (!subscribers) return tl::unexpected(subscribers.error());

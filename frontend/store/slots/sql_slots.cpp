@@ -43,12 +43,9 @@ SessionResult<std::set<LeaseSlot::Key>> take_slots(Session& session,
         std::vector<Argument> lists(6, Argument::list({}));
         for (std::size_t i = first; i < std::min(first + kSlotsAtOnce, writes.size()); ++i) {
             const auto& [slot, lease, write_id] = writes[i];
-            lists[0].values.emplace_back(as_bigint(slot->class_hash));
-            lists[1].values.emplace_back(std::int64_t{slot->number});
-            lists[2].values.emplace_back(lease->address.bytes());
-            lists[3].values.emplace_back(ByteView(lease->owner));
-            lists[4].values.emplace_back(as_bigint(write_id));
-            lists[5].values.emplace_back(as_bigint(slot->write_id));
+            add_row(lists, {as_bigint(slot->class_hash), std::int64_t{slot->number},
+                            lease->address.bytes(), ByteView(lease->owner), as_bigint(write_id),
+                            as_bigint(slot->write_id)});
             lost.insert(slot->key());
         }
         const auto written = session.run(statements::kSlotsTake, lists);
@@ -70,8 +67,7 @@ SessionResult<bool> write_slots(Session& session, std::vector<Pending>& batch) {
                 writes.push_back({&slot, &claim.lease, pending.write_id});
             }
             if (!claim.frees_other_slots) continue;
-            to_free[0].values.emplace_back(claim.lease.address.bytes());
-            to_free[1].values.emplace_back(as_bigint(pending.write_id));
+            add_row(to_free, {claim.lease.address.bytes(), as_bigint(pending.write_id)});
         }
     }
     const auto lost = take_slots(session, std::move(writes));
@@ -142,9 +138,8 @@ Result<std::vector<SlotRow>> SqlSlotReader::slots_in(std::span<const SlotRange> 
     for (std::size_t next = 0; next < ranges.size();) {
         std::vector<Argument> lists(3, Argument::list({}));
         do {
-            lists[0].values.emplace_back(as_bigint(ranges[next].class_hash));
-            lists[1].values.emplace_back(std::int64_t{ranges[next].first});
-            lists[2].values.emplace_back(std::int64_t{ranges[next].last});
+            add_row(lists, {as_bigint(ranges[next].class_hash), std::int64_t{ranges[next].first},
+                            std::int64_t{ranges[next].last}});
         } while (++next < ranges.size() &&
                  (lists[0].values.size() < kSlotsAtOnce ||
                   ranges[next].class_hash == ranges[next - 1].class_hash));
@@ -185,9 +180,8 @@ Result<std::size_t> SqlSlots::forget() {
     for (std::size_t first = 0; first < page.size(); first += kSlotsAtOnce) {
         std::vector<Argument> lists(3, Argument::list({}));
         for (std::size_t i = first; i < std::min(first + kSlotsAtOnce, page.size()); ++i) {
-            lists[0].values.emplace_back(as_bigint(page[i].slot.class_hash));
-            lists[1].values.emplace_back(std::int64_t{page[i].slot.number});
-            lists[2].values.emplace_back(as_bigint(page[i].slot.write_id));
+            add_row(lists, {as_bigint(page[i].slot.class_hash), std::int64_t{page[i].slot.number},
+                            as_bigint(page[i].slot.write_id)});
         }
         const auto answer = database_.run(statements::kSlotsForget, lists);
         if (!answer) return tl::unexpected(answer.error());
