@@ -72,6 +72,8 @@ TEST(ConfigSubscribers, RefusesMistakesWithoutRepeatingASecret) {
         {hook + "proxy: 'http://p'", "http://HOST:PORT"},
         {hook + "proxy: 'https://p:3128'", "http://HOST:PORT"},
         {hook + "proxy: 'http://me:hunter2@p:3128'", "without a password"},
+        {hook + "proxy: 'http://p:3128', http-headers: [{name: Proxy-Authorization, value: a}]",
+         "could reach the receiver"},
         {hook + "trust-anchor: /ca", "is for https"},
         {"name: a, url: 'https://h', trust-anchor: /s", "PEM"},
         {hook + "http-headers: [{name: Host, value: b}]", "the frontend decides"},

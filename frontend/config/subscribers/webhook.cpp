@@ -148,6 +148,10 @@ HttpHeaders read_webhook_headers(const Section& entry) {
             header.error("name", "expected the name of an HTTP header");
         } else if (std::ranges::count(kOwnWebhookHeaders, lower_case(name)) > 0) {
             header.error("name", "the frontend decides this header: remove the entry");
+        } else if (entry.has("proxy") && lower_case(name) == "proxy-authorization") {
+            header.error(
+                "name",
+                "could reach the receiver, so let the proxy admit this host without a password");
         }
         if (value == kHiddenSecret) {
             header.error("value",

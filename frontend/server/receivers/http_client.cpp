@@ -42,7 +42,9 @@ CurlList header_list(const HttpUrl& url, HttpHeaders headers) {
     CurlList list(curl_slist_append(nullptr, ("Host: " + url.authority).c_str()),
                   curl_slist_free_all);
     for (auto& [name, value] : headers) {
-        const char* const line = name.append(": ").append(value).c_str();
+        // "Name;" is libcurl's notation for a blank value.
+        const bool is_blank = !value.empty() && trimmed(value).empty();
+        const char* const line = name.append(is_blank ? ";" : ": " + value).c_str();
         if (list && curl_slist_append(list.get(), line) == nullptr) list.reset();
     }
     return list;
@@ -57,16 +59,20 @@ std::string server_url(const HttpUrl& url) {
            std::to_string(url.port);
 }
 
-/// libcurl would take an address from a certificate's common name, and its own paths to the
-/// system's authorities ignore SSL_CERT_FILE and SSL_CERT_DIR.
+/// OpenSSL compares the host with the certificate. libcurl would take an address from the common
+/// name, and refuse a name there if the alternative names are all addresses. It would also write
+/// the keys to SSLKEYLOGFILE, and ignore SSL_CERT_FILE and SSL_CERT_DIR.
 CURLcode set_up_tls(CURL*, void* context, void* webhook) {
     auto* const tls = static_cast<SSL_CTX*>(context);
     const auto& settings = *static_cast<const WebhookSettings*>(webhook);
-    const std::string& host = settings.url.host;
-    if (Ip::from_text(host) &&
-        X509_VERIFY_PARAM_set1_ip_asc(SSL_CTX_get0_param(tls), host.c_str()) != 1) {
-        return CURLE_OUT_OF_MEMORY;
-    }
+    std::string host = settings.url.host;
+    if (host.ends_with('.')) host.pop_back();
+    X509_VERIFY_PARAM* const wanted = SSL_CTX_get0_param(tls);
+    const int is_named = Ip::from_text(host) ? X509_VERIFY_PARAM_set1_ip_asc(wanted, host.c_str())
+                                             : X509_VERIFY_PARAM_set1_host(wanted, host.c_str(), 0);
+    // An empty name would turn the comparison off.
+    if (is_named != 1 || host.empty()) return CURLE_SSL_CONNECT_ERROR;
+    SSL_CTX_set_keylog_callback(tls, nullptr);
     const bool is_set = !settings.authorities.empty() || SSL_CTX_set_default_verify_paths(tls) == 1;
     return is_set ? CURLE_OK : CURLE_SSL_CACERT_BADFILE;
 }
@@ -189,6 +195,7 @@ class HttpClient::Connection {
         set(CURLOPT_SSLVERSION, long{CURL_SSLVERSION_TLSv1_2});
         set(CURLOPT_CAINFO, nullptr);
         set(CURLOPT_CAPATH, nullptr);
+        set(CURLOPT_SSL_VERIFYHOST, 0L);  // set_up_tls() has OpenSSL do that
         set(CURLOPT_SSL_CTX_FUNCTION, set_up_tls);
         set(CURLOPT_SSL_CTX_DATA, &settings_);
         std::string& pem = settings_.authorities;
@@ -242,18 +249,12 @@ class HttpClient::Connection {
                                                                                             : size;
     }
 
-    std::string certificate_fault() const {
-        auto verdict = info<long>(CURLINFO_SSL_VERIFYRESULT);
-        // libcurl compares a host's name itself.
-        if (verdict <= X509_V_ERR_UNSPECIFIED) verdict = X509_V_ERR_HOSTNAME_MISMATCH;
-        return X509_verify_cert_error_string(verdict);
-    }
-
     std::string failure_text(CURLcode code) const {
         if (interrupted_) return "the request was cancelled by a stop";
         if (const auto status = info<long>(CURLINFO_HTTP_CONNECTCODE); status >= 300) {
             return "its proxy answered with status " + std::to_string(status) +
-                   ": let it connect to this host and port";
+                   (status == 407 ? ": let it admit this host without a password"
+                                  : ": let it connect to this host and port");
         }
         const std::string detail =
             std::string(" (") + (error_[0] != 0 ? error_.data() : curl_easy_strerror(code)) + ")";
@@ -270,14 +271,16 @@ class HttpClient::Connection {
             case CURLE_SSL_CONNECT_ERROR:
                 return "the TLS handshake failed" + detail;
             case CURLE_PEER_FAILED_VERIFICATION:
-                return "its certificate is refused (" + certificate_fault() +
+                return std::string("its certificate is refused (") +
+                       X509_verify_cert_error_string(info<long>(CURLINFO_SSL_VERIFYRESULT)) +
                        "): check the host in 'url', and 'trust-anchor'";
             case CURLE_UNSUPPORTED_PROTOCOL:
             case CURLE_WEIRD_SERVER_REPLY:
                 return "its answer is not HTTP" + detail;
             default:
-                return received_ > 0 ? "its answer has no valid header within 64 KiB"
-                                     : "the request failed" + detail;
+                return received_ > 0
+                           ? "the header of its answer is incomplete, malformed or over 64 KiB"
+                           : "the request failed" + detail;
         }
     }
 

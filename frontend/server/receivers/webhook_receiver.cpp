@@ -67,6 +67,8 @@ std::string refusal_text(const HttpReply& reply, const WebhookSettings& settings
     std::string text = "answered with status " + std::to_string(reply.status);
     const std::string body = body_without_tokens(trimmed(reply.body), settings);
     if (!body.empty()) text += " (" + escaped_line(body, 200) + ")";
+    // Without a tunnel, the proxy's answers look like the receiver's.
+    if (settings.proxy && !settings.url.https) text.insert(0, "or its proxy ");
     if (reply.status / 100 == 3) return text + ": redirects are not followed, so change 'url'";
     if (reply.status == 401 || reply.status == 403) {
         return text + ": check the secret, the headers and both clocks";

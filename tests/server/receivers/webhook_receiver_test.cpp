@@ -149,6 +149,16 @@ TEST(Webhook, AcceptsASloppyAnswer) {
     EXPECT_EQ(after_answer("HTTP/1.1 200 OK\r\nContent-|").kind, Delivery::Kind::Away);
 }
 
+TEST(Webhook, SaysThatAHeaderIsCutOffAndThatAProxyMayHaveAnswered) {
+    EXPECT_NE(after_answer("HTTP/1.1 200 OK\r\n|").error.find("incomplete"), std::string::npos);
+    const CannedServer proxy({"HTTP/1.1 502 X\r\n\r\n|"});
+    const auto receiver =
+        make_webhook_receiver({.url = {false, "site", 80, "site", "/"},
+                               .proxy = HttpUrl{false, "127.0.0.1", proxy.port(), "proxy", "/"}});
+    EXPECT_EQ(receiver->deliver(kTwoEvents).error,
+              "http://site or its proxy answered with status 502");
+}
+
 TEST(Webhook, TakesNoMalformedStatusForASuccess) {
     EXPECT_EQ(after_answer("http/1.1 503 No\r\nContent-Length: 0\r\n\r\n").taken, 0U);
     EXPECT_EQ(after_answer("HTTP/x 500\r\nContent-Length: 0\r\n\r\n").taken, 0U);

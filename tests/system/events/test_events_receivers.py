@@ -48,10 +48,11 @@ def test_events_wait_while_the_secret_is_wrong_and_can_be_discarded(database: st
         expect(text_of(lab.secret_file()).strip()[6:] not in frontend.output(), "the log shows the secret")
 
 
-def certify_localhost(lab: EventsLab, name: str = "localhost", issuer: tuple[str, str] | None = None) -> tuple[str, str]:
+def certify_localhost(lab: EventsLab, name: str = "localhost", issuer: tuple[str, str] | None = None,
+                      alternative: str = "DNS:localhost") -> tuple[str, str]:
     certificate, key = (os.path.join(lab.directory, name + ending) for ending in (".crt", ".key"))
     run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-subj", f"/CN={name}",
-        "-addext", "subjectAltName=DNS:localhost", "-keyout", key, "-out", certificate,
+        "-addext", f"subjectAltName={alternative}", "-keyout", key, "-out", certificate,
         *(("-CA", issuer[0], "-CAkey", issuer[1]) if issuer else ()))
     return certificate, key
 
@@ -59,18 +60,21 @@ def certify_localhost(lab: EventsLab, name: str = "localhost", issuer: tuple[str
 def serve_https(lab: EventsLab, host: Namespace, certificate: str, key: str) -> list[tuple[str, str, int]]:
     """Returns a list that gets the path, the header Authorization and the client's port of each request."""
     requests = []
+    server_names: list[str | None] = []
 
     class Handler(BaseHTTPRequestHandler):
         protocol_version = "HTTP/1.1"
 
         def do_POST(self) -> None:
             self.rfile.read(int(self.headers["Content-Length"]))
-            requests.append((self.path, self.headers["Authorization"], self.client_address[1]))
+            if "localhost" in server_names:  # a shared server finds its site by this name (RFC 6066 §3)
+                requests.append((self.path, self.headers["Authorization"], self.client_address[1]))
             self.send_response_only(204)
             self.end_headers()
 
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(certificate, key)
+    context.sni_callback = lambda _, name, __: server_names.append(name)
     listener = host.open_socket(socket.AF_INET, socket.SOCK_STREAM)
     listener.bind(("0.0.0.0", 8443))
     listener.listen()
@@ -97,6 +101,26 @@ def test_https_needs_a_trusted_certificate_for_the_host_in_the_url(database: str
         for name, why in (("untrusted", "self.signed"), ("misnamed", "IP address mismatch")):
             expect(re.search(f"certificate is refused .{why}", last_error(lab, name)), last_error(lab, name))
         expect(requests == [("/good", "Bearer token", requests[0][2])] * 2, f"the server got {requests}")
+
+
+@case("sqlite")
+def test_a_common_name_counts_only_without_alternative_names_and_no_keys_are_logged(database: str) -> None:
+    for alternative, is_accepted in (("IP:192.0.2.1", True), ("DNS:other.example", False)):
+        with EventsLab(database) as lab:
+            certificate, key = certify_localhost(lab, alternative=alternative)
+            frontend = lab.frontend(lab.with_socket(lab.subscribed(
+                {"name": "hook", "url": "https://localhost:8443/", "trust-anchor": certificate,
+                 "http-headers": [{"name": "Authorization", "value": " "}]}), 1))
+            key_log = os.path.join(lab.directory, "keys")
+            frontend.prefix = ["env", f"SSLKEYLOGFILE={key_log}"]
+            requests = serve_https(lab, frontend.host, certificate, key)
+            wait_for_both(frontend.launch())
+            lab.devices().lease(device(4, 1, "pc"))
+            if is_accepted:
+                expect(until(lambda: requests, PATIENCE, "a request")[0][:2] == ("/", ""), f"the server got {requests}")
+            else:
+                expect("refused (hostname mismatch" in last_error(lab, "hook") and not requests, last_error(lab, "hook"))
+            expect(not os.path.exists(key_log) or not text_of(key_log), "the keys of TLS were logged")
 
 
 @case("sqlite")
