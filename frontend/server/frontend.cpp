@@ -78,9 +78,8 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, MakeStores maker
       observer_(log, counters_, &cluster.traces()),
       plan_(ReconnectPlan::of(configs.process->lease_database)),
       hosts_(
-          configs.process->hosts_databases,
-          [this](Family family) { return families_.of(family).config.current(); }, log_,
-          [this] { gave_up_ = true; }),
+          *configs.process, [this](Family family) { return families_.of(family).config.current(); },
+          log_, [this] { gave_up_ = true; }),
       lease_counts_(setup_.control->lease_counts()),
       // Housekeeping ticks often enough that its slot needs no function to wake it.
       housekeeping_(

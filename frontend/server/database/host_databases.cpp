@@ -8,6 +8,7 @@
 #include "store/hosts/host_statements.h"
 #include "store/open/session_factory.h"
 #include "store/registry/registry_statements.h"
+#include "store/servers/shared_database.h"
 #include "store/store_options.h"
 
 namespace leasehold {
@@ -85,8 +86,12 @@ Result<std::vector<std::vector<Reservation>>> HostDatabases::look_up(
     Family family, std::span<const HostQuestion> questions) {
     std::vector<std::vector<Reservation>> all(questions.size());
     for (Database& database : databases_) {
+        ReconnectingStore* const leases = database.leases;
+        if (leases != nullptr && !leases->connected()) return fail(leases->why_none());
         if (auto why = database.watch->away(clock_())) return tl::unexpected(std::move(*why));
         auto found = database.store->look_up(family, questions);
+        const bool is_away = !found && found.error().kind == Error::Kind::Away;
+        if (is_away && leases != nullptr && !leases->check_session()) return found;
         if (!found) return tl::unexpected(database.watch->failed(found.error(), clock_()));
         database.watch->answered();
         check(found->size() == all.size(), "look_up answers every question");
@@ -129,9 +134,11 @@ DatabaseState look_at_hosts_database(const DatabaseConfig& database, Family fami
                    (is_v4 ? "reservation" : "reservation_ipv6") + " and schema_version");
 }
 
-HostDatabasesMaker::HostDatabasesMaker(std::vector<DatabaseConfig> databases, HostsConfig current,
+HostDatabasesMaker::HostDatabasesMaker(const ProcessSettings& process, HostsConfig current,
                                        const Log& log, const std::function<void()>& gave_up)
-    : databases_(std::move(databases)), current_(std::move(current)) {
+    : lease_database_(process.lease_database),
+      databases_(process.hosts_databases),
+      current_(std::move(current)) {
     for (std::size_t i = 0; i < databases_.size(); ++i) {
         const std::string name =
             "hosts-databases[" + std::to_string(i) + "] (" + databases_[i].name + ")";
@@ -146,7 +153,8 @@ void HostDatabasesMaker::report(std::vector<Trouble>& troubles, MonotonicTime no
     }
 }
 
-std::unique_ptr<HostStore> HostDatabasesMaker::make(const SessionPurpose& worker) const {
+std::unique_ptr<HostStore> HostDatabasesMaker::make(const SessionPurpose& worker,
+                                                    ReconnectingStore& leases) const {
     if (databases_.empty()) return nullptr;
     std::vector<HostDatabases::Database> made;
     for (std::size_t i = 0; i < databases_.size(); ++i) {
@@ -155,9 +163,10 @@ std::unique_ptr<HostStore> HostDatabasesMaker::make(const SessionPurpose& worker
         const TellRow tell = [watch = watches_[i]](const std::string& what) {
             watch->tell_row(what, monotonic_now());
         };
+        const bool shares = session_settings(databases_[i]) == session_settings(lease_database_);
         made.push_back({std::make_unique<SqlHostStore>(std::move(*session), current_, tell,
                                                        StoreOptions().deadline),
-                        watches_[i]});
+                        watches_[i], shares ? &leases : nullptr});
     }
     return std::make_unique<HostDatabases>(std::move(made), monotonic_now);
 }

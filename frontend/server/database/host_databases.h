@@ -11,6 +11,7 @@
 
 #include "base/log_limiter.h"
 #include "base/trouble.h"
+#include "domain/settings/process_settings.h"
 #include "server/database/database_wait.h"
 #include "server/database/reconnecting_store.h"
 #include "server/observer/observer_log.h"
@@ -52,6 +53,9 @@ class HostDatabases final : public HostStore {
     struct Database {
         std::unique_ptr<HostStore> store;
         std::shared_ptr<HostWatch> watch;
+        /// The worker's leases, if they use the same session. The loss of that session takes only
+        /// this worker out of service, and is not reported to `watch`.
+        ReconnectingStore* leases = nullptr;
     };
     using Clock = std::function<MonotonicTime()>;
 
@@ -73,13 +77,14 @@ DatabaseState look_at_hosts_database(const DatabaseConfig& database, Family fami
 /// used up.
 class HostDatabasesMaker {
   public:
-    HostDatabasesMaker(std::vector<DatabaseConfig> databases, HostsConfig current, const Log& log,
+    HostDatabasesMaker(const ProcessSettings& process, HostsConfig current, const Log& log,
                        const std::function<void()>& gave_up);
-    std::unique_ptr<HostStore> make(const SessionPurpose& worker) const;
+    std::unique_ptr<HostStore> make(const SessionPurpose& worker, ReconnectingStore& leases) const;
     /// Adds a trouble for each database that does not answer.
     void report(std::vector<Trouble>& troubles, MonotonicTime now) const;
 
   private:
+    DatabaseConfig lease_database_;
     std::vector<DatabaseConfig> databases_;
     std::vector<std::shared_ptr<HostWatch>> watches_;
     HostsConfig current_;

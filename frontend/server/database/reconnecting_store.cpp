@@ -4,13 +4,21 @@
 #include <utility>
 
 namespace leasehold {
+namespace {
+
+/// The cheapest call that needs an answer from the database.
+Result<std::vector<Facts>> look_up_nobody(LeaseStore& store) {
+    Question probe;
+    probe.client = {ClientId::Kind::HardwareAddress, {0}};
+    return store.look_up({&probe, 1});
+}
+
+}  // namespace
 
 OpenStore store_opener(MakeStores make, SessionPurpose purpose) {
     return [make = std::move(make), purpose = std::move(purpose)]() -> Result<Stores> {
         Stores stores = make(purpose);
-        Question probe;
-        probe.client = {ClientId::Kind::HardwareAddress, {0}};
-        const auto answer = stores.leases->look_up({&probe, 1});
+        const auto answer = look_up_nobody(*stores.leases);
         if (answer || answer.error().kind == Error::Kind::Barred) return stores;
         return tl::unexpected(answer.error());
     };
@@ -68,6 +76,11 @@ void ReconnectingStore::mend(MonotonicTime now) {
     log_.warn(LogTopic::Database, "DHCP4_DB_RECONNECT_ATTEMPT_FAILED",
               owner_ + ": try " + std::to_string(tries_) + ": " + why_none_);
     if (used_up()) tell_used_up();
+}
+
+bool ReconnectingStore::check_session() {
+    (void)look_up_nobody(*this);
+    return connected();
 }
 
 void ReconnectingStore::plan_next(MonotonicTime now) {

@@ -46,6 +46,8 @@ class ReconnectingStore : public LeaseStore {
                       ReconnectSlot slot = {});
 
     bool connected() const { return stores_.leases != nullptr; }
+    /// Why there is no session; only while not connected.
+    const std::string& why_none() const { return why_none_; }
     /// When mend() next tries; only while not connected.
     MonotonicTime next_try() const { return next_try_; }
     /// mend() tries at once: another session has found the database. Takes no lock.
@@ -53,6 +55,8 @@ class ReconnectingStore : public LeaseStore {
     /// Opens a session if there is none and its time has come, or it is called. May block as long
     /// as a connection may take.
     void mend(MonotonicTime now);
+    /// Sends a query, so that a dead session is noticed. Returns connected().
+    bool check_session();
     /// The configuration limits the tries, they are used up, and that is to end the program.
     bool gave_up() const { return plan_.may_exit && used_up(); }
 

@@ -16,7 +16,7 @@ Worker::Worker(const WorkerContext& context, WorkerQueue& queue, unsigned number
              SessionPurpose::worker(number).name, context.log,
              // Called when another session has reached the database.
              ReconnectSlot(context.reconnects, [&queue] { queue.wake_disconnected(); })),
-      hosts_(context.make_hosts(SessionPurpose::worker(number))),
+      hosts_(context.make_hosts(SessionPurpose::worker(number), store_)),
       responder4_(store_, context.v4.config, context.v4.view, context.v4.cluster, context.observer,
                   monotonic_now, hosts_.get(), context.wait_for_ping, context.hook4),
       responder6_(store_, context.v6.config, context.v6.view, context.v6.cluster, context.observer,

@@ -33,8 +33,8 @@ struct WorkerContext {
     /// Called for clients whose own frontend does not answer. Thread-safe.
     std::function<void(const Unanswered&)> unanswered = [](const Unanswered&) {};
     /// Makes a worker's connection to the hosts databases; nullptr if there are none.
-    std::function<std::unique_ptr<HostStore>(const SessionPurpose&)> make_hosts =
-        [](const SessionPurpose&) { return nullptr; };
+    std::function<std::unique_ptr<HostStore>(const SessionPurpose&, ReconnectingStore&)>
+        make_hosts = [](const SessionPurpose&, ReconnectingStore&) { return nullptr; };
     WaitForPing wait_for_ping = {};
     HookAccess *hook4 = nullptr, *hook6 = nullptr;
     /// Called with each relayed message that other frontends may have received too, and its time of

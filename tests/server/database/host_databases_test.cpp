@@ -117,7 +117,8 @@ TEST_F(HostsTest, EndTheProgramWhenTheTriesThatAreGivenAreUsedUp) {
 
 TEST_F(HostsTest, ThatAreNotConfiguredCostNothing) {
     const HostDatabasesMaker maker({}, {}, log_.log(), {});
-    EXPECT_EQ(maker.make(SessionPurpose::commands()), nullptr);
+    ReconnectingStore leases({}, {}, "worker 1", log_.log());
+    EXPECT_EQ(maker.make(SessionPurpose::worker(1), leases), nullptr);
 }
 
 }  // namespace

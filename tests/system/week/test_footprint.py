@@ -112,3 +112,23 @@ def test_a_slow_report_and_a_slow_outbox_delay_no_lease_beat_or_name(database: s
             return time.monotonic() < begun + 4 and site.number(sleeping) == 2
 
         expect(any(is_unhindered(number) for number in range(3, 7)), "leases, names or beats wait for the slow calls")
+
+
+@case("postgres")
+def test_the_workers_that_have_a_session_serve_all_clients(database: str) -> None:
+    with FullSite(database) as site:
+        site.open()
+        frontend = site.frontends[0]
+        site.database.primary.sql(f"""ALTER ROLE leasehold CONNECTION LIMIT 1;
+            SELECT pg_terminate_backend(pid) {SESSIONS} AND application_name ~ ' (worker 1|housekeeping) '""")
+        for number in range(2, 40):
+            site.relay.lease(in_pool(4, number))
+        expect("hosts-databases[0]" not in frontend.output(), "the hosts database is blamed for the session of one worker")
+        expect("worker 1 lost its session" in frontend.output(), "the worker has not noticed")
+
+        def health() -> str:
+            return str(site.ask(frontend, "cluster-status"))
+
+        until(lambda: "housekeeping has no session" in health(), PATIENCE, "the health to name housekeeping", pause=0.5)
+        site.database.primary.sql("ALTER ROLE leasehold CONNECTION LIMIT -1")
+        until(lambda: "housekeeping has no session" not in health(), PATIENCE, "the trouble to end", pause=0.5)
