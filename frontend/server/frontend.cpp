@@ -85,7 +85,8 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, MakeStores maker
       housekeeping_(
           ReconnectingStore(store_opener(maker_, SessionPurpose::housekeeping()), plan_,
                             "housekeeping", log_, ReconnectSlot(cluster_.reconnects(), [] {})),
-          served_contexts(), *lease_counts_, [this] { give_up_database(); }, log_),
+          maker_(SessionPurpose::commands()), served_contexts(), *lease_counts_,
+          [this] { give_up_database(); }, log_),
       hooks_(
           setup_.name, [this](std::vector<Datagram> done) { dispatch(std::move(done)); }, log,
           counters),

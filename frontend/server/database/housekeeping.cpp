@@ -120,8 +120,6 @@ void Housekeeping::look_after(MonotonicTime now) {
         count_due_ = now + kRefresh;
         (void)count();
     }
-    if (ReportStore* tables = store_.stores().reports)
-        reports_.tick(*tables, served_, counts_, now);
 }
 
 bool Housekeeping::was_set_back() const {

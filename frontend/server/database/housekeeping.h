@@ -9,7 +9,6 @@
 
 #include "server/database/lease_checker.h"
 #include "server/database/reconnecting_store.h"
-#include "server/database/report_writer.h"
 #include "server/database/reserved_counter.h"
 #include "server/database/served_family.h"
 #include "server/runtime/shared_value.h"
@@ -36,7 +35,7 @@ class Housekeeping {
 
     /// Does the work that is due at `now`. It reads the whole lease table once. Then, every few
     /// seconds, it reads the changes and rescans a part of the table, whatever pools are
-    /// configured. It also reclaims and counts leases, writes reports, and deletes old history. A
+    /// configured. It also reclaims and counts leases, and deletes old history. A
     /// step that fails is retried when it is next due.
     void tick(MonotonicTime now);
     /// The wait until the next tick.
@@ -92,7 +91,6 @@ class Housekeeping {
     ReservedCounter reserved_;
     bool told_trouble_ = false;  ///< the last log line about counts_ was a warning
     const Log& log_;
-    ReportWriter reports_{log_};
     std::atomic<bool> connected_ = true, gave_up_ = false, fill_wanted_ = false;
     std::atomic<std::uint32_t> retention_s_ = 0;  ///< 0: delete no history
     bool filled_ = false, is_barred_ = false, count_is_behind_ = false;

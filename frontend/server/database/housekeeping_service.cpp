@@ -3,17 +3,22 @@
 #include <algorithm>
 #include <utility>
 
+#include "control/controlled_frontend.h"
 #include "domain/settings/process_settings.h"
 #include "server/runtime/clock.h"
 
 namespace leasehold {
 
-HousekeepingService::HousekeepingService(ReconnectingStore store, std::vector<ServedFamily> served,
+HousekeepingService::HousekeepingService(ReconnectingStore store, Stores for_reports,
+                                         std::vector<ServedFamily> served,
                                          SharedValue<LeaseCounts>& counts,
                                          std::function<void()> gave_up, const Log& log)
     : served_(std::move(served)),
       work_(std::move(store), served_, counts, log),
-      gave_up_(std::move(gave_up)) {}
+      gave_up_(std::move(gave_up)),
+      for_reports_(std::move(for_reports)),
+      counts_(counts),
+      reports_(log) {}
 
 Result<Switch> HousekeepingService::prepare(const Configs& wanted, const Configs&) {
     return Switch{[this, process = wanted.process] {
@@ -29,17 +34,40 @@ void HousekeepingService::start() {
         return work_.pause();
     };
     thread_.emplace("housekeeping", tick, [this] { work_.leave(); });
-    if (hosts_databases_.empty()) return;
-    reader_.emplace(hosts_databases_, served_, work_.stored_reservations());
-    reader_thread_.emplace("reservations", [this] { return reader_->tick(monotonic_now()); });
+    if (!hosts_databases_.empty())
+        reader_.emplace(hosts_databases_, served_, work_.stored_reservations());
+    reports_thread_.emplace("reports", [this] { return tick_reports(); });
+}
+
+Duration HousekeepingService::tick_reports() {
+    if (for_reports_.reports != nullptr && work_.connected()) {
+        std::shared_ptr<const LeaseCounts> counts = counts_.current();
+        if (counts == nullptr) counts = std::make_shared<const LeaseCounts>();
+        reports_.tick(*for_reports_.reports, served_, *counts, monotonic_now());
+    }
+    if (!reader_ || monotonic_now() < read_due_) return kHousekeepingTick;
+    const Duration pause = reader_->tick(monotonic_now());
+    read_due_ = monotonic_now() + pause;
+    return std::min(pause, kHousekeepingTick);
+}
+
+void HousekeepingService::report(FrontendStatus& status) {
+    // Longer than housekeeping waits between two tries, so that the end of an outage is no trouble.
+    constexpr Duration kPatience = seconds(15);
+    const MonotonicTime now = monotonic_now();
+    if (work_.connected() || !status.has_database) last_well_ = now;
+    if (now - kPatience < last_well_) return;
+    status.impair(TroublePart::Database,
+                  "its housekeeping has no session, so it neither reclaims nor counts leases; the "
+                  "log says why");
 }
 
 bool HousekeepingService::stop(Duration patience) {
     const MonotonicTime deadline = monotonic_now() + patience;
-    if (reader_thread_) reader_thread_->stop({});
+    if (reports_thread_) reports_thread_->stop({});
     if (thread_ && !thread_->stop(patience)) return false;
-    return !reader_thread_ ||
-           reader_thread_->stop(std::max(deadline - monotonic_now(), Duration{}));
+    return !reports_thread_ ||
+           reports_thread_->stop(std::max(deadline - monotonic_now(), Duration{}));
 }
 
 }  // namespace leasehold

@@ -1,11 +1,12 @@
 #pragma once
-// Runs Housekeeping on a thread of its own, and with hosts databases a StoredReservationReader on
-// another.
+// Runs Housekeeping on a thread of its own. ReportWriter and StoredReservationReader share a second
+// thread, because their slow calls must not delay the repair's beat.
 
 #include <functional>
 #include <optional>
 
 #include "server/database/housekeeping.h"
+#include "server/database/report_writer.h"
 #include "server/runtime/service.h"
 #include "threads/loop_thread.h"
 
@@ -13,13 +14,15 @@ namespace leasehold {
 
 class HousekeepingService final : public Service {
   public:
-    /// `gave_up` is called on that thread once the store has used up its tries to reconnect.
-    HousekeepingService(ReconnectingStore store, std::vector<ServedFamily> served,
-                        SharedValue<LeaseCounts>& counts, std::function<void()> gave_up,
-                        const Log& log);
+    /// Reports are written through `for_reports`. The housekeeping thread calls `gave_up` once
+    /// `store` has used up its tries to reconnect.
+    HousekeepingService(ReconnectingStore store, Stores for_reports,
+                        std::vector<ServedFamily> served, SharedValue<LeaseCounts>& counts,
+                        std::function<void()> gave_up, const Log& log);
 
     Result<Switch> prepare(const Configs& wanted, const Configs& in_use) override;
     void start() override;
+    void report(FrontendStatus& status) override;
     bool stop(Duration patience) override;
 
     // Both are thread-safe.
@@ -27,12 +30,20 @@ class HousekeepingService final : public Service {
     void fill_again() { work_.fill_again(); }
 
   private:
+    /// One turn of the second thread. Returns the wait until the next.
+    Duration tick_reports();
+
     const std::vector<ServedFamily> served_;
     Housekeeping work_;
     const std::function<void()> gave_up_;
     std::vector<DatabaseConfig> hosts_databases_;  ///< only a restart changes them
     std::optional<StoredReservationReader> reader_;
-    std::optional<TickThread> thread_, reader_thread_;
+    MonotonicTime read_due_;
+    const Stores for_reports_;
+    const SharedValue<LeaseCounts>& counts_;
+    ReportWriter reports_;
+    MonotonicTime last_well_ = MonotonicTime::never();  ///< when report() last found no fault
+    std::optional<TickThread> thread_, reports_thread_;
 };
 
 }  // namespace leasehold

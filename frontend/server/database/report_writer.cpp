@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "server/observer/journal.h"
+#include "server/runtime/clock.h"
 #include "store/subnet_usage.h"
 
 namespace leasehold {
@@ -24,12 +25,12 @@ std::size_t position_of(const std::vector<ServedFamily>& served) {
 void ReportWriter::tick(ReportStore& store, const std::vector<ServedFamily>& served,
                         const LeaseCounts& counts, MonotonicTime now) {
     if (now < retry_due_) return;
-    const auto done = write_lines(store, now)
+    const auto done = write_lines(store)
                           .and_then([&] { return sample(store, served, counts, now); })
                           .and_then([&] {
                               return position_of(served) == 0 ? forget(store, now) : Result<void>();
                           });
-    if (done) return;
+    if (done || done.error().kind == Error::Kind::Barred) return;
     retry_due_ = now + kReportRetry;
     if (std::exchange(error_, done.error().message) == done.error().message) return;
     log_.warn(LogTopic::Database, "LEASEHOLD_REPORTS_NOT_WRITTEN",
@@ -38,13 +39,12 @@ void ReportWriter::tick(ReportStore& store, const std::vector<ServedFamily>& ser
                   "cluster_log and pool_sample. Leases do not depend on them");
 }
 
-Result<void> ReportWriter::write_lines(ReportStore& store, MonotonicTime now) {
+Result<void> ReportWriter::write_lines(ReportStore& store) {
     const std::vector<Journal::Entry> entries = log_.journal().unwritten();
     if (entries.empty()) return {};
     const auto today = store.now();
     if (!today) return tl::unexpected(today.error());
-    // `now` may be stale, because the caller has done other work since it read the clock.
-    for (const Journal::Entry& entry : entries) now = std::max(now, entry.at);
+    const MonotonicTime now = monotonic_now();
     std::vector<SharedLine> lines;
     lines.reserve(entries.size());
     for (const auto& [line, at] : entries) lines.emplace_back(line).at = *today - (now - at);

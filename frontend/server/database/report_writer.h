@@ -1,7 +1,7 @@
 #pragma once
 // Writes the samples of the pools and this frontend's lines of the cluster's log, and deletes old
 // ones. Every frontend writes, and the first sample of each period counts. Only the first in the
-// election deletes. It runs on the housekeeping thread, and takes the time from its caller.
+// election deletes. Belongs to one thread.
 
 #include <string>
 #include <vector>
@@ -25,7 +25,7 @@ class ReportWriter {
               const LeaseCounts& counts, MonotonicTime now);
 
   private:
-    Result<void> write_lines(ReportStore& store, MonotonicTime now);
+    Result<void> write_lines(ReportStore& store);
     Result<void> sample(ReportStore& store, const std::vector<ServedFamily>& served,
                         const LeaseCounts& counts, MonotonicTime now);
     Result<void> forget(ReportStore& store, MonotonicTime now);

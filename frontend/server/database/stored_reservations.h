@@ -1,6 +1,6 @@
 #pragma once
 // Reads which addresses and prefixes the hosts databases reserve, for the count of free ones. It
-// has a thread of its own, so that a hosts database that is away delays nothing else.
+// does not run on the housekeeping thread, which a hosts database that is away must not delay.
 
 #include <optional>
 #include <vector>
