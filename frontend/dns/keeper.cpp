@@ -43,7 +43,7 @@ MonotonicTime DnsKeeper::tick(const Stores& stores) {
     if (clock_() < paused_until_) return due();
     if (const auto done = work(stores); !done) {
         note_store_error(done.error());
-    } else {
+    } else if (working_ || clock_() >= error_kept_until_) {
         store_error_.reset();
     }
     if (check_duty()) publisher_.send(clock_());
@@ -65,6 +65,8 @@ void DnsKeeper::note_store_error(const Error& error) {
     stop_working();
     duty_.abandon();
     paused_until_ = now + kDutyLength + kPauseAfterSteppingDown;
+    // The next holder may be refused too. Health shows this error until it can show that one.
+    error_kept_until_ = paused_until_ + kErrorsLast;
 }
 
 std::string DnsKeeper::lasting_store_error() const {

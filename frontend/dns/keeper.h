@@ -79,7 +79,7 @@ class DnsKeeper {
     std::optional<StoreError> store_error_;
     bool working_ = false;
     DatabaseTime renewed_at_;
-    MonotonicTime renewed_locally_, paused_until_;
+    MonotonicTime renewed_locally_, paused_until_, error_kept_until_;
 };
 
 }  // namespace leasehold

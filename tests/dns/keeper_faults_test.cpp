@@ -388,6 +388,8 @@ TEST_F(KeeperFaults, StepsDownIfItMayRenewTheDutyButNotWriteRecords) {
     run(seconds(15));
     EXPECT_EQ(events[DnsEvent::SteppedDown], 1U);
     EXPECT_TRUE(is_in_dns(1));
+    EXPECT_EQ(holder.keeper.lasting_store_error(), "permission denied");
+    run(seconds(15));
     EXPECT_EQ(holder.keeper.lasting_store_error(), "");
 }
 
