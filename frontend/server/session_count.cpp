@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <thread>
 
+#include "domain/events/legal_log_settings.h"
 #include "domain/settings/process_settings.h"
 #include "events/subscriptions.h"
 #include "store/servers/shared_database.h"
@@ -44,8 +45,13 @@ std::size_t sessions_at_lease_server(const Configs& configs) {
         if (configs.of(family)->dhcp_ddns.enable_updates) add(leases, {For::dns()});
         if (!configs.of(family)->lease_query.requesters.empty()) add(leases, {For::queries()});
     }
-    const std::size_t subscribers = durable_subscribers(configs, "").size();
-    for (std::size_t i = 0; i < subscribers; ++i) add(leases, {For::events(i)});
+    const std::vector<DurableSubscriber> subscribers = durable_subscribers(configs, "");
+    for (std::size_t i = 0; i < subscribers.size(); ++i) {
+        add(leases, {For::events(i)});
+        const auto& log = subscribers[i].settings->legal_log;
+        if (log != nullptr && log->type == LegalLogSettings::Type::Database)
+            add(log->database, {{"legal log " + std::to_string(i)}});
+    }
     if (process.config_control)
         add(process.config_control->database, {For::commands(), For::queries()});
     return sessions.size();

@@ -22,7 +22,9 @@ std::string column_text(const LegalEntry& entry) {
 
 class LegalTable : public LegalStore {
   public:
-    explicit LegalTable(const LegalLogSettings& settings) : database_(settings.database) {}
+    explicit LegalTable(const LegalLogSettings& settings) : database_(settings.database) {
+        database_.session_name += " legal log";
+    }
 
     /// Writes the entries in one transaction.
     Delivery write(std::span<const LegalEntry> entries) override {
@@ -52,7 +54,7 @@ class LegalTable : public LegalStore {
     }
 
   private:
-    const DatabaseConfig& database_;
+    DatabaseConfig database_;
     std::unique_ptr<Session> session_;
 };
 

@@ -86,7 +86,8 @@ std::string with_advice(const std::string& error) {
     for (const std::string_view words : kFull) {
         if (text.find(words) != std::string::npos) {
             return text +
-                   "; raise the server's max_connections (docs/database.md: how many "
+                   "; raise the server's max_connections or the user's limit (docs/database.md: "
+                   "how many "
                    "sessions frontends need)";
         }
     }

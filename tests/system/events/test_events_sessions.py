@@ -50,3 +50,16 @@ def test_the_check_counts_the_sessions_that_a_frontend_takes(database: str) -> N
         lab.serve(settings)
         lab.command("events-test", {"name": "a"})  # opens the session for commands
         until(lambda: sessions_of(lab) == int(counted[1]), PATIENCE, f"{counted[1]} sessions", pause=0.2)
+
+
+@case("postgres")
+def test_the_check_counts_the_session_of_each_legal_log_at_the_same_server(database: str) -> None:
+    with EventsLab(database) as lab:
+        def counted(parameters: dict[str, object]) -> int:
+            settings = lab.subscribed()
+            settings["Dhcp4"]["hooks-libraries"] = [library("legal_log", parameters)] * 2
+            return int(re.findall(r"up to (\d+) sessions", checked(settings))[0])
+
+        in_files = counted({"path": lab.directory})
+        in_tables = counted(lab.database.configuration() | {"name": "kea"})
+        expect(in_tables == in_files + 2, f"{in_tables} sessions with tables, {in_files} with files")
