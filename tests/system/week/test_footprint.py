@@ -115,23 +115,19 @@ def test_a_slow_report_and_a_slow_outbox_delay_no_lease_beat_or_name(database: s
 
 
 @case("postgres")
-def test_a_slow_cluster_log_delays_no_beat(database: str) -> None:
+def test_the_session_that_beats_never_waits_for_cluster_log(database: str) -> None:
     with FullSite(database) as site:
         site.open()
         site.database.primary.sql("""SET search_path TO leasehold;
             CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(60); RETURN NULL; END';
             CREATE TRIGGER slow BEFORE INSERT ON cluster_log EXECUTE FUNCTION slow()""")
         site.ask(site.frontends[0], "config-reload")  # adds an event to the journal
-        sleeping = f"SELECT count(*) {SESSIONS} AND wait_event = 'PgSleep'"
-
-        def beats_meanwhile() -> bool:
-            beats = "SELECT max(beats) FROM leasehold.failover_member"
-            until(lambda: site.number(sleeping) > 0, PATIENCE, "the journal to be written")
-            before = site.number(beats)
-            until(lambda: site.number(beats) >= before + 2, PATIENCE, "two beats")
-            return site.number(sleeping) > 0
-
-        expect(any(beats_meanwhile() for _ in range(3)), "the beat waits for the table cluster_log")
+        sleeping = f"SELECT split_part(application_name, ' ', 2) {SESSIONS} AND wait_event = 'PgSleep'"
+        waiting = {row[0] for row in until(lambda: site.database.rows(sleeping), PATIENCE, "the journal to be written")}
+        expect(waiting == {"commands"}, f"these sessions wait for cluster_log: {waiting}")
+        beats = "SELECT max(beats) FROM leasehold.failover_member"
+        before = site.number(beats)
+        until(lambda: site.number(beats) >= before + 2, PATIENCE, "two beats")
 
 
 @case("postgres")
