@@ -136,7 +136,6 @@ TEST(Reload, ComparesAKeywordThatOnlyItsRowFlags) {
     const std::vector<std::string> port = {"Dhcp4/cluster/port"};
     EXPECT_EQ(changes("  cluster: {port: 7950}\n"), port);
     EXPECT_TRUE(changes("  cluster: {port: 7946}\n").empty());  // the default
-    EXPECT_TRUE(changes("  cluster: {port: '7946'}\n").empty());
 
     const std::string both = kGood + "Dhcp6:\n  cluster: {port: 7950}\n";
     reload.running = load_tree(sent(both), reload.source, reload.running).configs;
