@@ -133,11 +133,9 @@ bool Housekeeping::was_set_back() const {
 /// Reads all leases into the pool views. It notes the database's time first, so that the next
 /// refresh sees changes made meanwhile.
 Result<void> Housekeeping::fill(MonotonicTime now) {
-    Question clock;
-    clock.client = {ClientId::Kind::HardwareAddress, {0}};
-    const auto facts = store_.look_up({&clock, 1});
-    if (!facts) return tl::unexpected(facts.error());
-    const Mark start{facts->front().now};
+    const auto today = ask_the_time(store_);
+    if (!today) return tl::unexpected(today.error());
+    const Mark start{*today};
     setbacks_ = 0;
     for (SharedPoolView* each : views_) {
         each->with([&](PoolView& view) {

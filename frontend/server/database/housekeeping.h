@@ -35,8 +35,8 @@ class Housekeeping {
 
     /// Does the work that is due at `now`. It reads the whole lease table once. Then, every few
     /// seconds, it reads the changes and rescans a part of the table, whatever pools are
-    /// configured. It also reclaims and counts leases, and deletes old history. A
-    /// step that fails is retried when it is next due.
+    /// configured. It also reclaims and counts leases, and deletes old history. A step that fails
+    /// is retried when it is next due.
     void tick(MonotonicTime now);
     /// The wait until the next tick.
     Duration pause() const;

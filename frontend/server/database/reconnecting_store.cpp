@@ -4,21 +4,17 @@
 #include <utility>
 
 namespace leasehold {
-namespace {
 
-/// The cheapest call that needs an answer from the database.
-Result<std::vector<Facts>> look_up_nobody(LeaseStore& store) {
-    Question probe;
-    probe.client = {ClientId::Kind::HardwareAddress, {0}};
-    return store.look_up({&probe, 1});
+Result<DatabaseTime> ask_the_time(LeaseStore& store) {
+    Question nobody;
+    nobody.client = {ClientId::Kind::HardwareAddress, {0}};
+    return store.look_up({&nobody, 1}).map([](const auto& facts) { return facts.front().now; });
 }
-
-}  // namespace
 
 OpenStore store_opener(MakeStores make, SessionPurpose purpose) {
     return [make = std::move(make), purpose = std::move(purpose)]() -> Result<Stores> {
         Stores stores = make(purpose);
-        const auto answer = look_up_nobody(*stores.leases);
+        const auto answer = ask_the_time(*stores.leases);
         if (answer || answer.error().kind == Error::Kind::Barred) return stores;
         return tl::unexpected(answer.error());
     };
@@ -79,7 +75,7 @@ void ReconnectingStore::mend(MonotonicTime now) {
 }
 
 bool ReconnectingStore::check_session() {
-    (void)look_up_nobody(*this);
+    (void)ask_the_time(*this);
     return connected();
 }
 

@@ -18,6 +18,9 @@
 
 namespace leasehold {
 
+/// The cheapest call that needs an answer from the database.
+Result<DatabaseTime> ask_the_time(LeaseStore& store);
+
 /// Opens a session, and has it answer once.
 using OpenStore = std::function<Result<Stores>()>;
 OpenStore store_opener(MakeStores make, SessionPurpose purpose);

@@ -58,7 +58,7 @@ void DeliveryThread::use(DurableSubscriber subscriber) {
         return setup_.rules_of(family);
     };
     std::unique_ptr<Receiver> receiver =
-        setup_.receiver_for(*subscriber.settings, rules, setup_.log);
+        setup_.receiver_for(*subscriber.settings, rules, setup_.frontend, setup_.log);
     if (deliverer_) {
         deliverer_->configure(std::move(subscriber), *receiver);
     } else {

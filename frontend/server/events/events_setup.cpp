@@ -10,9 +10,9 @@
 namespace leasehold {
 
 std::unique_ptr<Receiver> make_receiver(const SubscriberSettings& settings, const RulesInUse& rules,
-                                        const Log& log) {
+                                        const std::string& frontend, const Log& log) {
     if (settings.script) return make_script_receiver(settings, rules, log);
-    if (settings.legal_log) return make_legal_log_receiver(settings, rules, log);
+    if (settings.legal_log) return make_legal_log_receiver(settings, rules, frontend, log);
     if (settings.program) return make_program_receiver(*settings.program, log);
     check(settings.webhook != nullptr, "every kind of subscriber has a receiver");
     return make_webhook_receiver(*settings.webhook);

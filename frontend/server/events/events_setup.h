@@ -18,7 +18,7 @@ using RulesInUse = std::function<std::shared_ptr<const Config>()>;
 /// Chooses the receiver by the settings. It runs on the subscriber's thread, and cannot fail: a
 /// receiver reports its problems when it gets events.
 std::unique_ptr<Receiver> make_receiver(const SubscriberSettings& settings, const RulesInUse& rules,
-                                        const Log& log);
+                                        const std::string& frontend, const Log& log);
 
 /// The log must outlive every thread.
 struct EventsSetup {

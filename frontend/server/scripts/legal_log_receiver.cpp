@@ -12,14 +12,15 @@ namespace leasehold {
 namespace {
 
 /// nullptr: the settings are unusable.
-std::unique_ptr<LegalStore> make_legal_store(const LegalLogSettings& settings, const Log& log) {
+std::unique_ptr<LegalStore> make_legal_store(const LegalLogSettings& settings,
+                                             const std::string& frontend, const Log& log) {
     switch (settings.type) {
         case LegalLogSettings::Type::File:
             return make_legal_files(settings, log);
         case LegalLogSettings::Type::Syslog:
             return make_legal_syslog(settings);
         case LegalLogSettings::Type::Database:
-            return make_legal_table(settings);
+            return make_legal_table(settings, frontend);
         case LegalLogSettings::Type::Unusable:
             break;
     }
@@ -28,10 +29,11 @@ std::unique_ptr<LegalStore> make_legal_store(const LegalLogSettings& settings, c
 
 class LegalLogReceiver : public Receiver {
   public:
-    LegalLogReceiver(const SubscriberSettings& settings, CurrentRules rules, const Log& log)
+    LegalLogReceiver(const SubscriberSettings& settings, CurrentRules rules,
+                     const std::string& frontend, const Log& log)
         : settings_(settings.legal_log),
           rules_(std::move(rules)),
-          store_(make_legal_store(*settings_, log)) {}
+          store_(make_legal_store(*settings_, frontend, log)) {}
 
     Delivery deliver(std::span<const LeaseEvent> events) override {
         if (store_ == nullptr) return {Delivery::Kind::Away, 0, settings_->problem};
@@ -75,8 +77,9 @@ class LegalLogReceiver : public Receiver {
 }  // namespace
 
 std::unique_ptr<Receiver> make_legal_log_receiver(const SubscriberSettings& settings,
-                                                  CurrentRules rules, const Log& log) {
-    return std::make_unique<LegalLogReceiver>(settings, std::move(rules), log);
+                                                  CurrentRules rules, const std::string& frontend,
+                                                  const Log& log) {
+    return std::make_unique<LegalLogReceiver>(settings, std::move(rules), frontend, log);
 }
 
 }  // namespace leasehold

@@ -3,6 +3,7 @@
 
 #include <memory>
 #include <span>
+#include <string>
 
 #include "events/kea/legal_entries.h"
 #include "events/receiver.h"
@@ -17,9 +18,10 @@ class LegalStore {
     virtual Delivery write(std::span<const LegalEntry> entries) = 0;
 };
 
-// The arguments must outlive the store.
+// The settings and the log must outlive the store.
 std::unique_ptr<LegalStore> make_legal_files(const LegalLogSettings& settings, const Log& log);
 std::unique_ptr<LegalStore> make_legal_syslog(const LegalLogSettings& settings);
-std::unique_ptr<LegalStore> make_legal_table(const LegalLogSettings& settings);
+std::unique_ptr<LegalStore> make_legal_table(const LegalLogSettings& settings,
+                                             const std::string& frontend);
 
 }  // namespace leasehold

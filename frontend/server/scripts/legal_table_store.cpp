@@ -7,6 +7,7 @@
 #include "server/scripts/legal_store.h"
 #include "store/events/legal_log_statements.h"
 #include "store/open/session_factory.h"
+#include "store/servers/shared_database.h"
 
 namespace leasehold {
 namespace {
@@ -22,9 +23,7 @@ std::string column_text(const LegalEntry& entry) {
 
 class LegalTable : public LegalStore {
   public:
-    explicit LegalTable(const LegalLogSettings& settings) : database_(settings.database) {
-        database_.session_name += " legal log";
-    }
+    explicit LegalTable(DatabaseConfig database) : database_(std::move(database)) {}
 
     /// Writes the entries in one transaction.
     Delivery write(std::span<const LegalEntry> entries) override {
@@ -54,14 +53,16 @@ class LegalTable : public LegalStore {
     }
 
   private:
-    DatabaseConfig database_;
+    const DatabaseConfig database_;
     std::unique_ptr<Session> session_;
 };
 
 }  // namespace
 
-std::unique_ptr<LegalStore> make_legal_table(const LegalLogSettings& settings) {
-    return std::make_unique<LegalTable>(settings);
+std::unique_ptr<LegalStore> make_legal_table(const LegalLogSettings& settings,
+                                             const std::string& frontend) {
+    return std::make_unique<LegalTable>(
+        SharedDatabase(frontend).named(settings.database, "legal log"));
 }
 
 }  // namespace leasehold

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <memory>
+#include <string>
 
 #include "domain/events/subscriber_settings.h"
 #include "events/receiver.h"
@@ -21,6 +22,7 @@ std::unique_ptr<Receiver> make_script_receiver(const SubscriberSettings& setting
 /// For a subscriber that has `legal_log`. An event counts as taken once its entries are on disk,
 /// committed, or accepted by the syslog daemon.
 std::unique_ptr<Receiver> make_legal_log_receiver(const SubscriberSettings& settings,
-                                                  CurrentRules rules, const Log& log);
+                                                  CurrentRules rules, const std::string& frontend,
+                                                  const Log& log);
 
 }  // namespace leasehold

@@ -134,8 +134,7 @@ std::string with_advice(const sql::SQLException& error) {
     if (std::ranges::find(kFull, error.getErrorCode()) != std::end(kFull)) {
         text +=
             "; raise the server's max_connections or the user's limit (docs/database.md: how many "
-            "sessions frontends "
-            "need)";
+            "sessions frontends need)";
     }
     return text;
 }

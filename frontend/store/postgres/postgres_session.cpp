@@ -87,8 +87,7 @@ std::string with_advice(const std::string& error) {
         if (text.find(words) != std::string::npos) {
             return text +
                    "; raise the server's max_connections or the user's limit (docs/database.md: "
-                   "how many "
-                   "sessions frontends need)";
+                   "how many sessions frontends need)";
         }
     }
     return text;

@@ -41,9 +41,8 @@ struct EventsAsService : testing::Test {
                                return memory_stores(database, Random(1));
                            },
                            log, nullptr,
-                           [this](const SubscriberSettings&, const RulesInUse&, const Log&) {
-                               return std::make_unique<Gated>(*this);
-                           }}};
+                           [this](const SubscriberSettings&, const RulesInUse&, const std::string&,
+                                  const Log&) { return std::make_unique<Gated>(*this); }}};
 
     void use(const std::string& subscribers) {
         const std::string text = "Dhcp4: {event-subscribers: [" + subscribers + "]}";

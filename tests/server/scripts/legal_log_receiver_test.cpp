@@ -30,7 +30,7 @@ class LegalLog : public testing::Test {
     std::unique_ptr<Receiver> receiver() const {
         return make_legal_log_receiver(
             {.name = "legal_log", .legal_log = std::make_shared<const LegalLogSettings>(settings_)},
-            sample_rules, lab_.log.log());
+            sample_rules, "east", lab_.log.log());
     }
     /// One exchange for each of these seconds after kNoon.
     static std::vector<LeaseEvent> at_seconds(std::initializer_list<int> offsets) {
@@ -145,9 +145,11 @@ TEST_F(LegalLog, WritesToKeasTableInPostgres) {
                    "CREATE TABLE public.logs (timestamp timestamptz, address varchar(43), log text "
                    "NOT NULL)");
     };
-    expect_rows(server.superuser("legal_log"), create,
-                "SELECT 1 FROM public.logs WHERE timestamp = '2026-01-31 12:00:00.123456Z' "
-                "AND address = '10.0.1.1' AND log = 'it''' || chr(10) || chr(92)");
+    expect_rows(
+        server.superuser("legal_log"), create,
+        "SELECT 1 FROM public.logs WHERE timestamp = '2026-01-31 12:00:00.123456Z' "
+        "AND address = '10.0.1.1' AND log = 'it''' || chr(10) || chr(92) AND EXISTS (SELECT FROM "
+        "pg_stat_activity WHERE application_name = 'leasehold legal log of east')");
 }
 
 TEST_F(LegalLog, WritesToKeasTableInMariaDb) {

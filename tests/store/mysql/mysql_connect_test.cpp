@@ -172,7 +172,7 @@ TEST(MariaDbLimits, TooManyConnectionsSaysWhatToRaise) {
     ASSERT_TRUE(first) << first.error().message;
     const std::string error = why_not(database);
     EXPECT_TRUE(has(error, "max_user_connections")) << error;
-    EXPECT_TRUE(has(error, "raise the server's max_connections")) << error;
+    EXPECT_TRUE(has(error, "raise the server's max_connections or the user's limit")) << error;
 }
 
 }  // namespace

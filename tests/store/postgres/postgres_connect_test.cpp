@@ -143,7 +143,7 @@ TEST(PostgresLimits, TooManyConnectionsSaysWhatToRaise) {
     ASSERT_TRUE(first) << first.error().message;
     const std::string error = why_not(database);
     EXPECT_TRUE(has(error, "too many connections")) << error;
-    EXPECT_TRUE(has(error, "raise the server's max_connections")) << error;
+    EXPECT_TRUE(has(error, "raise the server's max_connections or the user's limit")) << error;
 }
 
 }  // namespace

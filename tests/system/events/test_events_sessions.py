@@ -8,6 +8,7 @@ from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect
 from lab.dns.devices import device
+from lab.trial import SESSIONS
 from scripts.recording import legal_lines, write_program
 
 LOGS = 20
@@ -63,3 +64,23 @@ def test_the_check_counts_the_session_of_each_legal_log_at_the_same_server(datab
         in_files = counted({"path": lab.directory})
         in_tables = counted(lab.database.configuration() | {"name": "kea"})
         expect(in_tables == in_files + 2, f"{in_tables} sessions with tables, {in_files} with files")
+
+
+@case("postgres")
+def test_a_hosts_database_with_other_retry_settings_has_its_own_sessions(database: str) -> None:
+    with EventsLab(database) as lab:
+        settings = lab.settings(None)
+
+        def counted_with(retries: dict[str, object]) -> int:
+            for section in settings.values():
+                section.update({"hosts-databases": [section["lease-database"] | retries],
+                                "multi-threading": {"thread-pool-size": 1}})
+            return int(re.findall(r"up to (\d+) sessions", checked(settings))[0])
+
+        shared = counted_with({})
+        for retries in ({"max-reconnect-tries": 99}, {"reconnect-wait-time": 500}, {"on-fail": "serve-retry-continue"}):
+            expect(counted_with(retries) > shared, f"the check counts no more than {shared} sessions with {retries}")
+        lab.serve(settings)
+        lab.devices().lease(device(4, 1, "one"))
+        of_worker = lab.database.rows(f"SELECT pid {SESSIONS} AND application_name LIKE '% worker 1 %'")
+        expect(len(of_worker) == 2, f"the worker has {len(of_worker)} sessions")

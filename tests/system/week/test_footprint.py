@@ -138,7 +138,7 @@ def test_the_workers_that_have_a_session_serve_all_clients(database: str) -> Non
         site.database.primary.sql(f"""ALTER ROLE leasehold CONNECTION LIMIT 1;
             SELECT pg_terminate_backend(pid) {SESSIONS} AND application_name ~ ' (worker 1|housekeeping) '""")
         for number in range(2, 40):
-            site.relay.lease(in_pool(4, number))
+            site.relay.lease(in_pool(6 if number % 2 else 4, number))
         expect("hosts-databases[0]" not in frontend.output(), "the hosts database is blamed for the session of one worker")
         expect("worker 1 lost its session" in frontend.output(), "the worker has not noticed")
 
