@@ -66,7 +66,7 @@ void DnsKeeper::note_store_error(const Error& error) {
     duty_.abandon();
     paused_until_ = now + kDutyLength + kPauseAfterSteppingDown;
     // The next holder may be refused too. Health shows this error until it can show that one.
-    error_kept_until_ = paused_until_ + kErrorsLast;
+    error_kept_until_ = paused_until_ + kErrorsLast + kPauseAfterErrorMax;
 }
 
 std::string DnsKeeper::lasting_store_error() const {

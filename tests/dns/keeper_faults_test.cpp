@@ -388,8 +388,9 @@ TEST_F(KeeperFaults, StepsDownIfItMayRenewTheDutyButNotWriteRecords) {
     run(seconds(15));
     EXPECT_EQ(events[DnsEvent::SteppedDown], 1U);
     EXPECT_TRUE(is_in_dns(1));
+    run(seconds(6));  // a successor that is refused too has reported that by now
     EXPECT_EQ(holder.keeper.lasting_store_error(), "permission denied");
-    run(seconds(15));
+    run(seconds(9));
     EXPECT_EQ(holder.keeper.lasting_store_error(), "");
 }
 

@@ -58,11 +58,15 @@ std::optional<KeeperThread::Settings> KeeperThread::take_new_settings() {
     return std::exchange(new_settings_, std::nullopt);
 }
 
-void KeeperThread::read_backlog(DnsStore& store, const DnsKeeper& keeper) {
+void KeeperThread::read_backlog(DnsStore& store) {
     auto read = store.backlog(family_, dns_duty(family_));
     const std::lock_guard lock(mutex_);
     backlog_ = read ? std::optional(std::move(*read)) : std::nullopt;
-    store_error_ = keeper.lasting_store_error();
+}
+
+void KeeperThread::set_store_error(std::string error) {
+    const std::lock_guard lock(mutex_);
+    store_error_ = std::move(error);
 }
 
 void KeeperThread::run() {
@@ -84,9 +88,10 @@ void KeeperThread::run() {
     for (; !thread_.is_stopping(); settings = take_new_settings()) {
         if (settings) keeper.configure(std::move(settings->config), std::move(settings->zones));
         keeper.tick(stores);
+        set_store_error(keeper.lasting_store_error());
         tend_check(keeper, checker, setup_.make_stores);
         if (monotonic_now() >= backlog_due) {
-            read_backlog(*stores.dns, keeper);
+            read_backlog(*stores.dns);
             backlog_due = monotonic_now() + kBacklogPeriod;
         }
         events.tick(monotonic_now());

@@ -17,8 +17,6 @@
 
 namespace leasehold {
 
-class DnsKeeper;
-
 /// The references must outlive every keeper.
 struct KeeperSetup {
     std::string frontend;
@@ -47,7 +45,8 @@ class KeeperThread {
         std::shared_ptr<const DnsSettings> zones;
     };
     void run();
-    void read_backlog(DnsStore& store, const DnsKeeper& keeper);
+    void read_backlog(DnsStore& store);
+    void set_store_error(std::string error);
     std::optional<Settings> take_new_settings();
 
     const Family family_;
