@@ -6,6 +6,7 @@
 #include "domain/events/legal_log_settings.h"
 #include "domain/settings/process_settings.h"
 #include "events/subscriptions.h"
+#include "server/database/host_databases.h"
 #include "store/servers/shared_database.h"
 #include "store/stores.h"
 
@@ -39,7 +40,8 @@ std::size_t sessions_at_lease_server(const Configs& configs) {
     for (unsigned worker = 1; worker <= workers_of(process); ++worker) {
         add(leases, {For::worker(worker)});
         for (const DatabaseConfig& hosts : process.hosts_databases)
-            add(hosts, {For::worker(worker), For::commands(), For::queries()});
+            add(hosts, {purpose_of_lookups(For::worker(worker), hosts, leases), For::commands(),
+                        For::queries()});
     }
     for (const Family family : configs.families()) {
         if (configs.of(family)->dhcp_ddns.enable_updates) add(leases, {For::dns()});

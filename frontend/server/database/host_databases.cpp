@@ -1,5 +1,6 @@
 #include "server/database/host_databases.h"
 
+#include <tuple>
 #include <utility>
 
 #include "base/check.h"
@@ -134,6 +135,16 @@ DatabaseState look_at_hosts_database(const DatabaseConfig& database, Family fami
                    (is_v4 ? "reservation" : "reservation_ipv6") + " and schema_version");
 }
 
+SessionPurpose purpose_of_lookups(SessionPurpose worker, const DatabaseConfig& hosts,
+                                  const DatabaseConfig& leases) {
+    const auto retries = [](const DatabaseConfig& database) {
+        return std::tuple(database.max_reconnect_tries, database.reconnect_wait_ms,
+                          database.on_fail);
+    };
+    if (retries(hosts) != retries({}) && retries(hosts) != retries(leases)) worker.name += " hosts";
+    return worker;
+}
+
 HostDatabasesMaker::HostDatabasesMaker(const ProcessSettings& process, HostsConfig current,
                                        const Log& log, const std::function<void()>& gave_up)
     : lease_database_(process.lease_database),
@@ -158,12 +169,14 @@ std::unique_ptr<HostStore> HostDatabasesMaker::make(const SessionPurpose& worker
     if (databases_.empty()) return nullptr;
     std::vector<HostDatabases::Database> made;
     for (std::size_t i = 0; i < databases_.size(); ++i) {
-        auto session = session_for(databases_[i], worker);
+        const SessionPurpose purpose = purpose_of_lookups(worker, databases_[i], lease_database_);
+        auto session = session_for(databases_[i], purpose);
         check(session.has_value(), "hosts-databases are of types that take SQL");
         const TellRow tell = [watch = watches_[i]](const std::string& what) {
             watch->tell_row(what, monotonic_now());
         };
-        const bool shares = session_settings(databases_[i]) == session_settings(lease_database_);
+        const bool shares = purpose.name == worker.name &&
+                            session_settings(databases_[i]) == session_settings(lease_database_);
         made.push_back({std::make_unique<SqlHostStore>(std::move(*session), current_, tell,
                                                        StoreOptions().deadline),
                         watches_[i], shares ? &leases : nullptr});

@@ -72,6 +72,11 @@ class HostDatabases final : public HostStore {
 /// Checks that this user can read reservations from the database. Writes nothing.
 DatabaseState look_at_hosts_database(const DatabaseConfig& database, Family family);
 
+/// The purpose of the session on which a worker looks up reservations. It is the worker's own,
+/// unless `hosts` has retry settings that the worker would not follow.
+SessionPurpose purpose_of_lookups(SessionPurpose worker, const DatabaseConfig& hosts,
+                                  const DatabaseConfig& leases);
+
 /// Creates each worker's HostStore, or nullptr if no hosts database is configured. The arguments
 /// must outlive the stores. `gave_up` is called from any thread when the configured retries are
 /// used up.

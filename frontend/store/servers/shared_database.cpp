@@ -92,7 +92,9 @@ SessionHandle SharedDatabase::share(const DatabaseConfig& named, SessionHandle u
 
 DatabaseConfig session_settings(DatabaseConfig database) {
     database.password = database.password_file = "";
+    database.max_reconnect_tries = database.reconnect_wait_ms = std::nullopt;
     database.retry_on_startup.reset();
+    database.on_fail.reset();
     return database;
 }
 

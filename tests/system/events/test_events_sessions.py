@@ -67,20 +67,22 @@ def test_the_check_counts_the_session_of_each_legal_log_at_the_same_server(datab
 
 
 @case("postgres")
-def test_a_hosts_database_with_other_retry_settings_has_its_own_sessions(database: str) -> None:
+def test_only_retry_settings_of_its_own_give_a_hosts_database_more_sessions(database: str) -> None:
     with EventsLab(database) as lab:
         settings = lab.settings(None)
+        plain = lab.database.configuration()
 
-        def counted_with(retries: dict[str, object]) -> int:
+        def counted_with(of_leases: dict[str, object], of_hosts: dict[str, object]) -> int:
             for section in settings.values():
-                section.update({"hosts-databases": [section["lease-database"] | retries],
+                section.update({"lease-database": plain | of_leases, "hosts-databases": [plain | of_hosts],
                                 "multi-threading": {"thread-pool-size": 1}})
             return int(re.findall(r"up to (\d+) sessions", checked(settings))[0])
 
-        shared = counted_with({})
+        shared = counted_with({}, {})
         for retries in ({"max-reconnect-tries": 99}, {"reconnect-wait-time": 500}, {"on-fail": "serve-retry-continue"}):
-            expect(counted_with(retries) > shared, f"the check counts no more than {shared} sessions with {retries}")
+            counts = [counted_with(retries, {}), counted_with(retries, retries), counted_with({}, retries)]
+            expect(counts == [shared, shared, shared + 1], f"with {retries}, the check counts {counts} beside {shared}")
         lab.serve(settings)
         lab.devices().lease(device(4, 1, "one"))
-        of_worker = lab.database.rows(f"SELECT pid {SESSIONS} AND application_name LIKE '% worker 1 %'")
-        expect(len(of_worker) == 2, f"the worker has {len(of_worker)} sessions")
+        names = [row[0] for row in lab.database.rows(f"SELECT application_name {SESSIONS} AND application_name ~ 'worker'")]
+        expect(sorted(name.split(" of ")[0] for name in names) == ["leasehold worker 1", "leasehold worker 1 hosts"], str(names))
