@@ -230,8 +230,9 @@ void Frontend::send(std::span<const Outgoing> all) {
         all = redirected;
     }
     // The replies of one batch are all of the same family.
-    const Sockets& sockets = families_.of(family_of(all.front().destination)).sockets;
-    for (const Error& error : sockets.send(all)) observer_.send_failed(error);
+    const Family family = family_of(all.front().destination);
+    for (const Error& error : families_.of(family).sockets.send(all))
+        observer_.send_failed(family, error);
 }
 
 void Frontend::receive(Received received) {

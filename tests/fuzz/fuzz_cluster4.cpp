@@ -171,7 +171,9 @@ class Deaf : public Observer {
     void sent(const Request&, const Reply4&, Duration) override {}
     void sent(const Request&, const Reply6&, Duration) override {}
     void refused(const Request&, const std::string&) override {}
-    void store_failed(const Error&, std::size_t) override { check(false, "the store is there"); }
+    void store_failed(Family, const Error&, std::size_t) override {
+        check(false, "the store is there");
+    }
     void asked(DatabaseCall, Duration, bool) override {}
     void conflict(const Request&) override {}
     void batch(std::size_t) override {}

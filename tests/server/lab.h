@@ -49,7 +49,9 @@ class ListeningObserver : public Observer {
     void sent(const Request&, const Reply4&, Duration) override { lines.emplace_back("sent"); }
     void sent(const Request&, const Reply6&, Duration) override { lines.emplace_back("sent"); }
     void refused(const Request&, const std::string& why) override { refusals.push_back(why); }
-    void store_failed(const Error&, std::size_t exchanges) override { unserved += exchanges; }
+    void store_failed(Family, const Error&, std::size_t exchanges) override {
+        unserved += exchanges;
+    }
     void asked(DatabaseCall, Duration, bool) override {}
     void conflict(const Request&) override { ++conflicts; }
     void batch(std::size_t) override {}

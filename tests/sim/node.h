@@ -27,7 +27,7 @@ class CountingObserver : public Observer {
     void sent(const Request&, const Reply4&, Duration) override {}
     void sent(const Request&, const Reply6&, Duration) override {}
     void refused(const Request&, const std::string&) override { counts_.add("refused"); }
-    void store_failed(const Error&, std::size_t) override {}
+    void store_failed(Family, const Error&, std::size_t) override {}
     void asked(DatabaseCall, Duration, bool) override {}
     void conflict(const Request& request) override {
         counts_.add(request.config->family, "conflicts");

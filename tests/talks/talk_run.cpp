@@ -23,7 +23,7 @@ class TalkObserver : public Observer {
     void sent(const Request&, const Reply4&, Duration) override {}
     void sent(const Request&, const Reply6&, Duration) override {}
     void refused(const Request&, const std::string& why) override { last_ = why; }
-    void store_failed(const Error& error, std::size_t) override { last_ = error.message; }
+    void store_failed(Family, const Error& error, std::size_t) override { last_ = error.message; }
     void asked(DatabaseCall, Duration, bool) override {}
     void conflict(const Request&) override {}
     void batch(std::size_t) override {}

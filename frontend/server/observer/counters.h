@@ -146,8 +146,6 @@ class Counters {
     explicit Counters(std::vector<Family> families = {Family::V4});
 
     const std::vector<Family>& families() const { return families_; }
-    /// Where a thing is counted that may be of either.
-    Family main_family() const { return families_.front(); }
 
     void add(Counter counter, std::uint64_t count = 1) {
         at(counter).fetch_add(count, std::memory_order_relaxed);

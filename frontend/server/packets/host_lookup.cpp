@@ -45,7 +45,7 @@ void HostLookup<Rules>::find_for_clients(Exchanges<Rules>& open, const ClusterVi
         }
         renew_known_leases(failed, cluster, context);
         context.replies.note_undecided();
-        context.observer.store_failed(answers.error(), asking.size());
+        context.observer.store_failed(Rules::kFamily, answers.error(), asking.size());
     }
     remove_done(open);
     // A global reservation may lead to other subnets, which need one more query.

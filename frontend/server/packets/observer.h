@@ -29,7 +29,7 @@ class Observer {
     /// The database rejected the request's writes permanently, so the request is dropped.
     virtual void refused(const Request& request, const std::string& why) = 0;
     /// A database failed, and this many exchanges were dropped.
-    virtual void store_failed(const Error& error, std::size_t exchanges) = 0;
+    virtual void store_failed(Family family, const Error& error, std::size_t exchanges) = 0;
     virtual void asked(DatabaseCall call, Duration took, bool answered) = 0;
     /// Another writer changed the address first.
     virtual void conflict(const Request& request) = 0;

@@ -360,15 +360,15 @@ void PacketObserver::refused(const Request& request, const std::string& why) {
         begin + "the database does not take what this message would write, it is dropped: " + why);
 }
 
-void PacketObserver::send_failed(const Error& error) {
-    count(counters_.main_family(), Counter::SendFailed);
+void PacketObserver::send_failed(Family family, const Error& error) {
+    count(family, Counter::SendFailed);
     if (!admits(kSendFailed)) return;
     log_.error(kSendFailed.topic, kSendFailed.id, error.message);
 }
 
-void PacketObserver::store_failed(const Error& error, std::size_t exchanges) {
+void PacketObserver::store_failed(Family family, const Error& error, std::size_t exchanges) {
     counters_.add(Counter::Unserved, exchanges);
-    count(counters_.main_family(), Counter::ProcessingFailed, exchanges);
+    count(family, Counter::ProcessingFailed, exchanges);
     log_.write(LogTopic::Database, LogSeverity::Debug, "DHCP4_DB_EXCHANGES_UNSERVED",
                std::to_string(exchanges) + " exchanges stay without answer: " + error.message,
                kDebugBasic);

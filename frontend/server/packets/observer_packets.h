@@ -41,7 +41,7 @@ class PacketObserver : public Observer {
     void sent(const Request& request, const Reply4& reply, Duration waited) override;
     void sent(const Request& request, const Reply6& reply, Duration waited) override;
     void refused(const Request& request, const std::string& why) override;
-    void store_failed(const Error& error, std::size_t exchanges) override;
+    void store_failed(Family family, const Error& error, std::size_t exchanges) override;
     void asked(DatabaseCall call, Duration took, bool answered) override;
     void conflict(const Request& request) override;
     void batch(std::size_t size) override;
@@ -58,7 +58,7 @@ class PacketObserver : public Observer {
     /// A full lane dropped the datagram. Every thread that dispatches calls this.
     void queue_full(const Queued& dropped);
     /// A reply could not be sent.
-    void send_failed(const Error& error);
+    void send_failed(Family family, const Error& error);
     /// Logs how many lines were suppressed. May be called often; pass never() in the last call.
     void tick(MonotonicTime now);
     /// The datagram was dropped because service is disabled, or stopped by on-fail.

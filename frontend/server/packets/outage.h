@@ -17,7 +17,7 @@ void report_unserved(Exchanges<Rules>& open, const Error& error, BatchContext& c
     remove_done(open);
     for (const auto& exchange : open) context.observer.unserved(exchange.request, error);
     context.replies.note_undecided();
-    context.observer.store_failed(error, open.size());
+    context.observer.store_failed(Rules::kFamily, error, open.size());
 }
 
 }  // namespace leasehold

@@ -78,7 +78,7 @@ TEST(PacketObserver, CountsUnderKeasNames) {
     observer.malformed({{1, 2, 3}, by_broadcast(), kHostNow}, {"too short"});
     observer.batch(3);
     observer.batch(2);
-    observer.store_failed({"away"}, 5);
+    observer.store_failed(Family::V4, {"away"}, 5);
     EXPECT_EQ(counters.value(Counter::Received), 2U);
     EXPECT_EQ(counters.value(Counter::DiscoverReceived), 1U);
     EXPECT_EQ(counters.value(Counter::UnknownReceived), 1U);
@@ -87,6 +87,17 @@ TEST(PacketObserver, CountsUnderKeasNames) {
     EXPECT_EQ(counters.value(Counter::ProcessingFailed), 5U);
     EXPECT_EQ(counters.text().substr(0, 42), "pkt4-received=2 pkt4-discover-received=1 p");
     EXPECT_NE(counters.text().find("batch-largest=3"), std::string::npos);
+}
+
+TEST(PacketObserver, CountsAFailureInTheFamilyOfItsMessages) {
+    const Log log = silent_log();
+    Counters counters({Family::V4, Family::V6});
+    PacketObserver observer(log, counters);
+    observer.store_failed(Family::V6, {"away"}, 5);
+    observer.send_failed(Family::V6, {"no route"});
+    EXPECT_EQ(counters.value(counter_of(Family::V6, Counter::ProcessingFailed)), 5U);
+    EXPECT_EQ(counters.value(counter_of(Family::V6, Counter::SendFailed)), 1U);
+    EXPECT_EQ(counters.value(Counter::ProcessingFailed) + counters.value(Counter::SendFailed), 0U);
 }
 
 TEST(PacketObserver, CountsDhcp6UnderItsOwnNames) {
