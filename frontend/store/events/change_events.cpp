@@ -152,22 +152,34 @@ std::vector<LeaseEvent> restore_events(const Lease* before, const Lease& after,
     add_write_events(writes, before, after, written, events);
     if (is_held && is_reported(after) && !events.empty()) {
         events.back().cause = cause;
-        // The client has given the lease back in between, and has got it again.
-        const bool began_anew = after.expires_at != DatabaseTime::never() && is_first_write(after);
-        if (began_anew && before != nullptr && before->changed_at != after.changed_at) {
+        // The client may have given the lease back in between, and got it again.
+        const bool may_be_new = before != nullptr && before->changed_at != after.changed_at;
+        if (may_be_new && events.back().kind == LeaseEventKind::Renewed) {
+            LeaseEvent renewal = events.back();
             events.back().kind = LeaseEventKind::Assigned;
+            const bool is_infinite = after.expires_at == DatabaseTime::never();
+            if (is_infinite || !is_first_write(after)) events.push_back(std::move(renewal));
         }
     }
     // The lease that this row ended may itself have begun with a lost write.
-    const bool is_released = after.state == LeaseState::Released;
-    const bool ended_live_lease = (is_released || after.state == LeaseState::ExpiredReclaimed) &&
-                                  after.expires_at == after.changed_at;
+    const bool had_ended = before != nullptr && before->expires_at == after.expires_at &&
+                           after.expires_at < after.changed_at;
+    const bool has_new_end = !is_held && after.state != LeaseState::Declined && !had_ended;
     const bool is_told =
         !events.empty() && (after.owner.empty() || has_same_holder(events.back().lease, after));
-    if (ended_live_lease && !is_told) {
+    if (has_new_end && !is_told) {
+        const bool is_released =
+            after.state == LeaseState::Released && after.expires_at >= after.changed_at;
         events.push_back(end_event(after, is_released, after.changed_at, after.write_id));
     }
     return events;
+}
+
+LeaseEvent correction_event(const Lease& lost, const Lease& row, DatabaseTime at) {
+    if (is_reported(row)) return {LeaseEventKind::Assigned, at, row.write_id, {}, row};
+    const bool is_released = lost.state == LeaseState::Released ||
+                             (lost.state != LeaseState::Declined && lost.expires_at > at);
+    return end_event(lost, is_released, at, row.write_id);
 }
 
 Lease reclaimed_row(Lease before, DatabaseTime now, std::uint64_t write_id) {

@@ -196,7 +196,7 @@ SessionResult<bool> FailoverRepair::misses_last_writes(RepairTables& tables, con
         const RestoreDecision decision = decide_restore(last, stored, {ledger.now, ledger.now});
         return std::ranges::any_of(decision.swaps, [&](const RowSwap& swap) {
             const bool is_older = !swap.before || written_at(*swap.before) < written_at(swap.after);
-            return is_older && swap.after.expires_at > ledger.now;
+            return swap.changes_row && is_older && swap.after.expires_at > ledger.now;
         });
     });
 }
@@ -306,10 +306,11 @@ SessionResult<bool> FailoverRepair::repeat_batch(RepairTables& tables, const Res
     repeat.done_until = batch.last;
     repeat.batch_size = std::min(repeat.batch_size * 2, kRepeatBatchMax);
     repeat.failures = 0;
-    repeat.counts.restored += std::ssize(decision.swaps);
+    const auto restored = std::ranges::count_if(decision.swaps, &RowSwap::changes_row);
+    repeat.counts.restored += restored;
     repeat.counts.conflicts += std::ssize(decision.conflicts);
     lock.lock();
-    status_.restored += decision.swaps.size();
+    status_.restored += static_cast<std::size_t>(restored);
     status_.conflicts += decision.conflicts.size();
     for (const RestoreConflict& each : decision.conflicts) {
         notes_(RepairNote::Conflict, conflict_text(each));

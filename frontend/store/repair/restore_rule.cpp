@@ -7,6 +7,7 @@
 
 #include "domain/lease_marks.h"
 #include "domain/overlap.h"
+#include "store/events/change_events.h"
 
 namespace leasehold {
 namespace {
@@ -21,34 +22,25 @@ class RestoreMerge {
         }
     }
 
-    void apply(Lease remembered) {
+    void apply(const Lease& remembered) {
         conflicts_.erase(remembered.address);
-        const Lease* row = at(remembered.address);
-        if (row != nullptr && !may_replace(*row, remembered)) return;
-        std::vector<Ip> ended = overlapping(remembered);
-        for (const Ip& address : ended) {
-            if (!may_replace(rows_.at(address), remembered)) return;
-        }
-        const auto owned = owners_.find(remembered.owner);
-        if (owned != owners_.end() && owned->second != remembered.address) {
-            if (written_at(rows_.at(owned->second)) <= written_at(remembered)) {
-                ended.push_back(owned->second);
-            } else if (is_lease(remembered)) {
-                return;  // the client has moved to another address since
-            } else {
-                remembered.owner.clear();
-            }
-        }
-        for (const Ip& address : ended) let_go(address);
-        put(std::move(remembered));
+        superseded_.erase(remembered.address);
+        if (!restore(remembered)) superseded_.emplace(remembered.address, remembered);
     }
 
     RestoreDecision finish() {
-        RestoreDecision decision;
+        std::map<Ip, RowSwap> swaps;
         for (auto& [address, before] : replaced_) {
             const Lease& after = rows_.at(address);
-            if (before != after) decision.swaps.push_back({std::move(before), after});
+            if (before != after) swaps.emplace(address, RowSwap{std::move(before), after});
         }
+        for (const auto& [address, lost] : superseded_) {
+            if (!may_mislead(lost)) continue;
+            swaps.try_emplace(address, lock_for(lost)).first->second.superseded = lost;
+        }
+        RestoreDecision decision;
+        decision.swaps.reserve(swaps.size());
+        for (auto& entry : swaps) decision.swaps.push_back(std::move(entry.second));
         decision.conflicts.reserve(conflicts_.size());
         for (auto& entry : conflicts_) decision.conflicts.push_back(std::move(entry.second));
         return decision;
@@ -58,6 +50,7 @@ class RestoreMerge {
     static bool is_lease(const Lease& row) {
         return row.state == LeaseState::Assigned && !is_open_offer(row) && !is_fixed_offer(row);
     }
+    static bool is_infinite(const Lease& row) { return row.expires_at == DatabaseTime::never(); }
     bool is_live_lease(const Lease& row) const {
         return is_lease(row) && row.expires_at > terms_.now;
     }
@@ -69,23 +62,71 @@ class RestoreMerge {
         return found == rows_.end() ? nullptr : &found->second;
     }
 
+    /// Returns false if a stored row prevails.
+    bool restore(Lease remembered) {
+        const Lease* row = at(remembered.address);
+        if (row != nullptr && !may_replace(*row, remembered)) return false;
+        std::vector<Ip> ended = overlapping(remembered);
+        for (const Ip& address : ended) {
+            if (!may_replace(rows_.at(address), remembered)) return false;
+        }
+        const auto owned = owners_.find(remembered.owner);
+        if (owned != owners_.end() && owned->second != remembered.address) {
+            if (written_at(rows_.at(owned->second)) <= written_at(remembered)) {
+                ended.push_back(owned->second);
+            } else if (is_lease(remembered)) {
+                return false;  // the client has moved to another address since
+            } else {
+                remembered.owner.clear();
+            }
+        }
+        for (const Ip& address : ended) let_go(address);
+        put(std::move(remembered));
+        return true;
+    }
+
+    /// True if no other event is sure to correct the subscribers that know this superseded write.
+    bool may_mislead(const Lease& lost) const {
+        // A conflict leaves the repair incomplete, so subscribers must read all leases again.
+        if (conflicts_.contains(lost.address)) return false;
+        const Lease* row = at(lost.address);
+        if (row == nullptr) return true;
+        if (row->changed_at == lost.changed_at) return false;
+        if (!is_reported(*row)) return is_after_failover(*row) || is_newer(lost, *row);
+        // The new primary takes the client's return for a renewal if it has missed the release.
+        if (!terms_.is_late || row->state == LeaseState::Declined) return false;
+        return is_infinite(*row) || (is_after_failover(*row) && !is_first_write(*row));
+    }
+
+    RowSwap lock_for(Lease lost) const {
+        if (const Lease* row = at(lost.address)) {
+            return {.before = *row, .after = *row, .changes_row = false};
+        }
+        lost.state = LeaseState::Released;
+        lost.owner.clear();
+        return {.before = std::nullopt, .after = std::move(lost), .changes_row = false};
+    }
+
     bool is_newer(const Lease& remembered, const Lease& row) const {
         if (is_after_failover(row) && written_at(remembered) < terms_.failover) return false;
         if (written_at(remembered) != written_at(row)) {
             return written_at(remembered) > written_at(row);
         }
         // The row of an infinite lease does not show when it was renewed.
-        const bool renews_infinite =
-            remembered.owner == row.owner && remembered.expires_at == DatabaseTime::never();
+        const bool renews_infinite = remembered.owner == row.owner && is_infinite(remembered);
         return is_live_lease(remembered) && (renews_infinite || !is_live_lease(row));
     }
 
     /// `row` is at the same address, or overlaps. Notes a conflict if there is one.
     bool may_replace(const Lease& row, const Lease& remembered) {
         const bool is_newest = is_newer(remembered, row);
-        if (!terms_.is_late || (!row.owner.empty() && row.owner == remembered.owner)) {
-            return is_newest;
+        if (!terms_.is_late) return is_newest;
+        // The client may have come back for an infinite lease, which its row would not show.
+        const bool may_be_in_use = is_infinite(row) && !replaced_.contains(row.address);
+        if (may_be_in_use && is_lease(row) && remembered.state == LeaseState::Released) {
+            return false;
         }
+        if (!row.owner.empty() && row.owner == remembered.owner) return is_newest;
         if (!is_newest && !(is_after_failover(row) && is_live_lease(remembered))) return false;
         // A declined address counts too: the client that found it in use has met the lost lease.
         const bool is_declined = row.state == LeaseState::Declined && row.expires_at > terms_.now;
@@ -141,6 +182,7 @@ class RestoreMerge {
     std::map<Ip, Lease> rows_;
     std::map<Bytes, Ip> owners_;
     std::map<Ip, std::optional<Lease>> replaced_;  ///< as they are stored
+    std::map<Ip, Lease> superseded_;  ///< the last write of an address, if it is not restored
     std::map<Ip, RestoreConflict> conflicts_;
 };
 
@@ -172,6 +214,20 @@ RestoreDecision decide_restore(std::span<const Lease> remembered, std::span<cons
     RestoreMerge merge(stored, terms);
     for (const Lease& row : remembered) merge.apply(row);
     return merge.finish();
+}
+
+std::vector<LeaseEvent> events_of_swap(const RowSwap& swap, DatabaseTime now) {
+    const Lease* before = swap.before ? &*swap.before : nullptr;
+    const bool hides_renewal = before != nullptr && before->changed_at == swap.after.changed_at &&
+                               swap.after.expires_at == DatabaseTime::never();
+    const DatabaseTime written = hides_renewal ? now : written_at(swap.after);
+    std::vector<LeaseEvent> events;
+    if (swap.changes_row) events = restore_events(before, swap.after, written, swap.cause);
+    if (swap.superseded) {
+        const DatabaseTime at = std::max(written, written_at(*swap.superseded));
+        events.push_back(correction_event(*swap.superseded, swap.after, at));
+    }
+    return events;
 }
 
 }  // namespace leasehold

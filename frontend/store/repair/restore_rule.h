@@ -17,6 +17,7 @@
 namespace leasehold {
 
 struct EventCause;  // domain/events/lease_event.h
+struct LeaseEvent;
 
 struct RestoreTerms {
     DatabaseTime now;
@@ -36,6 +37,11 @@ struct RowSwap {
     Lease after;
     /// The exchange that wrote `after`, if it is remembered.
     std::shared_ptr<const EventCause> cause = nullptr;
+    /// A lost write of this address that is not repeated, although subscribers may know it.
+    std::optional<Lease> superseded = std::nullopt;
+    /// False: the swap only locks the address, to keep the event for `superseded` in order. If
+    /// there is no row to lock, `after` is a placeholder that must not outlast the transaction.
+    bool changes_row = true;
 };
 
 /// A lost lease that cannot be restored, because `holder` is in its way.
@@ -56,5 +62,9 @@ WantedRows rows_wanted_for(std::span<const Lease> remembered);
 /// `remembered` is in the order of its commits. `stored` has the rows that rows_wanted_for() names.
 RestoreDecision decide_restore(std::span<const Lease> remembered, std::span<const Lease> stored,
                                const RestoreTerms& terms);
+
+/// What subscribers must hear of a swap. The caller must give each event a new write_id. `now`
+/// dates the renewal of a stored infinite lease, whose row does not show it.
+std::vector<LeaseEvent> events_of_swap(const RowSwap& swap, DatabaseTime now);
 
 }  // namespace leasehold

@@ -5,7 +5,6 @@
 
 #include "store/dns/dns_row.h"
 #include "store/dns/dns_statements.h"
-#include "store/events/change_events.h"
 #include "store/events/event_statements.h"
 #include "store/events/sql_event_store.h"
 #include "store/events/sql_outbox.h"
@@ -21,18 +20,41 @@
 namespace leasehold {
 namespace {
 
-std::vector<Argument> insert_arguments(std::span<const RowSwap> swaps) {
+/// The addresses of the chosen swaps, as the only argument of a statement.
+std::vector<Argument> swapped_addresses(std::span<const RowSwap> swaps,
+                                        bool (*is_chosen)(const RowSwap&)) {
+    std::vector<Argument> addresses = {Argument::list({})};
+    for (const RowSwap& swap : swaps) {
+        if (is_chosen(swap)) addresses[0].values.emplace_back(swap.after.address.bytes());
+    }
+    return addresses;
+}
+
+/// Deletes and inserts, because an update could not move owners between the rows. A row that does
+/// not change must stay: on PostgreSQL, a writer that waits for its lock would not find its copy.
+SessionResult<void> write_swaps(Session& session, std::span<const RowSwap> swaps) {
+    const auto run = [&](const Statement& statement, const std::vector<Argument>& lists) {
+        if (lists[0].values.empty()) return SessionResult<void>();
+        return session.run(statement, lists).map([](const Answer&) {});
+    };
+    const auto is_replaced = [](const RowSwap& swap) { return swap.changes_row && swap.before; };
+    const auto is_placeholder = [](const RowSwap& swap) {
+        return !swap.changes_row && !swap.before;
+    };
     std::vector<ClaimRow> rows;
-    rows.reserve(swaps.size());
-    for (const RowSwap& swap : swaps) rows.push_back({&swap.after, swap.after.write_id});
-    return column_lists(rows, 0);
+    for (const RowSwap& swap : swaps) {
+        if (swap.changes_row || !swap.before) rows.push_back({&swap.after, swap.after.write_id});
+    }
+    auto done = run(statements::kRowsDelete, swapped_addresses(swaps, is_replaced));
+    if (done) done = run(statements::kRowsInsert, column_lists(rows, 0));
+    // A claim of such an address still waits for the end of this transaction.
+    if (done) done = run(statements::kRowsDelete, swapped_addresses(swaps, is_placeholder));
+    return done;
 }
 
 /// Subscribers skip the ids that they know, which may include those of the lost writes. So each
 /// event gets a new one.
-std::vector<LeaseEvent> events_of_swap(const RowSwap& swap, Random& random) {
-    std::vector<LeaseEvent> events = restore_events(swap.before ? &*swap.before : nullptr,
-                                                    swap.after, written_at(swap.after), swap.cause);
+std::vector<LeaseEvent> with_new_ids(std::vector<LeaseEvent> events, Random& random) {
     for (LeaseEvent& event : events) event.write_id = new_write_id(random);
     return events;
 }
@@ -114,27 +136,25 @@ SessionResult<bool> SqlRepairTables::swap_rows(std::span<const RowSwap> swaps) {
     return done;
 }
 
-/// Deletes and inserts, because an update could not move owners between the rows.
 SessionResult<bool> SqlRepairTables::swap_locked_rows(std::span<const RowSwap> swaps,
                                                       SqlOutbox& outbox) {
-    std::vector<Argument> replaced = {Argument::list({})};
-    for (const RowSwap& swap : swaps) {
-        if (swap.before) replaced[0].values.emplace_back(swap.before->address.bytes());
-    }
-    if (!replaced[0].values.empty()) {
+    const auto stored =
+        swapped_addresses(swaps, [](const RowSwap& swap) { return swap.before.has_value(); });
+    DatabaseTime now;
+    if (!stored[0].values.empty()) {
         const auto locked =
-            session_.run(statements::kLockLeases, replaced).and_then(LockedLeases::from);
+            session_.run(statements::kLockLeases, stored).and_then(LockedLeases::from);
         if (!locked) return tl::unexpected(locked.error());
         for (const RowSwap& swap : swaps) {
             const Lease* row = locked->find(swap.after.address);
             if (swap.before && (row == nullptr || *row != *swap.before)) return false;
         }
-        const auto deleted = session_.run(statements::kRowsDelete, replaced);
-        if (!deleted) return tl::unexpected(deleted.error());
+        now = locked->now;
     }
-    const auto inserted = session_.run(statements::kRowsInsert, insert_arguments(swaps));
-    if (!inserted) return tl::unexpected(inserted.error());
-    for (const RowSwap& swap : swaps) outbox.add(events_of_swap(swap, random_), swap.after);
+    if (auto done = write_swaps(session_, swaps); !done) return tl::unexpected(done.error());
+    for (const RowSwap& swap : swaps) {
+        outbox.add(with_new_ids(events_of_swap(swap, now), random_), swap.after);
+    }
     return record(swaps).map([] { return true; });
 }
 
@@ -160,6 +180,7 @@ SessionResult<void> SqlRepairTables::record(std::span<const RowSwap> swaps) {
          {HistoryEvent::AssignedOrRenewed, HistoryEvent::Released, HistoryEvent::Expired}) {
         HistoryRecords records;
         for (const RowSwap& swap : swaps) {
+            if (!swap.changes_row) continue;
             const Lease& row = swap.after;
             if (history_event_of(row) == event) records.add(row.address, row.write_id);
         }
@@ -177,6 +198,7 @@ void SqlRepairTables::announce(std::span<const RowSwap> swaps) {
     DatabaseTime oldest_change = DatabaseTime::never();
     std::vector<DnsRecord> requests;
     for (const RowSwap& swap : swaps) {
+        if (!swap.changes_row) continue;
         if (swap.before && swap.before->changed_at == swap.after.changed_at) continue;
         // A renewal may leave changed_at far in the past, or set it to 1 us before the write.
         oldest_change = std::min(oldest_change, written_at(swap.after) - Duration{2});

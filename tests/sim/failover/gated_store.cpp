@@ -180,6 +180,7 @@ SessionResult<bool> GatedStore::swap_rows(std::span<const RowSwap> swaps) {
         std::vector<Lease> rows;
         rows.reserve(copy.size());
         for (const RowSwap& swap : copy) {
+            if (!swap.changes_row) continue;
             rows.push_back(swap.after);
             counts.add(family_of(swap.after.address), "rows restored");
             if (swap.before) oracle.row_restored(*swap.before, swap.after, database.rows.now());

@@ -292,6 +292,40 @@ TEST_P(RepairContract, TheLastNewEventShowsALeaseThatBeganOrEndedTwiceInTheLostC
     EXPECT_EQ(last[address(4)], State(LeaseEventKind::Released, wish(4, address(4)).hwaddr));
 }
 
+TEST_P(RepairContract, ALateFrontendCorrectsTheEventsOfWritesThatItDoesNotRepeat) {
+    const SubscriberId id = subscribe(Family::V4);
+    Frontend one = start("one"), late = start("late");
+    const Lease returns = write(one, claim(1, address(1))).claimed.at(0);
+    stop_replication();
+    write(late, change(release(returns)));
+    const Lease abandoned = write(late, claim(2, address(2))).claimed.at(0);
+    fail_over();
+    EXPECT_FALSE(comes_back(one));
+    pass_deadline();
+    EXPECT_TRUE(comes_back(one));
+    const Lease renewed = write(one, claim(1, address(1))).claimed.at(0);
+    const Lease moved = write(one, claim(2, address(3))).claimed.at(0);
+    new_events(id);
+    // PostgreSQL's xmin changes if a row is written again.
+    const auto versions = [&] {
+        const std::string column = GetParam() == BedKind::Postgres ? "xmin::text" : "write_id";
+        return bed_->sql("SELECT " + column + " FROM lease ORDER BY address").rows;
+    };
+    const auto untouched = versions();
+
+    EXPECT_TRUE(comes_back(late));
+    EXPECT_TRUE(versions() == untouched);
+    const std::vector<LeaseEvent> events = new_events(id);
+    ASSERT_EQ(events.size(), 2U);
+    EXPECT_EQ(events[0].kind, LeaseEventKind::Assigned);
+    EXPECT_EQ(events[0].lease, renewed);
+    EXPECT_EQ(events[1].kind, LeaseEventKind::Released);
+    EXPECT_EQ(events[1].lease.address, abandoned.address);
+    EXPECT_EQ(events[1].lease.hwaddr, abandoned.hwaddr);
+    EXPECT_EQ(bed_->rows(), (std::vector{renewed, moved}));
+    EXPECT_EQ(late.repair->status().restored, 0U);
+}
+
 TEST_P(RepairContract, RestoredLeasesCountTowardsTheirLimit) {
     Frontend one = start("one");
     stop_replication();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "domain/events/lease_event.h"
 #include "tests/store/contract.h"
 
 namespace leasehold::test {
@@ -27,6 +28,12 @@ Lease released_at(int second, Lease row) {
     return row;
 }
 
+Lease without_end(Lease row) {
+    row.valid_lifetime = kInfiniteLifetime;
+    row.expires_at = DatabaseTime::never();
+    return row;
+}
+
 Lease prefix_given_at(int second, unsigned n, const char* text) {
     const Prefix prefix = *Prefix::from_text(text);
     Lease row = given_at(second, n, prefix.address);
@@ -43,7 +50,7 @@ std::vector<Lease> live_after(const std::vector<Lease>& stored, const std::vecto
     std::vector<Lease> rows = stored;
     for (const Lease& one : repeated) {
         for (const RowSwap& swap : decide_restore({&one, 1}, rows, terms).swaps) {
-            table[swap.after.address] = swap.after;
+            if (swap.changes_row) table[swap.after.address] = swap.after;
         }
         rows.clear();
         for (const auto& entry : table) rows.push_back(entry.second);
@@ -98,6 +105,22 @@ TEST(RestoreRule, ALateRenewalReplacesTheMarkOfAReclaimButNotARelease) {
     reclaimed.changed_at = at_second(115);
     EXPECT_EQ(live_after({reclaimed}, {renewed}, kTooLate), std::vector{renewed});
     EXPECT_TRUE(live_after({released_at(115, renewed)}, {renewed}, kTooLate).empty());
+}
+
+TEST(RestoreRule, ALateReleaseEndsNoInfiniteLeaseThatItsClientMayHaveTakenAgain) {
+    const Lease stored = without_end(given_at(1, 1, address(1)));
+    Lease ended = released_at(50, stored);
+    EXPECT_TRUE(live_after({stored}, {ended}, kInTime).empty());
+    EXPECT_EQ(live_after({stored}, {ended}, kTooLate), std::vector{stored});
+    ended.owner.clear();
+    EXPECT_EQ(live_after({stored}, {ended}, kTooLate), std::vector{stored});
+}
+
+TEST(RestoreRule, TheRenewalOfAnOldInfiniteLeaseIsNoOldEvent) {
+    const Lease stored = without_end(given_at(-900'000, 1, address(1)));
+    Lease renewed = stored;
+    ++renewed.write_id;
+    EXPECT_EQ(events_of_swap({stored, renewed}, kInTime.now).at(0).at, kInTime.now);
 }
 
 TEST(RestoreRule, OfTwoOverlappingPrefixesTheLaterOneStays) {

@@ -58,9 +58,10 @@ class Subscriber:
     def __init__(self, site: Site, ledger: Ledger) -> None:
         self.site, self.ledger = site, ledger
         self.leases: dict[str, tuple[int, str]] = {}  # the client and the name of each
-        self.ended: dict[str, float] = {}  # with the time of that event
+        self.ended: dict[str, tuple[float, str]] = {}  # with the time and the frontend of that event
         self.known: set[str] = set()
         self.position, self.read_all_at = 0, 0.0
+        self.late: dict[str, tuple[float, float]] = {}  # the frontends that a repair lacks, with the period of their lost writes
 
     def read_all_again(self) -> None:
         self.read_all_at, self.ended = time.time(), {}
@@ -84,14 +85,18 @@ class Subscriber:
             return
         self.ledger.history[f"events of {lease}"].append((happened, f"{lease}: event {kind} of client {client}"))
         # The next renewal would hide this fault. Only a repair may tell of an earlier renewal again.
-        if kind == "renewed" and happened > self.ended.get(lease, happened):
-            self.ledger.judge(lease, f"P10: the subscriber was told that {lease} had ended, and now that it is renewed", None)
-        if kind in ("assigned", "renewed"):
+        ended, by = self.ended.get(lease, (happened, ""))
+        if kind == "renewed" and happened > ended:
+            first, last = self.late.get(by, (0, 0))
+            # The lease stays unknown, so the comparison with the table demands its `assigned`.
+            self.ledger.judge(lease, f"P10: the subscriber was told that {lease} had ended, and now that it is renewed",
+                              conditions.END_NOT_REPEATED if first < ended < last else None)
+        elif kind in ("assigned", "renewed"):
             self.leases[lease] = (client, fields["hostname"].rstrip("."))
             self.ended.pop(lease, None)
         else:
             self.leases.pop(lease, None)
-            self.ended[lease] = happened
+            self.ended[lease] = happened, event["frontend"]
 
 
 class Audit:

@@ -8,6 +8,7 @@ TAKEN_BY_REVISION = Condition("cluster-configuration.md", "a change takes addres
 NOT_SWITCHED = Condition("cluster-configuration.md", "A frontend that has not switched yet may refuse a lease from it")
 NO_EVENTS_OF_RESTORE = Condition("events.md", "`after-restore` and SQL statements of your own cause no events")
 NO_EVENTS_OF_LOSS = Condition("events.md", "If the repair is incomplete, read all leases again")
+END_NOT_REPEATED = Condition("events.md", "Until it has done its part, a lease whose end was lost may be `renewed`")
 EVENTS_REFUSED = Condition("events.md", "for lack of a right or of space. Leases go on without them")
 ORPHAN_OUTSIDE_POOLS = Condition("dns.md", "if they have a DHCID and an address in your pools")
 LIMIT_EXCEEDED = Condition("client-limits.md", "A live lease is never refused")

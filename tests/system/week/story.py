@@ -184,6 +184,7 @@ class Story:
         self.wait_for_agreement()
         self.tell("clients, table, zones and events agree")
         self.killed.clear()
+        self.audit.subscriber.late.clear()
         self.crowd.not_switched.clear()
         self.may_be_incomplete = self.had_full_disk = self.reported_lost_events = False
         if self.lacks_standby:
