@@ -93,7 +93,7 @@ def simulator(options: Options) -> Iterator[Step]:
 
 
 def system(options: Options) -> Iterator[Step]:
-    """long system cases, the others on further databases, and repeated kills"""
+    """long system cases, the others on further databases, and repeated kills; some need Docker"""
     yield building("install PowerDNS", "./dev", "setup", "pdns-server", "pdns-backend-sqlite3")
     yield Step("the cases of the suite soak", [*SYSTEM, "--jobs", "3", "--suite", "soak"], 2 * HOUR)
     for number in range(1, options.kills + 1):

@@ -4,6 +4,7 @@ import os
 import shutil
 import subprocess
 
+from lab.cases import Skip
 from lab.installs.debian import bare_root, this_release
 from lab.process import run
 from lab.programs import BIN, ROOT
@@ -21,6 +22,8 @@ def _docker(*words: str) -> bool:
 
 def _choose(public: str, stand_in: str) -> str:
     """The first that is on this machine, or the public one if it can be pulled; empty if neither."""
+    if not shutil.which("docker") or not _docker("info"):
+        raise Skip("no Docker engine answers `docker info`; start one")
     for image in (public, stand_in):
         if _docker("image", "inspect", image):
             return image
