@@ -63,8 +63,8 @@ WantedRows rows_wanted_for(std::span<const Lease> remembered);
 RestoreDecision decide_restore(std::span<const Lease> remembered, std::span<const Lease> stored,
                                const RestoreTerms& terms);
 
-/// What subscribers must hear of a swap. The caller must give each event a new write_id. `now`
-/// dates the renewal of a stored infinite lease, whose row does not show it.
+/// Returns the lease events for a swap. The caller must give each a new write_id. `now` becomes the
+/// event's time for a renewed infinite lease, because its row has no time of renewal.
 std::vector<LeaseEvent> events_of_swap(const RowSwap& swap, DatabaseTime now);
 
 }  // namespace leasehold
