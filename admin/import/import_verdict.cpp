@@ -30,8 +30,7 @@ ImportVerdict missing(std::string reason) {
 
 /// Its client released or declined it here, later than it was given there.
 bool is_ended_since(const Lease& there, const Lease& here) {
-    if (there.expires_at == DatabaseTime::never() || here.expires_at >= there.expires_at)
-        return false;
+    if (is_infinite(there) || here.expires_at >= there.expires_at) return false;
     const bool ended = (here.state == LeaseState::Released && here.owner == there.owner) ||
                        (here.state == LeaseState::Declined && here.owner.empty());
     return ended && here.changed_at > there.expires_at - seconds(there.valid_lifetime);
@@ -75,8 +74,7 @@ ImportVerdict compare_lease(const Lease& there, const Lease* here, DatabaseTime 
 }
 
 bool is_given_later(const Lease& there, const Lease& here) {
-    if (there.expires_at == DatabaseTime::never() || here.expires_at == DatabaseTime::never())
-        return false;
+    if (is_infinite(there) || is_infinite(here)) return false;
     return there.expires_at - seconds(there.valid_lifetime) >
            here.expires_at - seconds(here.valid_lifetime);
 }

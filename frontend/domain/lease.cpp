@@ -7,13 +7,11 @@
 namespace leasehold {
 
 DatabaseTime begun_at(const Lease& lease) {
-    return lease.expires_at == DatabaseTime::never()
-               ? lease.changed_at
-               : lease.expires_at - seconds(lease.valid_lifetime);
+    return is_infinite(lease) ? lease.changed_at : lease.expires_at - seconds(lease.valid_lifetime);
 }
 
 std::uint32_t seconds_to_end(const Lease& lease, DatabaseTime now) {
-    if (lease.expires_at == DatabaseTime::never()) return kInfiniteLifetime;
+    if (is_infinite(lease)) return kInfiniteLifetime;
     const std::int64_t left = (lease.expires_at - now).us / seconds(1).us;
     return static_cast<std::uint32_t>(std::clamp<std::int64_t>(left, 0, kInfiniteLifetime - 1));
 }

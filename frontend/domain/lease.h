@@ -49,6 +49,8 @@ struct Lease {
     bool operator==(const Lease&) const = default;
 };
 
+inline bool is_infinite(const Lease& lease) { return lease.expires_at == DatabaseTime::never(); }
+
 /// When the lease was given or last renewed: its end less its lifetime; one without end, when owner
 /// or state of its row last changed.
 DatabaseTime begun_at(const Lease& lease);

@@ -10,9 +10,8 @@ std::uint32_t shown_lifetime(const Lease& lease) {
 
 /// Kea's "client last transmission time": when the lease began, was extended last, or released.
 std::int64_t shown_cltt(const Lease& lease) {
-    const DatabaseTime extended = lease.expires_at == DatabaseTime::never()
-                                      ? lease.changed_at
-                                      : lease.expires_at - seconds(shown_lifetime(lease));
+    const DatabaseTime extended =
+        is_infinite(lease) ? lease.changed_at : lease.expires_at - seconds(shown_lifetime(lease));
     return extended.us / 1'000'000;
 }
 

@@ -42,19 +42,18 @@ std::string escaped(std::string_view text) {
 /// A release ends an infinite lease, but leaves its lifetime in the row.
 bool is_ended_early(const Lease& lease) {
     return lease.state == LeaseState::Released && lease.valid_lifetime == kInfiniteLifetime &&
-           lease.expires_at != DatabaseTime::never();
+           !is_infinite(lease);
 }
 
 std::string seconds_text(const Lease& lease) {
     // Kea does not look at it, but a lease that it reads again must look the same.
-    if ((lease.valid_lifetime == kInfiniteLifetime && !is_ended_early(lease)) ||
-        lease.expires_at == DatabaseTime::never())
+    if ((lease.valid_lifetime == kInfiniteLifetime && !is_ended_early(lease)) || is_infinite(lease))
         return std::to_string(kInfiniteLifetime);
     return std::to_string(lease.expires_at.us / 1'000'000);
 }
 
 std::string lifetime_text(const Lease& lease) {
-    if (lease.expires_at == DatabaseTime::never()) return std::to_string(kInfiniteLifetime);
+    if (is_infinite(lease)) return std::to_string(kInfiniteLifetime);
     // 0 would delete the lease.
     return std::to_string(is_ended_early(lease) ? 1U : std::max(lease.valid_lifetime, 1U));
 }

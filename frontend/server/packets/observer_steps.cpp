@@ -67,7 +67,7 @@ std::string state_of(const Lease& row, DatabaseTime now) {
     if (is_held_after_move(row, now))
         return " (held for a client that was moved, for " + left + " seconds)";
     if (is_open_offer(row) || is_fixed_offer(row)) return " (offered, for " + left + " seconds)";
-    if (row.expires_at == DatabaseTime::never()) return " (leased for ever)";
+    if (is_infinite(row)) return " (leased for ever)";
     return " (leased for " + left + " seconds)";
 }
 

@@ -14,15 +14,13 @@ constexpr Duration kRememberedMax = seconds(365LL * 24 * 3600);
 /// The longest time between reading a lease at the other server and writing it here.
 constexpr Duration kLoadDelayMax = seconds(60);
 
-bool is_endless(const Lease& lease) { return lease.expires_at == DatabaseTime::never(); }
-
 LoadPlan finished(Loaded kind, std::string message = {}) {
     return {.done = true, .outcome = {kind, std::move(message), false}};
 }
 
 /// "until 2026-11-21 15:46:05 UTC"
 std::string until(const Lease& row) {
-    if (is_endless(row)) return "for ever";
+    if (is_infinite(row)) return "for ever";
     const auto end = std::chrono::seconds(row.expires_at.us / 1'000'000);
     const auto day = std::chrono::floor<std::chrono::days>(end);
     const std::chrono::year_month_day date{std::chrono::sys_days(day)};
@@ -46,13 +44,13 @@ constexpr std::string_view kHeldByLoad = R"({"leasehold": {"held-by": "import"}}
 /// A load holds the row for a lease of the other server's. That server has given the address since,
 /// or this is the held lease itself, whose client has no later one any more.
 bool gives_way(const Lease& row, const Lease& lease) {
-    return row.owner.empty() && row.user_context == kHeldByLoad && !is_endless(row) &&
+    return row.owner.empty() && row.user_context == kHeldByLoad && !is_infinite(row) &&
            begun_at(lease) >= begun_at(row);
 }
 
 /// The owner released or renewed its row after it was given this lease.
 bool is_outdated(const Lease& lease, const Lease& row) {
-    if (row.owner.empty() || is_endless(lease)) return false;
+    if (row.owner.empty() || is_infinite(lease)) return false;
     // A release that a load brought happened at the row's end, not when the row was written.
     const DatabaseTime acted = row.state == LeaseState::Released
                                    ? std::min(row.changed_at, row.expires_at)
@@ -64,7 +62,7 @@ bool is_outdated(const Lease& lease, const Lease& row) {
 /// whole seconds. Within one second a decline follows the lease, and so does what the earlier load
 /// may have missed because it read in that very second.
 bool supersedes(const Lease& lease, const Lease& row, DatabaseTime now) {
-    if (is_endless(lease) || !is_as_loaded(row, now)) return false;
+    if (is_infinite(lease) || !is_as_loaded(row, now)) return false;
     const DatabaseTime begun = begun_at(lease);
     if (begun != begun_at(row)) return begun > begun_at(row);
     if (row.owner.empty()) return false;
@@ -74,7 +72,7 @@ bool supersedes(const Lease& lease, const Lease& row, DatabaseTime now) {
 
 /// Another load has brought later news of the address, as from the partner of the lease's server.
 bool is_later_load(const Lease& row, const Lease& lease, DatabaseTime now) {
-    if (is_endless(lease) || !is_as_loaded(row, now)) return false;
+    if (is_infinite(lease) || !is_as_loaded(row, now)) return false;
     // Holds are no news from that server. Unlike it, after-restore counts in fractions of a second.
     if (begun_at(row).us % seconds(1).us != 0) return false;
     if (row.owner.empty()) return row.user_context.empty() && begun_at(row) >= begun_at(lease);
@@ -133,7 +131,7 @@ LoadOutcome overlaps_with(const Lease& row) {
 
 bool is_as_loaded(const Lease& row, DatabaseTime now) {
     // What begins in the future comes from a server whose clock is ahead.
-    return !is_endless(row) && (begun_at(row) < row.changed_at || begun_at(row) > now);
+    return !is_infinite(row) && (begun_at(row) < row.changed_at || begun_at(row) > now);
 }
 
 Lease held_for_nobody(Lease row, DatabaseTime now, bool by_load) {
@@ -149,7 +147,7 @@ Lease held_for_nobody(Lease row, DatabaseTime now, bool by_load) {
 bool stays_current(const Lease& row, const Lease& brought, DatabaseTime now) {
     const bool row_ended = row.expires_at <= now;
     if (row_ended != (brought.expires_at <= now)) return !row_ended;
-    if (is_endless(brought)) return !is_as_loaded(row, now);
+    if (is_infinite(brought)) return !is_as_loaded(row, now);
     if (begun_at(row) != begun_at(brought)) return begun_at(row) > begun_at(brought);
     return row.expires_at >= brought.expires_at;
 }
