@@ -5,6 +5,7 @@ import dataclasses
 import datetime
 import ipaddress
 import json
+import math
 import re
 import time
 
@@ -55,20 +56,30 @@ def read_table(site: Site) -> dict[str, Row]:
 
 class Subscriber:
     """Replays the webhook's events as docs/events.md says: it skips the ids that it knows."""
-    def __init__(self, site: Site, ledger: Ledger) -> None:
-        self.site, self.ledger = site, ledger
+    def __init__(self, ledger: Ledger) -> None:
+        self.ledger = ledger
         self.leases: dict[str, tuple[int, str]] = {}  # the client and the name of each
         self.ended: dict[str, tuple[float, str]] = {}  # with the time and the frontend of that event
         self.known: set[str] = set()
         self.position, self.read_all_at = 0, 0.0
         self.late: dict[str, tuple[float, float]] = {}  # the frontends that a repair lacks, with the period of their lost writes
+        self.repaired_at = math.inf  # when they had all done their parts
 
-    def read_all_again(self) -> None:
+    def await_repair(self, frontends: set[str], lag_began: float) -> None:
+        self.late, self.repaired_at = dict.fromkeys(frontends, (lag_began, time.time())), math.inf
+
+    def note_failover(self, failover: dict) -> None:
+        """Takes `failover` of cluster-status, which may still describe an earlier one."""
+        noticed = datetime.datetime.fromisoformat(failover["time"] + "Z").timestamp()
+        if failover["state"] == "repaired" and all(noticed >= int(last) for _, last in self.late.values()):
+            self.repaired_at = min(self.repaired_at, time.time())
+
+    def read_all_again(self, site: Site) -> None:
         self.read_all_at, self.ended = time.time(), {}
-        self.leases = {lease: (row.client, row.name) for lease, row in read_table(self.site).items() if row.state == ASSIGNED}
+        self.leases = {lease: (row.client, row.name) for lease, row in read_table(site).items() if row.state == ASSIGNED}
 
-    def read(self) -> None:
-        with open(self.site.webhook.log, "rb") as log:
+    def read(self, path: str) -> None:
+        with open(path, "rb") as log:
             log.seek(self.position)
             lines = log.read().splitlines(keepends=True)
         for line in lines:
@@ -90,7 +101,7 @@ class Subscriber:
             first, last = self.late.get(by, (0, 0))
             # The lease stays unknown, so the comparison with the table demands its `assigned`.
             self.ledger.judge(lease, f"P10: the subscriber was told that {lease} had ended, and now that it is renewed",
-                              conditions.END_NOT_REPEATED if first < ended < last else None)
+                              conditions.END_NOT_REPEATED if first < ended < last and happened < self.repaired_at else None)
         elif kind in ("assigned", "renewed"):
             self.leases[lease] = (client, fields["hostname"].rstrip("."))
             self.ended.pop(lease, None)
@@ -102,7 +113,7 @@ class Subscriber:
 class Audit:
     def __init__(self, site: Site, ledger: Ledger, crowd: Crowd) -> None:
         self.site, self.ledger, self.crowd = site, ledger, crowd
-        self.subscriber = Subscriber(site, ledger)
+        self.subscriber = Subscriber(ledger)
         self.deleted: set[tuple[str, int]] = set()  # leases that a command has deleted, with their clients
         self.added: set[str] = set()  # by commands, outside the pools
         self.added_before_loss: set[str] = set()
@@ -123,7 +134,7 @@ class Audit:
                 self.ledger.judge(lease, f"P3: client {client} has {lease}, but the table has {row}",
                                   self.ledger.why_lost(lease, belief))
         assigned = {lease: row for lease, row in table.items() if row.state == ASSIGNED}
-        self.subscriber.read()
+        self.subscriber.read(self.site.webhook.log)
         return {*self.of_table(assigned), *self.of_zones(assigned), *self.of_events(assigned), *self.of_subnets(),
                 *self.of_reservations()}
 
@@ -192,7 +203,7 @@ class Audit:
 
     def forget_what_was_lost(self, events: Condition) -> None:
         """After a documented loss of leases."""
-        self.subscriber.read_all_again()
+        self.subscriber.read_all_again(self.site)
         self.added_before_loss |= self.added
         self.deleted.clear()
         self.names.clear()

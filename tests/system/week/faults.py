@@ -155,7 +155,7 @@ def excuse_missing_frontends(story: Story, lag_began: float) -> None:
     story.unreported = dataclasses.replace(conditions.MISSING_FRONTEND, occasion=len(story.timeline))
     story.ledger.excuse(lambda _, belief: belief.by in missing and belief.heard > lag_began - USUAL_LAG_SECONDS,
                         story.unreported, shared=True)
-    story.audit.subscriber.late = dict.fromkeys(missing, (lag_began - USUAL_LAG_SECONDS, time.time()))
+    story.audit.subscriber.await_repair(missing, lag_began - USUAL_LAG_SECONDS)
     story.may_be_incomplete, story.lacks_standby = bool(missing), True
 
 

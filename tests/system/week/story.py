@@ -87,8 +87,10 @@ class Story:
                 self.health[frontend.name] = health
             if health == "OK" and lasting:
                 raise Violation(f"{frontend.name} says OK after {ALARM_SECONDS} s of this: {lasting[0]}")
-            if status.get("failover", {}).get("state") == "incomplete":
-                self.unreported = None
+            if failover := status.get("failover"):
+                self.audit.subscriber.note_failover(failover)
+                if failover["state"] == "incomplete":
+                    self.unreported = None
             reason = status.get("health-reason", "")
             self.reported_lost_events |= "without their events" in reason
             if "pools are full" in reason and not self.may_have_full_pools:
@@ -179,7 +181,7 @@ class Story:
             self.ledger.withdraw(self.unreported, "the cluster has reported no incomplete repair")
             self.unreported = None
         if self.had_full_disk and self.reported_lost_events:
-            self.audit.subscriber.read_all_again()
+            self.audit.subscriber.read_all_again(self.site)
             self.ledger.excused[conditions.EVENTS_REFUSED].add(f"loss {len(self.timeline)}")
         self.wait_for_agreement()
         self.tell("clients, table, zones and events agree")

@@ -1,4 +1,5 @@
 """A short bad week, and tests of its oracle. `./dev soak week` plays long ones."""
+import datetime
 import os
 import time
 
@@ -7,6 +8,7 @@ from lab.claims import expect
 from lab.process import text_of
 from lab.programs import ROOT
 from week import conditions
+from week.audit import Subscriber
 from week.ledger import Ledger
 from week.schedule import play_week
 
@@ -78,3 +80,28 @@ def test_an_excuse_ends_with_its_lease_or_with_its_condition() -> None:
         ledger.refused(lease, client, "b")
     found = [lease for lease, _ in ledger.violations]
     expect(found == ["not to the rival", "unreported", "reserved"], f"the violations are {ledger.violations}")
+
+
+@case()
+def test_a_renewal_may_follow_an_end_only_until_the_late_frontend_has_repeated_that_end() -> None:
+    ledger, now = Ledger(), time.time()
+    subscriber = Subscriber(ledger)
+
+    def utc(offset: float) -> str:
+        return datetime.datetime.fromtimestamp(now + offset, datetime.UTC).isoformat()
+
+    def end_and_renew(lease: str, frontend: str, ended: float, renewed: float) -> None:
+        for kind, offset in (("released", ended), ("renewed", renewed)):
+            subscriber.replay({"kind": kind, "time": utc(offset), "frontend": frontend, "lease": {"ip-address": lease}})
+
+    subscriber.await_repair({"late"}, now - 10)
+    subscriber.note_failover({"state": "repaired", "time": utc(-100)[:19]})
+    subscriber.note_failover({"state": "incomplete", "time": utc(60)[:19]})
+    end_and_renew("excused", "late", -5, 100)
+    end_and_renew("by another frontend", "punctual", -5, 100)
+    end_and_renew("before the lag", "late", -15, 100)
+    subscriber.note_failover({"state": "repaired", "time": utc(60)[:19]})
+    end_and_renew("before the repair", "late", -5, -1)
+    end_and_renew("after the repair", "late", -5, 100)
+    found = [lease for lease, _ in ledger.violations]
+    expect(found == ["by another frontend", "before the lag", "after the repair"], f"the violations are {ledger.violations}")
