@@ -3,9 +3,11 @@
 namespace leasehold {
 
 JsonScan::State JsonScan::add(std::string_view piece) {
-    for (const char c : piece) {
-        if (state_ != State::Open) break;
-        add(c);
+    for (std::size_t at = 0; at < piece.size() && state_ == State::Open; ++at) {
+        // Indentation is most of a large configuration.
+        if (inside_ == Inside::None) at = piece.find_first_not_of(' ', at);
+        if (at == std::string_view::npos) break;
+        add(piece[at]);
     }
     return state_;
 }

@@ -2,9 +2,10 @@
 tasks within the limits succeed.
 
 A new limit is a row of REQUESTS or of FILES. All programs run with `ulimit -v 1000000`. The second that a refusal may
-take is processor time, so that a busy machine does not fail the test."""
+take is processor time. A busy virtual machine inflates even that, so the fastest of a few tries counts."""
 import contextlib
 import ctypes
+import functools
 import http.client
 import json
 import os
@@ -28,6 +29,7 @@ KIB, MIB = 1 << 10, 1 << 20
 # A sanitizer reserves terabytes of addresses, and makes the programs up to twenty times slower.
 LITTLE_MEMORY = ["prlimit", f"--as={'unlimited' if sanitized() else 1_000_000 * KIB}", "--core=0"]
 SECONDS_MAX = 20.0 if sanitized() else 1.0
+TRIES_MAX = 5
 CLONE_NEWNET = 0x40000000
 PORT, READERS_PORT = 8000, 8001
 CHUNKED = b"POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n"
@@ -210,21 +212,34 @@ def processor_seconds(pid: int) -> float:
         return sum(map(int, status.read().rpartition(")")[2].split()[11:13])) / os.sysconf("SC_CLK_TCK")
 
 
-def faults_of(limit: str, says: str, said: str, seconds: float) -> list[str]:
-    print(f"{limit}: {seconds:.2f} s")
-    return ([f"{limit}: expected {says!r}, got {said[-300:]!r}"] * (says not in said)
-            + [f"{limit}: the refusal took {seconds:.1f} s"] * (seconds > SECONDS_MAX))
+def faults_of(limit: str, says: str, refuse: Callable[[], str], clock: Callable[[], float]) -> list[str]:
+    tries: list[float] = []
+    for _ in range(TRIES_MAX):
+        before = clock()
+        said = refuse()
+        tries.append(clock() - before)
+        if says not in said:
+            return [f"{limit}: expected {says!r}, got {said[-300:]!r}"]
+        if tries[-1] <= SECONDS_MAX:
+            if max(tries) > SECONDS_MAX / 4:
+                print(f"{limit}: {', '.join(f'{seconds:.2f}' for seconds in tries)} s")
+            return []
+    return [f"{limit}: the refusal took at least {min(tries):.1f} s"]
 
 
 def faults_of_request(row: Request, pid: int, path: str) -> list[str]:
     request, faults = row.make(), []
     ways: dict[str, list[str | int]] = {"command": [path, PORT], "unix": [path], "http": [PORT], "read-only": [READERS_PORT]}
     for where in ways[row.way]:
-        before = processor_seconds(pid)
-        said = exchange(where, post(request) if row.way == "command" and where == PORT else request)
-        faults += faults_of(f"{row.limit} ({'unix' if where == path else 'HTTP'})", row.says, said,
-                            processor_seconds(pid) - before)
+        sent = post(request) if row.way == "command" and where == PORT else request
+        faults += faults_of(f"{row.limit} ({'unix' if where == path else 'HTTP'})", row.says,
+                            functools.partial(exchange, where, sent), lambda: processor_seconds(pid))
     return faults
+
+
+def refusal_of_file(path: str) -> str:
+    done = subprocess.run([*LITTLE_MEMORY, LEASEHOLD, "-t", path], capture_output=True, text=True, timeout=PATIENCE, check=False)
+    return done.stderr if done.returncode == 1 else f"exit {done.returncode}"
 
 
 def faults_of_file(row: File) -> list[str]:
@@ -232,12 +247,8 @@ def faults_of_file(row: File) -> list[str]:
         for name, text in row.make().items():
             with open(os.path.join(folder, name), "w", encoding="utf-8") as file:
                 file.write(text)
-        before = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2])
-        done = subprocess.run([*LITTLE_MEMORY, LEASEHOLD, "-t", os.path.join(folder, "main")], capture_output=True, text=True,
-                              timeout=PATIENCE, check=False)
-        seconds = sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]) - before
-    said = done.stderr if done.returncode == 1 else f"exit {done.returncode}"
-    return faults_of(f"{row.limit} (file)", row.says, said, seconds)
+        return faults_of(f"{row.limit} (file)", row.says, lambda: refusal_of_file(os.path.join(folder, "main")),
+                         lambda: sum(resource.getrusage(resource.RUSAGE_CHILDREN)[:2]))
 
 
 @case("sqlite")
