@@ -40,7 +40,7 @@ Lease with_client_of(Lease declined, const Lease& before) {
 
 DatabaseTime time_of_write(const Lease& after, bool is_claim, DatabaseTime now) {
     if (!is_claim) return after.changed_at;
-    if (after.expires_at == DatabaseTime::never()) return std::max(now, after.changed_at);
+    if (is_infinite(after)) return std::max(now, after.changed_at);
     return begun_at(after);
 }
 
@@ -117,11 +117,12 @@ void add_write_events(const Writes& writes, const Lease* before, const Lease& af
     }
     const bool was_reported = before != nullptr && is_reported(*before);
     const bool was_live = was_reported && before->expires_at > at;
-    if (was_live && is_reported(after) && !is_declined && before->state == after.state &&
-        before->prefix_length == after.prefix_length && has_same_holder(*before, after)) {
+    const bool is_same_lease = was_live && before->prefix_length == after.prefix_length;
+    if (is_same_lease && is_reported(after) && !is_declined && before->state == after.state &&
+        has_same_holder(*before, after)) {
         return add(LeaseEventKind::Renewed, after);
     }
-    if (was_reported && !(was_live && is_declined)) {
+    if (was_reported && !(is_same_lease && is_declined)) {
         // An expired lease counts as released only if releasing it is the exchange's purpose.
         const bool is_released = after.state != LeaseState::ExpiredReclaimed && !is_declined &&
                                  (was_live || writes.claims.empty());
@@ -134,7 +135,7 @@ void add_write_events(const Writes& writes, const Lease* before, const Lease& af
     if (is_declined) {
         const bool names_client = before != nullptr && !before->owner.empty() &&
                                   after.hwaddr.empty() && after.client_id.empty() &&
-                                  (was_live || belongs_to_decliner(*before, writes.decliner));
+                                  (is_same_lease || belongs_to_decliner(*before, writes.decliner));
         add(LeaseEventKind::Declined, names_client ? with_client_of(after, *before) : after);
     } else if (is_reported(after)) {
         add(LeaseEventKind::Assigned, after);
@@ -157,16 +158,16 @@ std::vector<LeaseEvent> restore_events(const Lease* before, const Lease& after,
         if (may_be_new && events.back().kind == LeaseEventKind::Renewed) {
             LeaseEvent renewal = events.back();
             events.back().kind = LeaseEventKind::Assigned;
-            const bool is_infinite = after.expires_at == DatabaseTime::never();
-            if (is_infinite || !is_first_write(after)) events.push_back(std::move(renewal));
+            if (is_infinite(after) || !is_first_write(after)) events.push_back(std::move(renewal));
         }
     }
     // The lease that this row ended may itself have begun with a lost write.
     const bool had_ended = before != nullptr && before->expires_at == after.expires_at &&
                            after.expires_at < after.changed_at;
     const bool has_new_end = !is_held && after.state != LeaseState::Declined && !had_ended;
-    const bool is_told =
-        !events.empty() && (after.owner.empty() || has_same_holder(events.back().lease, after));
+    const bool is_told = !events.empty() &&
+                         events.back().lease.prefix_length == after.prefix_length &&
+                         (after.owner.empty() || has_same_holder(events.back().lease, after));
     if (has_new_end && !is_told) {
         const bool is_released =
             after.state == LeaseState::Released && after.expires_at >= after.changed_at;
@@ -175,11 +176,17 @@ std::vector<LeaseEvent> restore_events(const Lease* before, const Lease& after,
     return events;
 }
 
-LeaseEvent correction_event(const Lease& lost, const Lease& row, DatabaseTime at) {
-    if (is_reported(row)) return {LeaseEventKind::Assigned, at, row.write_id, {}, row};
-    const bool is_released = lost.state == LeaseState::Released ||
-                             (lost.state != LeaseState::Declined && lost.expires_at > at);
-    return end_event(lost, is_released, at, row.write_id);
+void add_corrections(const Lease& lost, const Lease& row, DatabaseTime at,
+                     std::vector<LeaseEvent>& events) {
+    if (!is_reported(row) || row.prefix_length != lost.prefix_length) {
+        const bool is_released = lost.state == LeaseState::Released ||
+                                 (lost.state != LeaseState::Declined && lost.expires_at > at);
+        events.push_back(end_event(lost, is_released, at, row.write_id));
+    }
+    if (!is_reported(row)) return;
+    const LeaseEventKind kind =
+        row.state == LeaseState::Declined ? LeaseEventKind::Declined : LeaseEventKind::Assigned;
+    events.push_back({kind, at, row.write_id, {}, row});
 }
 
 Lease reclaimed_row(Lease before, DatabaseTime now, std::uint64_t write_id) {

@@ -48,8 +48,10 @@ void add_write_events(const Writes& writes, const Lease* before, const Lease& af
 std::vector<LeaseEvent> restore_events(const Lease* before, const Lease& after,
                                        DatabaseTime written,
                                        const std::shared_ptr<const EventCause>& cause);
-/// Shows the state of `row` to subscribers that know `lost`, a write that the repair leaves out.
-LeaseEvent correction_event(const Lease& lost, const Lease& row, DatabaseTime at);
+/// Appends the events that show the state of `row` to subscribers that know `lost`, a write that
+/// the repair leaves out.
+void add_corrections(const Lease& lost, const Lease& row, DatabaseTime at,
+                     std::vector<LeaseEvent>& events);
 
 /// The row after it was marked as reclaimed.
 Lease reclaimed_row(Lease before, DatabaseTime now, std::uint64_t write_id);

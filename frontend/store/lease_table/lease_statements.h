@@ -32,6 +32,14 @@ inline constexpr Statement kLookUp = {
        WHERE address IN ($addresses*))",
     kNone, kPrepared};
 
+/// `numbers` ascend. Waits for these locks, and holds them until the transaction ends.
+inline constexpr Statement kHold = {
+    {"hold", kReads, "numbers:bigint[] alone:smallint[]"},
+    R"(SELECT count(CASE WHEN v.alone = 1 THEN pg_advisory_xact_lock(v.number)
+                    ELSE pg_advisory_xact_lock_shared(v.number) END)
+       FROM unnest($numbers, $alone) AS v(number, alone))",
+    kNone, kNone};
+
 /// Finds what may overlap new IPv6 leases (overlap.h): the first leases between each `after` and
 /// `before`, and the prefixes at `starts`. Rows: address, prefix length, and 1 if the lease is
 /// live, or 0 if it has expired and is not reclaimed yet. SQLite needs at least two addresses. On

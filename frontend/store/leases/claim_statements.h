@@ -212,14 +212,6 @@ inline constexpr Statement kChange = {
     R"(SELECT @all FROM lease FORCE INDEX (PRIMARY)
        WHERE (address, write_id) IN ({($address, $write_id)}))"};
 
-/// `numbers` ascend. Waits for these locks, and holds them until the transaction ends.
-inline constexpr Statement kHold = {
-    {"hold", kReads, "numbers:bigint[] alone:smallint[]"},
-    R"(SELECT count(CASE WHEN v.alone = 1 THEN pg_advisory_xact_lock(v.number)
-                    ELSE pg_advisory_xact_lock_shared(v.number) END)
-       FROM unnest($numbers, $alone) AS v(number, alone))",
-    kNone, kNone};
-
 /// Imports leases with their own end. It replaces only rows that still have a write_id of `seen`
 /// (load_plan.h). changed_at is always set, which tells a load from a renewal. Rows: the addresses
 /// that have the lease now.

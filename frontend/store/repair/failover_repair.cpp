@@ -196,7 +196,7 @@ SessionResult<bool> FailoverRepair::misses_last_writes(RepairTables& tables, con
         const RestoreDecision decision = decide_restore(last, stored, {ledger.now, ledger.now});
         return std::ranges::any_of(decision.swaps, [&](const RowSwap& swap) {
             const bool is_older = !swap.before || written_at(*swap.before) < written_at(swap.after);
-            return swap.changes_row && is_older && swap.after.expires_at > ledger.now;
+            return is_older && swap.after.expires_at > ledger.now;
         });
     });
 }

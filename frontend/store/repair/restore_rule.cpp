@@ -24,8 +24,12 @@ class RestoreMerge {
 
     void apply(const Lease& remembered) {
         conflicts_.erase(remembered.address);
-        superseded_.erase(remembered.address);
-        if (!restore(remembered)) superseded_.emplace(remembered.address, remembered);
+        const Space space{remembered.address, remembered.prefix_length};
+        superseded_.erase(space);
+        if (!restore(remembered)) superseded_.emplace(space, remembered);
+        if (remembered.kind == LeaseKind::Pd && is_reported(remembered)) {
+            delegated_[space] = remembered;
+        }
     }
 
     RestoreDecision finish() {
@@ -34,9 +38,18 @@ class RestoreMerge {
             const Lease& after = rows_.at(address);
             if (before != after) swaps.emplace(address, RowSwap{std::move(before), after});
         }
-        for (const auto& [address, lost] : superseded_) {
-            if (!may_mislead(lost)) continue;
-            swaps.try_emplace(address, lock_for(lost)).first->second.superseded = lost;
+        const auto correct = [&](const Lease& lost) {
+            // A conflict leaves the repair incomplete, so subscribers must read all leases again.
+            if (conflicts_.contains(lost.address)) return;
+            RowSwap& swap = swaps.try_emplace(lost.address, lock_for(lost)).first->second;
+            if (std::ranges::count(swap.superseded, lost) == 0) swap.superseded.push_back(lost);
+        };
+        for (const auto& [space, lost] : superseded_) {
+            if (may_mislead(lost)) correct(lost);
+        }
+        for (const auto& [space, lost] : delegated_) {
+            const Lease* row = at(lost.address);
+            if (row != nullptr && row->prefix_length != lost.prefix_length) correct(lost);
         }
         RestoreDecision decision;
         decision.swaps.reserve(swaps.size());
@@ -46,11 +59,19 @@ class RestoreMerge {
         return decision;
     }
 
+    bool overlaps_later(const Lease& prefix) const {
+        return std::ranges::any_of(overlapping(prefix), [&](const Ip& address) {
+            return written_at(rows_.at(address)) > written_at(prefix);
+        });
+    }
+
   private:
+    /// To a subscriber that keeps routes, each length at an address is a lease of its own.
+    using Space = std::pair<Ip, std::uint8_t>;
+
     static bool is_lease(const Lease& row) {
         return row.state == LeaseState::Assigned && !is_open_offer(row) && !is_fixed_offer(row);
     }
-    static bool is_infinite(const Lease& row) { return row.expires_at == DatabaseTime::never(); }
     bool is_live_lease(const Lease& row) const {
         return is_lease(row) && row.expires_at > terms_.now;
     }
@@ -87,8 +108,6 @@ class RestoreMerge {
 
     /// True if no other event is sure to correct the subscribers that know this superseded write.
     bool may_mislead(const Lease& lost) const {
-        // A conflict leaves the repair incomplete, so subscribers must read all leases again.
-        if (conflicts_.contains(lost.address)) return false;
         const Lease* row = at(lost.address);
         if (row == nullptr) return true;
         if (row->changed_at == lost.changed_at) return false;
@@ -182,7 +201,8 @@ class RestoreMerge {
     std::map<Ip, Lease> rows_;
     std::map<Bytes, Ip> owners_;
     std::map<Ip, std::optional<Lease>> replaced_;  ///< as they are stored
-    std::map<Ip, Lease> superseded_;  ///< the last write of an address, if it is not restored
+    std::map<Space, Lease> superseded_;            ///< the last write, if it is not restored
+    std::map<Space, Lease> delegated_;             ///< the last grant of a prefix
     std::map<Ip, RestoreConflict> conflicts_;
 };
 
@@ -216,16 +236,34 @@ RestoreDecision decide_restore(std::span<const Lease> remembered, std::span<cons
     return merge.finish();
 }
 
+std::vector<Lease> new_prefixes(std::span<const RowSwap> swaps) {
+    std::vector<Lease> prefixes;
+    for (const RowSwap& swap : swaps) {
+        const Lease& row = swap.after;
+        if (row.kind != LeaseKind::Pd || row.state != LeaseState::Assigned) continue;
+        const bool goes_on = swap.before && swap.before->state == row.state &&
+                             swap.before->prefix_length == row.prefix_length;
+        if (!goes_on) prefixes.push_back(row);
+    }
+    return prefixes;
+}
+
+bool overlaps_later_prefix(std::span<const Lease> prefixes, std::span<const Lease> stored,
+                           DatabaseTime now) {
+    const RestoreMerge merge(stored, {now, now});
+    return std::ranges::any_of(prefixes,
+                               [&](const Lease& prefix) { return merge.overlaps_later(prefix); });
+}
+
 std::vector<LeaseEvent> events_of_swap(const RowSwap& swap, DatabaseTime now) {
     const Lease* before = swap.before ? &*swap.before : nullptr;
-    const bool hides_renewal = before != nullptr && before->changed_at == swap.after.changed_at &&
-                               swap.after.expires_at == DatabaseTime::never();
+    const bool hides_renewal =
+        before != nullptr && before->changed_at == swap.after.changed_at && is_infinite(swap.after);
     const DatabaseTime written = hides_renewal ? now : written_at(swap.after);
     std::vector<LeaseEvent> events;
     if (swap.changes_row) events = restore_events(before, swap.after, written, swap.cause);
-    if (swap.superseded) {
-        const DatabaseTime at = std::max(written, written_at(*swap.superseded));
-        events.push_back(correction_event(*swap.superseded, swap.after, at));
+    for (const Lease& lost : swap.superseded) {
+        add_corrections(lost, swap.after, std::max(written, written_at(lost)), events);
     }
     return events;
 }

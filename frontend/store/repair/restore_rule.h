@@ -37,9 +37,9 @@ struct RowSwap {
     Lease after;
     /// The exchange that wrote `after`, if it is remembered.
     std::shared_ptr<const EventCause> cause = nullptr;
-    /// A lost write of this address that is not repeated, although subscribers may know it.
-    std::optional<Lease> superseded = std::nullopt;
-    /// False: the swap only locks the address, to keep the event for `superseded` in order. If
+    /// Lost writes of this address that `after` hides, although subscribers may know them.
+    std::vector<Lease> superseded = {};
+    /// False: the swap only locks the address, to keep the events for `superseded` in order. If
     /// there is no row to lock, `after` is a placeholder that must not outlast the transaction.
     bool changes_row = true;
 };
@@ -62,6 +62,12 @@ WantedRows rows_wanted_for(std::span<const Lease> remembered);
 /// `remembered` is in the order of its commits. `stored` has the rows that rows_wanted_for() names.
 RestoreDecision decide_restore(std::span<const Lease> remembered, std::span<const Lease> stored,
                                const RestoreTerms& terms);
+
+/// The restored prefixes whose addresses no stored row has kept from other clients.
+std::vector<Lease> new_prefixes(std::span<const RowSwap> swaps);
+/// True if one of the prefixes is live, and overlaps a live one that was written later.
+bool overlaps_later_prefix(std::span<const Lease> prefixes, std::span<const Lease> stored,
+                           DatabaseTime now);
 
 /// Returns the lease events for a swap. The caller must give each a new write_id. `now` becomes the
 /// event's time for a renewed infinite lease, because its row has no time of renewal.

@@ -3,11 +3,13 @@
 #include <algorithm>
 #include <utility>
 
+#include "store/cells.h"
 #include "store/dns/dns_row.h"
 #include "store/dns/dns_statements.h"
 #include "store/events/event_statements.h"
 #include "store/events/sql_event_store.h"
 #include "store/events/sql_outbox.h"
+#include "store/lease_table/block_locks.h"
 #include "store/lease_table/history_statements.h"
 #include "store/lease_table/index_statements.h"
 #include "store/lease_table/lease_row.h"
@@ -20,6 +22,27 @@
 namespace leasehold {
 namespace {
 
+struct RowsAt {
+    DatabaseTime now;
+    std::vector<Lease> rows;
+};
+
+SessionResult<RowsAt> look_up_rows(Session& session, std::span<const Bytes> owners,
+                                   std::span<const Ip> addresses) {
+    std::vector<Argument> keys(2, Argument::list({}));
+    for (const Bytes& owner : owners) keys[0].values.emplace_back(ByteView(owner));
+    for (const Ip& address : addresses) keys[1].values.emplace_back(address.bytes());
+    auto answer = session.run(statements::kLookUp, keys);
+    if (!answer) return tl::unexpected(answer.error());
+    RowsAt found;
+    for (Row& row : answer->rows) {
+        found.now = {number_of(row.front())};
+        if (std::holds_alternative<std::monostate>(row.at(1))) continue;
+        if (auto lease = read_lease(std::move(row), 1)) found.rows.push_back(std::move(*lease));
+    }
+    return found;
+}
+
 /// The addresses of the chosen swaps, as the only argument of a statement.
 std::vector<Argument> swapped_addresses(std::span<const RowSwap> swaps,
                                         bool (*is_chosen)(const RowSwap&)) {
@@ -28,6 +51,18 @@ std::vector<Argument> swapped_addresses(std::span<const RowSwap> swaps,
         if (is_chosen(swap)) addresses[0].values.emplace_back(swap.after.address.bytes());
     }
     return addresses;
+}
+
+/// Call it before any row is locked, as a claim does.
+SessionResult<void> lock_blocks(Session& session, std::span<const Lease> prefixes) {
+    if (prefixes.empty() || session.dialect() != Dialect::Postgres) return {};
+    std::vector<Claim> claims;
+    std::vector<const Claim*> pointers;
+    claims.reserve(prefixes.size());
+    pointers.reserve(prefixes.size());
+    for (const Lease& prefix : prefixes) pointers.push_back(&claims.emplace_back(Claim{prefix}));
+    const BoundStatement locks = lock_blocks_and_owners(pointers);
+    return session.run(*locks.statement, locks.arguments).map([](const Answer&) {});
 }
 
 /// Deletes and inserts, because an update could not move owners between the rows. A row that does
@@ -73,34 +108,36 @@ SqlRepairTables::SqlRepairTables(Session& session, Random& random, StoreOptions 
 }
 
 SessionResult<std::vector<Lease>> SqlRepairTables::read_rows(const WantedRows& wanted) {
-    std::vector<Argument> keys(2, Argument::list({}));
-    for (const Bytes& owner : wanted.owners) keys[0].values.emplace_back(ByteView(owner));
-    for (const Ip& address : wanted.addresses) keys[1].values.emplace_back(address.bytes());
-    Answer inside;
-    if (!wanted.prefixes.empty()) {
-        std::vector<Bytes> ends;
-        ends.reserve(wanted.prefixes.size());
-        std::vector<Argument> ranges(3, Argument::list({}));
-        for (const Prefix& prefix : wanted.prefixes) {
-            ends.push_back(to_bytes(prefix.last().bytes()));
-            ends.back().push_back(0);  // sorts just after the last address
-            ranges[0].values.emplace_back(prefix.address.bytes());
-            ranges[1].values.emplace_back(ByteView(ends.back()));
-        }
-        ranges.push_back(Argument::scalar(options_.skew_margin.us));
-        auto found = session_.run(statements::kAround, ranges);
-        if (!found) return tl::unexpected(found.error());
-        inside = std::move(*found);
+    auto addresses = find_around(wanted.prefixes, {});
+    if (!addresses) return tl::unexpected(addresses.error());
+    addresses->insert(addresses->end(), wanted.addresses.begin(), wanted.addresses.end());
+    return look_up_rows(session_, wanted.owners, *addresses).map([](RowsAt found) {
+        return std::move(found.rows);
+    });
+}
+
+/// The addresses of the leases inside these prefixes, and of the prefixes that begin at `starts`.
+SessionResult<std::vector<Ip>> SqlRepairTables::find_around(std::span<const Prefix> prefixes,
+                                                            std::span<const Ip> starts) {
+    std::vector<Ip> found;
+    if (prefixes.empty()) return found;
+    std::vector<Bytes> ends;
+    ends.reserve(prefixes.size());
+    std::vector<Argument> area(3, Argument::list({}));
+    for (const Prefix& prefix : prefixes) {
+        ends.push_back(to_bytes(prefix.last().bytes()));
+        ends.back().push_back(0);  // sorts just after the last address
+        area[0].values.emplace_back(prefix.address.bytes());
+        area[1].values.emplace_back(ByteView(ends.back()));
     }
-    for (const Row& row : inside.rows) keys[1].values.emplace_back(ByteView(bytes_of(row.front())));
-    auto answer = session_.run(statements::kLookUp, keys);
+    for (const Ip& start : starts) area[2].values.emplace_back(start.bytes());
+    area.push_back(Argument::scalar(options_.skew_margin.us));
+    const auto answer = session_.run(statements::kAround, area);
     if (!answer) return tl::unexpected(answer.error());
-    std::vector<Lease> rows;
-    for (Row& row : answer->rows) {
-        if (std::holds_alternative<std::monostate>(row.at(1))) continue;
-        if (auto lease = read_lease(std::move(row), 1)) rows.push_back(std::move(*lease));
+    for (const Row& row : answer->rows) {
+        if (const auto address = Ip::from_bytes(bytes_of(row.front()))) found.push_back(*address);
     }
-    return rows;
+    return found;
 }
 
 SessionResult<bool> SqlRepairTables::swap_rows(std::span<const RowSwap> swaps) {
@@ -136,8 +173,22 @@ SessionResult<bool> SqlRepairTables::swap_rows(std::span<const RowSwap> swaps) {
     return done;
 }
 
+/// Another frontend may have delegated a part of these prefixes since the decision. One of the two
+/// writers sees the other's lease, as with two claims (leases/sql_overlap.h).
+SessionResult<bool> SqlRepairTables::has_room(std::span<const Lease> prefixes) {
+    if (prefixes.empty()) return true;
+    const WantedRows wanted = rows_wanted_for(prefixes);
+    const auto addresses = find_around(wanted.prefixes, wanted.addresses);
+    if (!addresses) return tl::unexpected(addresses.error());
+    return look_up_rows(session_, {}, *addresses).map([&](const RowsAt& found) {
+        return !overlaps_later_prefix(prefixes, found.rows, found.now);
+    });
+}
+
 SessionResult<bool> SqlRepairTables::swap_locked_rows(std::span<const RowSwap> swaps,
                                                       SqlOutbox& outbox) {
+    const std::vector<Lease> prefixes = new_prefixes(swaps);
+    if (auto done = lock_blocks(session_, prefixes); !done) return tl::unexpected(done.error());
     const auto stored =
         swapped_addresses(swaps, [](const RowSwap& swap) { return swap.before.has_value(); });
     DatabaseTime now;
@@ -152,6 +203,7 @@ SessionResult<bool> SqlRepairTables::swap_locked_rows(std::span<const RowSwap> s
         now = locked->now;
     }
     if (auto done = write_swaps(session_, swaps); !done) return tl::unexpected(done.error());
+    if (auto fits = has_room(prefixes); !fits.value_or(false)) return fits;
     for (const RowSwap& swap : swaps) {
         outbox.add(with_new_ids(events_of_swap(swap, now), random_), swap.after);
     }
@@ -180,9 +232,10 @@ SessionResult<void> SqlRepairTables::record(std::span<const RowSwap> swaps) {
          {HistoryEvent::AssignedOrRenewed, HistoryEvent::Released, HistoryEvent::Expired}) {
         HistoryRecords records;
         for (const RowSwap& swap : swaps) {
-            if (!swap.changes_row) continue;
             const Lease& row = swap.after;
-            if (history_event_of(row) == event) records.add(row.address, row.write_id);
+            if (history_event_of(row) == event && swap.changes_row) {
+                records.add(row.address, row.write_id);
+            }
         }
         if (records.empty()) continue;
         const auto recorded =

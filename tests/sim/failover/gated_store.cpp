@@ -48,6 +48,15 @@ bool may_swap(const std::vector<Lease>& rows, std::span<const RowSwap> swaps) {
     });
 }
 
+bool has_room(std::vector<Lease> rows, std::span<const RowSwap> swaps, DatabaseTime now) {
+    std::erase_if(rows, [&](const Lease& row) {
+        return std::ranges::any_of(swaps, [&](const RowSwap& swap) {
+            return swap.changes_row && swap.after.address == row.address;
+        });
+    });
+    return !overlaps_later_prefix(new_prefixes(swaps), rows, now);
+}
+
 }  // namespace
 
 bool GatedStore::choose_server() {
@@ -176,7 +185,8 @@ SessionResult<std::vector<Lease>> GatedStore::read_rows(const WantedRows& wanted
 SessionResult<bool> GatedStore::swap_rows(std::span<const RowSwap> swaps) {
     return ask<bool>([&database = database_, &oracle = oracle_, &counts = counts_,
                       copy = std::vector(swaps.begin(), swaps.end())] {
-        if (!may_swap(database.rows.rows(), copy)) return false;
+        const std::vector<Lease> stored = database.rows.rows();
+        if (!may_swap(stored, copy) || !has_room(stored, copy, database.rows.now())) return false;
         std::vector<Lease> rows;
         rows.reserve(copy.size());
         for (const RowSwap& swap : copy) {

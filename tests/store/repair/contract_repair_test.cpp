@@ -9,12 +9,21 @@
 #include "store/repair/failover_repair.h"
 #include "store/repair/sql_repair_tables.h"
 #include "tests/store/slots/slot_words.h"
+#include "tests/store/troubled_session.h"
 
 namespace leasehold::test {
 namespace {
 
 constexpr const char* kReplicatedTables[] = {"lease", "lease_slot", "failover_state",
                                              "failover_member"};
+
+Lease prefix_wish(unsigned n, const char* text) {
+    const Prefix prefix = *Prefix::from_text(text);
+    Lease lease = wish(n, prefix.address);
+    lease.kind = LeaseKind::Pd;
+    lease.prefix_length = prefix.length;
+    return lease;
+}
 
 class RepairContract : public SqlContract {
   protected:
@@ -94,6 +103,29 @@ class RepairContract : public SqlContract {
         }
         return events;
     }
+    Lease given_lately(Lease lease) {
+        lease.changed_at = bed_->now() - seconds(1);
+        lease.expires_at = lease.changed_at + seconds(kLifetime);
+        lease.write_id = ++seed_;
+        return lease;
+    }
+    static bool swap_alone(Session& session, const RowSwap& swap) {
+        Random random(1);
+        return SqlRepairTables(session, random, patient_options()).swap_rows({&swap, 1}).value();
+    }
+    /// Whether the rival is applied just before the swap commits.
+    bool overtakes(const Writes& rival, const RowSwap& swap) {
+        const BedStore impatient = bed_->store({.deadline = seconds(1)});
+        std::optional<bool> is_applied;
+        SessionLog log;
+        log.before_commit = [&] {
+            const auto outcomes = impatient->commit({&rival, 1});
+            is_applied = outcomes && outcomes->front().kind == kApplied;
+        };
+        TroubledSession session(bed_->session(), log);
+        EXPECT_TRUE(swap_alone(session, swap));
+        return is_applied.value_or(true);
+    }
     void pass_deadline() { run("UPDATE failover_state SET noticed_at = noticed_at - 10000000"); }
     void run(const std::string& sql) { ASSERT_TRUE(standby_->run_raw(sql)) << sql; }
 
@@ -113,9 +145,7 @@ TEST_P(RepairContract, TwoFrontendsRestoreEveryRowExactlyBehindTheBarrier) {
     write(two, claim(4, address(1)));
     write(two, change(decline(declined, 600)));
     write(one, move(moved, address(5)));
-    Lease prefix = wish(6, *Ip::from_text("2001:db8:100::"));
-    prefix.kind = LeaseKind::Pd;
-    prefix.prefix_length = 56;
+    Lease prefix = prefix_wish(6, "2001:db8:100::/56");
     prefix.fqdn_forward = true;
     write(two, claim(prefix));
     const std::vector<Lease> leases = bed_->rows(), prefixes = bed_->rows(LeaseKind::Pd);
@@ -163,6 +193,24 @@ TEST_P(RepairContract, ANewSessionNoticesLostCommitsOnTheSameServerAndOtherwiseN
     lose_commits();
     EXPECT_TRUE(comes_back(one));
     EXPECT_EQ(row_at(address(1)), lease);
+}
+
+TEST_P(RepairContract, ANewSessionNoticesALostLeaseEvenIfItsClientHasAnotherByNow) {
+    const SubscriberId id = subscribe(Family::V4);
+    Frontend one = start("one"), two = start("two");
+    stop_replication();
+    const Lease lost = write(one, claim(1, address(1))).claimed.at(0);
+    lose_commits();
+    const Lease moved = write(two, claim(1, address(2))).claimed.at(0);
+    new_events(id);
+
+    EXPECT_FALSE(comes_back(one));
+    EXPECT_TRUE(comes_back(two));
+    EXPECT_EQ(bed_->rows(), std::vector{moved});
+    const std::vector<LeaseEvent> events = new_events(id);
+    ASSERT_EQ(events.size(), 1U);
+    EXPECT_EQ(events[0].kind, LeaseEventKind::Released);
+    EXPECT_EQ(events[0].lease.address, lost.address);
 }
 
 TEST_P(RepairContract, ALateFrontendIsReportedAndTakesNoAddressBack) {
@@ -298,7 +346,9 @@ TEST_P(RepairContract, ALateFrontendCorrectsTheEventsOfWritesThatItDoesNotRepeat
     const Lease returns = write(one, claim(1, address(1))).claimed.at(0);
     stop_replication();
     write(late, change(release(returns)));
-    const Lease abandoned = write(late, claim(2, address(2))).claimed.at(0);
+    Lease named = wish(2, address(2));
+    named.fqdn_forward = true;
+    const Lease abandoned = write(late, claim(named)).claimed.at(0);
     fail_over();
     EXPECT_FALSE(comes_back(one));
     pass_deadline();
@@ -312,9 +362,13 @@ TEST_P(RepairContract, ALateFrontendCorrectsTheEventsOfWritesThatItDoesNotRepeat
         return bed_->sql("SELECT " + column + " FROM lease ORDER BY address").rows;
     };
     const auto untouched = versions();
+    const auto records = [&] { return bed_->sql("SELECT address FROM lease_change").rows.size(); };
+    const std::size_t recorded = records();
 
     EXPECT_TRUE(comes_back(late));
     EXPECT_TRUE(versions() == untouched);
+    EXPECT_EQ(records(), recorded);
+    EXPECT_TRUE(bed_->sql("SELECT request_id FROM dns_request").rows.empty());
     const std::vector<LeaseEvent> events = new_events(id);
     ASSERT_EQ(events.size(), 2U);
     EXPECT_EQ(events[0].kind, LeaseEventKind::Assigned);
@@ -324,6 +378,36 @@ TEST_P(RepairContract, ALateFrontendCorrectsTheEventsOfWritesThatItDoesNotRepeat
     EXPECT_EQ(events[1].lease.hwaddr, abandoned.hwaddr);
     EXPECT_EQ(bed_->rows(), (std::vector{renewed, moved}));
     EXPECT_EQ(late.repair->status().restored, 0U);
+}
+
+TEST_P(RepairContract, AClaimCannotOvertakeTheCorrectionOfAnAddressWithoutARow) {
+    const Writes rival = claim(2, address(1));
+    EXPECT_FALSE(
+        overtakes(rival, {.before = {}, .after = wish(1, address(1)), .changes_row = false}));
+    EXPECT_EQ(commit(rival).kind, kApplied);
+}
+
+TEST_P(RepairContract, AClaimCannotOvertakeTheRestoringOfAPrefixThatItOverlaps) {
+    EXPECT_FALSE(overtakes(claim(prefix_wish(2, "2001:db8:1:10::/60")),
+                           {{}, given_lately(prefix_wish(1, "2001:db8:1::/56"))}));
+    EXPECT_FALSE(overtakes(claim(prefix_wish(4, "2001:db8:2::/56")),
+                           {{}, given_lately(prefix_wish(3, "2001:db8:2:10::/60"))}));
+    EXPECT_EQ(bed_->rows(LeaseKind::Pd).size(), 2U);
+}
+
+TEST_P(RepairContract, APrefixIsNotRestoredIfAnOverlappingOneWasGivenSinceTheDecision) {
+    const auto is_restored = [&](const Lease& lost, const Lease& rival) {
+        const RowSwap swap{{}, given_lately(lost)};
+        EXPECT_EQ(commit(claim(rival)).kind, kApplied);
+        return swap_alone(*bed_->session(), swap);
+    };
+    EXPECT_FALSE(
+        is_restored(prefix_wish(1, "2001:db8:1::/56"), prefix_wish(2, "2001:db8:1:10::/60")));
+    EXPECT_FALSE(
+        is_restored(prefix_wish(3, "2001:db8:2:10::/60"), prefix_wish(4, "2001:db8:2::/56")));
+    EXPECT_TRUE(
+        is_restored(prefix_wish(5, "2001:db8:3:10::/60"), prefix_wish(6, "2001:db8:3::/60")));
+    EXPECT_EQ(bed_->rows(LeaseKind::Pd).size(), 4U);
 }
 
 TEST_P(RepairContract, RestoredLeasesCountTowardsTheirLimit) {

@@ -6,6 +6,7 @@
 #include <map>
 
 #include "domain/lease_marks.h"
+#include "domain/overlap.h"
 #include "store/events/change_events.h"
 #include "store/memory/memory_lease_store.h"
 #include "store/repair/restore_rule.h"
@@ -15,15 +16,17 @@
 namespace leasehold::test {
 namespace {
 
+constexpr std::array kOverlappingPrefixes = {"2001:db8::/56", "2001:db8::/60",
+                                             "2001:db8:0:10::/60"};
+
 /// Ignores the renewal of a lease that it does not know, as one that keeps routes or bills would.
 struct StrictSubscriber : EventListener {
     bool listens(Family /*family*/) const override { return true; }
     void committed(std::span<const LeaseEvent> events) override {
         if (!is_connected) return;
         for (const LeaseEvent& event : events) {
-            const Ip& at = event.lease.address;
-            story += "  event " + std::to_string(static_cast<int>(event.kind)) + " of " +
-                     at.text() + "\n";
+            const std::string at = key_of(event.lease);
+            story += "  event " + std::to_string(static_cast<int>(event.kind)) + " of " + at + "\n";
             if (event.kind == LeaseEventKind::Assigned) {
                 names[at] = event.lease.hostname;
             } else if (event.kind != LeaseEventKind::Renewed) {
@@ -34,14 +37,21 @@ struct StrictSubscriber : EventListener {
         }
     }
 
-    std::map<Ip, std::string> names;
+    std::string key_of(const Lease& lease) const {
+        return knows_lengths ? space_of(lease).text() : lease.address.text();
+    }
+
+    std::map<std::string, std::string> names;
+    bool knows_lengths = false;  ///< as a routing table does
     bool is_connected = true;
     std::string story;
 };
 
 class RandomFailover {
   public:
-    explicit RandomFailover(std::uint64_t seed) : random_(seed) {}
+    explicit RandomFailover(std::uint64_t seed) : random_(seed) {
+        subscriber_->knows_lengths = random_.chance(1, 2);
+    }
 
     /// Returns false if the repair reports a conflict, after which events promise nothing.
     bool play(std::size_t late_frontends) {
@@ -70,10 +80,12 @@ class RandomFailover {
         return true;
     }
 
-    std::map<Ip, std::string> names_in_table() const {
-        std::map<Ip, std::string> names;
+    std::map<std::string, std::string> names_in_table() const {
+        std::map<std::string, std::string> names;
         for (const Lease& row : database_.rows()) {
-            if (is_reported(row) && !row.owner.empty()) names[row.address] = row.hostname;
+            if (is_reported(row) && !row.owner.empty()) {
+                names[subscriber_->key_of(row)] = row.hostname;
+            }
         }
         return names;
     }
@@ -105,16 +117,22 @@ class RandomFailover {
         const unsigned number = 1 + one_of(2), frontend = one_of(3);
         Lease wanted = wish(number, address(1 + one_of(2)));
         wanted.hostname = "pc" + std::to_string(number) + (random_.chance(1, 4) ? "-new" : "");
+        // Only DHCPv4 writes offers.
+        if (step == Step::Offer && (registers_ || delegates_)) return;
         if (registers_) {
-            // A client may register many addresses, but none in a pool that needs offers.
-            if (step == Step::Offer) return;
             wanted.state = LeaseState::Registered;
+            // A client may register many addresses.
             wanted.owner.push_back(wanted.address.bytes().back());
+        } else if (delegates_) {
+            const Prefix prefix = *Prefix::from_text(kOverlappingPrefixes.at(one_of(3)));
+            wanted.kind = LeaseKind::Pd;
+            wanted.address = prefix.address;
+            wanted.prefix_length = prefix.length;
         }
         const Writes writes = writes_for(step, wanted);
         if (writes.empty()) return;
         tell("step " + std::to_string(static_cast<int>(step)) + " of " + wanted.hostname + " for " +
-             wanted.address.text() + " on frontend " + std::to_string(frontend));
+             space_of(wanted).text() + " on frontend " + std::to_string(frontend));
         const std::uint64_t id =
             step == Step::Offer ? kOpenOfferMark.put_on(write_id()) : write_id();
         const Outcome outcome = database_.apply({&writes, 1}, {&id, 1}).front();
@@ -135,10 +153,11 @@ class RandomFailover {
         wanted.valid_lifetime = offers ? kOpenOfferSeconds : lifetime_;
         wanted.fqdn_forward = !offers;
         Writes writes{{}, {{wanted, offers, offers}}};
-        if (own != rows.end() && own->address != wanted.address) {
+        if (own != rows.end() && space_of(*own) != space_of(wanted)) {
             writes.changes.push_back(let_go(*own));
             // DHCPv6 holds the old address of a client that moves.
-            if (has_lease && random_.chance(1, 2)) writes.changes.back().hold_seconds = kLifetime;
+            const bool may_hold = has_lease && own->address != wanted.address;
+            if (may_hold && random_.chance(1, 2)) writes.changes.back().hold_seconds = kLifetime;
         }
         return writes;
     }
@@ -161,7 +180,7 @@ class RandomFailover {
 
     Random random_;
     const std::uint32_t lifetime_ = random_.chance(1, 4) ? kInfiniteLifetime : kLifetime;
-    const bool registers_ = random_.chance(1, 8);
+    const bool registers_ = random_.chance(1, 8), delegates_ = random_.chance(1, 3);
     DatabaseTime now_ = DatabaseTime{} + seconds(1'000'000);
     std::shared_ptr<StrictSubscriber> subscriber_ = std::make_shared<StrictSubscriber>();
     MemoryDatabase database_{[this] { return now_; }, {.listener = subscriber_}};

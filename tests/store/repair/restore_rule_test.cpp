@@ -116,6 +116,17 @@ TEST(RestoreRule, ALateReleaseEndsNoInfiniteLeaseThatItsClientMayHaveTakenAgain)
     EXPECT_EQ(live_after({stored}, {ended}, kTooLate), std::vector{stored});
 }
 
+TEST(RestoreRule, ALateGrantConflictsWithTheInfiniteLeaseThatWasReleasedForIt) {
+    const std::vector stored{without_end(given_at(1, 1, address(1)))};
+    const std::vector lost{released_at(50, stored[0]), given_at(60, 2, address(1))};
+    EXPECT_EQ(live_after(stored, lost, kInTime), std::vector{lost[1]});
+    EXPECT_EQ(live_after(stored, lost, kTooLate), stored);
+    const auto conflicts = decide_restore(lost, stored, kTooLate).conflicts;
+    ASSERT_EQ(conflicts.size(), 1U);
+    EXPECT_EQ(conflicts[0].lost, lost[1]);
+    EXPECT_EQ(conflicts[0].holder, stored[0]);
+}
+
 TEST(RestoreRule, TheRenewalOfAnOldInfiniteLeaseIsNoOldEvent) {
     const Lease stored = without_end(given_at(-900'000, 1, address(1)));
     Lease renewed = stored;
