@@ -362,12 +362,11 @@ TEST_P(RepairContract, ALateFrontendCorrectsTheEventsOfWritesThatItDoesNotRepeat
         return bed_->sql("SELECT " + column + " FROM lease ORDER BY address").rows;
     };
     const auto untouched = versions();
-    const auto records = [&] { return bed_->sql("SELECT address FROM lease_change").rows.size(); };
-    const std::size_t recorded = records();
+    run("DELETE FROM lease_change");  // it would ignore a second record of the same write
 
     EXPECT_TRUE(comes_back(late));
     EXPECT_TRUE(versions() == untouched);
-    EXPECT_EQ(records(), recorded);
+    EXPECT_TRUE(bed_->sql("SELECT address FROM lease_change").rows.empty());
     EXPECT_TRUE(bed_->sql("SELECT request_id FROM dns_request").rows.empty());
     const std::vector<LeaseEvent> events = new_events(id);
     ASSERT_EQ(events.size(), 2U);
