@@ -21,6 +21,9 @@ constexpr unsigned kRepeatBatchesMax = 8;
 constexpr std::size_t kRepeatBatchMax = 256;
 /// A single row is given up after so many failures.
 constexpr unsigned kRepeatFailuresMax = 8;
+/// Until a repeat has met locks for so long, they count as no failure. They may be those of a
+/// frozen frontend, whose transaction the database ends after 10 s.
+constexpr Duration kLockPatience = seconds(15);
 /// A new session looks for so many of the latest writes: the last batch of each of several workers.
 constexpr std::int64_t kLastWrites = 256;
 
@@ -52,10 +55,11 @@ std::string holder_of(const Lease& lease) {
     return "a client that declined it";
 }
 
+std::string leased(const Lease& lease) {
+    return lease.kind == LeaseKind::Pd ? space_of(lease).text() : lease.address.text();
+}
+
 std::string conflict_text(const RestoreConflict& conflict) {
-    const auto leased = [](const Lease& lease) {
-        return lease.kind == LeaseKind::Pd ? space_of(lease).text() : lease.address.text();
-    };
     return "the failover lost the lease of " + leased(conflict.lost) + " to " +
            holder_of(conflict.lost) + ", and the database now has " + leased(conflict.holder) +
            " for " + holder_of(conflict.holder) +
@@ -255,6 +259,7 @@ FailoverRepair::Step FailoverRepair::repeat_writes(RepairTables& tables, const B
         repeat.done_until = written_in(ledger, before.own);
         repeat.batch_size = kRepeatBatchMax;
         repeat.counts.conflicts = repeat.counts.refused = 0;
+        repeat.conflicts.clear();
     }
     RestoreTerms terms = terms_in(ledger, before.own.row.instance);
     terms.is_late = terms.is_late || is_late;
@@ -283,6 +288,7 @@ SessionResult<bool> FailoverRepair::repeat_batch(RepairTables& tables, const Res
     repeat.counts.has_gap = repeat.counts.has_gap || batch.has_gap;
     if (batch.rows.empty()) {
         repeat.done_until = batch.last;
+        report_conflicts(repeat);
         return true;
     }
     RestoreDecision decision;
@@ -296,8 +302,18 @@ SessionResult<bool> FailoverRepair::repeat_batch(RepairTables& tables, const Res
     if (!written && ends_session(written.error())) return written;
     if (!written.value_or(false)) {
         repeat.batch_size = std::max<std::size_t>(batch.rows.size() / 2, 1);
+        if (!written && written.error().cause == SessionError::Cause::Lock) {
+            const DatabaseTime since = repeat.first_lock_at.value_or(terms.now);
+            repeat.first_lock_at = since;
+            if (terms.now < since + kLockPatience) return false;
+        }
         if (batch.rows.size() > 1 || ++repeat.failures < kRepeatFailuresMax) return false;
         ++repeat.counts.refused;
+        lock.lock();
+        notes_(RepairNote::Incomplete,
+               "this frontend cannot repeat its write of " + leased(batch.rows.front()) + ": " +
+                   (written ? "other sessions keep changing it" : written.error().message));
+        lock.unlock();
         decision = {};
     }
     if (auto done = tables.restore_slots(batch.with_slots); !done) {
@@ -308,14 +324,21 @@ SessionResult<bool> FailoverRepair::repeat_batch(RepairTables& tables, const Res
     repeat.failures = 0;
     const auto restored = std::ranges::count_if(decision.swaps, &RowSwap::changes_row);
     repeat.counts.restored += restored;
-    repeat.counts.conflicts += std::ssize(decision.conflicts);
+    for (const Lease& row : batch.rows) repeat.conflicts.erase(row.address);
+    for (const RestoreConflict& each : decision.conflicts) {
+        repeat.conflicts.emplace(each.lost.address, conflict_text(each));
+    }
     lock.lock();
     status_.restored += static_cast<std::size_t>(restored);
-    status_.conflicts += decision.conflicts.size();
-    for (const RestoreConflict& each : decision.conflicts) {
-        notes_(RepairNote::Conflict, conflict_text(each));
-    }
     return false;
+}
+
+void FailoverRepair::report_conflicts(Repeat& repeat) {
+    const auto conflicts = std::exchange(repeat.conflicts, {});
+    repeat.counts.conflicts += std::ssize(conflicts);
+    const std::lock_guard lock(mutex_);
+    status_.conflicts += conflicts.size();
+    for (const auto& [address, text] : conflicts) notes_(RepairNote::Conflict, text);
 }
 
 Admission FailoverRepair::unguarded(const std::string& why) {

@@ -8,6 +8,7 @@
 
 #include <atomic>
 #include <functional>
+#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -88,6 +89,9 @@ class FailoverRepair {
         std::optional<std::int64_t> done_until;  ///< nullopt: start from the ledger's number
         std::size_t batch_size = 0;
         unsigned failures = 0;  ///< of the current row alone
+        std::optional<DatabaseTime> first_lock_at;
+        /// By address. They are reported at the end, since a later write may have ended the lease.
+        std::map<Ip, std::string> conflicts;
     };
     /// The frontend's state just before it read a ledger.
     struct Before {
@@ -106,6 +110,7 @@ class FailoverRepair {
     Step repeat_writes(RepairTables& tables, const Before& before, const Ledger& ledger);
     SessionResult<bool> repeat_batch(RepairTables& tables, const RestoreTerms& terms,
                                      Repeat& repeat);
+    void report_conflicts(Repeat& repeat);
     SessionResult<bool> misses_last_writes(RepairTables& tables, const Before& before,
                                            const Ledger& ledger);
     SessionResult<void> beat(RepairTables& tables, const Before& before, const Ledger& ledger,

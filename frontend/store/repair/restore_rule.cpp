@@ -39,8 +39,6 @@ class RestoreMerge {
             if (before != after) swaps.emplace(address, RowSwap{std::move(before), after});
         }
         const auto correct = [&](const Lease& lost) {
-            // A conflict leaves the repair incomplete, so subscribers must read all leases again.
-            if (conflicts_.contains(lost.address)) return;
             RowSwap& swap = swaps.try_emplace(lost.address, lock_for(lost)).first->second;
             if (std::ranges::count(swap.superseded, lost) == 0) swap.superseded.push_back(lost);
         };
@@ -108,6 +106,8 @@ class RestoreMerge {
 
     /// True if no other event is sure to correct the subscribers that know this superseded write.
     bool may_mislead(const Lease& lost) const {
+        // A conflict leaves the repair incomplete, so subscribers must read all leases again.
+        if (conflicts_.contains(lost.address)) return false;
         const Lease* row = at(lost.address);
         if (row == nullptr) return true;
         if (row->changed_at == lost.changed_at) return false;

@@ -234,6 +234,24 @@ TEST_P(RepairContract, ALateFrontendIsReportedAndTakesNoAddressBack) {
     }
 }
 
+TEST_P(RepairContract, ALateFrontendReportsNoConflictForALeaseThatItEndedManyWritesLater) {
+    Frontend one = start("one"), late = start("late");
+    stop_replication();
+    const Lease ended = write(late, claim(1, address(1))).claimed.at(0);
+    for (unsigned n = 10; n < 310; ++n) write(late, claim(n, address(n)));
+    write(late, change(release(ended)));
+    fail_over();
+    EXPECT_FALSE(comes_back(one));
+    pass_deadline();
+    EXPECT_TRUE(comes_back(one));
+    const Lease newer = write(one, claim(2, address(1))).claimed.at(0);
+
+    EXPECT_TRUE(comes_back(late));
+    EXPECT_EQ(row_at(address(1)), newer);
+    EXPECT_EQ(notes_.count(RepairNote::Conflict), 0U);
+    EXPECT_TRUE(late.repair->status().last.value().may_be_missing.empty());
+}
+
 TEST_P(RepairContract, AFrontendThatHasLeftIsNotAwaitedAndAcknowledgesNothing) {
     Frontend one = start("one"), gone = start("gone");
     gone.store.all.failover->leave();

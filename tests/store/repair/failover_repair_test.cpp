@@ -5,11 +5,11 @@
 namespace leasehold {
 namespace {
 
-/// A ledger in memory, whose writes can be refused. There are no leases.
+/// A ledger in memory, whose writes can be refused. It finds no leases.
 class LedgerInMemory final : public RepairTables {
   public:
     Ledger ledger;
-    bool is_full = false;
+    bool is_full = false, has_locked_leases = false;
 
     SessionResult<Ledger> read_ledger() override { return ledger; }
     SessionResult<bool> write_ledger(const Ledger&, const Ledger& wanted) override {
@@ -22,7 +22,12 @@ class LedgerInMemory final : public RepairTables {
         return written();
     }
     SessionResult<std::vector<Lease>> read_rows(const WantedRows&) override { return {}; }
-    SessionResult<bool> swap_rows(std::span<const RowSwap>) override { return written(); }
+    SessionResult<bool> swap_rows(std::span<const RowSwap>) override {
+        if (!has_locked_leases) return written();
+        SessionError error{SessionError::Kind::Retry, "lock timeout"};
+        error.cause = SessionError::Cause::Lock;
+        return tl::unexpected(error);
+    }
 
   private:
     SessionResult<bool> written() const {
@@ -46,6 +51,48 @@ TEST(FailoverRepair, AMemberThatCannotRaiseTheBarrierDoesNotServe) {
     tables.is_full = false;
     EXPECT_EQ(repair.admit(tables, {}).value().kind, Admission::Kind::Open);
     EXPECT_EQ(repair.status().failovers, 1U);
+}
+
+/// A frontend whose only lease was lost, and is locked when it tries to repeat it.
+class LockedRepair : public ::testing::Test {
+  protected:
+    void SetUp() override {
+        tables_.ledger.now = DatabaseTime{} + seconds(1'000'000);
+        const Epoch epoch = repair_.admit(tables_, {}).value().epoch;
+        Lease lease;
+        lease.address = Ip::from_text("192.0.2.1").value();
+        lease.expires_at = DatabaseTime::never();
+        lease.changed_at = tables_.ledger.now;
+        ASSERT_TRUE(repair_.remember(epoch, lease));
+        tables_.ledger.server = 2;
+        tables_.has_locked_leases = true;
+    }
+    bool serves_within(int seconds_max) {
+        for (int second = 0; second < seconds_max; ++second) {
+            if (repair_.admit(tables_, {}).value().kind == Admission::Kind::Open) return true;
+            tables_.ledger.now = tables_.ledger.now + seconds(1);
+        }
+        return false;
+    }
+
+    LedgerInMemory tables_;
+    std::string log_;
+    FailoverRepair repair_{"one", Random(1),
+                           [this](RepairNote, const std::string& line) { log_ += line + "\n"; }};
+};
+
+TEST_F(LockedRepair, OutwaitsTheTransactionOfAFrozenFrontend) {
+    EXPECT_FALSE(serves_within(12));
+    tables_.has_locked_leases = false;
+    EXPECT_TRUE(serves_within(2));
+    EXPECT_EQ(repair_.status().restored, 1U);
+}
+
+TEST_F(LockedRepair, GivesUpALeaseThatStaysLockedAndNamesIt) {
+    EXPECT_TRUE(serves_within(20));
+    EXPECT_EQ(repair_.status().restored, 0U);
+    EXPECT_NE(log_.find("192.0.2.1: lock timeout"), std::string::npos) << log_;
+    EXPECT_NE(log_.find("the database refused 1 lease"), std::string::npos) << log_;
 }
 
 TEST(FailoverRepair, RefusesTheOldPrimaryAlsoAfterARestartThatKeptItsWrites) {
