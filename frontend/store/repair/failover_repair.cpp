@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 #include "domain/lease_marks.h"
-#include "domain/overlap.h"
+#include "store/repair/restore_texts.h"
 #include "store/repair/saved_run.h"
 
 namespace leasehold {
@@ -45,25 +45,6 @@ bool is_in_failover(const Ledger& ledger, const OwnRecord& own) {
     if (own.row.epoch == 0) return false;
     const Standing standing = standing_in(ledger, own);
     return ledger.has_barrier() || standing == Standing::WentBack || standing == Standing::Behind;
-}
-
-std::string holder_of(const Lease& lease) {
-    if (!lease.client_id.empty() && (lease.kind != LeaseKind::V4 || lease.hwaddr.empty())) {
-        return "client " + to_hex(lease.client_id, ':');
-    }
-    if (!lease.hwaddr.empty()) return "client " + to_hex(lease.hwaddr, ':');
-    return "a client that declined it";
-}
-
-std::string leased(const Lease& lease) {
-    return lease.kind == LeaseKind::Pd ? space_of(lease).text() : lease.address.text();
-}
-
-std::string conflict_text(const RestoreConflict& conflict) {
-    return "the failover lost the lease of " + leased(conflict.lost) + " to " +
-           holder_of(conflict.lost) + ", and the database now has " + leased(conflict.holder) +
-           " for " + holder_of(conflict.holder) +
-           ". The first client may use it until its next renewal; restart that client to end this";
 }
 
 RestoreTerms terms_in(const Ledger& ledger, std::int64_t instance) {
@@ -311,8 +292,8 @@ SessionResult<bool> FailoverRepair::repeat_batch(RepairTables& tables, const Res
         ++repeat.counts.refused;
         lock.lock();
         notes_(RepairNote::Incomplete,
-               "this frontend cannot repeat its write of " + leased(batch.rows.front()) + ": " +
-                   (written ? "other sessions keep changing it" : written.error().message));
+               refused_write_text(batch.rows.front(), written ? "other sessions keep changing it"
+                                                              : written.error().message));
         lock.unlock();
         decision = {};
     }
