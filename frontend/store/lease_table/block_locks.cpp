@@ -21,6 +21,13 @@ std::int64_t block_lock_key(std::uint64_t bits, unsigned length) {
 
 }  // namespace
 
+std::vector<const Claim*> pointers_to(const std::vector<Claim>& claims) {
+    std::vector<const Claim*> pointers;
+    pointers.reserve(claims.size());
+    for (const Claim& claim : claims) pointers.push_back(&claim);
+    return pointers;
+}
+
 BoundStatement lock_blocks_and_owners(std::span<const Claim* const> claims) {
     constexpr unsigned kStep = 8, kLongest = 64;
     std::map<std::int64_t, bool> exclusive;

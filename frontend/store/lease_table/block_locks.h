@@ -2,11 +2,15 @@
 // The advisory locks by which PostgreSQL's writers of new leases wait for each other.
 
 #include <span>
+#include <vector>
 
 #include "domain/exchange.h"
 #include "store/session.h"
 
 namespace leasehold {
+
+/// Locks and overlap checks take claims in this form.
+std::vector<const Claim*> pointers_to(const std::vector<Claim>& claims);
 
 /// PostgreSQL cannot see uncommitted rows, so a transaction locks the address blocks that contain
 /// its new leases. The lock is shared if the lease covers part of the block, and exclusive if it

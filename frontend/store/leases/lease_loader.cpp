@@ -8,6 +8,7 @@
 #include "base/check.h"
 #include "domain/overlap.h"
 #include "store/lease_store.h"
+#include "store/lease_table/block_locks.h"
 #include "store/lease_table/lease_row.h"
 #include "store/lease_table/lease_statements.h"
 #include "store/lease_table/screening.h"
@@ -88,13 +89,6 @@ std::vector<Claim> claims_for_room(Part part) {
         if (pending->needs_room) claims.push_back({pending->to_write});
     }
     return claims;
-}
-
-std::vector<const Claim*> pointers_to(const std::vector<Claim>& claims) {
-    std::vector<const Claim*> pointers;
-    pointers.reserve(claims.size());
-    for (const Claim& claim : claims) pointers.push_back(&claim);
-    return pointers;
 }
 
 /// Those of kLookUp and kList.

@@ -28,7 +28,10 @@ std::string conflict_text(const RestoreConflict& conflict) {
 }
 
 std::string refused_write_text(const Lease& row, const std::string& why) {
-    return "this frontend cannot repeat its write of " + leased(row) + ": " + why;
+    const std::string text = "this frontend cannot repeat its write of " + leased(row) + ": " + why;
+    if (row.state != LeaseState::Assigned) return text + ". That write had ended a lease";
+    return text + ". Remove that cause, then restart " + holder_of(row) +
+           " or wait for its next renewal";
 }
 
 }  // namespace leasehold

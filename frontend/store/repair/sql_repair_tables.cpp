@@ -57,11 +57,9 @@ std::vector<Argument> swapped_addresses(std::span<const RowSwap> swaps,
 SessionResult<void> lock_blocks(Session& session, std::span<const Lease> prefixes) {
     if (prefixes.empty() || session.dialect() != Dialect::Postgres) return {};
     std::vector<Claim> claims;
-    std::vector<const Claim*> pointers;
     claims.reserve(prefixes.size());
-    pointers.reserve(prefixes.size());
-    for (const Lease& prefix : prefixes) pointers.push_back(&claims.emplace_back(Claim{prefix}));
-    const BoundStatement locks = lock_blocks_and_owners(pointers);
+    for (const Lease& prefix : prefixes) claims.push_back({prefix});
+    const BoundStatement locks = lock_blocks_and_owners(pointers_to(claims));
     return session.run(*locks.statement, locks.arguments).map([](const Answer&) {});
 }
 

@@ -9,7 +9,7 @@ namespace {
 class LedgerInMemory final : public RepairTables {
   public:
     Ledger ledger;
-    bool is_full = false, has_locked_leases = false;
+    bool is_full = false, has_locked_leases = false, has_changing_leases = false;
 
     SessionResult<Ledger> read_ledger() override { return ledger; }
     SessionResult<bool> write_ledger(const Ledger&, const Ledger& wanted) override {
@@ -23,6 +23,7 @@ class LedgerInMemory final : public RepairTables {
     }
     SessionResult<std::vector<Lease>> read_rows(const WantedRows&) override { return {}; }
     SessionResult<bool> swap_rows(std::span<const RowSwap>) override {
+        if (has_changing_leases) return false;
         if (!has_locked_leases) return written();
         SessionError error{SessionError::Kind::Retry, "lock timeout"};
         error.cause = SessionError::Cause::Lock;
@@ -61,6 +62,7 @@ class LockedRepair : public ::testing::Test {
         const Epoch epoch = repair_.admit(tables_, {}).value().epoch;
         Lease lease;
         lease.address = Ip::from_text("192.0.2.1").value();
+        lease.hwaddr = {2, 0, 0, 0, 0, 1};
         lease.expires_at = DatabaseTime::never();
         lease.changed_at = tables_.ledger.now;
         ASSERT_TRUE(repair_.remember(epoch, lease));
@@ -92,7 +94,14 @@ TEST_F(LockedRepair, GivesUpALeaseThatStaysLockedAndNamesIt) {
     EXPECT_TRUE(serves_within(20));
     EXPECT_EQ(repair_.status().restored, 0U);
     EXPECT_NE(log_.find("192.0.2.1: lock timeout"), std::string::npos) << log_;
+    EXPECT_NE(log_.find("restart client 02:00:00:00:00:01"), std::string::npos) << log_;
     EXPECT_NE(log_.find("the database refused 1 lease"), std::string::npos) << log_;
+}
+
+TEST_F(LockedRepair, GivesUpALeaseThatKeepsChangingWithoutWaitingForLocks) {
+    tables_.has_changing_leases = true;
+    EXPECT_TRUE(serves_within(5));
+    EXPECT_NE(log_.find("192.0.2.1: other sessions keep changing it"), std::string::npos) << log_;
 }
 
 TEST(FailoverRepair, RefusesTheOldPrimaryAlsoAfterARestartThatKeptItsWrites) {
