@@ -31,6 +31,19 @@ TEST(JsonScan, CountsValuesAndFindsTheCommand) {
     EXPECT_EQ(scan.command(), "config-set");
 }
 
+TEST(JsonScan, SkipsBlanksOnlyBetweenTokens) {
+    const std::string text = R"(  {  "a\\"  :  [  ],  /* *  / */  "command"  :  "  a  b  "  }  )";
+    for (std::size_t cut = 0; cut <= text.size(); ++cut) {
+        JsonScan scan;
+        scan.add(text.substr(0, cut));
+        EXPECT_EQ(scan.add(text.substr(cut)), State::Complete) << cut;
+        EXPECT_EQ(scan.values(), 2U) << cut;
+        EXPECT_EQ(scan.command(), "  a  b  ") << cut;
+    }
+    EXPECT_EQ(scan("    "), State::Open);
+    EXPECT_EQ(scan("{/ * */}"), State::Wrong);
+}
+
 TEST(JsonScan, RefusesWhatCannotBecomeAMap) {
     for (const std::string_view text :
          {"version-get", "\"a\"", "}", "GET / HTTP/1.1", "/x", "{/x"}) {
