@@ -6,7 +6,6 @@
 
 #include "base/text.h"
 #include "domain/lease_marks.h"
-#include "store/repair/restore_texts.h"
 #include "store/repair/saved_run.h"
 
 namespace leasehold {
@@ -18,18 +17,8 @@ constexpr Duration kBeatPeriod = milliseconds(900);
 constexpr unsigned kLedgerRoundsMax = 20;
 /// One admit() repeats at most so many batches, which keeps it well within a call's deadline.
 constexpr unsigned kRepeatBatchesMax = 8;
-constexpr std::size_t kRepeatBatchMax = 256;
-/// A single row is given up after so many failures.
-constexpr unsigned kRepeatFailuresMax = 8;
-/// Until a repeat has met locks for so long, they count as no failure. They may be those of a
-/// frozen frontend, whose transaction the database ends after 10 s.
-constexpr Duration kLockPatience = seconds(15);
 /// A new session looks for so many of the latest writes: the last batch of each of several workers.
 constexpr std::int64_t kLastWrites = 256;
-
-bool ends_session(const SessionError& error) {
-    return error.kind == SessionError::Kind::Lost || error.kind == SessionError::Kind::InDoubt;
-}
 
 /// Whether or not this frontend wins the race for the ledger, it reads the result next.
 SessionResult<std::optional<Admission>> amend(RepairTables& tables, const Ledger& seen,
@@ -221,7 +210,7 @@ FailoverRepair::Step FailoverRepair::repeat_writes(RepairTables& tables, const B
     if (before.generation != generation_) return std::nullopt;
     if (own_.repeating != ledger.state.epoch) {
         newest_epoch_ = own_.repeating = ledger.state.epoch;  // remember() refuses from here on
-        repeat_ = {};
+        repeater_ = {};
         ++generation_;
         ++status_.failovers;
         notes_(RepairNote::Noticed,
@@ -230,96 +219,41 @@ FailoverRepair::Step FailoverRepair::repeat_writes(RepairTables& tables, const B
                    std::to_string(kBarrierMax.us / seconds(1).us) + " s");
     }
     const std::uint64_t generation = generation_;
-    Repeat repeat = repeat_;
+    WriteRepeater repeater = repeater_;
     const bool is_late = is_late_;
     lock.unlock();
 
     const Ledger awaited = with_awaited(ledger, before.own);
     if (awaited != ledger) return amend(tables, ledger, awaited);
-    if (!repeat.done_until) {
-        repeat.done_until = written_in(ledger, before.own);
-        repeat.batch_size = kRepeatBatchMax;
-        repeat.counts.conflicts = repeat.counts.refused = 0;
-        repeat.conflicts.clear();
-    }
+    if (!repeater.has_started()) repeater.start(written_in(ledger, before.own));
     RestoreTerms terms = terms_in(ledger, before.own.row.instance);
     terms.is_late = terms.is_late || is_late;
-    SessionResult<bool> is_done = false;
-    for (unsigned i = 0; i < kRepeatBatchesMax && !is_done.value_or(true); ++i) {
-        is_done = repeat_batch(tables, terms, repeat);
+    const WriteRepeater::ReadWrites read = [this](std::int64_t after, std::size_t limit) {
+        const std::lock_guard reading(mutex_);
+        return memory_.read(after, limit);
+    };
+    const std::int64_t restored_before = repeater.counts().restored;
+    using enum WriteRepeater::Progress;
+    SessionResult<WriteRepeater::Progress> progress = GoesOn;
+    for (unsigned i = 0; i < kRepeatBatchesMax && progress == GoesOn; ++i) {
+        progress = repeater.step(tables, terms, read);
     }
-    const std::int64_t written = repeat.done_until.value_or(0);
-    // The server may have crashed, and lost the batches so far.
-    if (!is_done) repeat.done_until.reset();
     lock.lock();
+    status_.restored += static_cast<std::size_t>(repeater.counts().restored - restored_before);
+    report(repeater.take_findings());
     if (generation != generation_) return std::nullopt;
-    repeat_ = repeat;
+    repeater_ = repeater;
     lock.unlock();
-    if (!is_done) return tl::unexpected(is_done.error());
-    if (!*is_done) return barred;
-    return amend(tables, ledger, with_repair(ledger, before.own, written, repeat.counts));
+    if (!progress) return tl::unexpected(progress.error());
+    if (*progress != Done) return barred;
+    return amend(tables, ledger,
+                 with_repair(ledger, before.own, repeater.read_until(), repeater.counts()));
 }
 
-/// True if no write is left. A batch that fails is halved, so that one row cannot block the others.
-SessionResult<bool> FailoverRepair::repeat_batch(RepairTables& tables, const RestoreTerms& terms,
-                                                 Repeat& repeat) {
-    std::unique_lock lock(mutex_);
-    const WriteMemory::Rows batch = memory_.read(repeat.done_until.value_or(0), repeat.batch_size);
-    lock.unlock();
-    repeat.counts.has_gap = repeat.counts.has_gap || batch.has_gap;
-    if (batch.rows.empty()) {
-        repeat.done_until = batch.last;
-        report_conflicts(repeat);
-        return true;
-    }
-    RestoreDecision decision;
-    const SessionResult<bool> written =
-        tables.read_rows(rows_wanted_for(batch.rows)).and_then([&](const std::vector<Lease>& rows) {
-            decision = decide_restore(batch.rows, rows, terms);
-            batch.add_causes(decision.swaps);
-            return decision.swaps.empty() ? SessionResult<bool>(true)
-                                          : tables.swap_rows(decision.swaps);
-        });
-    if (!written && ends_session(written.error())) return written;
-    if (!written.value_or(false)) {
-        repeat.batch_size = std::max<std::size_t>(batch.rows.size() / 2, 1);
-        if (!written && written.error().cause == SessionError::Cause::Lock) {
-            const DatabaseTime since = repeat.first_lock_at.value_or(terms.now);
-            repeat.first_lock_at = since;
-            if (terms.now < since + kLockPatience) return false;
-        }
-        if (batch.rows.size() > 1 || ++repeat.failures < kRepeatFailuresMax) return false;
-        ++repeat.counts.refused;
-        lock.lock();
-        notes_(RepairNote::Incomplete,
-               refused_write_text(batch.rows.front(), written ? "other sessions keep changing it"
-                                                              : written.error().message));
-        lock.unlock();
-        decision = {};
-    }
-    if (auto done = tables.restore_slots(batch.with_slots); !done) {
-        return tl::unexpected(done.error());
-    }
-    repeat.done_until = batch.last;
-    repeat.batch_size = std::min(repeat.batch_size * 2, kRepeatBatchMax);
-    repeat.failures = 0;
-    const auto restored = std::ranges::count_if(decision.swaps, &RowSwap::changes_row);
-    repeat.counts.restored += restored;
-    for (const Lease& row : batch.rows) repeat.conflicts.erase(row.address);
-    for (const RestoreConflict& each : decision.conflicts) {
-        repeat.conflicts.emplace(each.lost.address, conflict_text(each));
-    }
-    lock.lock();
-    status_.restored += static_cast<std::size_t>(restored);
-    return false;
-}
-
-void FailoverRepair::report_conflicts(Repeat& repeat) {
-    const auto conflicts = std::exchange(repeat.conflicts, {});
-    repeat.counts.conflicts += std::ssize(conflicts);
-    const std::lock_guard lock(mutex_);
-    status_.conflicts += conflicts.size();
-    for (const auto& [address, text] : conflicts) notes_(RepairNote::Conflict, text);
+void FailoverRepair::report(const WriteRepeater::Findings& findings) {
+    for (const std::string& text : findings.refusals) notes_(RepairNote::Incomplete, text);
+    for (const std::string& text : findings.conflicts) notes_(RepairNote::Conflict, text);
+    status_.conflicts += findings.conflicts.size();
 }
 
 Admission FailoverRepair::unguarded(const std::string& why) {
@@ -346,7 +280,7 @@ void FailoverRepair::start_afresh(const Ledger& ledger) {
 void FailoverRepair::adopt(const Ledger& ledger) {
     const RepairMember& row = *ledger.find(own_.row.instance);
     if (own_.repeating == row.epoch) {
-        const auto restored = static_cast<std::size_t>(repeat_.counts.restored);
+        const auto restored = static_cast<std::size_t>(repeater_.counts().restored);
         notes_(RepairNote::Repaired, "this frontend has repeated its latest writes, and restored " +
                                          counted(restored, "lease"));
     }

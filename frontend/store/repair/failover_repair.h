@@ -8,7 +8,6 @@
 
 #include <atomic>
 #include <functional>
-#include <map>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -20,6 +19,7 @@
 #include "store/repair/repair_tables.h"
 #include "store/repair/server_choice.h"
 #include "store/repair/write_memory.h"
+#include "store/repair/write_repeater.h"
 
 namespace leasehold {
 
@@ -83,16 +83,6 @@ class FailoverRepair {
     FailoverStatus status() const;
 
   private:
-    /// The progress of repeating the writes for one epoch.
-    struct Repeat {
-        RepeatCounts counts;
-        std::optional<std::int64_t> done_until;  ///< nullopt: start from the ledger's number
-        std::size_t batch_size = 0;
-        unsigned failures = 0;  ///< of the current row alone
-        std::optional<DatabaseTime> first_lock_at;
-        /// By address. They are reported at the end, since a later write may have ended the lease.
-        std::map<Ip, std::string> conflicts;
-    };
     /// The frontend's state just before it read a ledger.
     struct Before {
         OwnRecord own;
@@ -108,9 +98,6 @@ class FailoverRepair {
     Step step(RepairTables& tables, const Before& before, const Ledger& ledger, Visit& visit);
     Step go_on(RepairTables& tables, const Before& before, const Ledger& ledger, Visit& visit);
     Step repeat_writes(RepairTables& tables, const Before& before, const Ledger& ledger);
-    SessionResult<bool> repeat_batch(RepairTables& tables, const RestoreTerms& terms,
-                                     Repeat& repeat);
-    void report_conflicts(Repeat& repeat);
     SessionResult<bool> misses_last_writes(RepairTables& tables, const Before& before,
                                            const Ledger& ledger);
     SessionResult<void> beat(RepairTables& tables, const Before& before, const Ledger& ledger,
@@ -124,6 +111,7 @@ class FailoverRepair {
     void adopt(const Ledger& ledger);
     void note_beat(const RepairMember& row);
     void publish(const Ledger& ledger);
+    void report(const WriteRepeater::Findings& findings);
     bool accepts(Epoch epoch) const;
 
     const RepairNotes notes_;
@@ -135,7 +123,7 @@ class FailoverRepair {
     Random random_;
     WriteMemory memory_;
     OwnRecord own_;
-    Repeat repeat_;
+    WriteRepeater repeater_;  ///< for the epoch in own_.repeating
     /// Changes with the frontend's epoch, which outdates the ledgers that were read before.
     std::uint64_t generation_ = 0;
     bool has_left_ = false, is_unguarded_ = false;

@@ -11,6 +11,10 @@
 
 namespace leasehold {
 
+inline bool ends_session(const SessionError& error) {
+    return error.kind == SessionError::Kind::Lost || error.kind == SessionError::Kind::InDoubt;
+}
+
 class RepairTables {
   public:
     virtual ~RepairTables() = default;
@@ -29,8 +33,8 @@ class RepairTables {
     /// stored row is no longer as it was seen, or a later prefix overlaps a restored one.
     virtual SessionResult<bool> swap_rows(std::span<const RowSwap> swaps) = 0;
     /// Gives restored leases the slots that these claims wrote (slots/slot_restore.h), and may be
-    /// repeated. It fails only if the session is lost: a limit must not hold up the leases. The
-    /// default suits tables without slots.
+    /// repeated. It fails only if the session is lost or has met a lock: a limit must not hold up
+    /// the leases. The default suits tables without slots.
     virtual SessionResult<void> restore_slots(std::span<const Claim> /*claims*/) { return {}; }
 };
 

@@ -212,14 +212,16 @@ SessionResult<void> SqlRepairTables::restore_slots(std::span<const Claim> claims
     using enum SessionError::Kind;
     constexpr unsigned kTriesMax = 8;
     // Other frontends may be restoring slots of the same classes.
-    for (unsigned tries = 0; tries < kTriesMax && !claims.empty(); ++tries) {
+    for (unsigned tries = 0; tries < kTriesMax; ++tries) {
         const auto done = in_transaction(session_, [&] {
             return write_lost_slots(session_, claims, options_.skew_margin, random_);
         });
         if (done.value_or(false)) break;
-        if (done || done.error().kind == Retry) continue;
-        if (!session_.connected()) return tl::unexpected(done.error());
-        break;
+        if (done) continue;
+        if (done.error().cause == SessionError::Cause::Lock || !session_.connected()) {
+            return tl::unexpected(done.error());
+        }
+        if (done.error().kind != Retry) break;
     }
     return {};
 }

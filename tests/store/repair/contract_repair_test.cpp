@@ -463,6 +463,22 @@ TEST_P(RepairContract, ALeaseGetsItsSlotBackAfterAnotherFrontendHasRestoredItsRo
     EXPECT_FALSE(lease_on_line(one, 3));
 }
 
+TEST_P(RepairContract, ALeaseGetsItsSlotBackAfterALockOnItsRowHasEnded) {
+    Frontend one = start("one"), two = start("two");
+    stop_replication();
+    ASSERT_TRUE(lease_on_line(one, 1) && lease_on_line(one, 2));
+    ASSERT_TRUE(two.store->remember(*row_at(address(1))));
+    fail_over();
+    EXPECT_FALSE(comes_back(two));
+    ASSERT_TRUE(standby_->begin());
+    run("SELECT address FROM lease FOR UPDATE");
+    reconnect(one);
+    EXPECT_FALSE(one.store.all.failover->watch());
+    standby_->rollback();
+    EXPECT_TRUE(comes_back(one));
+    EXPECT_FALSE(lease_on_line(one, 3));
+}
+
 INSTANTIATE_TEST_SUITE_P(, RepairContract, ::testing::Values(BedKind::Postgres, BedKind::MariaDb),
                          bed_name);
 

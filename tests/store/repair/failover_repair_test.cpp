@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <set>
+
 namespace leasehold {
 namespace {
 
@@ -9,7 +11,11 @@ namespace {
 class LedgerInMemory final : public RepairTables {
   public:
     Ledger ledger;
-    bool is_full = false, has_locked_leases = false, has_changing_leases = false;
+    bool is_full = false, has_changing_leases = false;
+    std::set<Ip> locked_leases, locked_slots;
+    unsigned lock_waits = 0;
+    std::vector<Lease> restored;
+    std::set<Ip> restored_slots;
 
     SessionResult<Ledger> read_ledger() override { return ledger; }
     SessionResult<bool> write_ledger(const Ledger&, const Ledger& wanted) override {
@@ -22,15 +28,30 @@ class LedgerInMemory final : public RepairTables {
         return written();
     }
     SessionResult<std::vector<Lease>> read_rows(const WantedRows&) override { return {}; }
-    SessionResult<bool> swap_rows(std::span<const RowSwap>) override {
+    SessionResult<bool> swap_rows(std::span<const RowSwap> swaps) override {
         if (has_changing_leases) return false;
-        if (!has_locked_leases) return written();
-        SessionError error{SessionError::Kind::Retry, "lock timeout"};
-        error.cause = SessionError::Cause::Lock;
-        return tl::unexpected(error);
+        for (const RowSwap& swap : swaps) {
+            if (locked_leases.contains(swap.after.address)) return wait_for_lock();
+        }
+        for (const RowSwap& swap : swaps) restored.push_back(swap.after);
+        return written();
+    }
+    SessionResult<void> restore_slots(std::span<const Claim> claims) override {
+        for (const Claim& claim : claims) {
+            if (locked_slots.contains(claim.lease.address)) return wait_for_lock();
+        }
+        for (const Claim& claim : claims) restored_slots.insert(claim.lease.address);
+        return {};
     }
 
   private:
+    /// Takes a second, as on InnoDB.
+    tl::unexpected<SessionError> wait_for_lock() {
+        ++lock_waits;
+        ledger.now = ledger.now + seconds(1);
+        return tl::unexpected(
+            SessionError{SessionError::Kind::Retry, "lock timeout", SessionError::Cause::Lock});
+    }
     SessionResult<bool> written() const {
         if (!is_full) return true;
         return tl::unexpected(SessionError{SessionError::Kind::Unusable, "the disk is full"});
@@ -54,25 +75,41 @@ TEST(FailoverRepair, AMemberThatCannotRaiseTheBarrierDoesNotServe) {
     EXPECT_EQ(repair.status().failovers, 1U);
 }
 
-/// A frontend whose only lease was lost, and is locked when it tries to repeat it.
+/// A frontend whose leases were lost. Some are locked when it tries to repeat them.
 class LockedRepair : public ::testing::Test {
   protected:
+    static constexpr unsigned kLeases = 600;
+
     void SetUp() override {
         tables_.ledger.now = DatabaseTime{} + seconds(1'000'000);
-        const Epoch epoch = repair_.admit(tables_, {}).value().epoch;
+        epoch_ = repair_.admit(tables_, {}).value().epoch;
+        for (unsigned n = 1; n <= kLeases; ++n) lose(n, LeaseState::Assigned);
+        tables_.ledger.server = 2;
+    }
+    static Ip address(unsigned n) {
+        return Ip::from_text("10.0." + std::to_string(n / 256) + "." + std::to_string(n % 256))
+            .value();
+    }
+    void lose(unsigned n, LeaseState state) {
         Lease lease;
-        lease.address = Ip::from_text("192.0.2.1").value();
-        lease.hwaddr = {2, 0, 0, 0, 0, 1};
+        lease.address = address(n);
+        lease.hwaddr = {2, 0, 0, 0, 0, static_cast<std::uint8_t>(n)};
+        lease.state = state;
         lease.expires_at = DatabaseTime::never();
         lease.changed_at = tables_.ledger.now;
-        ASSERT_TRUE(repair_.remember(epoch, lease));
-        tables_.ledger.server = 2;
-        tables_.has_locked_leases = true;
+        const Writes writes{{}, {{.lease = lease, .slots = {{.class_hash = n}}}}};
+        const Outcome outcome{Outcome::Kind::Applied, {lease}, {}};
+        ASSERT_TRUE(repair_.remember(epoch_, {&outcome, 1}, {&writes, 1}));
     }
-    bool serves_within(int seconds_max) {
-        for (int second = 0; second < seconds_max; ++second) {
-            if (repair_.admit(tables_, {}).value().kind == Admission::Kind::Open) return true;
-            tables_.ledger.now = tables_.ledger.now + seconds(1);
+    /// Asks as often as a barred session does.
+    bool serves_within(Duration time) {
+        const DatabaseTime end = tables_.ledger.now + time;
+        while (tables_.ledger.now < end) {
+            tables_.lock_waits = 0;
+            const Admission admission = repair_.admit(tables_, {}).value();
+            EXPECT_LE(tables_.lock_waits, 1U) << "more would exceed the call's deadline";
+            if (admission.kind == Admission::Kind::Open) return true;
+            tables_.ledger.now = tables_.ledger.now + milliseconds(50);
         }
         return false;
     }
@@ -81,27 +118,64 @@ class LockedRepair : public ::testing::Test {
     std::string log_;
     FailoverRepair repair_{"one", Random(1),
                            [this](RepairNote, const std::string& line) { log_ += line + "\n"; }};
+    Epoch epoch_ = 0;
 };
 
 TEST_F(LockedRepair, OutwaitsTheTransactionOfAFrozenFrontend) {
-    EXPECT_FALSE(serves_within(12));
-    tables_.has_locked_leases = false;
-    EXPECT_TRUE(serves_within(2));
-    EXPECT_EQ(repair_.status().restored, 1U);
+    tables_.locked_leases = {address(2)};
+    EXPECT_FALSE(serves_within(seconds(12)));
+    tables_.locked_leases.clear();
+    EXPECT_TRUE(serves_within(seconds(1)));
+    EXPECT_EQ(repair_.status().restored, kLeases);
+    EXPECT_EQ(tables_.restored_slots.size(), kLeases);
+}
+
+TEST_F(LockedRepair, RestoresTheOtherLeasesBeforeTheBarrierEnds) {
+    tables_.locked_leases = {address(2), address(3)};
+    EXPECT_FALSE(serves_within(seconds(8)));
+    EXPECT_EQ(repair_.status().restored, kLeases - 2);
+    EXPECT_EQ(tables_.restored_slots.size(), kLeases - 2);
+}
+
+TEST_F(LockedRepair, RepeatsTheWritesOfALockedAddressInTheirOrder) {
+    lose(2, LeaseState::Released);
+    tables_.locked_leases = {address(2)};
+    EXPECT_FALSE(serves_within(milliseconds(2500)));
+    tables_.locked_leases.clear();
+    EXPECT_TRUE(serves_within(seconds(5)));
+    std::erase_if(tables_.restored, [](const Lease& row) { return row.address != address(2); });
+    ASSERT_EQ(tables_.restored.size(), 2U);
+    EXPECT_EQ(tables_.restored.back().state, LeaseState::Released);
 }
 
 TEST_F(LockedRepair, GivesUpALeaseThatStaysLockedAndNamesIt) {
-    EXPECT_TRUE(serves_within(20));
-    EXPECT_EQ(repair_.status().restored, 0U);
-    EXPECT_NE(log_.find("192.0.2.1: lock timeout"), std::string::npos) << log_;
-    EXPECT_NE(log_.find("restart client 02:00:00:00:00:01"), std::string::npos) << log_;
+    tables_.locked_leases = {address(2)};
+    EXPECT_TRUE(serves_within(seconds(20)));
+    EXPECT_EQ(repair_.status().restored, kLeases - 1);
+    EXPECT_NE(log_.find("10.0.0.2: lock timeout"), std::string::npos) << log_;
+    EXPECT_NE(log_.find("restart client 02:00:00:00:00:02"), std::string::npos) << log_;
     EXPECT_NE(log_.find("the database refused 1 lease"), std::string::npos) << log_;
 }
 
-TEST_F(LockedRepair, GivesUpALeaseThatKeepsChangingWithoutWaitingForLocks) {
+TEST_F(LockedRepair, GivesUpLeasesThatKeepChanging) {
     tables_.has_changing_leases = true;
-    EXPECT_TRUE(serves_within(5));
-    EXPECT_NE(log_.find("192.0.2.1: other sessions keep changing it"), std::string::npos) << log_;
+    EXPECT_TRUE(serves_within(seconds(60)));
+    EXPECT_NE(log_.find("10.0.0.1: other sessions keep changing it"), std::string::npos) << log_;
+}
+
+TEST_F(LockedRepair, RestoresAllLeasesBeforeItWaitsForTheirSlots) {
+    for (unsigned n = 1; n <= kLeases; ++n) tables_.locked_slots.insert(address(n));
+    EXPECT_FALSE(serves_within(seconds(2)));
+    EXPECT_EQ(repair_.status().restored, kLeases);
+    tables_.locked_slots.clear();
+    EXPECT_TRUE(serves_within(seconds(1)));
+    EXPECT_EQ(tables_.restored_slots.size(), kLeases);
+}
+
+TEST_F(LockedRepair, RestoresTheOtherSlotsIfOneStaysLocked) {
+    tables_.locked_slots = {address(2)};
+    EXPECT_TRUE(serves_within(seconds(20)));
+    EXPECT_EQ(tables_.restored_slots.size(), kLeases - 1);
 }
 
 TEST(FailoverRepair, RefusesTheOldPrimaryAlsoAfterARestartThatKeptItsWrites) {
