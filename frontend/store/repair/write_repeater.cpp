@@ -4,6 +4,7 @@
 #include <iterator>
 #include <utility>
 
+#include "domain/overlap.h"
 #include "store/repair/restore_texts.h"
 
 namespace leasehold {
@@ -15,10 +16,18 @@ constexpr unsigned kRepeatFailuresMax = 8;
 /// A locked row is tried again for so long. The lock may be that of a frozen frontend, whose
 /// transaction the database ends after 10 s.
 constexpr Duration kLockPatience = seconds(15);
+/// Locked slots are tried for less than the barrier lasts, because no lease depends on them.
+constexpr Duration kSlotPatience = seconds(3);
 
 template <class T>
 bool has_met_lock(const SessionResult<T>& result) {
     return !result && result.error().cause == SessionError::Cause::Lock;
+}
+
+bool covers(const Lease& outer, const Lease& inner) {
+    if (outer.address == inner.address) return true;
+    return outer.kind == LeaseKind::Pd && inner.kind == LeaseKind::Pd &&
+           space_of(outer).contains(inner.address);
 }
 
 }  // namespace
@@ -58,22 +67,21 @@ WriteRepeater::Findings WriteRepeater::take_findings() { return std::exchange(fi
 SessionResult<WriteRepeater::Progress> WriteRepeater::repeat_new(RepairTables& tables,
                                                                  const RestoreTerms& terms,
                                                                  const WriteMemory::Rows& batch) {
-    const bool must_wait = std::ranges::any_of(
-        batch.rows, [&](const Lease& row) { return locked_addresses_.contains(row.address); });
-    const SessionResult<bool> written = must_wait ? false : write(tables, terms, batch);
+    const bool waits = std::ranges::any_of(
+        batch.rows, [&](const Lease& row) { return must_wait(row, set_aside_.size()); });
+    const SessionResult<bool> written = waits ? false : write(tables, terms, batch);
     if (!written && ends_session(written.error())) return tl::unexpected(written.error());
     if (written.value_or(false)) {
         read_until_ = batch.last;
         batch_size_ = std::min(batch_size_ * 2, kRepeatBatchMax);
         return restore_slots(tables, batch.with_slots);
     }
-    const bool is_locked = must_wait || has_met_lock(written);
+    const bool is_locked = waits || has_met_lock(written);
     if (batch.rows.size() > 1) {
         // Halving would wait for the same lock many times, and on InnoDB for a second each.
         if (is_locked) singly_until_ = batch.last;
         if (!is_locked) batch_size_ = batch.rows.size() / 2;
     } else if (is_locked) {
-        locked_addresses_.insert(batch.rows.front().address);
         set_aside_.push_back({terms.now, batch});
         read_until_ = batch.last;
         failures_ = 0;
@@ -84,19 +92,29 @@ SessionResult<WriteRepeater::Progress> WriteRepeater::repeat_new(RepairTables& t
     return has_met_lock(written) ? Progress::MetLock : Progress::GoesOn;
 }
 
+/// The writes take turns, so that a lasting lock does not hold up one whose lock has ended.
 SessionResult<WriteRepeater::Progress> WriteRepeater::retry_write(RepairTables& tables,
                                                                   const RestoreTerms& terms) {
-    const SetAside first = set_aside_.front();
-    const SessionResult<bool> written = write(tables, terms, first.write);
+    while (next_retry_ < set_aside_.size() &&
+           must_wait(set_aside_[next_retry_].write.rows.front(), next_retry_)) {
+        ++next_retry_;
+    }
+    if (next_retry_ == set_aside_.size()) next_retry_ = 0;
+    const auto place = std::next(set_aside_.begin(), static_cast<std::ptrdiff_t>(next_retry_));
+    const SetAside next = *place;
+    const SessionResult<bool> written = write(tables, terms, next.write);
     if (!written && ends_session(written.error())) return tl::unexpected(written.error());
     if (written.value_or(false)) {
-        set_aside_.pop_front();
-        return restore_slots(tables, first.write.with_slots);
+        set_aside_.erase(place);
+        return restore_slots(tables, next.write.with_slots);
     }
     const bool is_locked = has_met_lock(written);
-    if (is_locked ? terms.now >= first.since + kLockPatience : ++failures_ == kRepeatFailuresMax) {
-        give_up(first.write.rows.front(), written);
-        set_aside_.pop_front();
+    if (is_locked ? terms.now >= next.since + kLockPatience : ++failures_ == kRepeatFailuresMax) {
+        give_up(next.write.rows.front(), written);
+        set_aside_.erase(place);
+    } else if (is_locked) {
+        failures_ = 0;
+        ++next_retry_;
     }
     return is_locked ? Progress::MetLock : Progress::GoesOn;
 }
@@ -109,10 +127,12 @@ SessionResult<WriteRepeater::Progress> WriteRepeater::retry_slots(RepairTables& 
     locked_slots_.pop_front();
     const SessionResult<void> done = tables.restore_slots(claims);
     if (!has_met_lock(done)) return done.map([] { return Progress::GoesOn; });
-    if (now < since + kLockPatience) {
+    if (now < since + kSlotPatience) {
         const auto middle = std::next(claims.begin(), std::ssize(claims) / 2);
         if (middle != claims.begin()) locked_slots_.emplace_back(claims.begin(), middle);
         locked_slots_.emplace_back(middle, claims.end());
+    } else {
+        locked_slots_.clear();
     }
     return Progress::MetLock;
 }
@@ -149,6 +169,14 @@ SessionResult<WriteRepeater::Progress> WriteRepeater::restore_slots(
     }
     locked_slots_.push_back(claims);
     return tries ? Progress::MetLock : Progress::GoesOn;
+}
+
+bool WriteRepeater::must_wait(const Lease& row, std::size_t count) const {
+    const auto end = std::next(set_aside_.begin(), static_cast<std::ptrdiff_t>(count));
+    return std::any_of(set_aside_.begin(), end, [&](const SetAside& earlier) {
+        const Lease& other = earlier.write.rows.front();
+        return covers(row, other) || covers(other, row);
+    });
 }
 
 void WriteRepeater::give_up(const Lease& row, const SessionResult<bool>& written) {

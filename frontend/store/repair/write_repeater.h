@@ -2,14 +2,14 @@
 // Repeats one frontend's remembered writes after a failover, a batch at a time.
 //
 // A write whose row is locked is set aside, and tried again after all others, so that those are
-// restored before the barrier ends. The writes of one address stay in their order. Not thread-safe.
+// restored before the barrier ends. Writes of the same address, or of overlapping prefixes, stay
+// in their order. Not thread-safe.
 
 #include <cstdint>
 #include <deque>
 #include <functional>
 #include <map>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -61,6 +61,8 @@ class WriteRepeater {
     SessionResult<bool> write(RepairTables& tables, const RestoreTerms& terms,
                               const WriteMemory::Rows& batch);
     SessionResult<Progress> restore_slots(RepairTables& tables, const std::vector<Claim>& claims);
+    /// True if the row overlaps one of the first `count` writes that are set aside.
+    bool must_wait(const Lease& row, std::size_t count) const;
     void give_up(const Lease& row, const SessionResult<bool>& written);
     void finish();
 
@@ -70,9 +72,9 @@ class WriteRepeater {
     std::size_t batch_size_ = 0;
     /// A batch that ended with this write has met a lock, so its writes are tried one by one.
     std::int64_t singly_until_ = 0;
-    unsigned failures_ = 0;  ///< of the current write alone
-    std::deque<SetAside> set_aside_;
-    std::set<Ip> locked_addresses_;
+    unsigned failures_ = 0;           ///< of the current write alone
+    std::deque<SetAside> set_aside_;  ///< in the order of their commits
+    std::size_t next_retry_ = 0;      ///< in set_aside_
     /// Of restored leases. They are tried again last, because a limit must not hold up a lease.
     std::deque<std::vector<Claim>> locked_slots_;
     std::optional<DatabaseTime> slots_retried_since_;

@@ -90,9 +90,15 @@ class LockedRepair : public ::testing::Test {
         return Ip::from_text("10.0." + std::to_string(n / 256) + "." + std::to_string(n % 256))
             .value();
     }
-    void lose(unsigned n, LeaseState state) {
+    void lose(unsigned n, LeaseState state, const char* prefix_text = nullptr) {
         Lease lease;
         lease.address = address(n);
+        if (prefix_text != nullptr) {
+            const Prefix prefix = Prefix::from_text(prefix_text).value();
+            lease.kind = LeaseKind::Pd;
+            lease.address = prefix.address;
+            lease.prefix_length = prefix.length;
+        }
         lease.hwaddr = {2, 0, 0, 0, 0, static_cast<std::uint8_t>(n)};
         lease.state = state;
         lease.expires_at = DatabaseTime::never();
@@ -148,6 +154,25 @@ TEST_F(LockedRepair, RepeatsTheWritesOfALockedAddressInTheirOrder) {
     EXPECT_EQ(tables_.restored.back().state, LeaseState::Released);
 }
 
+TEST_F(LockedRepair, RepeatsOverlappingPrefixesInTheirOrder) {
+    lose(1, LeaseState::Released, "2001:db8::/56");
+    lose(2, LeaseState::Assigned, "2001:db8:0:10::/64");
+    tables_.locked_leases = {Ip::from_text("2001:db8::").value()};
+    EXPECT_FALSE(serves_within(seconds(8)));
+    EXPECT_EQ(repair_.status().restored, kLeases);
+    tables_.locked_leases.clear();
+    EXPECT_TRUE(serves_within(seconds(1)));
+    EXPECT_EQ(tables_.restored.back().prefix_length, 64);
+}
+
+TEST_F(LockedRepair, RestoresALeaseWhoseLockHasEndedWhileAnotherLasts) {
+    tables_.locked_leases = {address(2), address(3)};
+    EXPECT_FALSE(serves_within(seconds(6)));
+    tables_.locked_leases = {address(2)};
+    EXPECT_FALSE(serves_within(seconds(2)));
+    EXPECT_EQ(repair_.status().restored, kLeases - 1);
+}
+
 TEST_F(LockedRepair, GivesUpALeaseThatStaysLockedAndNamesIt) {
     tables_.locked_leases = {address(2)};
     EXPECT_TRUE(serves_within(seconds(20)));
@@ -172,10 +197,11 @@ TEST_F(LockedRepair, RestoresAllLeasesBeforeItWaitsForTheirSlots) {
     EXPECT_EQ(tables_.restored_slots.size(), kLeases);
 }
 
-TEST_F(LockedRepair, RestoresTheOtherSlotsIfOneStaysLocked) {
+TEST_F(LockedRepair, RestoresMostSlotsAndEndsInTimeIfOneStaysLocked) {
     tables_.locked_slots = {address(2)};
-    EXPECT_TRUE(serves_within(seconds(20)));
-    EXPECT_EQ(tables_.restored_slots.size(), kLeases - 1);
+    EXPECT_TRUE(serves_within(seconds(6)));
+    EXPECT_GE(tables_.restored_slots.size(), kLeases - 64);
+    EXPECT_EQ(log_.find("missing"), std::string::npos) << log_;
 }
 
 TEST(FailoverRepair, RefusesTheOldPrimaryAlsoAfterARestartThatKeptItsWrites) {
