@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "base/hash.h"
 #include "dns/dhcid.h"
@@ -104,7 +105,7 @@ Result<void> LeaseFollower::tick(const KeeperContext& context, Planned& planned)
         changes_due_ = next_quiet_check(context.now);
     } else if (context.now >= changes_due_) {
         auto done = follow_changes(context, recent_, kRecentOverlap, planned.urgent);
-        if (done) done = follow_requests(context, planned.urgent);
+        if (done) done = follow_requests(context, planned);
         if (done && context.now >= settled_due_) {
             done = follow_changes(context, settled_, kChangesOverlap, planned.urgent);
             if (done && !settled_.place) {
@@ -140,18 +141,23 @@ Result<void> LeaseFollower::follow_changes(const KeeperContext& context, Mark& m
     return {};
 }
 
-Result<void> LeaseFollower::follow_requests(const KeeperContext& context,
-                                            std::vector<DnsRecord>& pending) {
+/// A request with a name reports an update that may have been sent. A failover makes up to
+/// kSentUpdatesMax of them, mostly for records that are right, so they are not urgent.
+Result<void> LeaseFollower::follow_requests(const KeeperContext& context, Planned& planned) {
     const auto requests = context.records.requests(context.config.family, kRequestsAtOnce);
     if (!requests) return tl::unexpected(requests.error());
     if (requests->empty()) return {};
     DnsChanges changes;
     std::vector<Ip> addresses;
+    std::set<Ip> urgent;
     std::vector<std::string> names;
     for (const auto& [id, record] : *requests) {
         changes.requests_done.push_back(id);
         addresses.push_back(record.id.address);
-        if (record.name.empty()) continue;
+        if (record.name.empty()) {
+            urgent.insert(record.id.address);
+            continue;
+        }
         names.push_back(record.name);
         changes.put.push_back(record);
     }
@@ -162,7 +168,14 @@ Result<void> LeaseFollower::follow_requests(const KeeperContext& context,
         const bool same_family = other.id.address.is_v4() == (context.config.family == Family::V4);
         if (same_family && is_published(other.forward)) addresses.push_back(other.id.address);
     }
-    return reconcile(context, std::move(addresses), /*resend=*/true, std::move(changes), pending);
+    std::vector<DnsRecord> pending;
+    auto done =
+        reconcile(context, std::move(addresses), /*resend=*/true, std::move(changes), pending);
+    for (DnsRecord& record : pending) {
+        auto& queue = urgent.contains(record.id.address) ? planned.urgent : planned.other;
+        queue.push_back(std::move(record));
+    }
+    return done;
 }
 
 Result<void> LeaseFollower::walk(const KeeperContext& context, std::vector<DnsRecord>& pending) {

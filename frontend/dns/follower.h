@@ -42,7 +42,7 @@ class LeaseFollower {
 
     Result<void> follow_changes(const KeeperContext& context, Mark& mark, Duration overlap,
                                 std::vector<DnsRecord>& pending);
-    Result<void> follow_requests(const KeeperContext& context, std::vector<DnsRecord>& pending);
+    Result<void> follow_requests(const KeeperContext& context, Planned& planned);
     Result<void> walk(const KeeperContext& context, std::vector<DnsRecord>& pending);
     /// Plans these addresses, and commits the result together with `changes`. The records in
     /// changes.put count as if they were stored.

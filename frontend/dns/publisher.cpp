@@ -48,9 +48,14 @@ void DnsPublisher::enqueue(const DnsRecord& record, bool urgent) {
     std::deque<DnsRecord>& queue = urgent ? urgent_ : backlog_;
     if (queue.size() >= kQueuedMax) {
         missed_ = true;
-    } else if (queued_.insert(record.id).second) {
-        queue.push_back(record);
+        return;
     }
+    const auto [place, is_new] = queued_.try_emplace(record.id, urgent);
+    if (!is_new) {
+        if (!urgent || std::exchange(place->second, true)) return;
+        backlog_.erase(std::ranges::find(backlog_, record.id, &DnsRecord::id));
+    }
+    queue.push_back(record);
 }
 
 void DnsPublisher::review() {

@@ -6,7 +6,6 @@
 #include <deque>
 #include <map>
 #include <optional>
-#include <set>
 #include <vector>
 
 #include "dns/jobs.h"
@@ -22,7 +21,8 @@ class DnsPublisher {
     DnsPublisher(DnsSender& sender, const DnsEvents& events)
         : events_(events), health_(events), jobs_(sender, health_) {}
 
-    /// Queues a pending record. If the queue is full, a scan of the table finds it later.
+    /// Queues a pending record, or moves it ahead if it has become urgent. If the queue is full, a
+    /// scan of the table finds it later.
     void enqueue(const DnsRecord& record, bool urgent);
     /// Scans the table again at once, and gives every failing server another try.
     void review();
@@ -69,7 +69,7 @@ class DnsPublisher {
     DnsJobs jobs_;
     SentUpdates sent_;
     std::deque<DnsRecord> urgent_, backlog_;
-    std::set<DnsRecordId> queued_;
+    std::map<DnsRecordId, bool> queued_;  ///< true: in urgent_
     /// For each failing zone, the record with which its servers are tried next. Records and zones
     /// take turns, so that one that always fails cannot keep the others out.
     std::map<std::string, DnsRecord> trials_;

@@ -53,6 +53,29 @@ TEST_F(KeeperLoad, DrainsABacklog) {
     EXPECT_LT(store.writes, clients / 20);
 }
 
+TEST_F(KeeperLoad, ChangedLeasesGoBeforeTheUpdatesThatAFailoverRepeats) {
+    epoch = 1;
+    constexpr unsigned kLeases = 4000;
+    const auto name_of = [](unsigned i) { return "pc" + std::to_string(i) + ".example.org"; };
+    std::vector<Lease> leases;
+    for (unsigned i = 1; i <= kLeases; ++i) leases.push_back(give(address(i), i, name_of(i)));
+    run(seconds(10));
+    network.after = [after = network.after](Duration delay, std::function<void()> action) {
+        after(delay + milliseconds(20), std::move(action));
+    };
+    ++epoch;
+    run(seconds(4));
+
+    give(address(kLeases + 1), kLeases + 1, name_of(0));
+    for (unsigned i = 400; i <= kLeases; i += 400) end(leases.at(i - 1));
+    run(seconds(3));
+    EXPECT_EQ(resolve(name_of(0)), address(kLeases + 1).text());
+    for (unsigned i = 400; i <= kLeases; i += 400) EXPECT_EQ(resolve(name_of(i)), "") << i;
+    EXPECT_GT(database.dns().list(Family::V4, DnsRows::Pending, {}, 1000).value().size(), 500U);
+    run(seconds(15));
+    EXPECT_EQ(server.names.size(), 2 * (kLeases + 1 - 10));
+}
+
 TEST_F(KeeperLoad, KeepsTheLimitOnKeysWithManyServers) {
     constexpr unsigned kZones = 40, kClients = 4000;
     const auto zone = [](unsigned i) { return "zone" + std::to_string(i % kZones) + ".org"; };
