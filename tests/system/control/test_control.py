@@ -9,6 +9,7 @@ from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect
 from lab.control import ask, ask_unix, crowd, curl, large_commands
+from lab.frontend import with_hosts_file
 from lab.packets import discover
 from lab.pairs import command, in_relationships, pair, socket_of, state_is
 from lab.process import run
@@ -194,8 +195,7 @@ def test_peers_named_by_dns_serve_even_if_the_resolver_hangs(database: str) -> N
             for peer in one["peers"]:
                 peer["url"] = f"http://{peer['name']}.test:8000/"
             frontend.configure(in_relationships(frontend, lab.configuration(), one))
-            frontend.prefix = ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /etc/hosts && exec "$@"',
-                               str(folder / f"{frontend.name}.hosts")]
+            frontend.prefix = with_hosts_file(folder / f"{frontend.name}.hosts")
             frontend.start()
         for frontend in (first, second):
             state_is(frontend, "load-balancing")
@@ -223,8 +223,7 @@ def test_an_own_url_by_dns_avoids_the_loopback_or_warns(database: str) -> None:
             for peer in one["peers"]:
                 peer["url"] = f"http://{peer['name']}.test:8000/"
             frontend.configure(in_relationships(frontend, lab.configuration(), one))
-            frontend.prefix = ["env", f"RESOLV_HOST_CONF={resolver}", "unshare", "--mount", "sh", "-c",
-                               'mount --bind "$0" /etc/hosts && exec "$@"', str(hosts)]
+            frontend.prefix = ["env", f"RESOLV_HOST_CONF={resolver}", *with_hosts_file(hosts)]
             frontend.start()
         first.process.wait_for(f"takes commands at http://{first.address}:8000/")
         second.process.wait_for("WARN.*other hosts cannot reach the url at frontend2.test")

@@ -32,6 +32,11 @@ def configuration(database, subnet, pool, router, dns, lifetimes=(3600, 900, 180
     }
 
 
+def with_hosts_file(path: os.PathLike[str]) -> list[str]:
+    """A prefix for a program that sees this file as /etc/hosts."""
+    return ["unshare", "--mount", "sh", "-c", 'mount --bind "$0" /etc/hosts && exec "$@"', os.fspath(path)]
+
+
 class Frontend:
     """One leasehold process in a host of its own. It may be started again after its end. `address`
     is the one on the server link; `client_address` the one on the client link, in a direct lab."""

@@ -1,6 +1,7 @@
 """The frontend's threads and processes: at its limit of tasks, and as process 1 of a container."""
 import glob
 import os
+import pathlib
 import shutil
 import signal
 
@@ -11,7 +12,7 @@ from lab.claims import expect
 from lab.control import ask_unix
 from lab.dns.devices import device
 from lab.dns.site import Settings, wait_for_both
-from lab.frontend import Frontend
+from lab.frontend import Frontend, with_hosts_file
 from lab.process import run, text_of
 from scripts.recording import write_program
 
@@ -65,8 +66,15 @@ def test_a_frontend_without_further_threads_refuses_reloads_and_serves_on(databa
 
 @case("postgres", "mariadb", suite="soak")
 def test_a_frontend_without_further_threads_reconnects_when_it_gets_some(database: str) -> None:
+    """The database has a name, because only its lookup needs a thread."""
     with EventsLab(database) as lab:
-        frontend = wait_for_both(unprivileged_frontend(lab, lab.subscribed()).launch())
+        hosts, settings = pathlib.Path(lab.directory) / "hosts", lab.subscribed()
+        hosts.write_text(f"{lab.database.configuration()['host']} database.test\n")
+        for section in settings.values():
+            section["lease-database"]["host"] = "database.test"
+        frontend = unprivileged_frontend(lab, settings)
+        frontend.prefix = [*with_hosts_file(hosts), *AS_USER]
+        wait_for_both(frontend.launch())
         relay = lab.devices()
         limit_tasks(frontend, 1)
         lab.database.crash()
