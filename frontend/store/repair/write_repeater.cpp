@@ -101,16 +101,16 @@ SessionResult<WriteRepeater::Progress> WriteRepeater::retry_write(RepairTables& 
     }
     if (next_retry_ == set_aside_.size()) next_retry_ = 0;
     const auto place = std::next(set_aside_.begin(), static_cast<std::ptrdiff_t>(next_retry_));
-    const SetAside next = *place;
-    const SessionResult<bool> written = write(tables, terms, next.write);
+    const SessionResult<bool> written = write(tables, terms, place->write);
     if (!written && ends_session(written.error())) return tl::unexpected(written.error());
     if (written.value_or(false)) {
+        const std::vector<Claim> slots = std::move(place->write.with_slots);
         set_aside_.erase(place);
-        return restore_slots(tables, next.write.with_slots);
+        return restore_slots(tables, slots);
     }
     const bool is_locked = has_met_lock(written);
-    if (is_locked ? terms.now >= next.since + kLockPatience : ++failures_ == kRepeatFailuresMax) {
-        give_up(next.write.rows.front(), written);
+    if (is_locked ? terms.now >= place->since + kLockPatience : ++failures_ == kRepeatFailuresMax) {
+        give_up(place->write.rows.front(), written);
         set_aside_.erase(place);
     } else if (is_locked) {
         failures_ = 0;
