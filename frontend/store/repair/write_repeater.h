@@ -34,7 +34,7 @@ class WriteRepeater {
         std::vector<std::string> refusals, conflicts;
     };
 
-    /// Begins with the write after this one. What an earlier start has restored stays counted.
+    /// Begins with the write after number `after`. The count of restored leases is not reset.
     void start(std::int64_t after);
     /// An error is the session's. The server may then have lost all steps, so call start() again.
     SessionResult<Progress> step(RepairTables& tables, const RestoreTerms& terms,
@@ -75,7 +75,8 @@ class WriteRepeater {
     unsigned failures_ = 0;           ///< of the current write alone
     std::deque<SetAside> set_aside_;  ///< in the order of their commits
     std::size_t next_retry_ = 0;      ///< in set_aside_
-    /// Of restored leases. They are tried again last, because a limit must not hold up a lease.
+    /// The slots of restored leases that are not written yet because of a lock. They are tried
+    /// again last, because a limit must not hold up a lease.
     std::deque<std::vector<Claim>> locked_slots_;
     std::optional<DatabaseTime> slots_retried_since_;
     std::map<Ip, std::string> conflicts_;
