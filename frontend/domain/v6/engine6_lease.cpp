@@ -137,16 +137,7 @@ PoolPlace place_of_reserved(const Request6& request, LeaseKind kind, const Ip& a
     return {request.subnet, nullptr};
 }
 
-/// RFC 6603: the part that is left out lies in each prefix of a pool where it lies in the first.
-Prefix excluded_in(const Pool& pool, const Ip& prefix) {
-    const Prefix& excluded = *pool.excluded;
-    const unsigned bits = excluded.length - pool.length();
-    std::uint64_t offset = excluded.address.prefixes_from(pool.range.first, excluded.length);
-    if (bits < 64) offset &= (std::uint64_t{1} << bits) - 1;
-    return {prefix.plus_prefixes(offset, excluded.length), excluded.length};
-}
-
-/// Of an address on the link to a router: the router's prefix, which leaves it out.
+/// Returns the router's prefix if the address lies in its excluded part (RFC 6603).
 std::optional<Prefix> prefix_around(const Request6& request, const Ip& address) {
     if (request.host != nullptr) {
         const auto& excluded = request.host->excluded;
@@ -161,7 +152,8 @@ std::optional<Prefix> prefix_around(const Request6& request, const Ip& address) 
         for (const Pool& pool : request.config->subnet(id)->pd_pools) {
             if (!pool.excluded || !pool.range.contains(address)) continue;
             const Ip first = pool.at(address.prefixes_from(pool.range.first, pool.length()));
-            if (excluded_in(pool, first).contains(address)) return Prefix{first, pool.length()};
+            const Prefix link = excluded_around(first, pool.length(), *pool.excluded);
+            if (link.contains(address)) return Prefix{first, pool.length()};
         }
     }
     return std::nullopt;
@@ -370,7 +362,7 @@ std::optional<Prefix> excluded_of(const Request6& request, const Lease& lease) {
     const Pool* pool = place_of(request, lease.kind, lease.address).pool;
     // From before delegated-len changed it may have another length.
     if (pool == nullptr || !pool->excluded || pool->length() != whole.length) return std::nullopt;
-    return excluded_in(*pool, lease.address);
+    return excluded_around(lease.address, whole.length, *pool->excluded);
 }
 
 Claim claim_of(const Request6& request, const Lease& lease) {
