@@ -32,9 +32,17 @@ void want_around(const Lease& lease, const std::optional<Prefix>& excluded, Want
     wanted.ranges.push_back({after, space.last()});
 }
 
+/// Asks only for the prefixes of at most 64 bits around an address. A batch shares those, whereas
+/// each address would add dozens of longer ones, and slow down the repair.
+void want_around_network(const Ip& address, WantedRows& wanted) {
+    const Prefix network = network_around(address, 64);
+    wanted.addresses.push_back(network.address);
+    for (const Prefix& outer : prefixes_around(network)) wanted.addresses.push_back(outer.address);
+}
+
 std::optional<Prefix> excluded_by(const Lease& lease, const Exclusions& exclusions) {
     const auto found = exclusions.find({lease.address, lease.write_id});
-    return found == exclusions.end() ? std::nullopt : std::optional(found->second);
+    return found == exclusions.end() ? std::nullopt : found->second;
 }
 
 WantedRows with_unique_addresses(WantedRows wanted) {
@@ -69,11 +77,14 @@ class RestoreMerge {
         for (auto& [address, before] : replaced_) {
             const Lease& after = rows_.at(address);
             if (before == after) continue;
-            const auto since = other_kind_since(before ? &*before : nullptr, after);
+            // Only a late frontend can meet a lease that was given in ignorance of this one.
+            const bool both_kinds = terms_.is_late && after.kind != LeaseKind::V4 &&
+                                    !goes_on(before ? &*before : nullptr, after);
             swaps.emplace(address, RowSwap{.before = std::move(before),
                                            .after = after,
                                            .excluded = excluded_by(after, exclusions_),
-                                           .other_kind_since = since});
+                                           .failover = terms_.failover,
+                                           .compares_kinds = both_kinds});
         }
         const auto correct = [&](const Lease& lost) {
             RowSwap& swap = swaps.try_emplace(lost.address, lock_for(lost)).first->second;
@@ -96,10 +107,11 @@ class RestoreMerge {
 
     bool overlaps_later(const RowSwap& swap) const {
         const Claim claim{.lease = swap.after, .excluded = swap.excluded};
-        const auto is_later = [&](const Ip& address) {
-            return written_at(rows_.at(address)) > written_at(swap.after);
-        };
-        return std::ranges::any_of(overlapping(claim, swap.other_kind_since), is_later);
+        return std::ranges::any_of(overlapping(claim), [&](const Ip& address) {
+            const Lease& row = rows_.at(address);
+            return (swap.compares_kinds || row.kind == swap.after.kind) &&
+                   written_at(row) >= swap.failover && written_at(row) > written_at(swap.after);
+        });
     }
 
   private:
@@ -126,8 +138,10 @@ class RestoreMerge {
         if (row != nullptr && !may_replace(*row, remembered)) return false;
         std::vector<Ip> ended;
         if (!goes_on(row, remembered)) {
-            ended =
-                overlapping(claim_for(remembered, exclusions_), other_kind_since(row, remembered));
+            ended = overlapping(claim_for(remembered, exclusions_));
+            std::erase_if(ended, [&](const Ip& address) {
+                return may_both_be_valid(rows_.at(address), remembered);
+            });
         }
         for (const Ip& address : ended) {
             if (!may_replace(rows_.at(address), remembered)) return false;
@@ -207,27 +221,29 @@ class RestoreMerge {
         return holds_room_for(stored, lease) && is_live_lease(*stored);
     }
 
-    /// Addresses and prefixes from before the failover are not compared with each other. The old
-    /// primary did that, so if two overlap, one had ended or lies in an excluded part.
-    std::optional<DatabaseTime> other_kind_since(const Lease* stored, const Lease& lease) const {
-        const bool matters =
-            terms_.is_late && lease.kind != LeaseKind::V4 && !goes_on(stored, lease);
-        return matters ? std::optional(terms_.failover) : std::nullopt;
-    }
-
-    /// The live leases that begin elsewhere and overlap the claim; for `since` see RowSwap.
-    std::vector<Ip> overlapping(const Claim& claim, std::optional<DatabaseTime> since) const {
+    /// The live leases that begin elsewhere and overlap the claim.
+    std::vector<Ip> overlapping(const Claim& claim) const {
         std::vector<Ip> found;
-        const Lease& lease = claim.lease;
-        if ((lease.kind != LeaseKind::Pd && !since) || !is_live_lease(lease)) return found;
+        if (claim.lease.kind == LeaseKind::V4 || !is_live_lease(claim.lease)) return found;
         any_in_way(rows_, claim, [&](const Lease& row) {
-            const bool counts = row.kind == lease.kind || (since && written_at(row) >= *since);
-            if (counts && is_live_lease(row) && is_in_way(space_of(row), claim)) {
-                found.push_back(row.address);
-            }
+            if (is_live_lease(row) && is_in_way(space_of(row), claim)) found.push_back(row.address);
             return false;
         });
         return found;
+    }
+
+    /// `row` is in the way of the remembered lease's claim. The old primary may still have held
+    /// both, because it checks only the claim that begins the later lease, and that claim may have
+    /// excluded the earlier one. If one of them had ended, the write that ended it is repeated too.
+    bool may_both_be_valid(const Lease& row, const Lease& remembered) const {
+        if (written_at(row) >= terms_.failover) return false;
+        const auto exclusion = exclusions_.find({remembered.address, remembered.write_id});
+        if (exclusion != exclusions_.end() && !exclusion->second) return true;
+        if (written_at(row) <= written_at(remembered)) return !is_first_write(remembered);
+        // The row's claim is unknown, but that of a prefix never excludes a larger prefix.
+        const bool is_inner_prefix =
+            row.kind == LeaseKind::Pd && row.prefix_length > remembered.prefix_length;
+        return !is_inner_prefix || !is_first_write(row);
     }
 
     /// Ends a row just after its own write, so that any other write of the address still wins.
@@ -281,10 +297,11 @@ WantedRows rows_wanted_for(std::span<const Lease> remembered, const RestoreTerms
     for (const Lease& row : remembered) {
         wanted.addresses.push_back(row.address);
         if (!row.owner.empty()) wanted.owners.push_back(row.owner);
-        const bool may_overlap =
-            terms.is_late ? row.kind != LeaseKind::V4 : row.kind == LeaseKind::Pd;
-        if (may_overlap && row.state == LeaseState::Assigned) {
+        if (row.kind == LeaseKind::V4 || row.state != LeaseState::Assigned) continue;
+        if (terms.is_late || row.kind == LeaseKind::Pd) {
             want_around(row, excluded_by(row, exclusions), wanted);
+        } else if (is_first_write(row)) {
+            want_around_network(row.address, wanted);
         }
     }
     return with_unique_addresses(std::move(wanted));
@@ -300,8 +317,8 @@ RestoreDecision decide_restore(std::span<const Lease> remembered, std::span<cons
 bool needs_room(const RowSwap& swap) {
     const Lease& row = swap.after;
     if (row.state != LeaseState::Assigned) return false;
-    return swap.other_kind_since || (row.kind == LeaseKind::Pd &&
-                                     !holds_room_for(swap.before ? &*swap.before : nullptr, row));
+    return swap.compares_kinds || (row.kind == LeaseKind::Pd &&
+                                   !holds_room_for(swap.before ? &*swap.before : nullptr, row));
 }
 
 WantedRows rows_wanted_around(std::span<const RowSwap> swaps) {

@@ -3,9 +3,10 @@
 //
 // A restored row keeps its original times, so the later of two writes wins, in whatever order the
 // frontends repeat them. If a lease in the table is older than another client's remembered one, it
-// had ended, or the old primary would have refused that claim. Once the barrier has ended, the
-// table also has leases that were given in ignorance of the lost ones. From then on no live lease
-// of another client is displaced.
+// had ended, or the old primary would have refused that claim. Two leases that only overlap may
+// both be valid (RFC 6603), so both stay unless the later claim is known to rule that out. Once the
+// barrier has ended, the table also has leases that were given in ignorance of the lost ones. From
+// then on no live lease of another client is displaced.
 
 #include <map>
 #include <memory>
@@ -27,10 +28,10 @@ struct RestoreTerms {
     bool is_late = false;   ///< clients have been served since
 };
 
-/// Claim::excluded of remembered writes, by address and write_id; their rows do not show it. The
-/// entry may be missing, as for a lease that a command wrote. A late frontend then takes an address
-/// in the excluded part for a conflict.
-using Exclusions = std::map<std::pair<Ip, std::uint64_t>, Prefix>;
+/// Claim::excluded of remembered writes, by address and write_id; their rows do not show it. A
+/// claim that excluded nothing has no entry. nullopt: the claim of this IPv6 lease is unknown,
+/// because a command wrote the row, or the frontend only confirmed it.
+using Exclusions = std::map<std::pair<Ip, std::uint64_t>, std::optional<Prefix>>;
 
 /// The stored rows that a decision needs.
 struct WantedRows {
@@ -50,9 +51,9 @@ struct RowSwap {
     /// there is no row to lock, `after` is a placeholder that must not outlast the transaction.
     bool changes_row = true;
     std::optional<Prefix> excluded = std::nullopt;  ///< of the claim that wrote `after`
-    /// If set, `after` must not overlap a lease of the other kind (an address, or a prefix) that
-    /// was written at this time or later.
-    std::optional<DatabaseTime> other_kind_since = std::nullopt;
+    /// `after` must not overlap a lease of its kind that was written at this time or later.
+    DatabaseTime failover = {};
+    bool compares_kinds = false;  ///< nor a lease of the other kind (an address, or a prefix)
 };
 
 /// A lost lease that cannot be restored, because `holder` is in its way.
@@ -82,7 +83,7 @@ RestoreDecision decide_restore(std::span<const Lease> remembered, std::span<cons
 bool needs_room(const RowSwap& swap);
 /// The rows that overlaps_later_lease() needs.
 WantedRows rows_wanted_around(std::span<const RowSwap> swaps);
-/// True if a swap needs room for a live lease, and overlaps a live one that was written later.
+/// True if a swap needs room for a live lease, and overlaps a live one from after the failover.
 bool overlaps_later_lease(std::span<const RowSwap> swaps, std::span<const Lease> stored,
                           DatabaseTime now);
 

@@ -71,9 +71,10 @@ Claim unpack_slots(const Lease& row, ByteView packed) {
     return claim;
 }
 
-/// Empty, or length(1) address(16).
-Bytes packed_exclusion(const Claim* claim) {
-    if (claim == nullptr || !claim->excluded) return {};
+/// Empty, a single octet for an IPv6 lease whose claim is unknown, or length(1) address(16).
+Bytes packed_exclusion(const Lease& row, const Claim* claim) {
+    if (claim == nullptr) return Bytes(row.kind == LeaseKind::V4 ? 0 : 1);
+    if (!claim->excluded) return {};
     Writer out;
     out.u8(claim->excluded->length);
     out.bytes(claim->excluded->address.bytes());
@@ -102,8 +103,10 @@ void unpack_row(Reader in, WriteMemory::Rows& read) {
         read.with_slots.push_back(unpack_slots(row, slots));
     }
     if (const ByteView exclusion = next(); !exclusion.empty()) {
-        read.exclusions[{row.address, row.write_id}] = {*Ip::from_bytes(exclusion.subspan(1)),
-                                                        exclusion.front()};
+        std::optional<Prefix>& excluded = read.exclusions[{row.address, row.write_id}];
+        if (const auto address = Ip::from_bytes(exclusion.subspan(1))) {
+            excluded = Prefix{*address, exclusion.front()};
+        }
     }
     if (const ByteView cause = next(); !cause.empty()) read.causes[row.write_id] = to_bytes(cause);
     read.rows.push_back(std::move(row));
@@ -134,7 +137,7 @@ WriteMemory::WriteMemory(std::size_t bytes_max)
 
 void WriteMemory::add(const Lease& row, const Writes* writes) {
     const Claim* claim = claim_behind(row, writes);
-    const std::array parts = {packed_slots(claim), packed_exclusion(claim),
+    const std::array parts = {packed_slots(claim), packed_exclusion(row, claim),
                               packed_cause(row, writes)};
     RowSize row_size = 0;
     pack_row(row, parts, [&](const void*, RowSize count) { row_size += count; });

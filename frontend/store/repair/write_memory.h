@@ -18,7 +18,7 @@ namespace leasehold {
 inline constexpr std::size_t kWriteMemoryMax = std::size_t{48} << 20;
 
 /// No frontend loads rows of another layout. Change the first number with the format of a row.
-inline constexpr std::uint32_t kWriteMemoryLayout = 3000 + column::kCount;
+inline constexpr std::uint32_t kWriteMemoryLayout = 4000 + column::kCount;
 
 class WriteMemory {
   public:

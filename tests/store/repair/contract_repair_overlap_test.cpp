@@ -1,4 +1,7 @@
-// The repair restores no IPv6 lease that overlaps a later one.
+// What the repair does with IPv6 leases that overlap.
+
+#include <algorithm>
+#include <array>
 
 #include "tests/store/repair/repair_contract.h"
 
@@ -58,14 +61,61 @@ TEST_P(RepairContract, ALateFrontendComparesAddressesWithPrefixesExceptInExclude
     give(one, claim(prefix_wish(8, "2001:db8:4::/56")));
 
     EXPECT_TRUE(comes_back(late));
-    const auto addresses_of = [&](LeaseKind kind) {
-        std::string text;
-        for (const Lease& row : bed_->rows(kind)) text += row.address.text() + " ";
-        return text;
-    };
-    EXPECT_EQ(addresses_of(LeaseKind::Na), "2001:db8:1::5 2001:db8:3:1::5 2001:db8:4:1::5 ");
-    EXPECT_EQ(addresses_of(LeaseKind::Pd), "2001:db8:2:: 2001:db8:3:: 2001:db8:4:: ");
+    EXPECT_EQ(assigned(LeaseKind::Na), "2001:db8:1::5 2001:db8:3:1::5 2001:db8:4:1::5 ");
+    EXPECT_EQ(assigned(LeaseKind::Pd), "2001:db8:2:: 2001:db8:3:: 2001:db8:4:: ");
     EXPECT_EQ(notes_.count(RepairNote::Conflict), 2U);
+}
+
+TEST_P(RepairContract, APrefixInTheExcludedPartOfAnotherIsRestoredInAnyOrder) {
+    std::array frontends{start("inner"), start("outer"), start("confirms")};
+    auto& [inner, outer, confirms] = frontends;
+    stop_replication();
+    std::array order{0U, 1U, 2U};
+    unsigned n = 0;
+    do {
+        const std::string site = "2001:db8:" + std::to_string(++n);
+        const std::string link = site + ":1::/64", whole = site + "::/56";
+        EXPECT_EQ(write(inner, claim(prefix_wish(2 * n, link.c_str()))).kind, kApplied);
+        const Outcome granted =
+            write(outer, claim_excluding(prefix_wish(2 * n + 1, whole.c_str()), link.c_str()));
+        EXPECT_TRUE(confirms.store->remember(granted.claimed.at(0)));
+        const std::vector<Lease> acknowledged = bed_->rows(LeaseKind::Pd);
+        fail_over();
+        for (const unsigned next : order) comes_back(frontends.at(next));
+        for (Frontend& each : frontends) EXPECT_TRUE(comes_back(each));
+        EXPECT_EQ(bed_->rows(LeaseKind::Pd), acknowledged) << "order " << n;
+        stop_replication();
+    } while (std::ranges::next_permutation(order).found);
+    EXPECT_EQ(notes_.count(RepairNote::Conflict), 0U);
+}
+
+TEST_P(RepairContract, ARestoredLeaseEndsAnOverlappingOneWhoseReleaseNobodyRepeats) {
+    Frontend one = start("one");
+    write(one, claim(address_wish(1, "2001:db8:1:1::5")));
+    write(one, claim(prefix_wish(2, "2001:db8:2::/56")));
+    write(one, claim(prefix_wish(3, "2001:db8:3:1::/64")));
+    stop_replication();
+    run("DELETE FROM lease");
+    EXPECT_EQ(write(one, claim(prefix_wish(4, "2001:db8:1::/56"))).kind, kApplied);
+    EXPECT_EQ(write(one, claim(address_wish(5, "2001:db8:2:1::5"))).kind, kApplied);
+    EXPECT_EQ(write(one, claim(address_wish(6, "2001:db8:3:1::5"))).kind, kApplied);
+    fail_over();
+    EXPECT_TRUE(comes_back(one));
+    EXPECT_EQ(assigned(LeaseKind::Na), "2001:db8:2:1::5 2001:db8:3:1::5 ");
+    EXPECT_EQ(assigned(LeaseKind::Pd), "2001:db8:1:: ");
+}
+
+TEST_P(RepairContract, AConfirmedAddressDoesNotEndThePrefixThatExcludesIt) {
+    Frontend one = start("one");
+    write(one, claim_excluding(prefix_wish(1, "2001:db8:1::/56"), "2001:db8:1:1::/64"));
+    stop_replication();
+    const Outcome granted =
+        commit(claim_excluding(address_wish(2, "2001:db8:1:1::5"), "2001:db8:1::/56"));
+    EXPECT_TRUE(one.store->remember(granted.claimed.at(0)));
+    fail_over();
+    EXPECT_TRUE(comes_back(one));
+    EXPECT_EQ(assigned(LeaseKind::Na), "2001:db8:1:1::5 ");
+    EXPECT_EQ(assigned(LeaseKind::Pd), "2001:db8:1:: ");
 }
 
 TEST_P(RepairContract, ManyAddressesInTheExcludedPartDoNotHideAConflict) {
@@ -108,8 +158,7 @@ TEST_P(RepairContract, ALateFrontendRestoresManyScatteredAddresses) {
 
 TEST_P(RepairContract, ALateRestoreAndAClaimOfTheOtherKindCannotBothSucceed) {
     const auto late_swap = [&](const Lease& lost) {
-        const DatabaseTime failover = bed_->now() - seconds(1);
-        return RowSwap{.before = {}, .after = given_lately(lost), .other_kind_since = failover};
+        return RowSwap{.before = {}, .after = given_lately(lost), .compares_kinds = true};
     };
     const auto is_restored = [&](const Lease& lost, const Lease& rival) {
         const RowSwap swap = late_swap(lost);

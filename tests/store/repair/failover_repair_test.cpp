@@ -202,6 +202,28 @@ TEST_F(LockedRepair, EndsInBoundedTimeIfThousandsOfRowsStayLocked) {
     EXPECT_EQ(repair_.status().restored, 1U);
 }
 
+TEST_F(LockedRepair, ReadsNoFurtherWritesWhileAThousandAreSetAside) {
+    constexpr unsigned kAll = 1500;
+    tables_.shows_locks = true;
+    for (unsigned n = kLeases + 1; n <= kAll; ++n) lose(n, LeaseState::Assigned);
+    for (unsigned n = 1; n < kAll; ++n) tables_.locked_leases.insert(address(n));
+    EXPECT_FALSE(serves_within(seconds(5)));
+    EXPECT_EQ(repair_.status().restored, 0U);
+    tables_.locked_leases.clear();
+    EXPECT_TRUE(serves_within(seconds(2)));
+    EXPECT_EQ(repair_.status().restored, kAll);
+}
+
+TEST_F(LockedRepair, WaitsTwoSecondsForARowThatItSetsAsideLongAfterTheFirstLock) {
+    tables_.shows_locks = true;
+    tables_.locked_leases = {address(2)};
+    EXPECT_FALSE(serves_within(milliseconds(500)));
+    tables_.ledger.now = tables_.ledger.now + seconds(15);
+    EXPECT_FALSE(serves_within(milliseconds(1500)));
+    EXPECT_TRUE(serves_within(seconds(1)));
+    EXPECT_EQ(repair_.status().restored, kLeases - 1);
+}
+
 TEST_F(LockedRepair, ClaimsNoEpochWhileItRepeatsAndSaysIfOthersServeMeanwhile) {
     tables_.locked_leases = {address(2)};
     EXPECT_FALSE(serves_within(seconds(6)));

@@ -103,6 +103,14 @@ class RepairContract : public SqlContract {
         }
         return events;
     }
+    /// The first addresses of the assigned leases, each followed by a space.
+    std::string assigned(LeaseKind kind) {
+        std::string text;
+        for (const Lease& row : bed_->rows(kind)) {
+            if (row.state == LeaseState::Assigned) text += row.address.text() + " ";
+        }
+        return text;
+    }
     Lease given_lately(Lease lease) {
         lease.changed_at = bed_->now() - seconds(1);
         lease.expires_at = lease.changed_at + seconds(kLifetime);

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "domain/events/lease_event.h"
+#include "domain/overlap.h"
 #include "tests/store/contract.h"
 
 namespace leasehold::test {
@@ -44,12 +45,12 @@ Lease prefix_given_at(int second, unsigned n, const char* text) {
 
 /// The live leases after each row was repeated by a frontend of its own.
 std::vector<Lease> live_after(const std::vector<Lease>& stored, const std::vector<Lease>& repeated,
-                              const RestoreTerms& terms) {
+                              const RestoreTerms& terms, const Exclusions& known = {}) {
     std::map<Ip, Lease> table;
     for (const Lease& row : stored) table[row.address] = row;
     std::vector<Lease> rows = stored;
     for (const Lease& one : repeated) {
-        for (const RowSwap& swap : decide_restore({&one, 1}, rows, terms).swaps) {
+        for (const RowSwap& swap : decide_restore({&one, 1}, rows, terms, known).swaps) {
             if (swap.changes_row) table[swap.after.address] = swap.after;
         }
         rows.clear();
@@ -165,6 +166,18 @@ TEST(RestoreRule, AnAddressInAPrefixIsAConflictOnlyIfNoPrimaryHasSeenBoth) {
     EXPECT_FALSE(conflicts(110, {prefix_given_at(1, 1, "2001:db8:100::/56")}, {}));
 }
 
+TEST(RestoreRule, ALateSwapNeedsRoomAmongLeasesOfBothKinds) {
+    const Lease lost = address_given_at(50, 1, "2001:db8:100::5/128");
+    const auto is_blocked = [&](int second, const RestoreTerms& terms) {
+        const Lease rival = prefix_given_at(second, 2, "2001:db8:100::/56");
+        const auto swaps = decide_restore({&lost, 1}, {}, terms).swaps;
+        return overlaps_later_lease(swaps, {&rival, 1}, terms.now);
+    };
+    EXPECT_TRUE(is_blocked(110, kTooLate));
+    EXPECT_FALSE(is_blocked(60, kTooLate));
+    EXPECT_FALSE(is_blocked(60, kInTime));
+}
+
 TEST(RestoreRule, AnExpiredGrantDoesNotHideTheConflictOfItsRenewal) {
     const char* const text = "2001:db8:100::5/128";
     const std::vector lost{address_given_at(-3500, 1, text), address_given_at(50, 1, text)};
@@ -172,17 +185,54 @@ TEST(RestoreRule, AnExpiredGrantDoesNotHideTheConflictOfItsRenewal) {
     EXPECT_EQ(decide_restore(lost, stored, kTooLate).conflicts.size(), 1U);
 }
 
+Lease renewed_at(int second, Lease row) {
+    row.expires_at = at_second(second) + seconds(kLifetime);
+    row.write_id = 2 * static_cast<std::uint64_t>(second);
+    return row;
+}
+
+/// Expects the same live leases in whatever order the writes are repeated.
+void expect_in_any_order(std::vector<Lease> writes, const Exclusions& known,
+                         const std::vector<Lease>& live) {
+    std::ranges::sort(writes, {}, &Lease::write_id);
+    do {
+        ASSERT_EQ(live_after({}, writes, kInTime, known), live);
+    } while (std::ranges::next_permutation(writes, {}, &Lease::write_id).found);
+}
+
 TEST(RestoreRule, APrefixInTheExcludedPartOfAnotherStaysBesideIt) {
     const Lease inner = prefix_given_at(1, 1, "2001:db8:100:1::/64");
     const Lease outer = prefix_given_at(2, 2, "2001:db8:100::/56");
-    const Lease renewed = prefix_given_at(3, 1, "2001:db8:100:1::/64");
-    const Exclusions known = {
-        {{outer.address, outer.write_id}, *Prefix::from_text("2001:db8:100:1::/64")}};
-    const auto swaps =
-        decide_restore(std::vector{outer, renewed}, {&inner, 1}, kInTime, known).swaps;
-    ASSERT_EQ(swaps.size(), 2U);
-    EXPECT_EQ(swaps[0].after, outer);
-    EXPECT_EQ(swaps[1].after, renewed);
+    const std::pair outer_write{outer.address, outer.write_id};
+    const Exclusions known = {{outer_write, space_of(inner)}};
+    expect_in_any_order({inner, outer}, known, {outer, inner});
+    expect_in_any_order({inner, outer}, {{outer_write, std::nullopt}}, {outer, inner});
+    const Lease renewed = renewed_at(3, inner);
+    expect_in_any_order({inner, outer, renewed}, known, {outer, renewed});
+    // A reload has removed the exclusion, which ends neither lease.
+    const Lease outer_renewed = renewed_at(4, outer);
+    expect_in_any_order({inner, outer, renewed, outer_renewed}, known, {outer_renewed, renewed});
+}
+
+TEST(RestoreRule, AnAddressAndAPrefixStayIfOnlyTheLaterClaimKnewOfTheExclusion) {
+    const Prefix link = Prefix::from_text("2001:db8:100:1::/64").value();
+    const Lease address = address_given_at(2, 1, "2001:db8:100:1::5/128");
+    const Lease earlier = prefix_given_at(1, 2, "2001:db8:100::/56");
+    const Lease later = prefix_given_at(3, 2, "2001:db8:100::/56");
+    expect_in_any_order({earlier, address},
+                        {{{address.address, address.write_id}, space_of(earlier)}},
+                        {earlier, address});
+    expect_in_any_order({address, later}, {{{later.address, later.write_id}, link}},
+                        {later, address});
+}
+
+TEST(RestoreRule, AReleasedPrefixMakesRoomForOneAroundItInAnyOrder) {
+    const Lease inner = prefix_given_at(1, 1, "2001:db8:100:1::/64");
+    Lease released = released_at(2, inner);
+    ++released.write_id;
+    const Lease outer = prefix_given_at(3, 2, "2001:db8:100::/56");
+    expect_in_any_order({inner, released, outer}, {}, {outer});
+    EXPECT_EQ(live_after({inner}, {outer}, kInTime), std::vector{outer}) << "without the release";
 }
 
 }  // namespace
