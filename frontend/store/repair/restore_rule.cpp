@@ -18,6 +18,10 @@ bool holds_room_for(const Lease* stored, const Lease& lease) {
            stored->prefix_length == lease.prefix_length;
 }
 
+/// True if the store has checked this write for overlaps. It checks no renewal, and the row of an
+/// infinite lease may be one.
+bool was_checked(const Lease& row) { return is_first_write(row) && !is_infinite(row); }
+
 /// Asks for the leases around this one, and inside it. Its excluded part is left out, because the
 /// addresses there could fill the database's limited answer.
 void want_around(const Lease& lease, const std::optional<Prefix>& excluded, WantedRows& wanted) {
@@ -237,13 +241,14 @@ class RestoreMerge {
     /// excluded the earlier one. If one of them had ended, the write that ended it is repeated too.
     bool may_both_be_valid(const Lease& row, const Lease& remembered) const {
         if (written_at(row) >= terms_.failover) return false;
-        const auto exclusion = exclusions_.find({remembered.address, remembered.write_id});
-        if (exclusion != exclusions_.end() && !exclusion->second) return true;
-        if (written_at(row) <= written_at(remembered)) return !is_first_write(remembered);
+        // A late frontend does not repeat the end of an infinite lease.
+        if (terms_.is_late && is_infinite(row)) return false;
+        if (!exclusions_.contains({remembered.address, remembered.write_id})) return true;
+        if (written_at(row) < written_at(remembered)) return !was_checked(remembered);
         // The row's claim is unknown, but that of a prefix never excludes a larger prefix.
         const bool is_inner_prefix =
             row.kind == LeaseKind::Pd && row.prefix_length > remembered.prefix_length;
-        return !is_inner_prefix || !is_first_write(row);
+        return !is_inner_prefix || !was_checked(row);
     }
 
     /// Ends a row just after its own write, so that any other write of the address still wins.
@@ -300,7 +305,7 @@ WantedRows rows_wanted_for(std::span<const Lease> remembered, const RestoreTerms
         if (row.kind == LeaseKind::V4 || row.state != LeaseState::Assigned) continue;
         if (terms.is_late || row.kind == LeaseKind::Pd) {
             want_around(row, excluded_by(row, exclusions), wanted);
-        } else if (is_first_write(row)) {
+        } else if (was_checked(row)) {
             want_around_network(row.address, wanted);
         }
     }

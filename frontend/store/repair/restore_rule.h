@@ -28,9 +28,8 @@ struct RestoreTerms {
     bool is_late = false;   ///< clients have been served since
 };
 
-/// Claim::excluded of remembered writes, by address and write_id; their rows do not show it. A
-/// claim that excluded nothing has no entry. nullopt: the claim of this IPv6 lease is unknown,
-/// because a command wrote the row, or the frontend only confirmed it.
+/// Claim::excluded of remembered IPv6 writes, by address and write_id; their rows do not show it. A
+/// write has no entry if its claim is unknown, as when the frontend only confirmed the lease.
 using Exclusions = std::map<std::pair<Ip, std::uint64_t>, std::optional<Prefix>>;
 
 /// The stored rows that a decision needs.

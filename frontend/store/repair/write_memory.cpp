@@ -71,10 +71,10 @@ Claim unpack_slots(const Lease& row, ByteView packed) {
     return claim;
 }
 
-/// Empty, a single octet for an IPv6 lease whose claim is unknown, or length(1) address(16).
-Bytes packed_exclusion(const Lease& row, const Claim* claim) {
-    if (claim == nullptr) return Bytes(row.kind == LeaseKind::V4 ? 0 : 1);
-    if (!claim->excluded) return {};
+/// Empty without an IPv6 claim, one octet if it excluded nothing, or else length(1) address(16).
+Bytes packed_exclusion(const Claim* claim) {
+    if (claim == nullptr || claim->lease.kind == LeaseKind::V4) return {};
+    if (!claim->excluded) return Bytes(1);
     Writer out;
     out.u8(claim->excluded->length);
     out.bytes(claim->excluded->address.bytes());
@@ -137,7 +137,7 @@ WriteMemory::WriteMemory(std::size_t bytes_max)
 
 void WriteMemory::add(const Lease& row, const Writes* writes) {
     const Claim* claim = claim_behind(row, writes);
-    const std::array parts = {packed_slots(claim), packed_exclusion(row, claim),
+    const std::array parts = {packed_slots(claim), packed_exclusion(claim),
                               packed_cause(row, writes)};
     RowSize row_size = 0;
     pack_row(row, parts, [&](const void*, RowSize count) { row_size += count; });

@@ -91,12 +91,13 @@ TEST_P(RepairContract, APrefixInTheExcludedPartOfAnotherIsRestoredInAnyOrder) {
 
 TEST_P(RepairContract, ARestoredLeaseEndsAnOverlappingOneWhoseReleaseNobodyRepeats) {
     Frontend one = start("one");
-    write(one, claim(address_wish(1, "2001:db8:1:1::5")));
-    write(one, claim(prefix_wish(2, "2001:db8:2::/56")));
-    write(one, claim(prefix_wish(3, "2001:db8:3:1::/64")));
+    commit(claim(address_wish(1, "2001:db8:1:1::5")));
+    commit(claim(prefix_wish(2, "2001:db8:2::/56")));
+    commit(claim(prefix_wish(3, "2001:db8:3:1::/64")));
     stop_replication();
     run("DELETE FROM lease");
-    EXPECT_EQ(write(one, claim(prefix_wish(4, "2001:db8:1::/56"))).kind, kApplied);
+    const Outcome granted = write(one, claim(prefix_wish(4, "2001:db8:1::/56")));
+    EXPECT_TRUE(one.store->remember(granted.claimed.at(0)));
     EXPECT_EQ(write(one, claim(address_wish(5, "2001:db8:2:1::5"))).kind, kApplied);
     EXPECT_EQ(write(one, claim(address_wish(6, "2001:db8:3:1::5"))).kind, kApplied);
     fail_over();

@@ -43,9 +43,15 @@ Lease prefix_given_at(int second, unsigned n, const char* text) {
     return row;
 }
 
-/// The live leases after each row was repeated by a frontend of its own.
+Exclusions excluding(const Lease& write, std::optional<Prefix> excluded) {
+    return {{{write.address, write.write_id}, excluded}};
+}
+
+/// The live leases after each row was repeated by a frontend of its own. A claim excludes
+/// nothing unless `known` says so.
 std::vector<Lease> live_after(const std::vector<Lease>& stored, const std::vector<Lease>& repeated,
-                              const RestoreTerms& terms, const Exclusions& known = {}) {
+                              const RestoreTerms& terms, Exclusions known = {}) {
+    for (const Lease& row : repeated) known.merge(excluding(row, std::nullopt));
     std::map<Ip, Lease> table;
     for (const Lease& row : stored) table[row.address] = row;
     std::vector<Lease> rows = stored;
@@ -161,7 +167,7 @@ TEST(RestoreRule, AnAddressInAPrefixIsAConflictOnlyIfNoPrimaryHasSeenBoth) {
     EXPECT_TRUE(conflicts(110, {}, {}));
     EXPECT_FALSE(conflicts(60, {}, {}));
     const Prefix link = *Prefix::from_text("2001:db8:100::/64");
-    EXPECT_FALSE(conflicts(110, {}, {{{lost.address, lost.write_id}, link}}));
+    EXPECT_FALSE(conflicts(110, {}, excluding(lost, link)));
     EXPECT_TRUE(conflicts(110, {}, {{{lost.address, lost.write_id - 1}, link}}));
     EXPECT_FALSE(conflicts(110, {prefix_given_at(1, 1, "2001:db8:100::/56")}, {}));
 }
@@ -203,10 +209,8 @@ void expect_in_any_order(std::vector<Lease> writes, const Exclusions& known,
 TEST(RestoreRule, APrefixInTheExcludedPartOfAnotherStaysBesideIt) {
     const Lease inner = prefix_given_at(1, 1, "2001:db8:100:1::/64");
     const Lease outer = prefix_given_at(2, 2, "2001:db8:100::/56");
-    const std::pair outer_write{outer.address, outer.write_id};
-    const Exclusions known = {{outer_write, space_of(inner)}};
+    const Exclusions known = excluding(outer, space_of(inner));
     expect_in_any_order({inner, outer}, known, {outer, inner});
-    expect_in_any_order({inner, outer}, {{outer_write, std::nullopt}}, {outer, inner});
     const Lease renewed = renewed_at(3, inner);
     expect_in_any_order({inner, outer, renewed}, known, {outer, renewed});
     // A reload has removed the exclusion, which ends neither lease.
@@ -219,11 +223,30 @@ TEST(RestoreRule, AnAddressAndAPrefixStayIfOnlyTheLaterClaimKnewOfTheExclusion) 
     const Lease address = address_given_at(2, 1, "2001:db8:100:1::5/128");
     const Lease earlier = prefix_given_at(1, 2, "2001:db8:100::/56");
     const Lease later = prefix_given_at(3, 2, "2001:db8:100::/56");
-    expect_in_any_order({earlier, address},
-                        {{{address.address, address.write_id}, space_of(earlier)}},
+    expect_in_any_order({earlier, address}, excluding(address, space_of(earlier)),
                         {earlier, address});
-    expect_in_any_order({address, later}, {{{later.address, later.write_id}, link}},
-                        {later, address});
+    expect_in_any_order({address, later}, excluding(later, link), {later, address});
+
+    Lease in_same_commit = prefix_given_at(2, 1, "2001:db8:100::/56");
+    in_same_commit.owner.push_back(1);
+    ++in_same_commit.write_id;
+    expect_in_any_order({address, in_same_commit}, excluding(address, space_of(earlier)),
+                        {in_same_commit, address});
+}
+
+TEST(RestoreRule, TheRenewalOfAnInfinitePrefixEndsNoAddressThatItOnceExcluded) {
+    const Lease address = address_given_at(1, 1, "2001:db8:100:1::5/128");
+    const Lease renewed = without_end(prefix_given_at(2, 2, "2001:db8:100::/56"));
+    EXPECT_EQ(live_after({address}, {renewed}, kInTime), (std::vector{renewed, address}));
+}
+
+TEST(RestoreRule, ALateRenewalAroundAnInfiniteLeaseIsAConflict) {
+    const Lease endless = without_end(prefix_given_at(1, 1, "2001:db8:100:1::/64"));
+    const Lease granted = prefix_given_at(3, 2, "2001:db8:100::/56");
+    const std::vector lost{released_at(2, endless), granted, renewed_at(4, granted)};
+    const RestoreDecision decision = decide_restore(lost, {&endless, 1}, kTooLate);
+    EXPECT_EQ(decision.conflicts.size(), 1U);
+    EXPECT_TRUE(std::ranges::none_of(decision.swaps, &RowSwap::changes_row));
 }
 
 TEST(RestoreRule, AReleasedPrefixMakesRoomForOneAroundItInAnyOrder) {
