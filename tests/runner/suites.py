@@ -126,7 +126,7 @@ def simulator(choice: Choice) -> Plan:
     jobs = [simulate(f"simulate-{name}", "--scenario", name, "--seeds", "1..20") for name in choice.names or ["all"]]
     if not choice.names:
         # The simulator must be able to fail: without the claim's condition, a seed must find a broken promise.
-        jobs.append(simulate("simulate-break-claim", "--scenario", "all", "--break", "claim", "--seeds", "1..100", expected=1))
+        jobs.append(simulate("simulate-break-claim", "--scenario", "contention", "--break", "claim", expected=1))
         jobs.append(simulate("simulate-break-outbox", "--scenario", "everything", "--break", "outbox", expected=1))
         jobs.append(simulate("simulate-break-revocation", "--scenario", "stalled-commits", "--break", "revocation", expected=1))
         jobs.append(simulate("simulate-break-repair", "--scenario", "failover", "--break", "repair", expected=1))
