@@ -215,7 +215,8 @@ Ledger with_repair(Ledger ledger, const OwnRecord& own, std::int64_t written,
                                ": other clients have the addresses, and its log names them");
     }
     if (counts.refused > 0) {
-        add_reason(ledger, "the database refused " + leases(counts.refused) + " of " + frontend);
+        add_reason(ledger, "the database refused or kept locked " + leases(counts.refused) +
+                               " of " + frontend);
     }
     end_barrier_if_due(ledger);
     return ledger;

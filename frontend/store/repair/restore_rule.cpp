@@ -8,6 +8,7 @@
 #include "domain/lease_marks.h"
 #include "domain/overlap.h"
 #include "store/events/change_events.h"
+#include "store/leases/load_plan.h"
 
 namespace leasehold {
 namespace {
@@ -148,7 +149,12 @@ class RestoreMerge {
             });
         }
         for (const Ip& address : ended) {
-            if (!may_replace(rows_.at(address), remembered)) return false;
+            if (may_replace(rows_.at(address), remembered)) continue;
+            // The prefix may exclude this address, and then would not keep other clients from it.
+            if (remembered.kind != LeaseKind::Pd && conflicts_.contains(remembered.address)) {
+                put(held_for_nobody(remembered, terms_.now, /*by_load=*/false));
+            }
+            return false;
         }
         const auto owned = owners_.find(remembered.owner);
         if (owned != owners_.end() && owned->second != remembered.address) {
@@ -197,13 +203,22 @@ class RestoreMerge {
         return is_live_lease(remembered) && (renews_infinite || !is_live_lease(row));
     }
 
+    /// The client may have come back for an infinite lease, which its stored row would not show.
+    bool may_hide_renewal(const Lease& row) const {
+        return is_infinite(row) && !replaced_.contains(row.address);
+    }
+    /// True if the table has no live lease at this address, so no client was served from `row`.
+    bool was_just_restored(const Lease& row) const {
+        const auto stored = replaced_.find(row.address);
+        return stored != replaced_.end() && !(stored->second && is_live_lease(*stored->second));
+    }
+
     /// `row` is at the same address, or overlaps. Notes a conflict if there is one.
     bool may_replace(const Lease& row, const Lease& remembered) {
         const bool is_newest = is_newer(remembered, row);
         if (!terms_.is_late) return is_newest;
-        // The client may have come back for an infinite lease, which its row would not show.
-        const bool may_be_in_use = is_infinite(row) && !replaced_.contains(row.address);
-        if (may_be_in_use && is_lease(row) && remembered.state == LeaseState::Released) {
+        if (is_newest && was_just_restored(row)) return true;
+        if (may_hide_renewal(row) && is_lease(row) && remembered.state == LeaseState::Released) {
             return false;
         }
         if (!row.owner.empty() && row.owner == remembered.owner) return is_newest;
@@ -242,7 +257,7 @@ class RestoreMerge {
     bool may_both_be_valid(const Lease& row, const Lease& remembered) const {
         if (written_at(row) >= terms_.failover) return false;
         // A late frontend does not repeat the end of an infinite lease.
-        if (terms_.is_late && is_infinite(row)) return false;
+        if (terms_.is_late && may_hide_renewal(row)) return false;
         if (!exclusions_.contains({remembered.address, remembered.write_id})) return true;
         if (written_at(row) < written_at(remembered)) return !was_checked(remembered);
         // The row's claim is unknown, but that of a prefix never excludes a larger prefix.

@@ -66,6 +66,25 @@ TEST_P(RepairContract, ALateFrontendComparesAddressesWithPrefixesExceptInExclude
     EXPECT_EQ(notes_.count(RepairNote::Conflict), 2U);
 }
 
+TEST_P(RepairContract, ALateFrontendHoldsAnAddressThatALaterPrefixMayExclude) {
+    Frontend one = start("one"), late = start("late");
+    stop_replication();
+    write(late, claim(address_wish(1, "2001:db8:1:1::5")));
+    fail_over();
+    EXPECT_FALSE(comes_back(one));
+    pass_deadline();
+    EXPECT_TRUE(comes_back(one));
+    write(one, claim_excluding(prefix_wish(2, "2001:db8:1::/56"), "2001:db8:1:1::/64"));
+    EXPECT_TRUE(comes_back(late));
+    EXPECT_EQ(notes_.count(RepairNote::Conflict), 1U);
+    const auto is_given = [&](unsigned n, const char* address) {
+        return write(one, claim_excluding(address_wish(n, address), "2001:db8:1::/56")).kind ==
+               kApplied;
+    };
+    EXPECT_FALSE(is_given(3, "2001:db8:1:1::5"));
+    EXPECT_TRUE(is_given(4, "2001:db8:1:1::6"));
+}
+
 TEST_P(RepairContract, APrefixInTheExcludedPartOfAnotherIsRestoredInAnyOrder) {
     std::array frontends{start("inner"), start("outer"), start("confirms")};
     auto& [inner, outer, confirms] = frontends;

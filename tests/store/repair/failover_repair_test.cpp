@@ -275,7 +275,7 @@ TEST_F(LockedRepair, GivesUpALeaseThatStaysLockedAndNamesIt) {
     EXPECT_EQ(repair_.status().restored, kLeases - 1);
     EXPECT_NE(log_.find("10.0.0.2: lock timeout"), std::string::npos) << log_;
     EXPECT_NE(log_.find("restart client 02:00:00:00:00:02"), std::string::npos) << log_;
-    EXPECT_NE(log_.find("the database refused 1 lease"), std::string::npos) << log_;
+    EXPECT_NE(log_.find("refused or kept locked 1 lease"), std::string::npos) << log_;
 }
 
 TEST_F(LockedRepair, GivesUpWritesThatAreRefusedAfterTheirLockHasEnded) {

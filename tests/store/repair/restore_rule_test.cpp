@@ -249,6 +249,22 @@ TEST(RestoreRule, ALateRenewalAroundAnInfiniteLeaseIsAConflict) {
     EXPECT_TRUE(std::ranges::none_of(decision.swaps, &RowSwap::changes_row));
 }
 
+TEST(RestoreRule, ALateFrontendsLaterLeaseReplacesItsOwnEarlierOne) {
+    const Lease earlier = prefix_given_at(1, 1, "2001:db8:100::/56");
+    const Lease later = prefix_given_at(3, 2, "2001:db8:100:80::/57");
+    const auto decide = [&](const Lease& stored) {
+        return decide_restore(std::vector{earlier, later}, {&stored, 1}, kTooLate,
+                              excluding(later, std::nullopt));
+    };
+    const auto decision = decide(released_at(110, prefix_given_at(2, 3, "2001:db8:100::/57")));
+    EXPECT_TRUE(decision.conflicts.empty());
+    ASSERT_EQ(decision.swaps.size(), 2U);
+    EXPECT_EQ(decision.swaps[0].after.state, LeaseState::Released);
+    EXPECT_EQ(decision.swaps[1].after, later);
+    const Lease may_be_reused = prefix_given_at(0, 1, "2001:db8:100::/56");
+    EXPECT_EQ(decide(may_be_reused).conflicts.size(), 1U);
+}
+
 TEST(RestoreRule, AReleasedPrefixMakesRoomForOneAroundItInAnyOrder) {
     const Lease inner = prefix_given_at(1, 1, "2001:db8:100:1::/64");
     Lease released = released_at(2, inner);
