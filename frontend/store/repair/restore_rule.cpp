@@ -8,7 +8,6 @@
 #include "domain/lease_marks.h"
 #include "domain/overlap.h"
 #include "store/events/change_events.h"
-#include "store/leases/load_plan.h"
 
 namespace leasehold {
 namespace {
@@ -150,10 +149,7 @@ class RestoreMerge {
         }
         for (const Ip& address : ended) {
             if (may_replace(rows_.at(address), remembered)) continue;
-            // The prefix may exclude this address, and then would not keep other clients from it.
-            if (remembered.kind != LeaseKind::Pd && conflicts_.contains(remembered.address)) {
-                put(held_for_nobody(remembered, terms_.now, /*by_load=*/false));
-            }
+            if (conflicts_.contains(remembered.address)) hold(remembered);
             return false;
         }
         const auto owned = owners_.find(remembered.owner);
@@ -203,10 +199,6 @@ class RestoreMerge {
         return is_live_lease(remembered) && (renews_infinite || !is_live_lease(row));
     }
 
-    /// The client may have come back for an infinite lease, which its stored row would not show.
-    bool may_hide_renewal(const Lease& row) const {
-        return is_infinite(row) && !replaced_.contains(row.address);
-    }
     /// True if the table has no live lease at this address, so no client was served from `row`.
     bool was_just_restored(const Lease& row) const {
         const auto stored = replaced_.find(row.address);
@@ -217,8 +209,13 @@ class RestoreMerge {
     bool may_replace(const Lease& row, const Lease& remembered) {
         const bool is_newest = is_newer(remembered, row);
         if (!terms_.is_late) return is_newest;
-        if (is_newest && was_just_restored(row)) return true;
-        if (may_hide_renewal(row) && is_lease(row) && remembered.state == LeaseState::Released) {
+        // For other rows that only overlap, may_both_be_valid() does not prove that they had ended.
+        const bool had_ended =
+            row.address == remembered.address || (!is_after_failover(row) && !is_infinite(row));
+        if (is_newest && had_ended && was_just_restored(row)) return true;
+        // The client may have come back for an infinite lease, which its row would not show.
+        const bool may_be_in_use = is_infinite(row) && !replaced_.contains(row.address);
+        if (may_be_in_use && is_lease(row) && remembered.state == LeaseState::Released) {
             return false;
         }
         if (!row.owner.empty() && row.owner == remembered.owner) return is_newest;
@@ -257,7 +254,7 @@ class RestoreMerge {
     bool may_both_be_valid(const Lease& row, const Lease& remembered) const {
         if (written_at(row) >= terms_.failover) return false;
         // A late frontend does not repeat the end of an infinite lease.
-        if (terms_.is_late && may_hide_renewal(row)) return false;
+        if (terms_.is_late && is_infinite(row)) return false;
         if (!exclusions_.contains({remembered.address, remembered.write_id})) return true;
         if (written_at(row) < written_at(remembered)) return !was_checked(remembered);
         // The row's claim is unknown, but that of a prefix never excludes a larger prefix.
@@ -273,6 +270,21 @@ class RestoreMerge {
         row.expires_at = std::min(row.expires_at, row.changed_at);
         row.state = LeaseState::Released;
         row.write_id ^= 1U;
+        put_without_client(std::move(row));
+    }
+
+    /// Keeps other clients from a lost address that conflicts with a prefix. The prefix would not
+    /// do that if it excludes the address.
+    void hold(Lease lost) {
+        const Lease* row = at(lost.address);
+        const bool is_registered = row != nullptr && row->state == LeaseState::Registered;
+        if (lost.kind == LeaseKind::Pd || is_registered) return;
+        lost.state = LeaseState::Declined;
+        lost.user_context.clear();
+        put_without_client(std::move(lost));
+    }
+
+    void put_without_client(Lease row) {
         row.owner.clear();
         row.hwaddr.clear();
         row.client_id.clear();

@@ -224,11 +224,13 @@ SessionResult<bool> WriteRepeater::write(RepairTables& tables, const RestoreTerm
         }
     }
     failures_ = 0;
-    counts_.restored += std::ranges::count_if(decision.swaps, &RowSwap::changes_row);
     for (const Lease& row : batch.rows) conflicts_.erase(row.address);
     for (const RestoreConflict& each : decision.conflicts) {
         conflicts_.emplace(each.lost.address, conflict_text(each));
     }
+    counts_.restored += std::ranges::count_if(decision.swaps, [&](const RowSwap& swap) {
+        return swap.changes_row && !conflicts_.contains(swap.after.address);
+    });
     return true;
 }
 

@@ -77,6 +77,7 @@ TEST_P(RepairContract, ALateFrontendHoldsAnAddressThatALaterPrefixMayExclude) {
     write(one, claim_excluding(prefix_wish(2, "2001:db8:1::/56"), "2001:db8:1:1::/64"));
     EXPECT_TRUE(comes_back(late));
     EXPECT_EQ(notes_.count(RepairNote::Conflict), 1U);
+    EXPECT_EQ(late.repair->status().restored, 0U);
     const auto is_given = [&](unsigned n, const char* address) {
         return write(one, claim_excluding(address_wish(n, address), "2001:db8:1::/56")).kind ==
                kApplied;

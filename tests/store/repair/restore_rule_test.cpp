@@ -265,6 +265,28 @@ TEST(RestoreRule, ALateFrontendsLaterLeaseReplacesItsOwnEarlierOne) {
     EXPECT_EQ(decide(may_be_reused).conflicts.size(), 1U);
 }
 
+TEST(RestoreRule, ALateFrontendEndsNoRestoredPrefixThatMayStillBeValid) {
+    const auto expect_conflict = [](const Lease& prefix, const Lease& later) {
+        const RestoreDecision decision = decide_restore(std::vector{prefix, later}, {}, kTooLate);
+        EXPECT_EQ(decision.conflicts.size(), 1U);
+        EXPECT_EQ(decision.swaps.at(0).after, prefix);
+    };
+    expect_conflict(prefix_given_at(102, 1, "2001:db8:100::/56"),
+                    address_given_at(103, 2, "2001:db8:100:1::5/128"));
+    expect_conflict(without_end(prefix_given_at(1, 1, "2001:db8:100::/56")),
+                    without_end(prefix_given_at(3, 2, "2001:db8:100:80::/57")));
+}
+
+TEST(RestoreRule, AHoldReplacesNoRegistration) {
+    const Lease lost = address_given_at(50, 1, "2001:db8:100:1::5/128");
+    std::vector stored{prefix_given_at(110, 2, "2001:db8:100::/56"),
+                       address_given_at(111, 3, "2001:db8:100:1::5/128")};
+    stored.back().state = LeaseState::Registered;
+    const RestoreDecision decision = decide_restore({&lost, 1}, stored, kTooLate);
+    EXPECT_EQ(decision.conflicts.size(), 1U);
+    EXPECT_TRUE(decision.swaps.empty());
+}
+
 TEST(RestoreRule, AReleasedPrefixMakesRoomForOneAroundItInAnyOrder) {
     const Lease inner = prefix_given_at(1, 1, "2001:db8:100:1::/64");
     Lease released = released_at(2, inner);
