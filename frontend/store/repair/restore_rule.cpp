@@ -18,8 +18,8 @@ bool holds_room_for(const Lease* stored, const Lease& lease) {
            stored->prefix_length == lease.prefix_length;
 }
 
-/// True if the store has checked this write for overlaps. It checks no renewal, and the row of an
-/// infinite lease may be one.
+/// True if the store has certainly checked this write for overlaps. It checks only the write that
+/// begins a lease, and the row of an infinite lease does not show whether it is a renewal.
 bool was_checked(const Lease& row) { return is_first_write(row) && !is_infinite(row); }
 
 /// Asks for the leases around this one, and inside it. Its excluded part is left out, because the
@@ -209,7 +209,7 @@ class RestoreMerge {
     bool may_replace(const Lease& row, const Lease& remembered) {
         const bool is_newest = is_newer(remembered, row);
         if (!terms_.is_late) return is_newest;
-        // For other rows that only overlap, may_both_be_valid() does not prove that they had ended.
+        // An overlapping row that is infinite, or from after the failover, may still be valid.
         const bool had_ended =
             row.address == remembered.address || (!is_after_failover(row) && !is_infinite(row));
         if (is_newest && had_ended && was_just_restored(row)) return true;
@@ -250,7 +250,8 @@ class RestoreMerge {
 
     /// `row` is in the way of the remembered lease's claim. The old primary may still have held
     /// both, because it checks only the claim that begins the later lease, and that claim may have
-    /// excluded the earlier one. If one of them had ended, the write that ended it is repeated too.
+    /// excluded the earlier one. If one of them had ended, the frontend that acknowledged that
+    /// repeats it. No frontend repeats a release whose commit was left in doubt.
     bool may_both_be_valid(const Lease& row, const Lease& remembered) const {
         if (written_at(row) >= terms_.failover) return false;
         // A late frontend does not repeat the end of an infinite lease.

@@ -1,4 +1,4 @@
-// What the repair does with IPv6 leases that overlap.
+// Tests the repair of IPv6 leases that overlap: it keeps both, ends one, or reports a conflict.
 
 #include <algorithm>
 #include <array>
