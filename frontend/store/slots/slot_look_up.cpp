@@ -23,8 +23,10 @@ class SlotSearch {
         : class_hash_(limited.class_hash), limit_(limited.limit), seed_(seed) {
         if (limit_ <= kSlotWindow) return;
         const std::uint32_t windows = (limit_ + kSlotWindow - 1) / kSlotWindow;
-        first_ = static_cast<std::uint32_t>(seed % windows) * kSlotWindow;
-        end_ = std::min(first_ + kSlotWindow, limit_);
+        const auto window = static_cast<std::uint32_t>(seed % windows);
+        // The last window overlaps the one before, or it might be too short for a batch.
+        first_ = std::min(window * kSlotWindow, limit_ - kSlotWindow);
+        end_ = first_ + kSlotWindow;
     }
 
     void add_asker(FreeSlots& asker) { askers_.push_back(&asker); }
