@@ -82,6 +82,23 @@ TEST(LeaseCommands, GiveWayToAClientThatIsQuicker) {
               "02:00:00:00:00:01");
 }
 
+TEST(LeaseCommands, FreeAnAddressThatTheRepairHoldsAsDeclined) {
+    Desk desk;
+    Lease held;
+    held.kind = LeaseKind::Na;
+    held.address = *Ip::from_text("2001:db8::5");
+    held.prefix_length = 128;
+    held.subnet_id = 1;
+    held.valid_lifetime = 3600;
+    held.state = LeaseState::Declined;
+    const Writes writes{{}, {{held}}};
+    ASSERT_EQ(desk.frontend.leases.commit({&writes, 1})->front().kind, Outcome::Kind::Applied);
+    const Json lease{{"ip-address", "2001:db8::5"}, {"duid", "00:03:00:01:02"}, {"iaid", 1}};
+    EXPECT_EQ(desk.ask("lease6-add", lease)["result"], 4);
+    EXPECT_EQ(desk.ask("lease6-del", {{"ip-address", "2001:db8::5"}})["result"], 0);
+    EXPECT_EQ(desk.ask("lease6-add", lease)["result"], 0);
+}
+
 TEST(LeaseCommands, AdmitThatAChangeWithoutMemoryIsInDoubt) {
     Desk desk;
     desk.store.before_commit = [] { throw std::bad_alloc(); };

@@ -5,6 +5,7 @@
 
 #include "codec/option_defs.h"
 #include "domain/lease_marks.h"
+#include "domain/ownerless_lease.h"
 #include "events/kea/script_variables.h"
 
 namespace leasehold {
@@ -25,10 +26,7 @@ Lease without_lifetimes(Lease lease) {
 
 /// A declined lease names no client, and lasts for the probation.
 Lease as_declined(Lease lease, DatabaseTime at, std::uint32_t probation_s) {
-    lease.hwaddr.clear();
-    lease.client_id.clear();
-    lease.owner.clear();
-    lease.hostname.clear();
+    remove_client(lease);
     lease.valid_lifetime = probation_s;
     lease.preferred_lifetime = 0;
     return restated(std::move(lease), LeaseState::Declined, at);

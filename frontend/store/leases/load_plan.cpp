@@ -4,6 +4,7 @@
 #include <chrono>
 
 #include "domain/overlap.h"
+#include "domain/ownerless_lease.h"
 
 namespace leasehold {
 namespace {
@@ -135,10 +136,7 @@ bool is_as_loaded(const Lease& row, DatabaseTime now) {
 }
 
 Lease held_for_nobody(Lease row, DatabaseTime now, bool by_load) {
-    row.owner.clear();
-    row.hwaddr.clear();
-    row.client_id.clear();
-    row.hostname.clear();
+    remove_client(row);
     row.user_context = by_load ? kHeldByLoad : std::string_view();
     row.state = row.expires_at <= now ? LeaseState::Released : LeaseState::Declined;
     return row;

@@ -8,6 +8,7 @@
 #include "domain/lease_columns.h"
 #include "domain/lease_marks.h"
 #include "domain/overlap.h"
+#include "domain/ownerless_lease.h"
 #include "store/events/change_events.h"
 #include "store/lease_table/reclaim_rule.h"
 #include "store/lease_table/screening.h"
@@ -135,12 +136,7 @@ bool MemoryDatabase::change(const Change& change, DatabaseTime now, std::uint64_
     if (change.hold_seconds > 0) row.valid_lifetime = change.hold_seconds;
     row.changed_at = now;
     row.write_id = write_id;
-    if (!change.keep_owner) {
-        row.owner.clear();
-        row.hwaddr.clear();
-        row.client_id.clear();
-        row.hostname.clear();
-    }
+    if (!change.keep_owner) remove_client(row);
     put(std::move(row));
     return true;
 }

@@ -7,6 +7,7 @@
 
 #include "domain/lease_marks.h"
 #include "domain/overlap.h"
+#include "domain/ownerless_lease.h"
 #include "store/events/change_events.h"
 
 namespace leasehold {
@@ -286,10 +287,7 @@ class RestoreMerge {
     }
 
     void put_without_client(Lease row) {
-        row.owner.clear();
-        row.hwaddr.clear();
-        row.client_id.clear();
-        row.hostname.clear();
+        remove_client(row);
         put(std::move(row));
     }
 
