@@ -252,13 +252,26 @@ void ResponderBy<Rules>::decide_without_store(Open& open, const ClusterView& clu
     }
 }
 
-/// A lease that is confirmed without a write may stem from a commit that no frontend remembers
-/// (promise P11). False: the client must not be answered.
-static bool remember_reused_leases(LeaseStore& store, std::span<const Grant> grants) {
+/// Returns the row that the repair of a failover needs because of this grant (promise P11), or
+/// nullptr. It may stem from a commit that was left in doubt, which no frontend remembers.
+static const Lease* row_to_remember(const Grant& grant) {
+    const Event& event = grant.event;
+    const auto own = std::ranges::find(grant.facts.mine, event.address, &Lease::address);
+    const Lease* row = own != grant.facts.mine.end() ? &*own : nullptr;
+    if (event.kind == EventKind::Reused) return row;  // confirmed without a write
+    // A smaller lease will overwrite the only record that the rest of this prefix is free.
+    if (row == nullptr) row = grant.facts.at(event.address);
+    const unsigned length = event.prefix_length == 0 ? 128 : event.prefix_length;
+    const bool is_larger =
+        row != nullptr && row->kind == LeaseKind::Pd && row->prefix_length < length;
+    return is_larger && row->state == LeaseState::Released ? row : nullptr;
+}
+
+/// False: the client must not be answered.
+static bool remember_rows(LeaseStore& store, std::span<const Grant> grants) {
     return std::ranges::all_of(grants, [&](const Grant& grant) {
-        if (grant.event.kind != EventKind::Reused) return true;
-        const auto row = std::ranges::find(grant.facts.mine, grant.event.address, &Lease::address);
-        return row == grant.facts.mine.end() || store.remember(*row);
+        const Lease* row = row_to_remember(grant);
+        return row == nullptr || store.remember(*row);
     });
 }
 
@@ -267,7 +280,7 @@ void ResponderBy<Rules>::decide(Open& open) {
     for (Exchange<Rules>& exchange : open) {
         context_.observer.looked_up(exchange.request, exchange.grants);
         exchange.decide();
-        if (!remember_reused_leases(context_.store, exchange.grants)) exchange.reply.reset();
+        if (!remember_rows(context_.store, exchange.grants)) exchange.reply.reset();
     }
     context_.view.with([&](PoolView& view) {
         for (Exchange<Rules>& exchange : open) {

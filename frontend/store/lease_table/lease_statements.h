@@ -42,32 +42,54 @@ inline constexpr Statement kHold = {
 
 /// Finds what may overlap new IPv6 leases (overlap.h): the first leases between each `after` and
 /// `before`, and the prefixes at `starts`. Rows: address, prefix length, and 1 if the lease is
-/// live, or 0 if it has expired and is not reclaimed yet. SQLite needs at least two addresses. On
-/// MySQL it waits for uncommitted leases; PostgreSQL has kHold for that, and SQLite has only one
-/// writer.
+/// live, or 0 if it has expired and is not reclaimed yet, or was ended `lately`. SQLite needs at
+/// least two addresses. On MySQL it waits for uncommitted leases; PostgreSQL has kHold for that,
+/// and SQLite has only one writer.
 inline constexpr Statement kAround = {
-    {"around", kReads, "after:bytea[] before:bytea[] starts:bytea[] margin:bigint"},
+    {"around", kReads, "after:bytea[] before:bytea[] starts:bytea[] margin:bigint lately:bigint"},
     R"(SELECT f.address, f.prefix_length, f.live
        FROM unnest($after, $before) AS v(after, before)
        CROSS JOIN LATERAL (SELECT l.address, l.prefix_length, (@live)::integer AS live FROM lease l
                            WHERE l.address > v.after AND l.address < v.before AND l.kind <> @ipv4
-                           AND @in_way ORDER BY l.address LIMIT 64) f
+                           AND @in_way_lately ORDER BY l.address LIMIT 64) f
        UNION ALL SELECT l.address, l.prefix_length, (@live)::integer FROM lease l
-       WHERE l.address IN ($starts*) AND l.kind = @prefix AND @in_way)",
+       WHERE l.address IN ($starts*) AND l.kind = @prefix AND @in_way_lately)",
     R"(SELECT l.address, l.prefix_length, @live
        FROM (VALUES {($after, $before)}) v
        CROSS JOIN lease l ON l.address IN (SELECT l.address FROM lease l
                WHERE l.address > v.column1 AND l.address < v.column2 AND l.kind <> @ipv4
-               AND @in_way ORDER BY l.address LIMIT 64)
+               AND @in_way_lately ORDER BY l.address LIMIT 64)
        UNION ALL SELECT l.address, l.prefix_length, @live FROM lease l
-       WHERE l.address IN ($starts*) AND l.kind = @prefix AND @in_way)",
+       WHERE l.address IN ($starts*) AND l.kind = @prefix AND @in_way_lately)",
     R"((SELECT l.address, l.prefix_length, @live
         FROM lease l FORCE INDEX (PRIMARY)
         WHERE (FALSE {+ OR l.address > $after AND l.address < $before}) AND l.kind <> @ipv4
-        AND @in_way LIMIT 1000 LOCK IN SHARE MODE)
+        AND @in_way_lately LIMIT 1000 LOCK IN SHARE MODE)
        UNION ALL
        (SELECT l.address, l.prefix_length, @live FROM lease l FORCE INDEX (PRIMARY)
-        WHERE l.address IN ($starts*) AND l.kind = @prefix AND @in_way LOCK IN SHARE MODE))"};
+        WHERE l.address IN ($starts*) AND l.kind = @prefix AND @in_way_lately
+        LOCK IN SHARE MODE))"};
+
+/// Searches where kAround does, for all rows that were ended `lately`. Rows: the lease columns.
+/// OFFSET 0 makes PostgreSQL read each range by the primary key.
+inline constexpr Statement kEndedAround = {
+    {"ended_around", kReads, "after:bytea[] before:bytea[] starts:bytea[] lately:bigint"},
+    R"(SELECT f.* FROM unnest($after, $before) AS v(after, before)
+       CROSS JOIN LATERAL (SELECT @all_of_l FROM lease l
+                           WHERE l.address > v.after AND l.address < v.before AND l.kind <> @ipv4
+                           AND @ended_lately OFFSET 0) f
+       UNION ALL SELECT @all_of_l FROM lease l
+       WHERE l.address IN ($starts*) AND l.kind = @prefix AND @ended_lately)",
+    R"(SELECT @all_of_l FROM (VALUES {($after, $before)}) v
+       CROSS JOIN lease l ON l.address > v.column1 AND l.address < v.column2
+       WHERE l.kind <> @ipv4 AND @ended_lately
+       UNION ALL SELECT @all_of_l FROM lease l
+       WHERE l.address IN ($starts*) AND l.kind = @prefix AND @ended_lately)",
+    R"(SELECT @all_of_l FROM lease l FORCE INDEX (PRIMARY)
+       WHERE (FALSE {+ OR l.address > $after AND l.address < $before}) AND l.kind <> @ipv4
+       AND @ended_lately
+       UNION ALL SELECT @all_of_l FROM lease l FORCE INDEX (PRIMARY)
+       WHERE l.address IN ($starts*) AND l.kind = @prefix AND @ended_lately)"};
 
 /// `kind` is 0 for both kinds of IPv6. `kind` and `subnet` are -1 for all. Rows as in kLookUp.
 /// PostgreSQL needs CASE: in a table that has grown since it was analysed, it would expect few rows

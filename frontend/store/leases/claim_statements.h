@@ -58,23 +58,23 @@ inline constexpr Statement kClaimWatched = {
 inline constexpr Statement kClaimApart = {
     {"claim_apart", kWrites, "@claim margin:bigint offers:bigint seen:bigint[] after:bytea[] "
      "before:bytea[] starts:bytea[] longest:smallint[] network_first:bytea[] "
-     "network_last:bytea[]", kClaimFragments},
+     "network_last:bytea[] lately:bigint", kClaimFragments},
     R"(@insert_claims AND (SELECT count(*) = 0 FROM (
          SELECT f.address
          FROM unnest($after, $before) AS r(after, before)
          CROSS JOIN LATERAL (SELECT l.address FROM lease l
                              WHERE l.address > r.after AND l.address < r.before AND l.kind <> @ipv4
-                             AND @in_way ORDER BY l.address LIMIT 1) f
+                             AND @in_way_lately ORDER BY l.address LIMIT 1) f
          UNION ALL SELECT l.address
          FROM unnest($starts, $longest) AS r(first, longest)
          JOIN lease l ON l.address = r.first
-         WHERE l.kind = @prefix AND l.prefix_length <= r.longest AND @in_way
+         WHERE l.kind = @prefix AND l.prefix_length <= r.longest AND @in_way_lately
          UNION ALL SELECT f.address
          FROM unnest($network_first, $network_last) AS r(first, last)
          CROSS JOIN LATERAL (SELECT l.address FROM lease l
                              WHERE l.kind = @prefix AND l.prefix_length > 64
                              AND l.address >= r.first AND l.address <= r.last
-                             AND @in_way LIMIT 1) f) AS found)
+                             AND @in_way_lately LIMIT 1) f) AS found)
        ON CONFLICT (address) DO UPDATE SET @take WHERE @takeable
        RETURNING l.address, l.expires_at, l.changed_at)",
     kNone, kNone};

@@ -6,12 +6,14 @@
 
 #include "base/check.h"
 #include "domain/lease_marks.h"
+#include "domain/overlap.h"
 #include "store/lease_table/history_statements.h"
 #include "store/lease_table/records.h"
 #include "store/lease_table/written_rows.h"
 #include "store/leases/claim_statements.h"
 #include "store/leases/sql_extension.h"
 #include "store/leases/sql_overlap.h"
+#include "store/repair/sql_failover_gate.h"
 #include "store/slots/sql_slots.h"
 
 namespace leasehold {
@@ -94,38 +96,15 @@ bool set_outcomes(std::vector<Pending>& batch, const WrittenRows& changed,
     return half_written == 0;
 }
 
-/// Checks the new leases that the open transaction wrote. An exchange whose lease overlaps another
-/// gets a Conflict, and is removed from `batch`. Returns false if the transaction must be rolled
-/// back: there was an overlap, or the leases must be announced first.
-SessionResult<bool> check_new_leases(std::vector<Pending>& batch, OverlapGuard& guard) {
-    std::vector<const Claim*> new_claims;
-    for (const Pending& pending : batch) {
-        const std::vector<Lease>& claimed = pending.outcome->claimed;
-        for (std::size_t i = 0; i < claimed.size(); ++i) {
-            if (is_first_write(claimed[i])) new_claims.push_back(&pending.writes->claims[i]);
-        }
-    }
-    if (new_claims.empty()) return true;
-    if (!guard.is_announced(new_claims)) return false;
-    const auto overlapping = guard.find_overlapping(new_claims);
-    if (!overlapping) return tl::unexpected(overlapping.error());
-    std::erase_if(batch, [&](const Pending& pending) {
-        const std::vector<Claim>& claims = pending.writes->claims;
-        const auto overlaps = std::ranges::find_if(
-            claims, [&](const Claim& claim) { return overlapping->contains(claim.lease.address); });
-        if (overlaps == claims.end()) return false;
-        *pending.outcome = {Outcome::Kind::Conflict, {}, {}, overlaps->lease.address};
-        return true;
-    });
-    return overlapping->empty();
-}
-
 }  // namespace
 
-CommitWriter::CommitWriter(Session& session, const StoreOptions& options, SqlOutbox& outbox)
+CommitWriter::CommitWriter(Session& session, const StoreOptions& options, SqlOutbox& outbox,
+                           SqlFailoverGate* gate)
     : session_(session),
       options_(options),
       outbox_(outbox),
+      gate_(gate),
+      lately_(gate != nullptr && gate->is_active() ? kWritesKept : Duration{}),
       skew_margin_(options.unsafe_claim_for_tests ? Duration{-(DatabaseTime::never().us / 2)}
                                                   : options.skew_margin) {}
 
@@ -180,7 +159,7 @@ SessionResult<bool> CommitWriter::claim_ipv6(std::vector<Pending>& batch, WriteK
     } else {
         answer = claim_unless_overlapping(
             session_, claim_arguments(rows, skew_margin_, kind == WriteKind::Offer),
-            claims_to_lock(batch, true), commit_separately);
+            claims_to_lock(batch, true), lately_, commit_separately);
     }
     if (commit_separately && (!answer || answer->rows.size() < rows.size())) {
         session_.rollback();
@@ -277,6 +256,7 @@ SessionResult<void> CommitWriter::write_in_transaction(std::vector<Pending> batc
     const std::uint64_t guard_id = batch.front().write_id ^ 1U;
     OverlapGuard guard(session_, skew_margin_, guard_id, options_.recorded_as,
                        events_ ? &outbox_ : nullptr);
+    guard.watch_ended(lately_);
     // The loop ends because each rollback removes an exchange or announces more leases.
     while (!batch.empty()) {
         if (auto begun = begin(batch, guard); !begun) return begun;
@@ -339,6 +319,63 @@ SessionResult<bool> CommitWriter::run_statements(std::vector<Pending>& batch) {
     }
     if (!set_outcomes(batch, changed, claimed)) return false;
     return record_claims(batch).map([] { return true; });
+}
+
+/// Checks the new leases that the open transaction wrote. An exchange whose lease overlaps another
+/// gets a Conflict, and is removed from `batch`. Returns false if the transaction must be rolled
+/// back: there was an overlap, or the leases must be announced first.
+SessionResult<bool> CommitWriter::check_new_leases(std::vector<Pending>& batch,
+                                                   OverlapGuard& guard) {
+    std::vector<const Claim*> new_claims;
+    for (const Pending& pending : batch) {
+        const std::vector<Lease>& claimed = pending.outcome->claimed;
+        for (std::size_t i = 0; i < claimed.size(); ++i) {
+            if (is_first_write(claimed[i])) new_claims.push_back(&pending.writes->claims[i]);
+        }
+    }
+    if (new_claims.empty()) return true;
+    if (!guard.is_announced(new_claims)) return false;
+    const auto overlapping = guard.find_overlapping(new_claims);
+    if (!overlapping) return tl::unexpected(overlapping.error());
+    std::erase_if(batch, [&](const Pending& pending) {
+        const std::vector<Claim>& claims = pending.writes->claims;
+        const auto overlaps = std::ranges::find_if(
+            claims, [&](const Claim& claim) { return overlapping->contains(claim.lease.address); });
+        if (overlaps == claims.end()) return false;
+        *pending.outcome = {Outcome::Kind::Conflict, {}, {}, overlaps->lease.address};
+        return true;
+    });
+    if (!overlapping->empty()) return false;
+    return guard.find_ended(new_claims).map([&](std::vector<Lease> ended) {
+        return remember_ended(std::move(ended), batch);
+    });
+}
+
+/// Promise P11: a new lease relies on the end of those that it overlaps. No frontend remembers such
+/// an end if its commit was left in doubt, so this one does. It cannot wait for its own commit,
+/// which may be left in doubt too.
+///
+/// An end that this transaction wrote may still be rolled back. An exchange that relies on another
+/// exchange for one gets a Conflict, and is removed from `batch`. Returns false in that case.
+bool CommitWriter::remember_ended(std::vector<Lease> ended, std::vector<Pending>& batch) {
+    std::erase_if(ended, [&](const Lease& row) {
+        const bool is_committed = std::ranges::count(batch, row.write_id, &Pending::write_id) == 0;
+        // If the gate refuses the row, it does not acknowledge the batch either.
+        if (is_committed) gate_->remember(row);
+        return is_committed;
+    });
+    const auto relies_on_other = [&](const Pending& pending) {
+        for (const Lease& row : ended) {
+            const auto overlaps = [&](const Claim& each) { return is_in_way(space_of(row), each); };
+            if (row.write_id != pending.write_id &&
+                std::ranges::any_of(pending.writes->claims, overlaps)) {
+                *pending.outcome = {Outcome::Kind::Conflict, {}, {}};
+                return true;
+            }
+        }
+        return false;
+    };
+    return std::erase_if(batch, relies_on_other) == 0;
 }
 
 /// Runs before the changes, because a change may clear the columns that identify the client. The

@@ -15,11 +15,13 @@
 namespace leasehold {
 
 class OverlapGuard;
+class SqlFailoverGate;
 
 class CommitWriter {
   public:
-    /// The arguments outlive this object.
-    CommitWriter(Session& session, const StoreOptions& options, SqlOutbox& outbox);
+    /// The arguments outlive this object. `gate` is that of the session, or nullptr.
+    CommitWriter(Session& session, const StoreOptions& options, SqlOutbox& outbox,
+                 SqlFailoverGate* gate);
 
     /// Writes `batch`, which is not empty, and sets its outcomes. After an error, `batch` holds the
     /// exchanges that must be tried again: a fast path may have committed the others.
@@ -38,12 +40,17 @@ class CommitWriter {
     SessionResult<void> begin(std::span<const Pending> batch, OverlapGuard& guard);
     SessionResult<void> commit(std::span<const Pending> batch, OverlapGuard& guard);
     SessionResult<bool> run_statements(std::vector<Pending>& batch);
+    SessionResult<bool> check_new_leases(std::vector<Pending>& batch, OverlapGuard& guard);
+    bool remember_ended(std::vector<Lease> ended, std::vector<Pending>& batch);
     SessionResult<void> record_changes(std::span<const Pending> batch);
     SessionResult<void> record_claims(std::span<const Pending> batch);
 
     Session& session_;
     const StoreOptions& options_;
     SqlOutbox& outbox_;
+    SqlFailoverGate* const gate_;
+    /// A failover may undo the end of a lease for this long. 0: no repair follows a failover.
+    const Duration lately_;
     std::optional<BatchEvents> events_;  ///< set while the batch may make wanted events
     const Duration skew_margin_;
     bool allow_fast_path_ = true;  ///< until one fails

@@ -48,10 +48,10 @@ void set_conflict(std::span<const Pending> batch, const std::string& why) {
 }  // namespace
 
 SqlCommit::SqlCommit(Session& session, const StoreOptions& options, SqlOutbox& outbox,
-                     Session::Deadline deadline)
+                     SqlFailoverGate* gate, Session::Deadline deadline)
     : session_(session),
       obstacles_(options.obstacles.get()),
-      writer_(session, options, outbox),
+      writer_(session, options, outbox, gate),
       reconnector_(session, deadline),
       retry_deadline_(deadline - std::chrono::microseconds(options.deadline.us / 2)),
       patience_ends_(Session::Deadline::clock::now() + kLockPatience) {}

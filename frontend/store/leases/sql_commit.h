@@ -19,9 +19,9 @@ namespace leasehold {
 
 class SqlCommit {
   public:
-    /// The references outlive this object. `deadline` is the session's deadline.
+    /// The first arguments are those of CommitWriter. `deadline` is the session's deadline.
     SqlCommit(Session& session, const StoreOptions& options, SqlOutbox& outbox,
-              Session::Deadline deadline);
+              SqlFailoverGate* gate, Session::Deadline deadline);
 
     /// Sets every outcome. After an error, it is unknown which writes were committed.
     Result<void> commit(std::span<const Pending> batch);

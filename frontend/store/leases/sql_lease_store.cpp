@@ -197,7 +197,7 @@ Result<std::vector<Outcome>> SqlLeaseStore::write(std::span<const Writes> batch)
     const auto subscribers = events_.named_subscribers();
     if (!subscribers) return tl::unexpected(subscribers.error());
     SqlOutbox outbox(session_, options_, *subscribers);
-    SqlCommit sql_commit(session_, options_, outbox, database_.start());
+    SqlCommit sql_commit(session_, options_, outbox, gate_, database_.start());
     // Slots need a transaction. They are committed apart, so that the others keep their fast paths.
     const auto limited = std::stable_partition(pending.begin(), pending.end(), has_no_slots);
     const auto done = sql_commit.commit({pending.begin(), limited}).and_then([&] {
@@ -348,6 +348,9 @@ Result<std::size_t> SqlLeaseStore::reclaim_pages(Share share, std::size_t max,
 Result<std::size_t> SqlLeaseStore::reclaim_rows(const std::vector<Ip>& addresses,
                                                 std::uint32_t hold_seconds) {
     if (addresses.empty()) return 0;
+    if (gate_ != nullptr && seconds(hold_seconds) < kWritesKept) {
+        if (auto read = remember_ended(addresses); !read) return tl::unexpected(read.error());
+    }
     const auto subscribers = events_.named_subscribers();
     if (!subscribers) return tl::unexpected(subscribers.error());
     SqlOutbox outbox(session_, options_, *subscribers);
@@ -358,6 +361,23 @@ Result<std::size_t> SqlLeaseStore::reclaim_rows(const std::vector<Ip>& addresses
             return database_.call([&] { return reclaim.mark(id); }).map([&](std::size_t marked) {
                 return removed + marked;
             });
+        });
+}
+
+/// Promise P11: once the row of an ended IPv6 lease is deleted, a claim that overlaps it cannot
+/// remember its end (CommitWriter::remember_ended). So the frontend that deletes it does.
+Result<void> SqlLeaseStore::remember_ended(const std::vector<Ip>& addresses) {
+    std::vector<Argument> keys(2, Argument::list({}));
+    for (const Ip& address : addresses) {
+        if (family_of_lease(address) == Family::V6) keys[1].values.emplace_back(address.bytes());
+    }
+    if (keys[1].values.empty()) return {};
+    return database_.run(statements::kLookUp, keys)
+        .and_then(read_rows)
+        .map([&](const LeasesRead& read) {
+            for (const Lease& row : read.rows) {
+                if (row.state == LeaseState::Released || row.owner.empty()) gate_->remember(row);
+            }
         });
 }
 

@@ -51,6 +51,7 @@ class SqlLeaseStore final : public LeaseStore {
     Result<std::size_t> reclaim_pages(Share share, std::size_t max, std::uint32_t hold_seconds,
                                       unsigned pages_max);
     Result<std::size_t> reclaim_rows(const std::vector<Ip>& addresses, std::uint32_t hold_seconds);
+    Result<void> remember_ended(const std::vector<Ip>& addresses);
 
     Database& database_;
     SqlFailoverGate* const gate_;

@@ -12,6 +12,7 @@
 #include "store/lease_store.h"
 #include "store/lease_table/block_locks.h"
 #include "store/lease_table/history_statements.h"
+#include "store/lease_table/lease_row.h"
 #include "store/lease_table/lease_statements.h"
 #include "store/lease_table/records.h"
 #include "store/leases/claim_statements.h"
@@ -127,9 +128,10 @@ void for_each_overlap(const Answer& answer, std::span<const Claim* const> claims
 
 SessionResult<Answer> claim_unless_overlapping(Session& session, std::vector<Argument> arguments,
                                                std::span<const Claim* const> claims,
-                                               bool leave_open) {
+                                               Duration lately, bool leave_open) {
     const SearchArea area(claims, SearchArea::For::ClaimApart);
     std::ranges::move(area.arguments(), std::back_inserter(arguments));
+    arguments.push_back(Argument::scalar(lately.us));
     const BoundStatement steps[] = {lock_blocks_and_owners(claims),
                                     {&statements::kClaimApart, std::move(arguments)}};
     return leave_open ? session.begin_with(steps) : session.run_together(steps);
@@ -160,6 +162,7 @@ SessionResult<Answer> OverlapGuard::begin_with(std::span<const Claim* const> exp
     if (auto announced = announcement_.publish(); !announced)
         return tl::unexpected(announced.error());
     locked_.clear();
+    has_met_ended_ = false;
     std::vector<BoundStatement> steps;
     if (session_.dialect() == Dialect::Postgres && !expected.empty()) {
         steps.push_back(lock_blocks_and_owners(expected));
@@ -237,7 +240,10 @@ SessionResult<std::set<Ip>> OverlapGuard::find_leased(std::span<const Claim* con
     const SearchArea area(claims, SearchArea::For::Around);
     std::vector<Argument> arguments = area.arguments();
     arguments.push_back(Argument::scalar(skew_margin_.us));
+    arguments.emplace_back();
     for (unsigned rounds_left = kReclaimRoundsMax;;) {
+        const Duration lately = has_met_ended_ ? Duration{} : lately_;
+        arguments.back() = Argument::scalar(lately.us);
         const auto answer = session_.run(statements::kAround, arguments);
         if (!answer) return tl::unexpected(answer.error());
         std::set<Ip> overlapping, expired;
@@ -250,10 +256,35 @@ SessionResult<std::set<Ip>> OverlapGuard::find_leased(std::span<const Claim* con
             }
         });
         if (!overlapping.empty() || expired.empty()) return overlapping;
+        if (lately > Duration{}) {
+            // Search again without the ended rows, which may have filled the limited answer.
+            has_met_ended_ = true;
+            continue;
+        }
         const auto reclaimed = reclaim_expired(expired);
         if (!reclaimed) return tl::unexpected(reclaimed.error());
         rounds_left = *reclaimed == 0 ? 0 : rounds_left - 1;
     }
+}
+
+SessionResult<std::vector<Lease>> OverlapGuard::find_ended(std::span<const Claim* const> claims) {
+    std::vector<Lease> ended;
+    for (std::size_t at = 0; has_met_ended_ && at < claims.size(); at += kClaimsAtOnce) {
+        const auto some = claims.subspan(at, std::min(kClaimsAtOnce, claims.size() - at));
+        const SearchArea area(some, SearchArea::For::Around);
+        std::vector<Argument> arguments = area.arguments();
+        arguments.push_back(Argument::scalar(lately_.us));
+        auto answer = session_.run(statements::kEndedAround, arguments);
+        if (!answer) return tl::unexpected(answer.error());
+        for (Row& row : answer->rows) {
+            auto lease = read_lease(std::move(row), 0);
+            const auto overlaps = [&](const Claim* claim) {
+                return is_in_way(space_of(*lease), *claim);
+            };
+            if (lease && std::ranges::any_of(some, overlaps)) ended.push_back(std::move(*lease));
+        }
+    }
+    return ended;
 }
 
 /// Marks the rows as reclaimed if they are still expired and not locked. Returns how many.

@@ -31,11 +31,11 @@ namespace leasehold {
 class SqlOutbox;
 
 /// PostgreSQL: locks and claims in one round trip. Writes nothing if a stored lease might overlap
-/// any claim. The arguments and the answer are those of kClaim. With `leave_open`, the caller must
-/// end the transaction.
+/// any claim, or did so `lately` (OverlapGuard::watch_ended). The arguments and the answer are
+/// those of kClaim. With `leave_open`, the caller must end the transaction.
 SessionResult<Answer> claim_unless_overlapping(Session& session, std::vector<Argument> arguments,
                                                std::span<const Claim* const> claims,
-                                               bool leave_open);
+                                               Duration lately, bool leave_open);
 
 /// PostgreSQL: runs kClaim for IPv4 offers, in a transaction that first locks their owners, because
 /// several frontends may offer one client different addresses at the same time.
@@ -69,6 +69,12 @@ class OverlapGuard {
     /// with Retry if another node has announced an overlapping lease and is expected to yield.
     SessionResult<std::set<Ip>> find_overlapping(std::span<const Claim* const> claims,
                                                  const AllowedOverlaps& allowed = {});
+    /// Makes find_ended() look back this far. Without it, that function finds nothing.
+    void watch_ended(Duration lately) { lately_ = lately; }
+    /// Returns the rows that overlap the claims, and were ended lately, even by this transaction.
+    /// Call it after find_overlapping() has accepted the claims. It sends a statement only if that
+    /// function has met such a row.
+    SessionResult<std::vector<Lease>> find_ended(std::span<const Claim* const> claims);
     /// Withdraws the announcement, runs `last`, and commits the transaction.
     SessionResult<void> commit(std::span<const BoundStatement> last = {}) {
         return announcement_.commit(last);
@@ -87,6 +93,8 @@ class OverlapGuard {
     SqlOutbox* const outbox_;
     Announcement announcement_;
     std::set<Ip> locked_;  ///< the claims whose blocks begin() has locked
+    Duration lately_{};
+    bool has_met_ended_ = false;
 };
 
 }  // namespace leasehold

@@ -141,6 +141,7 @@ SessionResult<std::vector<Ip>> SqlRepairTables::find_around(std::span<const IpRa
     }
     for (const Ip& start : starts) area[2].values.emplace_back(start.bytes());
     area.push_back(Argument::scalar(options_.skew_margin.us));
+    area.push_back(Argument::scalar(std::int64_t{0}));  // no ended leases
     const auto answer = session_.run(statements::kAround, area);
     if (!answer) return tl::unexpected(answer.error());
     for (const Row& row : answer->rows) {

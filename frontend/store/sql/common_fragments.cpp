@@ -76,6 +76,10 @@ constexpr Fragment kCommonFragments[] = {
     {"live", "l.expires_at > @now - $margin AND NOT @ended(@now)"},
     // Live, or expired and not reclaimed yet (sql_overlap.h).
     {"in_way", "(l.state NOT IN (@reclaimed, @released, @registered) OR @live)"},
+    // Released, declined or deleted in the last `lately` microseconds. 0 selects no row.
+    {"ended_lately", R"(($lately > 0 AND (l.state = @released OR l.owner IS NULL)
+        AND l.changed_at > @now - $lately))"},
+    {"in_way_lately", "(@in_way OR @ended_lately)"},
 
     // For a condition that seems rare, PostgreSQL would read and sort all leases, hence the CASE.
     {"kinds",

@@ -26,6 +26,12 @@ struct PrefixesLocked : DirectedStore {
         return DirectedStore::commit(batch);
     }
 
+    bool remember(const Lease& lease) override {
+        remembered.push_back(lease);
+        return true;
+    }
+
+    std::vector<Lease> remembered;
     bool locked = false, names_the_claim = false;
     std::function<void(std::span<const Writes>)> at_conflict;
 };
@@ -92,6 +98,28 @@ TEST(ResponderRounds6, ServesTheAssociationsWhoseClaimsDoNotFail) {
     EXPECT_EQ(reply[0].addresses.size(), 1U);
     EXPECT_TRUE(has_only_a_status(reply[1]));
     EXPECT_EQ(lab.observer.conflicts, kLossesOfGrantMax);
+}
+
+TEST(ResponderRounds6, RemembersAReleasedPrefixThatASmallerOneOverwrites) {
+    for (const unsigned length : {52U, 56U}) {
+        RoundsLab lab;
+        Lease old;
+        old.kind = LeaseKind::Pd;
+        old.address = Ip::from_text("2001:db8:100::").value();
+        old.prefix_length = static_cast<std::uint8_t>(length);
+        old.valid_lifetime = 60;
+        old.owner = {1};
+        const Writes claim{{}, {{old}}};
+        old = lab.memory.commit({&claim, 1})->front().claimed.at(0);
+        const Writes release{{{old.address, old.write_id}}, {}};
+        const std::vector<Lease> released = lab.memory.commit({&release, 1})->front().changed;
+        lab.now = lab.now + seconds(30);
+        Ia wish = kAnyPrefix;
+        wish.addresses.push_back({old.address, 56, 0, 0, {}});
+        EXPECT_EQ(lab.say(MessageType6::Request, {wish}).at(0).addresses.at(0).address,
+                  old.address);
+        EXPECT_EQ(lab.store.remembered, length < 56 ? released : std::vector<Lease>());
+    }
 }
 
 TEST(ResponderRounds6, ExtendsALeaseBesideANewOneThatFails) {

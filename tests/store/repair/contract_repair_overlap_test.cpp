@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "store/open/sql_stores.h"
 #include "tests/store/repair/repair_contract.h"
 
 namespace leasehold::test {
@@ -124,6 +125,115 @@ TEST_P(RepairContract, ARestoredLeaseEndsAnOverlappingOneWhoseReleaseNobodyRepea
     EXPECT_TRUE(comes_back(one));
     EXPECT_EQ(assigned(LeaseKind::Na), "2001:db8:2:1::5 2001:db8:3:1::5 ");
     EXPECT_EQ(assigned(LeaseKind::Pd), "2001:db8:1:: ");
+}
+
+// The store of the fixture has no repair. So nobody remembers its writes, as if their commits had
+// been left in doubt.
+TEST_P(RepairContract, AReleaseInDoubtIsRepeatedByTheFrontendThatGaveAnOverlappingLease) {
+    std::array frontends{start("earlier"), start("later")};
+    auto& [earlier, later] = frontends;
+    unsigned n = 0;
+    for (const unsigned first : {0U, 1U}) {
+        stop_replication();
+        const auto overlap = [&](const char* ended, const char* given, std::uint32_t lifetime) {
+            const std::string site = "2001:db8:" + std::to_string(++n);
+            const auto wish_for = [&](unsigned client, const std::string& text) {
+                return text.ends_with("::5") ? address_wish(client, site + text)
+                                             : prefix_wish(client, (site + text).c_str());
+            };
+            const Lease old = write(earlier, claim(wish_for(2 * n, ended))).claimed.at(0);
+            EXPECT_EQ(kind_of(change(release(old))), kApplied);
+            Lease next = wish_for(2 * n + 1, given);
+            next.valid_lifetime = lifetime;
+            EXPECT_EQ(write(later, claim(next)).kind, kApplied);
+        };
+        for (const std::uint32_t lifetime : {kLifetime, kInfiniteLifetime}) {
+            overlap("::/56", ":1::5", lifetime);
+            overlap("::/56", ":1::/64", lifetime);
+            overlap(":1::5", "::/56", lifetime);
+            overlap(":1::/64", "::/56", lifetime);
+            overlap(":1::/120", ":1::5", lifetime);
+        }
+        const std::string addresses = assigned(LeaseKind::Na), prefixes = assigned(LeaseKind::Pd);
+        fail_over();
+        comes_back(frontends.at(first));
+        comes_back(frontends.at(1 - first));
+        for (Frontend& each : frontends) EXPECT_TRUE(comes_back(each));
+        EXPECT_EQ(assigned(LeaseKind::Na), addresses) << "first " << first;
+        EXPECT_EQ(assigned(LeaseKind::Pd), prefixes) << "first " << first;
+    }
+    EXPECT_EQ(notes_.count(RepairNote::Conflict), 0U);
+}
+
+TEST_P(RepairContract, ManyReleasesInDoubtAreRepeatedAndHideNoLiveLease) {
+    constexpr unsigned kReleases = 70;  // more than kAround returns for a range
+    Frontend one = start("one");
+    std::vector<Lease> inner;
+    inner.reserve(kReleases + 1);
+    for (unsigned n = 100; n <= 100 + kReleases; ++n) {
+        inner.push_back(
+            commit(claim(address_wish(n, "2001:db8:1:1::" + std::to_string(n)))).claimed.at(0));
+    }
+    stop_replication();
+    for (unsigned i = 0; i < kReleases; ++i) commit(change(release(inner.at(i))));
+    Lease outer = prefix_wish(1, "2001:db8:1::/56");
+    outer.valid_lifetime = kInfiniteLifetime;
+    EXPECT_EQ(write(one, claim(outer)).kind, kConflict);
+    commit(change(let_go(inner.back())));
+    EXPECT_EQ(write(one, claim(outer)).kind, kApplied);
+    fail_over();
+    EXPECT_TRUE(comes_back(one));
+    EXPECT_EQ(assigned(LeaseKind::Na), "");
+}
+
+TEST_P(RepairContract, AReleaseInDoubtIsRepeatedByTheFrontendThatDeletedItsRow) {
+    Frontend one = start("one");
+    const Lease old = commit(claim(prefix_wish(1, "2001:db8:1::/56"))).claimed.at(0);
+    bed_->pass(seconds(120));
+    stop_replication();
+    commit(change(release(old)));
+    bed_->pass(seconds(60));
+    EXPECT_EQ(one.store->reclaim_all(10, 0).value(), 1U);
+    fail_over();
+    EXPECT_TRUE(comes_back(one));
+    EXPECT_EQ(assigned(LeaseKind::Pd), "");
+}
+
+TEST_P(RepairContract, AMoveThatIsRolledBackIsNotRepeated) {
+    Frontend one = start("one");
+    const Lease old = commit(claim(prefix_wish(1, "2001:db8:1:1::/64"))).claimed.at(0);
+    stop_replication();
+    one.options.recorded_as.reset();  // the history would lock the row before the change
+    SessionLog log;
+    // The first attempt loses its connection, and the second finds the old row changed.
+    log.before_statement = [&](std::string_view name) {
+        if (name == "ended_around") {
+            log.trouble = Trouble::BeforeCommit;
+            log.times = 1;
+        } else if (name == "change" && log.count("change") == 2) {
+            run("UPDATE lease SET write_id = 1");
+        }
+    };
+    one.store =
+        sql_stores(std::make_unique<TroubledSession>(bed_->session(), log), Random(9), one.options);
+    EXPECT_EQ(write(one, {{let_go(old)}, {{prefix_wish(1, "2001:db8:1::/56")}}}).kind, kConflict);
+    fail_over();
+    EXPECT_TRUE(comes_back(one));
+    EXPECT_EQ(assigned(LeaseKind::Pd), "2001:db8:1:1:: ");
+}
+
+TEST_P(RepairContract, ALeaseReliesOnAnUncommittedReleaseOnlyIfItsOwnExchangeWroteThat) {
+    Frontend one = start("one");
+    const Lease other = commit(claim(prefix_wish(1, "2001:db8:1:1::/64"))).claimed.at(0);
+    const Lease own = commit(claim(prefix_wish(2, "2001:db8:2:1::/64"))).claimed.at(0);
+    const std::vector<Writes> batch = {change(release(other)),
+                                       claim(prefix_wish(3, "2001:db8:1::/56")),
+                                       {{let_go(own)}, {{prefix_wish(2, "2001:db8:2::/56")}}}};
+    const std::vector<Outcome> outcomes = one.store->commit(batch).value();
+    EXPECT_EQ(outcomes.at(0).kind, kApplied);
+    EXPECT_EQ(outcomes.at(1).kind, kConflict);
+    EXPECT_EQ(outcomes.at(2).kind, kApplied);
+    EXPECT_EQ(write(one, batch.at(1)).kind, kApplied);
 }
 
 TEST_P(RepairContract, AConfirmedAddressDoesNotEndThePrefixThatExcludesIt) {

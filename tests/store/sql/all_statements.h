@@ -35,7 +35,7 @@ inline std::span<const Statement* const> all() {
         &kCountErrors, &kFind, &kLookUp, &kAround, &kList, &kSearch, &kChangedSince, &kMove,
         &kReclaimPage, &kReclaimMark, &kReclaimDelete, &kReclaimChoose, &kReclaimChosen, &kHeld,
         &kLockLeases, &kLockExpired, &kRestoreEnd, &kAnnounce, &kAnnounced, &kWithdraw, &kClaim,
-        &kClaimWatched, &kClaimApart, &kClaimAll, &kClaimedAt, &kClaimed, &kRenew, &kExtend,
+        &kEndedAround, &kClaimWatched, &kClaimApart, &kClaimAll, &kClaimedAt, &kClaimed, &kRenew, &kExtend,
         &kExtended, &kChange, &kHold, &kLoad, &kSchemaWanted, &kFrontendRead, &kFrontendLock,
         &kFrontendFirst, &kFrontendBeat, &kFrontendForget, &kFrontendLeave, &kPoolsClear,
         &kPoolsWrite, &kPoolsForget, &kGossipKeys, &kMakeGossipKey, &kServerDuids, &kAddServerDuid,
