@@ -19,7 +19,12 @@ class ContestedStore : public LeaseStore {
 
     std::function<void()> before_commit;
     bool is_lost = false;
+    std::vector<Lease> remembered;
 
+    bool remember(const Lease& lease) override {
+        remembered.push_back(lease);
+        return true;
+    }
     Result<std::vector<Facts>> look_up(std::span<const Question> questions) override {
         return store_.look_up(questions);
     }
@@ -97,6 +102,21 @@ TEST(LeaseCommands, FreeAnAddressThatTheRepairHoldsAsDeclined) {
     EXPECT_EQ(desk.ask("lease6-add", lease)["result"], 4);
     EXPECT_EQ(desk.ask("lease6-del", {{"ip-address", "2001:db8::5"}})["result"], 0);
     EXPECT_EQ(desk.ask("lease6-add", lease)["result"], 0);
+}
+
+TEST(LeaseCommands, RememberAReleasedPrefixBeforeTheyOverwriteIt) {
+    Desk desk;
+    Json lease{
+        {"ip-address", "2001:db8:100::"}, {"type", "IA_PD"}, {"prefix-len", 56}, {"subnet-id", 1},
+        {"duid", "00:03:00:01:02"},       {"iaid", 1}};
+    ASSERT_EQ(desk.ask("lease6-add", lease)["result"], 0);
+    ASSERT_EQ(desk.ask("lease6-del", {{"ip-address", "2001:db8:100::"}})["result"], 0);
+    lease["prefix-len"] = 64;
+    std::vector<Lease> remembered;
+    desk.store.before_commit = [&] { remembered = desk.store.remembered; };
+    EXPECT_EQ(desk.ask("lease6-add", lease)["result"], 0);
+    ASSERT_EQ(remembered.size(), 1U);
+    EXPECT_EQ(remembered.front().prefix_length, 56);
 }
 
 TEST(LeaseCommands, AdmitThatAChangeWithoutMemoryIsInDoubt) {

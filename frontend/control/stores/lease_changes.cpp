@@ -160,6 +160,12 @@ CommandAnswer put(const CommandContext& context, const CommandWriter& writer, Wa
     }
     const auto writes = plan(wanted, facts->front(), mode);
     if (!writes) return writes.error();
+    const Lease* existing = facts->front().at(wanted.lease.address);
+    // Promise P11: a smaller lease overwrites the only record that the rest of a prefix is free.
+    if (existing != nullptr && existing->kind == LeaseKind::Pd &&
+        existing->state == LeaseState::Released) {
+        writer.leases().remember(*existing);
+    }
     const auto outcomes = writer.commit({*writes});
     if (!outcomes) return failed(outcomes.error().message);
     switch (outcomes->front().kind) {
@@ -167,7 +173,6 @@ CommandAnswer put(const CommandContext& context, const CommandWriter& writer, Wa
             if (const auto marked = mark_ended(writer, wanted); !marked) {
                 return failed(marked.error().message);
             }
-            const Lease* existing = facts->front().at(wanted.lease.address);
             const bool updated = existing != nullptr && is_lease(*existing);
             return {CommandResult::Done, updated ? "updated" : "added", nullptr};
         }

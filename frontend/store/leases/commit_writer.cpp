@@ -360,6 +360,7 @@ SessionResult<bool> CommitWriter::check_new_leases(std::vector<Pending>& batch,
 bool CommitWriter::remember_ended(std::vector<Lease> ended, std::vector<Pending>& batch) {
     std::erase_if(ended, [&](const Lease& row) {
         const bool is_committed = std::ranges::count(batch, row.write_id, &Pending::write_id) == 0;
+        // The guard's mark on an expired row may be uncommitted, but the repair ignores that mark.
         // If the gate refuses the row, it does not acknowledge the batch either.
         if (is_committed) gate_->remember(row);
         return is_committed;

@@ -348,7 +348,7 @@ Result<std::size_t> SqlLeaseStore::reclaim_pages(Share share, std::size_t max,
 Result<std::size_t> SqlLeaseStore::reclaim_rows(const std::vector<Ip>& addresses,
                                                 std::uint32_t hold_seconds) {
     if (addresses.empty()) return 0;
-    if (gate_ != nullptr && seconds(hold_seconds) < kWritesKept) {
+    if (gate_ != nullptr && gate_->is_active() && seconds(hold_seconds) < kWritesKept) {
         if (auto read = remember_ended(addresses); !read) return tl::unexpected(read.error());
     }
     const auto subscribers = events_.named_subscribers();

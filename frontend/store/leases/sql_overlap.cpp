@@ -76,7 +76,7 @@ class SearchArea {
         Bytes after = to_bytes(wanted.address.bytes());
         if (claim.excluded && claim.excluded->length > wanted.length) {
             // A prefix that starts where the excluded part starts may extend beyond that part.
-            add({claim.excluded->address, 128});
+            if (claim.excluded->address != wanted.address) add({claim.excluded->address, 128});
             ranges_.emplace_back(after, to_bytes(claim.excluded->address.bytes()));
             after = to_bytes(claim.excluded->last().bytes());
         }

@@ -252,7 +252,7 @@ class RestoreMerge {
     /// `row` is in the way of the remembered lease's claim. The old primary may still have held
     /// both, because it checks only the claim that begins the later lease, and that claim may have
     /// excluded the earlier one. If that had ended instead, the frontend that gave the later lease
-    /// repeats its end. The last three cases are for frontends of release 0.4, which do not.
+    /// repeats its end.
     bool may_both_be_valid(const Lease& row, const Lease& remembered) const {
         if (written_at(row) >= terms_.failover) return false;
         // A late frontend does not repeat the end of an infinite lease.

@@ -236,6 +236,20 @@ TEST_P(RepairContract, ALeaseReliesOnAnUncommittedReleaseOnlyIfItsOwnExchangeWro
     EXPECT_EQ(write(one, batch.at(1)).kind, kApplied);
 }
 
+TEST_P(RepairContract, ReleasesInOnePoolOfPrefixesCostNoFurtherStatement) {
+    Frontend one = start("one");
+    one.options.recorded_as.reset();
+    SessionLog log;
+    one.store =
+        sql_stores(std::make_unique<TroubledSession>(bed_->session(), log), Random(9), one.options);
+    const Writes first = claim_excluding(prefix_wish(1, "2001:db8:1::/56"), "2001:db8:1::/64");
+    commit(change(release(write(one, first).claimed.at(0))));
+    EXPECT_EQ(write(one, claim(prefix_wish(2, "2001:db8:1:100::/56"))).kind, kApplied);
+    EXPECT_EQ(write(one, first).kind, kApplied);
+    EXPECT_EQ(log.count("ended_around"), 0U);
+    EXPECT_EQ(log.count("around"), GetParam() == BedKind::Postgres ? 0U : 3U);
+}
+
 TEST_P(RepairContract, AConfirmedAddressDoesNotEndThePrefixThatExcludesIt) {
     Frontend one = start("one");
     write(one, claim_excluding(prefix_wish(1, "2001:db8:1::/56"), "2001:db8:1:1::/64"));
