@@ -211,8 +211,9 @@ TEST_P(Contract, AnInfiniteLeaseNeverExpires) {
 TEST_P(Contract, TheLongestFiniteLifetimeReachesBeyond2038) {
     Lease lease = wish(1, kAddress);
     lease.valid_lifetime = kInfiniteLifetime - 1;
+    const DatabaseTime before = bed_->now();
     const Lease row = taken(lease);
-    EXPECT_GT(row.expires_at, bed_->now() + seconds(4'294'967'290));
+    EXPECT_GT(row.expires_at, before + seconds(4'294'967'290));
     EXPECT_EQ(row_at(kAddress), row);
     EXPECT_EQ(kind_of(claim(2, kAddress)), kConflict);
 }

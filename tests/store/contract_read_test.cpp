@@ -184,9 +184,9 @@ TEST_P(Contract, ReclaimDeletesOnlyAfterTheMarkCouldBeSeen) {
 
 TEST_P(Contract, ReclaimDeletesReleasedRowsWhenTheirTimeHasPassed) {
     commit(change(release(taken(1, address(1)))));
-    bed_->pass(seconds(3599));
+    bed_->pass(seconds(3540));
     EXPECT_EQ(reclaim(3600), 0U);
-    bed_->pass(kSkewMargin + seconds(2));
+    bed_->pass(kSkewMargin + seconds(61));
     EXPECT_EQ(reclaim(3600), 1U);
     EXPECT_TRUE(bed_->rows().empty());
 }

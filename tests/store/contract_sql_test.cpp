@@ -335,11 +335,11 @@ TEST_P(SqlContract, ARowThatCommitsLateIsStillSeenAsAChange) {
     taken(1, address(1));
     bed_->pass(seconds(3600));
     const auto slow = bed_->session();
-    const DatabaseTime written = bed_->now() - seconds(8);
     ASSERT_TRUE(slow->begin());
+    const Mark mark = store_->changed_since({bed_->now()})->next;
+    const DatabaseTime written = mark.seen - seconds(8);
     ASSERT_TRUE(
         slow->run_raw("UPDATE lease SET state = 3, changed_at = " + std::to_string(written.us)));
-    const Mark mark = store_->changed_since({bed_->now()})->next;
     ASSERT_TRUE(slow->commit());
     EXPECT_EQ(changed_since(mark), std::vector{address(1)});
 }

@@ -256,6 +256,7 @@ TEST_F(MariaDbServer, AClaimThatGetsNoAnswerBeforeItsCommitIsLost) {
     ASSERT_TRUE(other->begin());
     ASSERT_TRUE(other->run_raw("UPDATE lease SET hostname = 'locked'"));
     const auto session = bed_->session();
+    ASSERT_TRUE(session->run_raw("SET SESSION innodb_lock_wait_timeout = 120"));
     session->set_deadline(std::chrono::steady_clock::now() + std::chrono::milliseconds(200));
     const auto answer = claim_alone(*session);
     ASSERT_FALSE(answer);
