@@ -35,17 +35,18 @@ inline std::span<const Statement* const> all() {
         &kCountErrors, &kFind, &kLookUp, &kAround, &kList, &kSearch, &kChangedSince, &kMove,
         &kReclaimPage, &kReclaimMark, &kReclaimDelete, &kReclaimChoose, &kReclaimChosen, &kHeld,
         &kLockLeases, &kLockExpired, &kRestoreEnd, &kAnnounce, &kAnnounced, &kWithdraw, &kClaim,
-        &kEndedAround, &kClaimWatched, &kClaimApart, &kClaimAll, &kClaimedAt, &kClaimed, &kRenew, &kExtend,
-        &kExtended, &kChange, &kHold, &kLoad, &kSchemaWanted, &kFrontendRead, &kFrontendLock,
-        &kFrontendFirst, &kFrontendBeat, &kFrontendForget, &kFrontendLeave, &kPoolsClear,
-        &kPoolsWrite, &kPoolsForget, &kGossipKeys, &kMakeGossipKey, &kServerDuids, &kAddServerDuid,
-        &kLedger, &kLedgerState, &kMemberAdd, &kMemberDelete, &kMemberBeat, &kLedgerBlind,
-        &kLedgerStateBlind, &kMemberBeatBlind, &kLedgerReset, &kMembersClear, &kOrigin,
-        &kRowsDelete, &kRowsInsert, &kNow, &kSamplesAdd, &kSamples, &kSamplesDue, &kSamplesForget,
-        &kLeasedSubnets, &kLinesAdd, &kLines, &kLinesBeyond, &kLinesForget, &kHistory, &kScan,
-        &kRevisions, &kRevisionInsert, &kObjectsInsert, &kObjectsChanged, &kRevisionAfterOldest,
-        &kRevisionDelete, &kObjectsReplaced, &kObjectsDeleted, &kObjectNames, &kUseWrite, &kUses,
-        &kUsesForget, &kSlotsAt, &kSlotsIn, &kSlotsPage, &kSlotsTake, &kSlotsFree, &kSlotsForget};
+        &kEndedAround, &kClaimWatched, &kClaimApart, &kClaimAll, &kClaimedAt, &kClaimed, &kRenew,
+        &kExtend, &kExtended, &kChange, &kHold, &kLoad, &kSchemaWanted, &kFrontendRead,
+        &kFrontendLock, &kFrontendFirst, &kFrontendBeat, &kFrontendForget, &kFrontendLeave,
+        &kPoolsClear, &kPoolsWrite, &kPoolsForget, &kGossipKeys, &kMakeGossipKey, &kServerDuids,
+        &kAddServerDuid, &kLedger, &kLedgerState, &kMemberAdd, &kMemberDelete, &kMemberBeat,
+        &kLedgerBlind, &kLedgerStateBlind, &kMemberBeatBlind, &kLedgerReset, &kMembersClear,
+        &kOrigin, &kRowsDelete, &kRowsInsert, &kNow, &kSamplesAdd, &kSamples, &kSamplesDue,
+        &kSamplesForget, &kLeasedSubnets, &kLinesAdd, &kLines, &kLinesBeyond, &kLinesForget,
+        &kHistory, &kScan, &kRevisions, &kRevisionInsert, &kObjectsInsert, &kObjectsChanged,
+        &kRevisionAfterOldest, &kRevisionDelete, &kObjectsReplaced, &kObjectsDeleted, &kObjectNames,
+        &kUseWrite, &kUses, &kUsesForget, &kSlotsAt, &kSlotsIn, &kSlotsPage, &kSlotsTake,
+        &kSlotsFree, &kSlotsForget};
     // clang-format on
     return kAll;
 }
