@@ -3,7 +3,7 @@ from week.ledger import Condition
 
 AFTER_BACKUP = Condition("backups.md", "A restore loses the leases that were given after the backup")
 CHANGED_HANDS = Condition("operations.md", "If an address or prefix changed clients between the backup and the crash")
-MISSING_FRONTEND = Condition("design.md", "Every frontend that acknowledged a lost commit reaches the new primary within 10 s")
+MISSING_FRONTEND = Condition("design.md", "Every frontend that made a lost commit reaches the new primary within 10 s")
 TAKEN_BY_REVISION = Condition("cluster-configuration.md", "a change takes addresses or prefixes from live leases")
 NOT_SWITCHED = Condition("cluster-configuration.md", "A frontend that has not switched yet may refuse a lease from it")
 NO_EVENTS_OF_RESTORE = Condition("events.md", "`after-restore` and SQL statements of your own cause no events")
