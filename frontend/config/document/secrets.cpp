@@ -33,6 +33,7 @@ constexpr std::size_t kSizeMin = 4;
 /// No secret is longer; what stands behind it may be, where a configuration is one line.
 constexpr std::size_t kSizeMax = 4096;
 constexpr std::string_view kSpace = " \t\r\n";
+constexpr std::string_view kBeforeValue = " \t\r\n\"'";
 /// What YAML takes for its own at the start of a text, and leaves out where it repeats the rest.
 constexpr std::string_view kMarks = "*&!%@`|>?-";
 
@@ -238,8 +239,14 @@ std::vector<std::string_view> secrets_in_value(std::string_view text) {
 std::vector<std::string_view> find_secrets(std::string_view text) {
     std::vector<std::string_view> secrets;
     Lines lines(text);
+    bool is_in_path = false;
     for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+        if (at == 0 || kBeforeValue.find(text[at - 1]) != std::string_view::npos) {
+            is_in_path = text[at] == '/';
+        }
         for (end = at; end < text.size() && is_of_key(text[end]);) ++end;
+        // The file in /var/lib/secrets/leases.csv is no secret.
+        if (is_in_path && text.substr(end).starts_with('/')) continue;
         if (end > at && names_secret(text.substr(at, end - at)) && !lines.is_comment(at)) {
             add_value(text, end, lines, secrets);
         }

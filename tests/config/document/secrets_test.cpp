@@ -72,6 +72,15 @@ TEST(ConfigSecrets, AreKnownByTheirKeysInEverySpelling) {
     }
 }
 
+TEST(ConfigSecrets, DoNotFollowTheNameOfAFolder) {
+    using Found = std::vector<std::string_view>;
+    EXPECT_EQ(find_secrets("name: /var/lib/secrets/leases.csv"), Found{});
+    EXPECT_EQ(find_secrets(R"({"name":"/tmp/lab-4kpw/dhcp4.leases"})"), Found{});
+    EXPECT_EQ(find_secrets("url: https://example.org/token/abcdef"), Found{"/abcdef"});
+    EXPECT_EQ(find_secrets("/bin/hook password/abcdef"), Found{"/abcdef"});
+    EXPECT_EQ(find_secrets("/run/db?password=abcdef"), Found{"abcdef"});
+}
+
 TEST(ConfigSecrets, LeaveOtherWordsAsTheyAre) {
     EXPECT_EQ(find_secrets("key-file: /etc/a.pem\nmonkey: banana\npassword: ''\n"
                            "# password without limits\n"),
