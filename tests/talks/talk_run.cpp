@@ -96,11 +96,17 @@ class Player {
         frontends_.emplace(backend_, config_, max_ack_delay_, observer_,
                            elects ? talk_.cluster : count_, elects);
         for (const Step& step : talk_.steps) {
+            const auto begun = std::chrono::steady_clock::now();
             std::string problem = take(step);
+            if (step.kind != Step::Kind::Wait) busy_ += std::chrono::steady_clock::now() - begun;
             if (!problem.empty()) return at(step) + std::move(problem);
         }
         return answers_.empty() ? "" : talk_.file + ": at the end: unexpected " + pending();
     }
+
+    /// A written offer goes to the next client after one second of the database's clock, which a
+    /// talk cannot stop. So a cluster's talk that was this slow has proved nothing.
+    bool has_stalled() const { return talk_.cluster > 0 && busy_ >= std::chrono::seconds(1); }
 
   private:
     std::string configure(std::span<const Word> words) {
@@ -254,12 +260,18 @@ class Player {
     std::optional<Frontends> frontends_;
     std::vector<Outgoing> answers_;
     Variables variables_;
+    std::chrono::steady_clock::duration busy_{};  ///< in all steps but the waits
 };
 
 }  // namespace
 
 std::string play(const Talk& talk, const Backend& backend, unsigned frontends) {
-    return Player(talk, backend, frontends).play();
+    constexpr unsigned kPlaysMax = 3;
+    for (unsigned plays = 1;; ++plays) {
+        Player player(talk, backend, frontends);
+        std::string problem = player.play();
+        if (problem.empty() || !player.has_stalled() || plays == kPlaysMax) return problem;
+    }
 }
 
 }  // namespace leasehold::talks
