@@ -169,8 +169,8 @@ class LeaseStore {
         return false;
     }
 
-    /// Remembers, for the repair after a failover, a lease from the last look_up() that a reply
-    /// confirms without a write. False: it is outdated, and the reply must not be sent.
+    /// Remembers a row from the last look_up() for the repair after a failover: a lease that is
+    /// confirmed without a write, or a release to be overwritten. False: outdated; send no reply.
     virtual bool remember(const Lease& /*lease*/) { return true; }
 
     /// To be asked just before commit(). It may read the subscribers from the database.

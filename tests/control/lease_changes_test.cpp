@@ -30,6 +30,7 @@ class ContestedStore : public LeaseStore {
     }
     Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override {
         if (const auto act = std::exchange(before_commit, {})) act();
+        if (is_lost) return fail("the database is gone");
         return store_.commit(batch);
     }
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override {
@@ -117,6 +118,84 @@ TEST(LeaseCommands, RememberAReleasedPrefixBeforeTheyOverwriteIt) {
     EXPECT_EQ(desk.ask("lease6-add", lease)["result"], 0);
     ASSERT_EQ(remembered.size(), 1U);
     EXPECT_EQ(remembered.front().prefix_length, 56);
+}
+
+/// A client has 2001:db8:100::/56, and the desk is about to shrink that.
+struct ShrinkingDesk : Desk {
+    Json lease{
+        {"ip-address", "2001:db8:100::"}, {"type", "IA_PD"}, {"prefix-len", 56}, {"subnet-id", 1},
+        {"duid", "00:03:00:01:02"},       {"iaid", 1}};
+
+    ShrinkingDesk() { EXPECT_EQ(ask("lease6-add", lease)["result"], 0); }
+    Json shrink(unsigned length) {
+        lease["prefix-len"] = length;
+        return ask("lease6-update", lease);
+    }
+    Json length() {
+        return ask("lease6-get", {{"ip-address", lease["ip-address"]}})["arguments"]["prefix-len"];
+    }
+    /// Whether another client gets this address or prefix, with the exclusion of RFC 6603.
+    bool gives(const char* text, const char* excluded = nullptr) {
+        const Prefix prefix = *Prefix::from_text(text);
+        Claim claim;
+        claim.lease.kind = prefix.length == 128 ? LeaseKind::Na : LeaseKind::Pd;
+        claim.lease.address = prefix.address;
+        claim.lease.prefix_length = prefix.length;
+        claim.lease.valid_lifetime = 3600;
+        claim.lease.owner = to_bytes(prefix.address.bytes());
+        if (excluded != nullptr) claim.excluded = *Prefix::from_text(excluded);
+        const Writes writes{{}, {claim}};
+        return frontend.leases.commit({&writes, 1})->front().kind == Outcome::Kind::Applied;
+    }
+};
+
+TEST(LeaseCommands, EndALivePrefixBeforeTheyFreeAPartOfIt) {
+    ShrinkingDesk desk;
+    bool was_held = false;
+    desk.store.before_commit = [&] {
+        desk.store.before_commit = [&] {
+            was_held = desk.length().is_null() && !desk.gives("2001:db8:100:80::/64");
+        };
+    };
+    EXPECT_EQ(desk.shrink(64)["text"], "IPv6 lease updated.");
+    EXPECT_TRUE(was_held);
+    EXPECT_EQ(desk.length(), 64);
+    EXPECT_TRUE(desk.gives("2001:db8:100:80::/64"));
+}
+
+TEST(LeaseCommands, SayHowToFinishAShrinkThatFailedHalfway) {
+    ShrinkingDesk desk;
+    desk.store.before_commit = [&] {
+        desk.store.before_commit = [&] { desk.store.is_lost = true; };
+    };
+    EXPECT_EQ(
+        desk.shrink(64)["text"],
+        "the lease of 2001:db8:100::/56 may have ended without a new one (the database is "
+        "gone): send the command again with 'force-create', or free the prefix with lease6-del");
+    EXPECT_FALSE(desk.gives("2001:db8:100:80::/64"));
+    desk.store.is_lost = false;
+    desk.lease["force-create"] = true;
+    EXPECT_EQ(desk.shrink(64)["result"], 0);
+    EXPECT_EQ(desk.length(), 64);
+}
+
+TEST(LeaseCommands, KeepAPrefixWhoseSmallerLeaseCannotBeWritten) {
+    ShrinkingDesk desk;
+    ASSERT_TRUE(desk.gives("2001:db8:100:1::5/128", "2001:db8:100::/56"));
+    EXPECT_EQ(desk.shrink(60)["result"], 4);
+    desk.lease["user-context"] = {{"note", std::string(70'000, 'x')}};
+    EXPECT_EQ(desk.shrink(64)["result"], 1);
+    EXPECT_EQ(desk.length(), 56);
+    desk.lease.erase("user-context");
+    EXPECT_EQ(desk.shrink(64)["result"], 0);
+
+    desk.lease["ip-address"] = "2001:db8:200:10::";
+    desk.lease["prefix-len"] = 60;
+    desk.lease["iaid"] = 2;
+    ASSERT_EQ(desk.ask("lease6-add", desk.lease)["result"], 0);
+    ASSERT_TRUE(desk.gives("2001:db8:200::/56", "2001:db8:200:10::/60"));
+    EXPECT_EQ(desk.shrink(64)["result"], 4);
+    EXPECT_EQ(desk.length(), 60);
 }
 
 TEST(LeaseCommands, AdmitThatAChangeWithoutMemoryIsInDoubt) {

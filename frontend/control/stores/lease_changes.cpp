@@ -7,9 +7,10 @@
 #include "config/document/section.h"
 #include "control/kept_secrets.h"
 #include "control/known_arguments.h"
+#include "control/stores/command_writer.h"
 #include "control/stores/lease_search.h"
 #include "domain/clients/network.h"
-#include "domain/events/lease_event.h"
+#include "domain/ending_changes.h"
 
 namespace leasehold {
 namespace {
@@ -35,32 +36,6 @@ bool is_taken(const Lease& row, const Facts& facts) {
     return is_lease(row) && free_from(row, facts.now, kSkewMargin) > facts.now;
 }
 
-/// A change that releases the row and removes its owner.
-Change release_of(const Lease& row) {
-    return {row.address, row.write_id, LeaseState::Released, /*keep_owner=*/false, 0};
-}
-
-/// Commits the writes of one command, and names the command and its sender in their events.
-class CommandWriter {
-  public:
-    /// `verb` is the command's name without "lease4-" or "lease6-".
-    CommandWriter(const CommandContext& context, std::string_view verb)
-        : leases_(context.store().leases),
-          cause_(std::make_shared<const EventCause>(EventCause{
-              .command = numbered("lease", context.config.family) + "-" + std::string(verb),
-              .caller = context.caller.name})) {}
-
-    LeaseStore& leases() const { return leases_; }
-    Result<std::vector<Outcome>> commit(std::vector<Writes> batch) const {
-        for (Writes& writes : batch) writes.cause = cause_;
-        return leases_.commit(batch);
-    }
-
-  private:
-    LeaseStore& leases_;
-    std::shared_ptr<const EventCause> cause_;
-};
-
 enum class WriteMode : std::uint8_t { Add, Replace, AddOrReplace };
 
 /// The writes that store the lease. They also release the client's other rows, and the address's
@@ -78,7 +53,7 @@ tl::expected<Writes, CommandAnswer> plan(const WantedLease& wanted, const Facts&
                                        " to update: add it, or set 'force-create'"));
     }
     Writes writes;
-    if (existing != nullptr) writes.changes.push_back(release_of(*existing));
+    if (existing != nullptr) writes.changes.push_back(release_now(*existing));
     for (const Lease& row : facts.mine) {
         if (row.address == lease.address) continue;
         if (is_taken(row, facts) && row.expires_at > facts.now) {
@@ -86,7 +61,7 @@ tl::expected<Writes, CommandAnswer> plan(const WantedLease& wanted, const Facts&
                 conflict("the client already has " + text_of(row) +
                          " in this subnet or shared network: delete that lease first"));
         }
-        writes.changes.push_back(release_of(row));
+        writes.changes.push_back(release_now(row));
     }
     Lease& claimed = writes.claims.emplace_back(Claim{lease}).lease;
     if (existing != nullptr && existing->owner == lease.owner) {
@@ -161,14 +136,9 @@ CommandAnswer put(const CommandContext& context, const CommandWriter& writer, Wa
     const auto writes = plan(wanted, facts->front(), mode);
     if (!writes) return writes.error();
     const Lease* existing = facts->front().at(wanted.lease.address);
-    // Promise P11: a smaller lease overwrites the only record that the rest of a prefix is free.
-    if (existing != nullptr && existing->kind == LeaseKind::Pd &&
-        existing->state == LeaseState::Released) {
-        writer.leases().remember(*existing);
-    }
-    const auto outcomes = writer.commit({*writes});
-    if (!outcomes) return failed(outcomes.error().message);
-    switch (outcomes->front().kind) {
+    const auto outcome = writer.put(*writes, facts->front());
+    if (!outcome) return failed(outcome.error().message);
+    switch (outcome->kind) {
         case Outcome::Kind::Applied: {
             if (const auto marked = mark_ended(writer, wanted); !marked) {
                 return failed(marked.error().message);
@@ -177,11 +147,11 @@ CommandAnswer put(const CommandContext& context, const CommandWriter& writer, Wa
             return {CommandResult::Done, updated ? "updated" : "added", nullptr};
         }
         case Outcome::Kind::Refused:
-            return failed(outcomes->front().message);
+            return failed(outcome->message);
         case Outcome::Kind::Conflict:
-            if (outcomes->front().message.empty()) break;
+            if (outcome->message.empty()) break;
             return conflict("the lease of " + text_of(wanted.lease) +
-                            " could not be written: " + outcomes->front().message);
+                            " could not be written: " + outcome->message);
     }
     return conflict("the lease of " + text_of(wanted.lease) +
                     " is in the way of another one: it has just changed, or a delegated prefix "
@@ -194,7 +164,7 @@ Result<std::size_t> remove(const CommandWriter& writer, std::vector<Lease> rows)
     for (unsigned tries = 0; !rows.empty() && tries < kTriesMax; ++tries) {
         std::vector<Writes> batch;
         batch.reserve(rows.size());
-        for (const Lease& row : rows) batch.push_back({{release_of(row)}, {}});
+        for (const Lease& row : rows) batch.push_back({{release_now(row)}, {}});
         const auto outcomes = writer.commit(std::move(batch));
         if (!outcomes) return tl::unexpected(outcomes.error());
         Question left;

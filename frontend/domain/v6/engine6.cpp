@@ -8,6 +8,7 @@
 #include "domain/clients/classify.h"
 #include "domain/clients/dns_name.h"
 #include "domain/clients/network.h"
+#include "domain/ending_changes.h"
 #include "domain/late_messages.h"
 #include "domain/lease_reuse.h"
 #include "domain/limits/limits.h"

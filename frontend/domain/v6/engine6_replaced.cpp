@@ -8,6 +8,7 @@
 
 #include "codec/context/replaced_leases.h"
 #include "domain/clients/network.h"
+#include "domain/ending_changes.h"
 #include "domain/late_messages.h"
 #include "domain/lease_context.h"
 #include "domain/overlap.h"
@@ -30,14 +31,6 @@ bool may_still_use(const Request6& request, std::size_t index, const Facts& fact
     return !names_address(ia, own_row(request, index, facts)->address);
 }
 
-Change hold_until_end(const Lease& row, DatabaseTime now) {
-    Change change = release_now(row);
-    change.hold_seconds = seconds_to_end(row, now);
-    // seconds_to_end() rounds down.
-    if (change.hold_seconds < kInfiniteLifetime - 1) ++change.hold_seconds;
-    return change;
-}
-
 void name_replaced(const std::vector<Ip>& held, const Lease* stored, Lease& lease) {
     if (held == replaced_leases_in(lease.user_context)) return;
     std::string context = with_replaced_leases(lease.user_context, held);
@@ -51,10 +44,6 @@ void name_replaced(const std::vector<Ip>& held, const Lease* stored, Lease& leas
 
 bool names_address(const Ia& ia, const Ip& address) {
     return std::ranges::find(ia.addresses, address, &IaAddress::address) != ia.addresses.end();
-}
-
-Change release_now(const Lease& row) {
-    return {row.address, row.write_id, LeaseState::Released, /*keep_owner=*/false, 0};
 }
 
 std::vector<Ip> unread_replaced_leases(const Grant& grant) {

@@ -79,8 +79,6 @@ const Lease* own_row(const Request6& request, std::size_t index, const Facts& fa
 
 /// Does the client name this address, or the prefix that begins there, in the association?
 bool names_address(const Ia& ia, const Ip& address);
-/// Frees the row at once, and removes its client.
-Change release_now(const Lease& row);
 /// The addresses that the client's leases name as replaced, and that the grant has not asked about.
 /// The decision needs their rows in Facts::at_candidates.
 std::vector<Ip> unread_replaced_leases(const Grant& grant);

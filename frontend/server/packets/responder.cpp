@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "base/check.h"
+#include "domain/ending_changes.h"
+#include "domain/lease_reuse.h"
 #include "server/database/pool_refresh.h"
 #include "server/packets/client_usage.h"
 #include "server/packets/event_causes.h"
@@ -259,12 +261,9 @@ static const Lease* row_to_remember(const Grant& grant) {
     const auto own = std::ranges::find(grant.facts.mine, event.address, &Lease::address);
     const Lease* row = own != grant.facts.mine.end() ? &*own : nullptr;
     if (event.kind == EventKind::Reused) return row;  // confirmed without a write
-    // A smaller lease will overwrite the only record that the rest of this prefix is free.
     if (row == nullptr) row = grant.facts.at(event.address);
     const unsigned length = event.prefix_length == 0 ? 128 : event.prefix_length;
-    const bool is_larger =
-        row != nullptr && row->kind == LeaseKind::Pd && row->prefix_length < length;
-    return is_larger && row->state == LeaseState::Released ? row : nullptr;
+    return is_larger_prefix(row, length) && !is_live(*row, grant.facts) ? row : nullptr;
 }
 
 /// False: the client must not be answered.

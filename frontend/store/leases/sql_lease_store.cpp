@@ -376,7 +376,11 @@ Result<void> SqlLeaseStore::remember_ended(const std::vector<Ip>& addresses) {
         .and_then(read_rows)
         .map([&](const LeasesRead& read) {
             for (const Lease& row : read.rows) {
-                if (row.state == LeaseState::Released || row.owner.empty()) gate_->remember(row);
+                const bool may_be_shortened = row.state == LeaseState::ExpiredReclaimed &&
+                                              written_at(row) > read.now - kWritesKept;
+                if (row.state == LeaseState::Released || row.owner.empty() || may_be_shortened) {
+                    gate_->remember(row);
+                }
             }
         });
 }

@@ -100,8 +100,8 @@ TEST(ResponderRounds6, ServesTheAssociationsWhoseClaimsDoNotFail) {
     EXPECT_EQ(lab.observer.conflicts, kLossesOfGrantMax);
 }
 
-TEST(ResponderRounds6, RemembersAReleasedPrefixThatASmallerOneOverwrites) {
-    for (const unsigned length : {52U, 56U}) {
+TEST(ResponderRounds6, RemembersAnEndedPrefixThatASmallerOneOverwrites) {
+    for (const auto& [length, is_released] : {std::pair{52U, true}, {52U, false}, {56U, true}}) {
         RoundsLab lab;
         Lease old;
         old.kind = LeaseKind::Pd;
@@ -112,13 +112,13 @@ TEST(ResponderRounds6, RemembersAReleasedPrefixThatASmallerOneOverwrites) {
         const Writes claim{{}, {{old}}};
         old = lab.memory.commit({&claim, 1})->front().claimed.at(0);
         const Writes release{{{old.address, old.write_id}}, {}};
-        const std::vector<Lease> released = lab.memory.commit({&release, 1})->front().changed;
-        lab.now = lab.now + seconds(30);
+        if (is_released) old = lab.memory.commit({&release, 1})->front().changed.at(0);
+        lab.now = lab.now + seconds(90);
         Ia wish = kAnyPrefix;
         wish.addresses.push_back({old.address, 56, 0, 0, {}});
         EXPECT_EQ(lab.say(MessageType6::Request, {wish}).at(0).addresses.at(0).address,
                   old.address);
-        EXPECT_EQ(lab.store.remembered, length < 56 ? released : std::vector<Lease>());
+        EXPECT_EQ(lab.store.remembered, length < 56 ? std::vector{old} : std::vector<Lease>());
     }
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "domain/ending_changes.h"
 #include "store/open/sql_stores.h"
 #include "tests/store/repair/repair_contract.h"
 
@@ -165,6 +166,72 @@ TEST_P(RepairContract, AReleaseInDoubtIsRepeatedByTheFrontendThatGaveAnOverlappi
     EXPECT_EQ(notes_.count(RepairNote::Conflict), 0U);
 }
 
+TEST_P(RepairContract, AShortenedLifetimeInDoubtIsRepeatedWhoeverReclaimsItsRow) {
+    Frontend one = start("one");
+    std::vector<Lease> prefixes;
+    for (const char* text : {"2001:db8:1::/56", "2001:db8:2::/56", "2001:db8:3::/56"}) {
+        prefixes.push_back(prefix_wish(static_cast<unsigned>(prefixes.size()) + 1, text));
+        commit(claim(prefixes.back()));
+    }
+    bed_->pass(seconds(300));
+    stop_replication();
+    const auto shorten = [&](Lease prefix) {
+        prefix.valid_lifetime = prefix.preferred_lifetime = 0;
+        EXPECT_EQ(kind_of(claim(prefix)), kApplied);
+        bed_->pass(seconds(10));
+    };
+    const auto give = [&](unsigned n, const char* text) {
+        Lease address = address_wish(n, text);
+        address.valid_lifetime = kInfiniteLifetime;
+        EXPECT_EQ(write(one, claim(address)).kind, kApplied);
+    };
+    shorten(prefixes.at(0));
+    EXPECT_EQ(store_->reclaim_all(10, 0).value(), 1U);
+    bed_->pass(seconds(60));
+    EXPECT_EQ(one.store->reclaim_all(10, 0).value(), 1U);  // deletes the row
+    give(4, "2001:db8:1:1::5");
+    shorten(prefixes.at(1));
+    EXPECT_EQ(store_->reclaim_all(10, 3600).value(), 1U);
+    give(5, "2001:db8:2:1::5");
+    shorten(prefixes.at(2));
+    give(6, "2001:db8:3:1::5");
+    fail_over();
+    EXPECT_TRUE(comes_back(one));
+    EXPECT_EQ(assigned(LeaseKind::Pd), "");
+    EXPECT_EQ(assigned(LeaseKind::Na), "2001:db8:1:1::5 2001:db8:2:1::5 2001:db8:3:1::5 ");
+}
+
+// The two commits of a command that shrinks a prefix. The second is left in doubt.
+TEST_P(RepairContract, AShrinkInDoubtLeavesNoLivePrefixAroundALaterLease) {
+    std::array frontends{start("gave"), start("shrinks"), start("later")};
+    auto& [gave, shrinks, later] = frontends;
+    std::array order{0U, 1U, 2U};
+    unsigned n = 0;
+    do {
+        stop_replication();
+        for (const std::uint32_t lifetime : {kLifetime, kInfiniteLifetime}) {
+            const std::string site = "2001:db8:" + std::to_string(++n);
+            Lease prefix = prefix_wish(2 * n, (site + "::/56").c_str());
+            Lease inner = address_wish(2 * n + 1, site + ":1::5");
+            prefix.valid_lifetime = inner.valid_lifetime = lifetime;
+            const Lease old = write(gave, claim(prefix)).claimed.at(0);
+            const Lease held =
+                write(shrinks, change(hold_until_end(old, bed_->now()))).changed.at(0);
+            EXPECT_EQ(write(later, claim(inner)).kind, kConflict);
+            prefix.prefix_length = 64;
+            EXPECT_EQ(kind_of({{release_now(held)}, {{prefix}}}), kApplied);
+            EXPECT_EQ(write(later, claim(inner)).kind, kApplied);
+        }
+        const std::string addresses = assigned(LeaseKind::Na);
+        fail_over();
+        for (const unsigned next : order) comes_back(frontends.at(next));
+        for (Frontend& each : frontends) EXPECT_TRUE(comes_back(each));
+        EXPECT_EQ(assigned(LeaseKind::Na), addresses) << "order " << n / 2;
+        EXPECT_EQ(assigned(LeaseKind::Pd), "") << "order " << n / 2;
+    } while (std::ranges::next_permutation(order).found);
+    EXPECT_EQ(notes_.count(RepairNote::Conflict), 0U);
+}
+
 TEST_P(RepairContract, ManyReleasesInDoubtAreRepeatedAndHideNoLiveLease) {
     constexpr unsigned kReleases = 70;  // more than kAround returns for a range
     Frontend one = start("one");
@@ -317,6 +384,22 @@ TEST_P(RepairContract, ALateRestoreAndAClaimOfTheOtherKindCannotBothSucceed) {
     EXPECT_FALSE(overtakes(claim(address_wish(8, "2001:db8:4::5")),
                            late_swap(prefix_wish(7, "2001:db8:4::/56"))));
 }
+
+using ReclaimWithRepair = RepairContract;
+
+TEST_P(ReclaimWithRepair, ReadsItsRowsOnlyIfTheDatabaseCanLoseCommits) {
+    Frontend one = start("one");
+    SessionLog log;
+    one.store =
+        sql_stores(std::make_unique<TroubledSession>(bed_->session(), log), Random(9), one.options);
+    commit(change(release(commit(claim(prefix_wish(1, "2001:db8:1::/56"))).claimed.at(0))));
+    bed_->pass(seconds(60));
+    EXPECT_EQ(one.store->reclaim_all(10, 0).value(), 1U);
+    EXPECT_EQ(log.count("look_up"), GetParam() == BedKind::MariaDbGalera ? 0U : 1U);
+}
+
+INSTANTIATE_TEST_SUITE_P(, ReclaimWithRepair,
+                         ::testing::Values(BedKind::MariaDb, BedKind::MariaDbGalera), bed_name);
 
 }  // namespace
 }  // namespace leasehold::test

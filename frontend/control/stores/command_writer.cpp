@@ -1,0 +1,95 @@
+#include "control/stores/command_writer.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "config/document/section.h"
+#include "domain/ending_changes.h"
+#include "domain/events/lease_event.h"
+#include "domain/lease_reuse.h"
+#include "domain/overlap.h"
+#include "store/lease_table/screening.h"
+
+namespace leasehold {
+namespace {
+
+/// Whether the store would refuse the claim, because a lease around or inside it begins elsewhere.
+Result<bool> overlaps_other_lease(LeaseStore& leases, const Claim& claim, DatabaseTime now) {
+    const Prefix space = space_of(claim.lease);
+    const auto blocks = [&](const Lease& row) {
+        return row.state != LeaseState::Registered && free_from(row, now, kSkewMargin) > now &&
+               is_in_way(space_of(row), claim);
+    };
+    Question around;
+    for (const Prefix& outer : prefixes_around(space)) around.candidates.push_back(outer.address);
+    const auto facts = leases.look_up({&around, 1});
+    if (!facts) return tl::unexpected(facts.error());
+    if (std::ranges::any_of(facts->front().at_candidates, blocks)) return true;
+
+    LeaseFilter inside{LeaseKind::Na, std::nullopt, IpRange{space.first(), space.last()}};
+    inside.with_prefixes = true;
+    for (Cursor cursor{space.first()};;) {
+        const auto page = leases.list(inside, cursor);
+        if (!page) return tl::unexpected(page.error());
+        if (std::ranges::any_of(page->rows, blocks)) return true;
+        if (page->last) return false;
+        cursor.after = page->rows.back().address;
+    }
+}
+
+}  // namespace
+
+CommandWriter::CommandWriter(const CommandContext& context, std::string_view verb)
+    : leases_(context.store().leases),
+      cause_(std::make_shared<const EventCause>(
+          EventCause{.command = numbered("lease", context.config.family) + "-" + std::string(verb),
+                     .caller = context.caller.name})) {}
+
+Result<std::vector<Outcome>> CommandWriter::commit(std::vector<Writes> batch) const {
+    for (Writes& writes : batch) writes.cause = cause_;
+    return leases_.commit(batch);
+}
+
+Result<Outcome> CommandWriter::commit_one(Writes writes) const {
+    return commit({std::move(writes)}).map([](const auto& outcomes) { return outcomes.front(); });
+}
+
+Result<Outcome> CommandWriter::put(Writes writes, const Facts& facts) const {
+    const Lease& lease = writes.claims.front().lease;
+    if (const Lease* row = facts.at(lease.address); is_larger_prefix(row, lease.prefix_length)) {
+        if (is_live(*row, facts)) return shrink(std::move(writes), *row, facts.now);
+        leases_.remember(*row);
+    }
+    return commit_one(std::move(writes));
+}
+
+/// A single commit that is left in doubt could free a part of the prefix, and no frontend would
+/// repeat it after a failover (promise P11). So the first of two commits ends the lease, but frees
+/// nothing. The second is sent once the first is acknowledged, and therefore remembered.
+Result<Outcome> CommandWriter::shrink(Writes writes, const Lease& larger, DatabaseTime now) const {
+    // A smaller lease that the store would not take must leave the old one as it is.
+    if (auto storable = check_storable(writes); !storable) {
+        return Outcome{Outcome::Kind::Refused, {}, storable.error().message};
+    }
+    const auto overlaps = overlaps_other_lease(leases_, writes.claims.front(), now);
+    if (!overlaps) return tl::unexpected(overlaps.error());
+    if (*overlaps) return Outcome{Outcome::Kind::Conflict, {}, {}};
+
+    auto outcome = commit_one({{hold_until_end(larger, now)}, {}});
+    // A conflict with a message may be the repeat of a commit that has succeeded since.
+    if (outcome && outcome->kind == Outcome::Kind::Conflict && outcome->message.empty()) {
+        return outcome;
+    }
+    if (outcome && outcome->kind == Outcome::Kind::Applied) {
+        writes.changes.front() = release_now(outcome->changed.at(0));
+        outcome = commit_one(std::move(writes));
+        if (outcome && outcome->kind == Outcome::Kind::Applied) return outcome;
+    }
+    const std::string& why = outcome ? outcome->message : outcome.error().message;
+    return fail(
+        "the lease of " + space_of(larger).text() + " may have ended without a new one (" +
+        (why.empty() ? "a client was quicker" : why) +
+        "): send the command again with 'force-create', or free the prefix with lease6-del");
+}
+
+}  // namespace leasehold
