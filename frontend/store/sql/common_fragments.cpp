@@ -76,8 +76,8 @@ constexpr Fragment kCommonFragments[] = {
     {"live", "l.expires_at > @now - $margin AND NOT @ended(@now)"},
     // Live, or expired and not reclaimed yet (sql_overlap.h).
     {"in_way", "(l.state NOT IN (@reclaimed, @released, @registered) OR @live)"},
-    // Released, declined or deleted in the last `lately` microseconds, or reclaimed after a write in
-    // that time, which may have shortened the lease. 0 selects no row.
+    // Released, declined or deleted in the last `lately` microseconds, or reclaimed after a write
+    // in that time, which may have shortened the lease. 0 selects no row.
     {"ended_lately", R"(($lately > 0 AND l.changed_at > @now - $lately
         AND (l.state = @released OR l.owner IS NULL OR l.state = @reclaimed
              AND l.expires_at > @now - $lately + l.valid_lifetime * 1000000)))"},
