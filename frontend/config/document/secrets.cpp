@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "base/signs.h"
 #include "base/text.h"
@@ -33,7 +34,7 @@ constexpr std::size_t kSizeMin = 4;
 /// No secret is longer; what stands behind it may be, where a configuration is one line.
 constexpr std::size_t kSizeMax = 4096;
 constexpr std::string_view kSpace = " \t\r\n";
-constexpr std::string_view kBeforeValue = " \t\r\n\"'";
+constexpr std::string_view kBeforeValue = " \t\r\n\"',";
 /// What YAML takes for its own at the start of a text, and leaves out where it repeats the rest.
 constexpr std::string_view kMarks = "*&!%@`|>?-";
 
@@ -164,12 +165,11 @@ void add_value(std::string_view text, std::size_t at, const Lines& lines,
     }
 }
 
-/// scheme "://" user ":" password "@" …
-std::vector<std::string_view> passwords_of_urls(std::string_view text) {
+/// scheme `mark` user ":" password "@" …
+std::vector<std::string_view> passwords_of_urls(std::string_view text, std::string_view mark) {
     std::vector<std::string_view> passwords;
-    for (std::size_t at = text.find("://"); at != std::string_view::npos;
-         at = text.find("://", at)) {
-        at += 3;
+    for (std::size_t at = text.find(mark); at != std::string_view::npos; at = text.find(mark, at)) {
+        at += mark.size();
         const std::string_view rest = text.substr(at, kSizeMax);
         std::string_view user = rest.substr(0, rest.find("://"));
         user = user.substr(0, user.find_first_of(" \t\r\n\"'"));
@@ -187,15 +187,44 @@ void sort_longest_first(std::vector<std::string_view>& secrets) {
     secrets.erase(std::unique(secrets.begin(), secrets.end()), secrets.end());
 }
 
+bool names_place(std::string_view key) {
+    const std::string word = take_last_word(key);
+    return std::ranges::any_of(kPlaceWords, [&](auto place) { return word.ends_with(place); });
+}
+
+/// As find_secrets(), for a text that follows `previous`, which is a key or empty.
+std::vector<std::string_view> secrets_after(std::string_view previous, std::string_view text) {
+    std::vector<std::string_view> secrets;
+    Lines lines(text);
+    bool is_in_path = false;
+    for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
+        if (at == 0 || kBeforeValue.find(text[at - 1]) != std::string_view::npos) {
+            is_in_path = text[at] == '/' && names_place(std::exchange(previous, {}));
+        }
+        for (end = at; end < text.size() && is_of_key(text[end]);) ++end;
+        // A folder is no key: `name: /var/lib/secrets/leases.csv` has no secret.
+        if (end == at || (is_in_path && text.substr(end).starts_with('/'))) continue;
+        previous = text.substr(at, end - at);
+        if (names_secret(previous) && !lines.is_comment(at)) add_value(text, end, lines, secrets);
+    }
+    for (const std::string_view password : passwords_of_urls(text, "//")) {
+        add_secret(password, secrets);
+    }
+    sort_longest_first(secrets);
+    return secrets;
+}
+
 /// `is_secret`: the node is, or lies within, the value of a key that names a secret.
-void add_from_tree(const ConfigNode& node, bool is_secret, std::vector<std::string_view>& secrets) {
+void add_from_tree(const ConfigNode& node, std::string_view own_key, bool is_secret,
+                   std::vector<std::string_view>& secrets) {
     if (is_secret) add_secret(node.text, secrets);
-    std::ranges::copy(find_secrets(node.text), std::back_inserter(secrets));
+    std::ranges::copy(secrets_after(own_key, node.text), std::back_inserter(secrets));
     for (std::size_t i = 0; i < node.children.size(); ++i) {
         const std::string_view key = node.keys.empty() ? std::string_view() : node.keys[i];
         std::ranges::copy(find_secrets(key), std::back_inserter(secrets));
         if (std::ranges::count(kPublicOfKey, key) > 0 && node.has("algorithm")) continue;
-        add_from_tree(node.children[i], is_secret || (!key.empty() && names_secret(key)), secrets);
+        add_from_tree(node.children[i], key, is_secret || (!key.empty() && names_secret(key)),
+                      secrets);
     }
 }
 
@@ -204,11 +233,9 @@ void add_from_tree(const ConfigNode& node, bool is_secret, std::vector<std::stri
 bool names_secret(std::string_view key) {
     static const std::vector<Keyword> kSecretRows = keywords_with(kIsSecret);
     if (std::ranges::count(kSecretRows, key, &Keyword::name) > 0) return true;
+    if (names_place(key)) return false;
     std::string_view rest = key;
     std::string word = take_last_word(rest);
-    if (std::ranges::any_of(kPlaceWords, [&](auto place) { return word.ends_with(place); })) {
-        return false;
-    }
     if (is_within(word, "password", 2) || is_within(word, "secret", 1)) return true;
     if (std::ranges::count(kPropertyWords, word) > 0) word.clear();
     for (; !word.empty(); word = take_last_word(rest)) {
@@ -224,7 +251,7 @@ bool names_secret(std::string_view key) {
 std::vector<std::string_view> secrets_in_value(std::string_view text) {
     std::size_t rest = first_assigned_secret(text);
     std::vector<std::string_view> secrets;
-    for (const std::string_view password : passwords_of_urls(text)) {
+    for (const std::string_view password : passwords_of_urls(text, "://")) {
         const auto at = static_cast<std::size_t>(password.data() - text.data());
         if (at + password.size() < rest) {
             secrets.push_back(password);
@@ -237,28 +264,12 @@ std::vector<std::string_view> secrets_in_value(std::string_view text) {
 }
 
 std::vector<std::string_view> find_secrets(std::string_view text) {
-    std::vector<std::string_view> secrets;
-    Lines lines(text);
-    bool is_in_path = false;
-    for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
-        if (at == 0 || kBeforeValue.find(text[at - 1]) != std::string_view::npos) {
-            is_in_path = text[at] == '/';
-        }
-        for (end = at; end < text.size() && is_of_key(text[end]);) ++end;
-        // The file in /var/lib/secrets/leases.csv is no secret.
-        if (is_in_path && text.substr(end).starts_with('/')) continue;
-        if (end > at && names_secret(text.substr(at, end - at)) && !lines.is_comment(at)) {
-            add_value(text, end, lines, secrets);
-        }
-    }
-    for (const std::string_view password : passwords_of_urls(text)) add_secret(password, secrets);
-    sort_longest_first(secrets);
-    return secrets;
+    return secrets_after({}, text);
 }
 
 std::vector<std::string> find_secrets_in_tree(const ConfigNode& root) {
     std::vector<std::string_view> secrets;
-    add_from_tree(root, /*is_secret=*/false, secrets);
+    add_from_tree(root, {}, /*is_secret=*/false, secrets);
     sort_longest_first(secrets);
     return {secrets.begin(), secrets.end()};
 }

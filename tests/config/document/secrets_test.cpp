@@ -77,8 +77,21 @@ TEST(ConfigSecrets, DoNotFollowTheNameOfAFolder) {
     EXPECT_EQ(find_secrets("name: /var/lib/secrets/leases.csv"), Found{});
     EXPECT_EQ(find_secrets(R"({"name":"/tmp/lab-4kpw/dhcp4.leases"})"), Found{});
     EXPECT_EQ(find_secrets("url: https://example.org/token/abcdef"), Found{"/abcdef"});
-    EXPECT_EQ(find_secrets("/bin/hook password/abcdef"), Found{"/abcdef"});
-    EXPECT_EQ(find_secrets("/run/db?password=abcdef"), Found{"abcdef"});
+    EXPECT_EQ(find_secrets("url: /hook/token/abcdef"), Found{"/abcdef"});
+    EXPECT_EQ(find_secrets("name: /run/db,password/abcdef"), Found{"/abcdef"});
+    EXPECT_EQ(find_secrets("name: /run/db?password=abcdef"), Found{"abcdef"});
+
+    ConfigNode database;
+    database.keys = {"name", "url"};
+    database.children.resize(2);
+    database.children[0].text = "/var/lib/secrets/leases.csv";
+    database.children[1].text = "/hook/token/abcdef";
+    EXPECT_EQ(find_secrets_in_tree(database), std::vector<std::string>{"/abcdef"});
+}
+
+TEST(ConfigSecrets, AreFoundInAUrlThatLacksItsColon) {
+    EXPECT_EQ(find_secrets("url: http//kea:abcdef@127.0.0.1/"),
+              std::vector<std::string_view>{"abcdef"});
 }
 
 TEST(ConfigSecrets, LeaveOtherWordsAsTheyAre) {
