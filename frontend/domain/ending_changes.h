@@ -10,7 +10,7 @@ inline Change release_now(const Lease& row) {
     return {row.address, row.write_id, LeaseState::Released, /*keep_owner=*/false, 0};
 }
 
-/// As release_now(), but the row keeps its end, and until then its addresses from other clients.
+/// As release_now(), but no other client gets the addresses before the lease would have ended.
 inline Change hold_until_end(const Lease& row, DatabaseTime now) {
     Change change = release_now(row);
     change.hold_seconds = seconds_to_end(row, now);

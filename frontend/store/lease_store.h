@@ -170,7 +170,7 @@ class LeaseStore {
     }
 
     /// Remembers a row from the last look_up() for the repair after a failover: a lease that is
-    /// confirmed without a write, or a release to be overwritten. False: outdated; send no reply.
+    /// confirmed without a write, or an ended prefix. False: it is outdated, so send no reply.
     virtual bool remember(const Lease& /*lease*/) { return true; }
 
     /// To be asked just before commit(). It may read the subscribers from the database.

@@ -76,7 +76,7 @@ Result<Outcome> CommandWriter::shrink(Writes writes, const Lease& larger, Databa
     if (*overlaps) return Outcome{Outcome::Kind::Conflict, {}, {}};
 
     auto outcome = commit_one({{hold_until_end(larger, now)}, {}});
-    // A conflict with a message may be the repeat of a commit that has succeeded since.
+    // Only a conflict without a message proves that nothing was written.
     if (outcome && outcome->kind == Outcome::Kind::Conflict && outcome->message.empty()) {
         return outcome;
     }

@@ -216,9 +216,10 @@ class RestoreMerge {
         if (is_newest && had_ended && was_just_restored(row)) return true;
         // The client may have come back for an infinite lease, which its row would not show.
         const bool may_be_in_use = is_infinite(row) && !replaced_.contains(row.address);
-        if (may_be_in_use && is_lease(row) && remembered.state == LeaseState::Released) {
-            return false;
-        }
+        const bool ends_it =
+            remembered.state == LeaseState::Released ||
+            (remembered.state != LeaseState::Declined && remembered.expires_at <= terms_.now);
+        if (may_be_in_use && is_lease(row) && ends_it) return false;
         if (!row.owner.empty() && row.owner == remembered.owner) return is_newest;
         if (!is_newest && !(is_after_failover(row) && is_live_lease(remembered))) return false;
         // A declined address counts too: the client that found it in use has met the lost lease.

@@ -123,6 +123,18 @@ TEST(RestoreRule, ALateReleaseEndsNoInfiniteLeaseThatItsClientMayHaveTakenAgain)
     EXPECT_EQ(live_after({stored}, {ended}, kTooLate), std::vector{stored});
 }
 
+TEST(RestoreRule, ALateExpiryEndsNoInfiniteLeaseThatItsClientMayHaveRenewed) {
+    const Lease stored = without_end(given_at(1, 1, address(1)));
+    Lease shortened = given_at(50, 1, address(1));
+    shortened.valid_lifetime = 10;
+    shortened.expires_at = at_second(60);
+    EXPECT_EQ(live_after({stored}, {shortened}, kTooLate), std::vector{stored});
+    shortened.state = LeaseState::ExpiredReclaimed;
+    shortened.changed_at = at_second(70);
+    EXPECT_TRUE(live_after({stored}, {shortened}, kInTime).empty());
+    EXPECT_EQ(live_after({stored}, {shortened}, kTooLate), std::vector{stored});
+}
+
 TEST(RestoreRule, ALateGrantConflictsWithTheInfiniteLeaseThatWasReleasedForIt) {
     const std::vector stored{without_end(given_at(1, 1, address(1)))};
     const std::vector lost{released_at(50, stored[0]), given_at(60, 2, address(1))};
