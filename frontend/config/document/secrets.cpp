@@ -202,8 +202,9 @@ std::vector<std::string_view> secrets_after(std::string_view previous, std::stri
             is_in_path = text[at] == '/' && names_place(std::exchange(previous, {}));
         }
         for (end = at; end < text.size() && is_of_key(text[end]);) ++end;
-        // A folder is no key: `name: /var/lib/secrets/leases.csv` has no secret.
-        if (end == at || (is_in_path && text.substr(end).starts_with('/'))) continue;
+        // `name: /var/lib/secrets/leases.csv` has no secret, but `name: /db?password=…` does.
+        const std::string_view next = text.substr(end, 1);
+        if (end == at || (is_in_path && next != "=" && next != ":")) continue;
         previous = text.substr(at, end - at);
         if (names_secret(previous) && !lines.is_comment(at)) add_value(text, end, lines, secrets);
     }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 
 #include "config/document/value.h"
 #include "config/readers.h"
@@ -23,12 +24,25 @@ bool is_kea_file(const std::string& file, const HostFacts& host) {
     });
 }
 
-/// Returns the shell commands that import Kea's leases into `into`, creating it if it is missing.
-std::string import_commands(const Section& section, const std::string& from,
-                            const std::string& into, FileKind kind = FileKind::Missing) {
-    const std::string admin = "leasehold-admin ", file = " sqlite -n " + into;
-    return (kind == FileKind::Missing ? admin + "db-init" + file + " && " : "") + admin +
-           "import kea-csv" + file + " -i " + from + " --config " + section.problems().file();
+/// Returns the path as one word for a shell, in quotes if it needs them.
+std::string shell_word(const std::string& path) {
+    const auto is_plain = [](unsigned char c) {
+        return std::isalnum(c) != 0 || c == '/' || c == '.' || c == '-' || c == '_';
+    };
+    if (std::ranges::all_of(path, is_plain)) return path;
+    std::string word = "'";
+    for (const char c : path) word += c == '\'' ? std::string(R"('\'')") : std::string(1, c);
+    return word + "'";
+}
+
+std::string init_command(const std::string& file) {
+    return "leasehold-admin db-init sqlite -n " + shell_word(file);
+}
+
+std::string import_command(const Section& section, const std::string& from,
+                           const std::string& into) {
+    return "leasehold-admin import kea-csv sqlite -n " + shell_word(into) + " -i " +
+           shell_word(from) + " --config " + shell_word(section.problems().file());
 }
 
 /// Returns `older` if only that file exists, and otherwise `file`. An earlier release made `older`,
@@ -65,8 +79,8 @@ void check_kea_file(const Section& section, const std::string& given, const std:
         const std::string other = file + ".sqlite";
         return section.error(
             "name", file + " is Kea's lease file, which stays as it is. Write another name here, " +
-                        other +
-                        ", and bring Kea's leases there: " + import_commands(section, file, other));
+                        other + ", and bring Kea's leases there: " + init_command(other) + " && " +
+                        import_command(section, file, other));
     }
     if (kind == FileKind::Other) {
         return section.error("name", file +
@@ -78,9 +92,12 @@ void check_kea_file(const Section& section, const std::string& given, const std:
     if (!is_kea_file(keas, host)) return;
     // The file may exist but be empty, if a frontend has started without serving any client.
     if (kind == FileKind::Sqlite && host.has_leases(file)) return;
+    // A start creates the missing file after this note, and db-init then refuses it. -t does not.
+    const std::string create = "test -e " + shell_word(file) + " || " + init_command(file) + "; ";
     section.note("name", "Kea's leases are in " + keas + ", and there are none in " + file +
                              ": before clients are served, bring them over: " +
-                             import_commands(section, keas, file, kind));
+                             (kind == FileKind::Missing ? create : "") +
+                             import_command(section, keas, file));
 }
 
 /// Another server that may answer clients.

@@ -75,6 +75,7 @@ TEST(ConfigSecrets, AreKnownByTheirKeysInEverySpelling) {
 TEST(ConfigSecrets, DoNotFollowTheNameOfAFolder) {
     using Found = std::vector<std::string_view>;
     EXPECT_EQ(find_secrets("name: /var/lib/secrets/leases.csv"), Found{});
+    EXPECT_EQ(find_secrets("name: /etc/secret.d/kea-secret-leases.csv"), Found{});
     EXPECT_EQ(find_secrets(R"({"name":"/tmp/lab-4kpw/dhcp4.leases"})"), Found{});
     EXPECT_EQ(find_secrets("url: https://example.org/token/abcdef"), Found{"/abcdef"});
     EXPECT_EQ(find_secrets("url: /hook/token/abcdef"), Found{"/abcdef"});

@@ -140,6 +140,21 @@ def test_keas_lease_file_stays_and_the_command_that_is_named_brings_its_leases(d
         expect([lease.address for lease in lab.database.leases()] == ["192.0.2.77"], "the lease is not here")
 
 
+@case("sqlite")
+def test_the_command_for_keas_csv_file_works_after_the_start_that_named_it(database):
+    with Lab(database) as lab:
+        folder = f"{lab.directory}/secrets/kea's files"
+        os.makedirs(folder)
+        with open(f"{folder}/leases.csv", "w", encoding="ascii") as leases:
+            leases.write(KEA_LEASES)
+        frontend = fresh(lab, name=f"{folder}/leases.csv").start()
+        command = re.search(r"bring them over: (.*)", frontend.output())
+        expect(command, f"names no command: {frontend.output()}")
+        run("sh", "-c", command.group(1), env={**os.environ, "PATH": f"{BIN}:{os.environ['PATH']}"})
+        lab.database.file = f"{folder}/leases.sqlite"
+        expect([lease.address for lease in lab.database.leases()] == ["192.0.2.77"], "the lease is not here")
+
+
 @case("postgres", "mariadb")
 def test_a_database_of_kea_is_refused_with_the_command_that_brings_its_leases(database):
     with Lab(database) as lab:
