@@ -91,6 +91,16 @@ inline constexpr Statement kEndedAround = {
        UNION ALL SELECT @all_of_l FROM lease l FORCE INDEX (PRIMARY)
        WHERE l.address IN ($starts*) AND l.kind = @prefix AND @ended_lately)"};
 
+/// Reads the addresses' rows if they were ended `lately`. Rows: now and the lease columns. CASE
+/// keeps the planner from reading all recent changes by their index.
+inline constexpr Statement kEndedAt = {
+    {"ended_at", kReads, "addresses:bytea[] lately:bigint"},
+    R"(SELECT @now, @all_of_l FROM lease l
+       WHERE l.address IN ($addresses*) AND CASE WHEN @ended_lately THEN TRUE ELSE FALSE END)",
+    kAsAbove,
+    R"(SELECT @now, @all_of_l FROM lease l FORCE INDEX (PRIMARY)
+       WHERE l.address IN ($addresses*) AND @ended_lately)"};
+
 /// `kind` is 0 for both kinds of IPv6. `kind` and `subnet` are -1 for all. Rows as in kLookUp.
 /// PostgreSQL needs CASE: in a table that has grown since it was analysed, it would expect few rows
 /// for `IN (-1, …)`, sort the whole table for each page, and keep that plan.

@@ -367,21 +367,16 @@ Result<std::size_t> SqlLeaseStore::reclaim_rows(const std::vector<Ip>& addresses
 /// Promise P11: once the row of an ended IPv6 lease is deleted, a claim that overlaps it cannot
 /// remember its end (CommitWriter::remember_ended). So the frontend that deletes it does.
 Result<void> SqlLeaseStore::remember_ended(const std::vector<Ip>& addresses) {
-    std::vector<Argument> keys(2, Argument::list({}));
+    std::vector<Argument> arguments = {Argument::list({}), Argument::scalar(kWritesKept.us)};
+    auto& ipv6 = arguments.front().values;
     for (const Ip& address : addresses) {
-        if (family_of_lease(address) == Family::V6) keys[1].values.emplace_back(address.bytes());
+        if (family_of_lease(address) == Family::V6) ipv6.emplace_back(address.bytes());
     }
-    if (keys[1].values.empty()) return {};
-    return database_.run(statements::kLookUp, keys)
+    if (ipv6.empty()) return {};
+    return database_.run(statements::kEndedAt, arguments)
         .and_then(read_rows)
         .map([&](const LeasesRead& read) {
-            for (const Lease& row : read.rows) {
-                const bool may_be_shortened = row.state == LeaseState::ExpiredReclaimed &&
-                                              written_at(row) > read.now - kWritesKept;
-                if (row.state == LeaseState::Released || row.owner.empty() || may_be_shortened) {
-                    gate_->remember(row);
-                }
-            }
+            for (const Lease& row : read.rows) gate_->remember(row);
         });
 }
 

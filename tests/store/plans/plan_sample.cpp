@@ -154,6 +154,7 @@ std::vector<PlanSample::Call> PlanSample::calls() const {
         {&statements::kChange, change_arguments(change_rows_), 1000},
         {&statements::kAround, {batch, batch, batch, one(second), one(second)}, 1000},
         {&statements::kEndedAround, {batch, batch, batch, one(second)}, 1000},
+        {&statements::kEndedAt, {batch, one(second)}, 1000},
         {&statements::kList,
          {one(4), one(least_), one(least_), one(greatest_), one(-1), one(100)},
          1000},

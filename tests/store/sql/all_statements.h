@@ -46,7 +46,7 @@ inline std::span<const Statement* const> all() {
         &kHistory, &kScan, &kRevisions, &kRevisionInsert, &kObjectsInsert, &kObjectsChanged,
         &kRevisionAfterOldest, &kRevisionDelete, &kObjectsReplaced, &kObjectsDeleted, &kObjectNames,
         &kUseWrite, &kUses, &kUsesForget, &kSlotsAt, &kSlotsIn, &kSlotsPage, &kSlotsTake,
-        &kSlotsFree, &kSlotsForget};
+        &kSlotsFree, &kSlotsForget, &kEndedAt};
     // clang-format on
     return kAll;
 }
