@@ -17,6 +17,11 @@ bool is_in_way(const Prefix& taken, const Claim& claim) {
     return taken.length < part.length || !part.contains(taken.address);
 }
 
+bool blocks_claim(const Lease& row, const Claim& claim, DatabaseTime now, Duration skew_margin) {
+    return row.state != LeaseState::Registered && free_from(row, now, skew_margin) > now &&
+           is_in_way(space_of(row), claim);
+}
+
 std::vector<Prefix> prefixes_around(const Prefix& inner) {
     std::vector<Prefix> larger;
     Bytes bytes = to_bytes(inner.address.bytes());

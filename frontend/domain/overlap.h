@@ -18,6 +18,8 @@ inline Prefix space_of(const Lease& lease) { return {lease.address, lease.prefix
 
 /// Does the claim overlap with a lease of these addresses, where it must not?
 bool is_in_way(const Prefix& taken, const Claim& claim);
+/// Whether a stored row is in the claim's way, and its addresses are not free yet.
+bool blocks_claim(const Lease& row, const Claim& claim, DatabaseTime now, Duration skew_margin);
 
 /// The larger prefixes that this one lies in, unless they begin where it does: the longest of those
 /// that begin at one address.

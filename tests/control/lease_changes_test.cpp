@@ -19,6 +19,7 @@ class ContestedStore : public LeaseStore {
 
     std::function<void()> before_commit;
     bool is_lost = false;
+    std::optional<Outcome> reported_outcome;  ///< replaces that of the next commit
     std::vector<Lease> remembered;
 
     bool remember(const Lease& lease) override {
@@ -31,7 +32,9 @@ class ContestedStore : public LeaseStore {
     Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override {
         if (const auto act = std::exchange(before_commit, {})) act();
         if (is_lost) return fail("the database is gone");
-        return store_.commit(batch);
+        auto outcomes = store_.commit(batch);
+        if (const auto other = std::exchange(reported_outcome, {})) outcomes->front() = *other;
+        return outcomes;
     }
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override {
         if (is_lost) return fail("the database is gone");
@@ -177,6 +180,28 @@ TEST(LeaseCommands, SayHowToFinishAShrinkThatFailedHalfway) {
     desk.lease["force-create"] = true;
     EXPECT_EQ(desk.shrink(64)["result"], 0);
     EXPECT_EQ(desk.length(), 64);
+}
+
+// The store reports such a conflict when it gives up on a commit, whose first try may have worked.
+TEST(LeaseCommands, FreeNothingIfTheEndOfAShrinkingPrefixIsInDoubt) {
+    ShrinkingDesk desk;
+    desk.store.reported_outcome = Outcome{Outcome::Kind::Conflict, {}, "the row is locked"};
+    const Json answer = desk.shrink(64);
+    EXPECT_EQ(answer["result"], 1);
+    EXPECT_EQ(
+        answer["text"],
+        "the lease of 2001:db8:100::/56 may have ended without a new one (the row is locked): "
+        "send the command again with 'force-create', or free the prefix with lease6-del");
+    EXPECT_FALSE(desk.gives("2001:db8:100:80::/64"));
+    EXPECT_EQ(desk.ask("lease6-del", {{"ip-address", "2001:db8:100::"}})["result"], 0);
+    EXPECT_TRUE(desk.gives("2001:db8:100:80::/64"));
+}
+
+TEST(LeaseCommands, KeepAPrefixThatIsRewrittenJustBeforeItShrinks) {
+    ShrinkingDesk desk;
+    desk.store.before_commit = [&] { EXPECT_EQ(desk.shrink(56)["result"], 0); };
+    EXPECT_EQ(desk.shrink(64)["result"], 4);
+    EXPECT_EQ(desk.length(), 56);
 }
 
 TEST(LeaseCommands, KeepAPrefixWhoseSmallerLeaseCannotBeWritten) {

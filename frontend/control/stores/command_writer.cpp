@@ -14,11 +14,11 @@ namespace leasehold {
 namespace {
 
 /// Whether the store would refuse the claim, because a lease around or inside it begins elsewhere.
+/// The store itself tells that only by trying the write.
 Result<bool> overlaps_other_lease(LeaseStore& leases, const Claim& claim, DatabaseTime now) {
     const Prefix space = space_of(claim.lease);
     const auto blocks = [&](const Lease& row) {
-        return row.state != LeaseState::Registered && free_from(row, now, kSkewMargin) > now &&
-               is_in_way(space_of(row), claim);
+        return blocks_claim(row, claim, now, kSkewMargin);
     };
     Question around;
     for (const Prefix& outer : prefixes_around(space)) around.candidates.push_back(outer.address);

@@ -151,8 +151,7 @@ bool MemoryDatabase::overlaps(const Claim& claim, DatabaseTime now) const {
     const auto there = rows_.find(claim.lease.address);
     if (there != rows_.end() && goes_on(there->second, claim.lease, now)) return false;
     return any_in_way(rows_, claim, [&](const Lease& row) {
-        if (row.state == LeaseState::Registered) return false;
-        return free_from(row, now, options_.skew_margin) > now && is_in_way(space_of(row), claim);
+        return blocks_claim(row, claim, now, options_.skew_margin);
     });
 }
 
