@@ -219,7 +219,9 @@ class RestoreMerge {
         const bool ends_it =
             remembered.state == LeaseState::Released ||
             (remembered.state != LeaseState::Declined && remembered.expires_at <= terms_.now);
-        if (may_be_in_use && is_lease(row) && ends_it) return false;
+        const bool shortens_it = row.owner == remembered.owner && !is_infinite(remembered) &&
+                                 space_of(row) == space_of(remembered);
+        if (may_be_in_use && is_lease(row) && (ends_it || shortens_it)) return false;
         if (!row.owner.empty() && row.owner == remembered.owner) return is_newest;
         if (!is_newest && !(is_after_failover(row) && is_live_lease(remembered))) return false;
         // A declined address counts too: the client that found it in use has met the lost lease.

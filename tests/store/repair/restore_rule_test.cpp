@@ -133,6 +133,17 @@ TEST(RestoreRule, ALateExpiryEndsNoInfiniteLeaseThatItsClientMayHaveRenewed) {
     shortened.changed_at = at_second(70);
     EXPECT_TRUE(live_after({stored}, {shortened}, kInTime).empty());
     EXPECT_EQ(live_after({stored}, {shortened}, kTooLate), std::vector{stored});
+    shortened.owner.clear();
+    EXPECT_EQ(live_after({stored}, {shortened}, kTooLate), std::vector{stored});
+}
+
+TEST(RestoreRule, ALateRenewalShortensNoInfiniteLeaseThatItsClientMayHaveRenewed) {
+    const Lease stored = without_end(given_at(1, 1, address(1)));
+    const Lease shortened = given_at(50, 1, address(1));
+    EXPECT_EQ(live_after({stored}, {shortened}, kInTime), std::vector{shortened});
+    const std::vector lost{shortened, released_at(55, shortened), given_at(60, 2, address(1))};
+    EXPECT_EQ(decide_restore(lost, {&stored, 1}, kTooLate).conflicts.size(), 1U);
+    EXPECT_EQ(live_after({stored}, {shortened}, kTooLate), std::vector{stored});
 }
 
 TEST(RestoreRule, ALateGrantConflictsWithTheInfiniteLeaseThatWasReleasedForIt) {
