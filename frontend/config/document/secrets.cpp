@@ -172,7 +172,9 @@ std::vector<std::string_view> passwords_of_urls(std::string_view text, std::stri
         at += mark.size();
         const std::string_view rest = text.substr(at, kSizeMax);
         std::string_view user = rest.substr(0, rest.find("://"));
-        user = user.substr(0, user.find_first_of(" \t\r\n\"'"));
+        user = user.substr(0, user.find_first_of(" \t\r\n\""));
+        // RFC 3986 §3.2.1 allows an apostrophe in a password. A later one may close the text.
+        user = user.substr(0, user.find('\'', user.find_first_of("@/")));
         const std::size_t colon = user.find(':'), end = user.rfind('@');
         if (end == std::string_view::npos || colon > end) continue;
         passwords.push_back(user.substr(colon + 1, end - colon - 1));
@@ -192,6 +194,12 @@ bool names_place(std::string_view key) {
     return std::ranges::any_of(kPlaceWords, [&](auto place) { return word.ends_with(place); });
 }
 
+bool takes_path(std::string_view key) {
+    static const std::vector<Keyword> kRows =
+        keywords_with(kReadsFile | kWritesFile | kRunsProgram);
+    return names_place(key) || std::ranges::count(kRows, key, &Keyword::name) > 0;
+}
+
 /// As find_secrets(), for a text that follows `previous`, which is a key or empty.
 std::vector<std::string_view> secrets_after(std::string_view previous, std::string_view text) {
     std::vector<std::string_view> secrets;
@@ -199,7 +207,7 @@ std::vector<std::string_view> secrets_after(std::string_view previous, std::stri
     bool is_in_path = false;
     for (std::size_t at = 0, end = 0; at < text.size(); at = end + 1) {
         if (at == 0 || kBeforeValue.find(text[at - 1]) != std::string_view::npos) {
-            is_in_path = text[at] == '/' && names_place(std::exchange(previous, {}));
+            is_in_path = text[at] == '/' && takes_path(std::exchange(previous, {}));
         }
         for (end = at; end < text.size() && is_of_key(text[end]);) ++end;
         // `name: /var/lib/secrets/leases.csv` has no secret, but `name: /db?password=…` does.

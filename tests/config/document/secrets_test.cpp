@@ -75,6 +75,7 @@ TEST(ConfigSecrets, AreKnownByTheirKeysInEverySpelling) {
 TEST(ConfigSecrets, DoNotFollowTheNameOfAFolder) {
     using Found = std::vector<std::string_view>;
     EXPECT_EQ(find_secrets("name: /var/lib/secrets/leases.csv"), Found{});
+    EXPECT_EQ(find_secrets("trust-anchor: /run/secrets/ca.pem"), Found{});
     EXPECT_EQ(find_secrets("name: /etc/secret.d/kea-secret-leases.csv"), Found{});
     EXPECT_EQ(find_secrets(R"({"name":"/tmp/lab-4kpw/dhcp4.leases"})"), Found{});
     EXPECT_EQ(find_secrets("url: https://example.org/token/abcdef"), Found{"/abcdef"});
@@ -92,6 +93,14 @@ TEST(ConfigSecrets, DoNotFollowTheNameOfAFolder) {
 
 TEST(ConfigSecrets, AreFoundInAUrlThatLacksItsColon) {
     EXPECT_EQ(find_secrets("url: http//kea:abcdef@127.0.0.1/"),
+              std::vector<std::string_view>{"abcdef"});
+}
+
+TEST(ConfigSecrets, MayHaveAnApostropheInAUrl) {
+    EXPECT_EQ(find_secrets(R"(url: "http://kea:ab'cdef@192.0.2.1/")"),
+              std::vector<std::string_view>{"ab'cdef"});
+    EXPECT_TRUE(find_secrets("['http://192.0.2.1:8000/','ops@example.org']").empty());
+    EXPECT_EQ(find_secrets("['http://kea:abcdef@192.0.2.1/','ops@example.org']"),
               std::vector<std::string_view>{"abcdef"});
 }
 
