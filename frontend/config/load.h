@@ -59,10 +59,9 @@ struct HostFacts {
         is_in_file = [](const std::string&, const std::string&, const Ip&) { return false; };
     /// The addresses of the host's interfaces, except loopback.
     std::function<std::vector<Ip>()> own_addresses = [] { return std::vector<Ip>{}; };
-    /// Does this SQLite file hold any lease?
-    std::function<bool(const std::string& file)> has_leases = [](const std::string&) {
-        return true;
-    };
+    /// Does this SQLite file hold any lease of the family?
+    std::function<bool(const std::string& file, Family family)> has_leases =
+        [](const std::string&, Family) { return true; };
     std::function<OutputPlace(const std::string& path)> output_place = [](const std::string&) {
         return OutputPlace{};
     };

@@ -172,6 +172,9 @@ std::string read_hosts_file(const Section& section, const Environment& environme
 /// The lease file of a server that has no lease-database.
 std::string standard_lease_file(const Section& dhcp, const Environment& environment,
                                 const HostFacts& host);
+/// Kea gives a server without lease-database a memfile. Notes it if `database` lacks its leases.
+void note_default_memfile(const Section& dhcp, const DatabaseConfig& database,
+                          const Environment& environment, const HostFacts& host);
 /// Refuses high-availability peers on several hosts if each would have its own SQLite file.
 void check_who_shares(const Section& dhcp, const HostFacts& host, const DatabaseConfig& database,
                       const Config& config);

@@ -131,6 +131,7 @@ class SectionCompiler {
         read_threads(setter(part, "multi-threading"), process);
         process.lease_database =
             read_database(setter(part, "lease-database"), read_file, environment, host);
+        note_default_memfile(dhcp, process.lease_database, environment, host);
         read_lease_checks(dhcp, process.lease_database, config);
         process.config_control =
             read_config_control(dhcp, context_, process.lease_database, config);

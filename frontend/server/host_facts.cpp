@@ -41,11 +41,14 @@ bool is_in_file(const std::string& file, const std::string& name, const Ip& addr
 }
 
 /// An unreadable database is assumed to have leases, because it is not a new file.
-bool has_leases(const std::string& file) {
+bool has_leases(const std::string& file, Family family) {
     if (read_file_start(file, 1).value_or("").empty()) return false;
     DatabaseConfig database;
     database.name = file;
-    const auto page = open_leases(database, Random(0))->list({}, {std::nullopt, 1});
+    LeaseFilter filter;
+    filter.kind = family == Family::V4 ? LeaseKind::V4 : LeaseKind::Na;
+    filter.with_prefixes = family == Family::V6;
+    const auto page = open_leases(database, Random(0))->list(filter, {std::nullopt, 1});
     return !page || !page->rows.empty();
 }
 

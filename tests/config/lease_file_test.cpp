@@ -14,7 +14,8 @@ struct Host {
     std::map<std::string, FileKind> files = {};
     std::string seen_in_file = {};  ///< the peer whose frontend has used the lease file
     std::string linked = {};        ///< another name of whatever it is compared with
-    bool empty = false;             ///< there are no leases in a file of ours
+    bool empty = false;             ///< a file of ours has no leases; otherwise only IPv4 leases
+    std::string data_folder = {};   ///< KEA_DHCP_DATA_DIR
 
     config_test::Parsed load(const std::string& text) const {
         HostFacts facts;
@@ -29,8 +30,10 @@ struct Host {
         facts.is_in_file = [this](const std::string&, const std::string& name, const Ip&) {
             return name == seen_in_file;
         };
-        facts.has_leases = [this](const std::string&) { return !empty; };
-        return parse(text, {}, {{"PWD", "/srv"}}, facts);
+        facts.has_leases = [this](const std::string&, Family family) {
+            return !empty && family == Family::V4;
+        };
+        return parse(text, {}, {{"PWD", "/srv"}, {"KEA_DHCP_DATA_DIR", data_folder}}, facts);
     }
     std::string errors(const std::string& text) const { return texts(load(text).errors); }
     std::string notes(const std::string& text) const { return texts(load(text).notes); }
@@ -125,6 +128,25 @@ TEST(ConfigLeaseFile, TellsOfKeasLeasesUntilThereAreSomeOfOurs) {
     const Host standard{{{"/var/lib/kea/kea-leases4.csv", FileKind::KeaLeases}}};
     EXPECT_TRUE(says(standard.notes("Dhcp4: {lease-database: {type: memfile}}\n"),
                      "-i /var/lib/kea/kea-leases4.csv"));
+}
+
+TEST(ConfigLeaseFile, TellsOfKeasLeasesOfEachFamilyEvenWithoutALeaseDatabase) {
+    const Host host{{{"/var/lib/kea/kea-leases4.csv", FileKind::KeaLeases},
+                     {"/var/lib/kea/kea-leases6.csv", FileKind::KeaLeases},
+                     {"/var/lib/leasehold/leases.sqlite", FileKind::Sqlite}}};
+    EXPECT_FALSE(says(host.notes("Dhcp4: {}\n"), "import"));
+    EXPECT_TRUE(says(host.notes("Dhcp6: {}\n"), "-i /var/lib/kea/kea-leases6.csv"));
+    EXPECT_TRUE(
+        says(host.notes(memfile("leases.csv") + "Dhcp6: {}\n"), "-i /var/lib/kea/kea-leases6.csv"));
+}
+
+TEST(ConfigLeaseFile, TellsOfKeasLeasesInAMovedDataFolder) {
+    const Host host{.files = {{"/kea/leases.csv", FileKind::KeaLeases}}, .data_folder = "/kea"};
+    EXPECT_TRUE(
+        says(host.notes(memfile("leases.csv")), "-n /kea/leases.sqlite -i /kea/leases.csv"));
+    const Host with_own_dump{{{"/var/lib/leasehold/leases.csv", FileKind::KeaLeases},
+                              {"/var/lib/kea/leases.csv", FileKind::KeaLeases}}};
+    EXPECT_TRUE(says(with_own_dump.notes(memfile("leases.csv")), "-i /var/lib/kea/leases.csv"));
 }
 
 /// A pair as Kea has it: fw1 is this host.

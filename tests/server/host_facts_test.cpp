@@ -11,6 +11,7 @@
 #include <memory>
 
 #include "admin/migrate/migrator.h"
+#include "store/open/session_factory.h"
 #include "store/registry/frontend_registry.h"
 #include "tests/support/scratch_folder.h"
 
@@ -78,6 +79,26 @@ TEST(HostFacts, KnowTheAddressesOfThisHost) {
     EXPECT_TRUE(is_own_address(Ip::from_text("::1").value()));
     EXPECT_FALSE(is_own_address(Ip::v4(0xc0000263)));
     EXPECT_FALSE(is_own_address(Ip::from_text("2001:db8::63").value()));
+}
+
+TEST(HostFacts, TellTheLeasesOfEachFamily) {
+    for (const LeaseKind kind : {LeaseKind::V4, LeaseKind::Na, LeaseKind::Pd}) {
+        const test::ScratchFolder folder;
+        DatabaseConfig database;
+        database.name = folder.path() + "/leases.sqlite";
+        ASSERT_TRUE(ensure_schema(database, [](const std::string&) {}));
+        const bool is_ipv4 = kind == LeaseKind::V4;
+        Lease lease;
+        lease.kind = kind;
+        lease.address = *Ip::from_text(is_ipv4 ? "192.0.2.9" : "2001:db8:1::");
+        if (!is_ipv4) lease.prefix_length = kind == LeaseKind::Pd ? 56 : 128;
+        lease.valid_lifetime = 3600;
+        lease.owner = {1};
+        const Writes writes{{}, {{lease}}};
+        ASSERT_TRUE(open_leases(database, Random(1))->commit({&writes, 1}));
+        EXPECT_EQ(host_facts().has_leases(database.name, Family::V4), is_ipv4);
+        EXPECT_EQ(host_facts().has_leases(database.name, Family::V6), !is_ipv4);
+    }
 }
 
 TEST(HostFacts, FindAPeerThatHasUsedTheLeaseFile) {

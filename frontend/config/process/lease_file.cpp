@@ -70,10 +70,8 @@ std::string file_of(const Section& section, const std::string& name, const Envir
     return with_older_place(section, environment("PWD").value_or(".") + "/" + name, file, host);
 }
 
-/// Checks that `file` is not Kea's CSV memfile or another foreign file, and notes Kea leases that
-/// have not been imported yet.
-void check_kea_file(const Section& section, const std::string& given, const std::string& file,
-                    const HostFacts& host) {
+/// Checks that `file` is not Kea's CSV memfile or another foreign file.
+void check_kind_of_file(const Section& section, const std::string& file, const HostFacts& host) {
     const FileKind kind = host.kind_of_file(file);
     if (kind != FileKind::Sqlite && is_kea_file(file, host)) {
         const std::string other = file + ".sqlite";
@@ -83,21 +81,32 @@ void check_kea_file(const Section& section, const std::string& given, const std:
                         import_command(section, file, other));
     }
     if (kind == FileKind::Other) {
-        return section.error("name", file +
-                                         " is there, and is no SQLite database: write another "
-                                         "name");
+        section.error("name", file + " is there, and is no SQLite database: write another name");
     }
+}
+
+/// Notes Kea's leases if they have not been imported into `file` yet. `given` is the name of Kea's
+/// memfile, or empty for its default.
+void note_kea_leases(const Section& section, const std::string& given, const std::string& file,
+                     const Environment& environment, const HostFacts& host) {
     std::string keas = given.empty() ? numbered("kea-leases", section.family()) + ".csv" : given;
-    if (!keas.starts_with('/')) keas = kKeaFolder + keas;
+    if (!keas.starts_with('/')) {
+        // Both servers follow KEA_DHCP_DATA_DIR, but their default folders differ.
+        const std::string moved = full_name(keas, FileUse::Data, environment);
+        const bool is_moved = !moved.starts_with(kStandardFolder) && is_kea_file(moved, host);
+        keas = is_moved ? moved : kKeaFolder + keas;
+    }
     if (!is_kea_file(keas, host)) return;
     // The file may exist but be empty, if a frontend has started without serving any client.
-    if (kind == FileKind::Sqlite && host.has_leases(file)) return;
+    const FileKind kind = host.kind_of_file(file);
+    const bool is_empty = kind == FileKind::Sqlite && !host.has_leases(file, section.family());
+    const bool is_new = kind == FileKind::Missing && !is_kea_file(file, host);
+    if (!is_new && !is_empty) return;
     // A start creates the missing file after this note, and db-init then refuses it. -t does not.
     const std::string create = "test -e " + shell_word(file) + " || " + init_command(file) + "; ";
     section.note("name", "Kea's leases are in " + keas + ", and there are none in " + file +
                              ": before clients are served, bring them over: " +
-                             (kind == FileKind::Missing ? create : "") +
-                             import_command(section, keas, file));
+                             (is_new ? create : "") + import_command(section, keas, file));
 }
 
 /// Another server that may answer clients.
@@ -140,6 +149,12 @@ std::string standard_lease_file(const Section& dhcp, const Environment& environm
                             full_name(kStandardName, FileUse::Data, environment), host);
 }
 
+void note_default_memfile(const Section& dhcp, const DatabaseConfig& database,
+                          const Environment& environment, const HostFacts& host) {
+    if (dhcp.has("lease-database") || database.type != DatabaseType::Sqlite) return;
+    note_kea_leases(dhcp, "", database.name, environment, host);
+}
+
 std::string read_hosts_file(const Section& section, const Environment& environment,
                             const HostFacts& host) {
     return file_of(section, section.text("name").value_or(""), environment, host);
@@ -152,7 +167,8 @@ std::string read_lease_file(const Section& section, bool memfile, const Environm
     if (name.ends_with(".csv")) name.replace(name.size() - 4, 4, ".sqlite");
     const std::string file = name.empty() ? standard_lease_file(section, environment, host)
                                           : file_of(section, name, environment, host);
-    check_kea_file(section, memfile ? given : file, file, host);
+    check_kind_of_file(section, file, host);
+    note_kea_leases(section, memfile ? given : file, file, environment, host);
     return file;
 }
 
