@@ -45,7 +45,11 @@ void play_file(const std::string& path, const std::vector<Backend>& backends, Sc
             // A cluster has as many as it says.
             if (talk->cluster > 0 && frontends == 1) continue;
             if (frontends == 1 && backend.name != "memory" && !test::is_soak()) continue;
-            const std::string problem = play(*talk, backend, frontends);
+            const auto [problem, problem_when_stalled] = play(*talk, backend, frontends);
+            if (problem.empty() && !problem_when_stalled.empty()) {
+                std::printf("passed only at its second try: %s; over %s, after a stall\n",
+                            problem_when_stalled.c_str(), backend.name.c_str());
+            }
             problem.empty() ? ++score.passed : ++score.failed;
             if (problem.empty()) continue;
             std::printf("FAIL %s\n    %s; over %s with %u frontend%s\n", problem.c_str(),

@@ -96,9 +96,9 @@ class Player {
         frontends_.emplace(backend_, config_, max_ack_delay_, observer_,
                            elects ? talk_.cluster : count_, elects);
         for (const Step& step : talk_.steps) {
-            const auto begun = std::chrono::steady_clock::now();
+            const auto begun = backend_.clock();
             std::string problem = take(step);
-            if (step.kind != Step::Kind::Wait) busy_ += std::chrono::steady_clock::now() - begun;
+            if (step.kind != Step::Kind::Wait) busy_ += backend_.clock() - begun;
             if (!problem.empty()) return at(step) + std::move(problem);
         }
         return answers_.empty() ? "" : talk_.file + ": at the end: unexpected " + pending();
@@ -265,13 +265,11 @@ class Player {
 
 }  // namespace
 
-std::string play(const Talk& talk, const Backend& backend, unsigned frontends) {
-    constexpr unsigned kPlaysMax = 3;
-    for (unsigned plays = 1;; ++plays) {
-        Player player(talk, backend, frontends);
-        std::string problem = player.play();
-        if (problem.empty() || !player.has_stalled() || plays == kPlaysMax) return problem;
-    }
+Played play(const Talk& talk, const Backend& backend, unsigned frontends) {
+    std::optional<Player> player(std::in_place, talk, backend, frontends);
+    std::string problem = player->play();
+    if (problem.empty() || !player->has_stalled()) return {std::move(problem), {}};
+    return {player.emplace(talk, backend, frontends).play(), std::move(problem)};
 }
 
 }  // namespace leasehold::talks

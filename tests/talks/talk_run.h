@@ -1,6 +1,7 @@
 #pragma once
 // Plays a talk against real Responders over a real store.
 
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <string>
@@ -18,10 +19,17 @@ struct Backend {
     std::function<void()> clear;
     /// Lets time pass: as the rows see it, so many seconds are gone.
     std::function<void(std::uint32_t seconds)> pass;
+    /// Measures how long the steps take.
+    std::function<std::chrono::steady_clock::time_point()> clock = std::chrono::steady_clock::now;
 };
 
-/// What went wrong, with file and line; empty if the talk went as written. Messages go to the
-/// frontends in turn, or to the one that `to=` names.
-std::string play(const Talk& talk, const Backend& backend, unsigned frontends);
+struct Played {
+    std::string problem;  ///< with file and line; empty if the talk went as written
+    /// The problem of a first try that was too slow to count; empty if there was only one try.
+    std::string problem_when_stalled;
+};
+
+/// Messages go to the frontends in turn, or to the one that `to=` names.
+Played play(const Talk& talk, const Backend& backend, unsigned frontends);
 
 }  // namespace leasehold::talks
