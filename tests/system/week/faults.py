@@ -31,8 +31,8 @@ def duration(story: Story) -> float:
 def killed_frontend(story: Story) -> Iterator[None]:
     frontend = story.random.choice(story.site.frontends)
     story.absent.add(frontend)
-    story.killed.add(frontend)
     frontend.kill()
+    story.killed[frontend] = time.time()
     with story.cause(f"{frontend.name} is killed"):
         yield
     wait_for_start(story, frontend.launch())
@@ -151,7 +151,7 @@ def full_disk(story: Story) -> Iterator[None]:
 
 def excuse_missing_frontends(story: Story, lag_began: float) -> None:
     """Call it when the primary has stopped. The excuse lasts only if the cluster reports an incomplete repair."""
-    missing = {one.name for one in story.killed | story.absent | story.cut_off}
+    missing = {one.name for one in story.killed.keys() | story.absent | story.cut_off}
     story.unreported = dataclasses.replace(conditions.MISSING_FRONTEND, occasion=len(story.timeline))
     story.ledger.excuse(lambda _, belief: belief.by in missing and belief.heard > lag_began - USUAL_LAG_SECONDS,
                         story.unreported, shared=True)

@@ -20,6 +20,8 @@ AGREEMENT_SECONDS = 40
 # On a busy machine, a few slow audits could each catch the same lease in a different change.
 AUDITS_MIN = 12
 LOOKS_APART_MAX = 3  # seconds; in a longer gap, an alarm may have come and gone
+# A repair awaits a killed frontend, unless the standby has another's beat from 9 s later. Beats may be 3 s apart.
+KILLED_AWAITED_SECONDS = 12
 DIFFERENCES_SHOWN = 5
 TIMELINE_LINES = 30
 
@@ -45,7 +47,7 @@ class Story:
         self.absent: set[Frontend] = set()  # dead, stopped or frozen
         self.cut_off: set[Frontend] = set()  # from the database
         self.has_no_hook: set[Frontend] = set()
-        self.killed: set[Frontend] = set()  # in this episode
+        self.killed: dict[Frontend, float] = {}  # when; in this episode, or shortly before it
         self.may_be_incomplete = self.lacks_standby = self.had_full_disk = self.reported_lost_events = False
         self.unreported: Condition | None = None  # the excuse of this failover, until the cluster reports its loss
         self.health: dict[str, str] = {}
@@ -185,13 +187,13 @@ class Story:
             self.ledger.excused[conditions.EVENTS_REFUSED].add(f"loss {len(self.timeline)}")
         self.wait_for_agreement()
         self.tell("clients, table, zones and events agree")
-        self.killed.clear()
         self.audit.subscriber.late.clear()
         self.crowd.not_switched.clear()
         self.may_be_incomplete = self.had_full_disk = self.reported_lost_events = False
         if self.lacks_standby:
             self.site.database.rebuild_standby()
             self.lacks_standby = False
+        self.killed = {one: when for one, when in self.killed.items() if time.time() - when < KILLED_AWAITED_SECONDS}
         # The next failover's excuses assume a standby that has kept up, also after a restart of the primary.
         self.site.database.wait_for_standby()
 
