@@ -61,6 +61,7 @@ class Clients:
     def __init__(self, lab: Lab6, servers: list[int], leases_per_second: float, to_all: bool = False) -> None:
         self.servers, self.to_all, self.relay = servers, to_all, lab.relay_address
         self.clients_per_second, self.asking = leases_per_second / 1.5, True
+        self.wishing = True  # for the leases of others
         self.held: dict[str, Heard] = {}
         self.released: dict[str, int] = {}  # only DHCPv6 acknowledges a release
         self.given_twice: list[str] = []
@@ -100,7 +101,7 @@ class Clients:
 
     def begin(self, client: int) -> None:
         latest = self.latest[4 if client % 2 else 6]
-        wish = latest[client % len(latest)] if latest and client // 2 % WISH_EVERY == 0 else None
+        wish = latest[client % len(latest)] if self.wishing and latest and client // 2 % WISH_EVERY == 0 else None
         if client % 2:
             self.send4(client, DISCOVER, *([(dhcp.REQUESTED, wish)] if wish else []))
         else:

@@ -66,7 +66,7 @@ def one_postgres(lab: ReplicaLab) -> Any:
     return lab.own(Postgres(lab.host("db1", 5), str(SERVER_NETWORK[5]), [SERVER_NETWORK]))
 
 
-def lose_commits(lab: ReplicaLab) -> tuple[Clients, Standby]:
+def lose_commits(lab: ReplicaLab, wishing: bool = True) -> tuple[Clients, Standby]:
     """Two frontends serve until the primary crashes. Its standby lacks some leases and releases."""
     primary = lab.database
     standby = lab.own(Standby(lab.host("db2", 6), str(SERVER_NETWORK[6]), primary, [SERVER_NETWORK]))
@@ -75,6 +75,7 @@ def lose_commits(lab: ReplicaLab) -> tuple[Clients, Standby]:
     settings = {**primary.configuration(), "host": hosts(primary, standby)}
     primary.configuration = lambda: settings
     clients = lab.serve(frontends=2, leases_per_second=100)
+    clients.wishing = wishing
     until(lambda: len(standby.leases()) >= 30, PATIENCE, "the standby to get the first leases")
     primary.signal([int(primary.sql("SELECT pid FROM pg_stat_replication"))], signal.SIGSTOP)
     stopped = time.time()
@@ -99,7 +100,8 @@ def test_two_frontends_restore_what_a_promoted_standby_lacks(_: str) -> None:
 @case("postgres")
 def test_a_frontend_names_the_lock_that_holds_up_its_repair_and_steps_aside(_: str) -> None:
     with ReplicaLab(one_postgres) as lab:
-        clients, standby = lose_commits(lab)
+        # If the other frontend gave the released lease again, the lock would hold up both, and neither would step aside.
+        clients, standby = lose_commits(lab, wishing=False)
         clients.asking = False
         lease = clients.missing_in(standby)[1][0]
         held_up = lab.frontends[clients.servers.index(clients.server_of(clients.released[lease]))]
