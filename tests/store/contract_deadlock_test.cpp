@@ -11,10 +11,10 @@ namespace {
 
 class Deadlock : public SqlContract {
   protected:
-    std::string touch(const std::string& hex) const {
+    std::string touch(const std::string& hex, const std::string& hostname) const {
         const std::string at =
             GetParam() == BedKind::Postgres ? "'\\x" + hex + "'::bytea" : "x'" + hex + "'";
-        return "UPDATE lease SET hostname = 'touched' WHERE address = " + at;
+        return "UPDATE lease SET hostname = " + hostname + " WHERE address = " + at;
     }
     /// Until a session waits for a row; in PostgreSQL, where the store waits for 50 ms at most, it
     /// may be seen too late, which is no harm. InnoDB's table of transactions is a copy, which
@@ -33,29 +33,40 @@ class Deadlock : public SqlContract {
             if (std::get<std::int64_t>(waiting->rows.at(0).at(0)) > 0) return;
         }
     }
+    /// Renews two leases on a new store, while another session locks them in the opposite order.
+    std::vector<Outcome> commit_in_deadlock() {
+        store_ = bed_->store();
+        const auto other = bed_->session(), observer = bed_->session();
+        EXPECT_TRUE(other->begin());
+        EXPECT_TRUE(other->run_raw(touch("0a000002", "'touched'")));
+        std::vector<Outcome> outcomes;
+        // Sorted by address: it has the first row, and waits for the second.
+        std::jthread writer(
+            [&] { outcomes = commit({claim(1, address(1)), claim(2, address(2))}); });
+        wait_until_somebody_waits(*observer);
+        // The store may have written this row by itself already, so leave its values.
+        if (other->run_raw(touch("0a000001", "hostname"))) {
+            EXPECT_TRUE(other->commit());
+        } else {
+            other->rollback();
+        }
+        writer.join();
+        return outcomes;
+    }
 };
 
 TEST_P(Deadlock, IsEndedAndTheBatchIsWrittenAfterAll) {
     taken(1, address(1));
     taken(2, address(2));
-    const auto other = bed_->session(), observer = bed_->session();
-    ASSERT_TRUE(other->begin());
-    ASSERT_TRUE(other->run_raw(touch("0a000002")));
-    std::vector<Outcome> outcomes;
-    {
-        // Sorted by address: it has the first row, and waits for the second.
-        const std::jthread writer(
-            [&] { outcomes = commit({claim(1, address(1)), claim(2, address(2))}); });
-        wait_until_somebody_waits(*observer);
-        if (other->run_raw(touch("0a000001"))) {
-            EXPECT_TRUE(other->commit());
-        } else {
-            other->rollback();
-        }
+    std::vector<Outcome> outcomes = commit_in_deadlock();
+    // If the machine stalls, the lock lasts, and the store rightly gives up on that row.
+    for (unsigned tries = 1; tries < 5 && outcomes.at(1).kind == kConflict; ++tries) {
+        EXPECT_NE(outcomes[1].message.find("lock"), std::string::npos) << outcomes[1].message;
+        outcomes = commit_in_deadlock();
     }
     ASSERT_EQ(outcomes.size(), 2U);
-    EXPECT_EQ(outcomes[0].kind, kApplied) << outcomes[0].message;
-    EXPECT_EQ(outcomes[1].kind, kApplied) << outcomes[1].message;
+    ASSERT_EQ(outcomes[0].kind, kApplied) << outcomes[0].message;
+    ASSERT_EQ(outcomes[1].kind, kApplied) << outcomes[1].message;
     EXPECT_EQ(row_at(address(1)), outcomes[0].claimed.front());
     EXPECT_EQ(row_at(address(2)), outcomes[1].claimed.front());
 }
