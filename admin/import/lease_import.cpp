@@ -69,31 +69,12 @@ Result<void> LeaseImport::add(Lease lease, std::string where) {
     return batch_.size() < kLoadMax ? Result<void>() : finish();
 }
 
-Result<void> LeaseImport::add_deleted(Lease lease) {
-    ++deleted_;
-    if (mode_ != LoadMode::Follow) return {};
-    lease.state = LeaseState::Released;
-    deleted_batch_.push_back(std::move(lease));
-    return deleted_batch_.size() < kLoadMax ? Result<void>() : end_deleted();
-}
-
-Result<void> LeaseImport::end_deleted() {
-    if (deleted_batch_.empty()) return {};
-    const auto outcomes = loader_->load(deleted_batch_, LoadMode::End);
-    if (!outcomes) return tl::unexpected(outcomes.error());
-    ended_ += static_cast<std::size_t>(std::ranges::count_if(*outcomes, &LoadOutcome::replaced));
-    deleted_batch_.clear();
-    return {};
-}
-
 void LeaseImport::add_wrong(const std::string& where, const std::string& why) {
     ++wrong_;
     say(where + ": " + why);
 }
 
 Result<void> LeaseImport::finish() {
-    // First, so that a released address or prefix is not in the way of a new lease.
-    if (auto ended = end_deleted(); !ended) return ended;
     if (batch_.empty()) return {};
     const auto outcomes = loader_->load(batch_, mode_);
     if (!outcomes) return tl::unexpected(outcomes.error());
@@ -128,8 +109,6 @@ int LeaseImport::summary(std::ostream& out) const {
     if (outdated_ > 0)
         out << counted(outdated_, "lease") << " not taken because another import had later ones\n";
     if (deleted_ > 0) out << counted(deleted_, "lease") << " deleted by Kea, left out\n";
-    if (ended_ > 0)
-        out << counted(ended_, "lease") << " of an earlier import ended for that reason\n";
     if (wrong_ > 0) out << counted(wrong_, "line") << " could not be read\n";
     if (lost_ > 0)
         out << counted(lost_, "client") << " cannot keep an address that was not taken; see "

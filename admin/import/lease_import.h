@@ -31,9 +31,10 @@ class LeaseImport {
     /// `where` is said when something is wrong with the lease: "leases.csv:12". Written when a
     /// batch is full. Error: the database failed; the whole import may be run again.
     Result<void> add(Lease lease, std::string where);
-    /// A lease that the other server has deleted. It is never added, but with LoadMode::Follow it
-    /// ends what an earlier import brought.
-    Result<void> add_deleted(Lease lease);
+    /// Counts a lease that Kea has deleted. A row from an earlier import stays, because the lease
+    /// may be alive at Kea's partner: a busy Kea can apply its partner's updates out of order, and
+    /// then deletes the address's next lease instead of the released one.
+    void count_deleted() { ++deleted_; }
     /// Something that is no lease: said, counted, and the rest goes on.
     void add_wrong(const std::string& where, const std::string& why);
     /// Warns of a lease that is loaded all the same.
@@ -53,18 +54,17 @@ class LeaseImport {
     LeaseImport(std::unique_ptr<Session> session, Random random, LoadMode mode,
                 std::ostream& error);
 
-    Result<void> end_deleted();
     void say(const std::string& line);
 
     std::unique_ptr<Session> session_;  ///< none: a dry run
     std::unique_ptr<LeaseLoader> loader_;
     LoadMode mode_;
     std::ostream* error_;
-    std::vector<Lease> batch_, deleted_batch_;
+    std::vector<Lease> batch_;
     std::vector<std::string> places_;
     std::array<std::size_t, 7> counts_{};
     std::size_t wrong_ = 0, lost_ = 0, total_ = 0, said_ = 0;
-    std::size_t deleted_ = 0, ended_ = 0, replaced_ = 0, outdated_ = 0;
+    std::size_t deleted_ = 0, replaced_ = 0, outdated_ = 0;
 };
 
 }  // namespace leasehold

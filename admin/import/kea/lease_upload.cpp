@@ -47,7 +47,10 @@ int load(const AdminOptions& options, std::vector<InputFile> opened, LoadMode mo
     auto done =
         files->visit({.lease = [&](KeaCsvLine line, const std::string& where,
                                    std::uint64_t octets) -> Result<void> {
-                          if (line.deleted) return import->add_deleted(std::move(line.lease));
+                          if (line.deleted) {
+                              import->count_deleted();
+                              return {};
+                          }
                           progress.at(octets, import->total());
                           if (const std::string doubt = doubt_of(line.lease); !doubt.empty())
                               import->warn(where, doubt);

@@ -20,9 +20,6 @@ namespace leasehold {
 enum class LoadMode : std::uint8_t {
     Protect,  ///< they stay
     Follow,   ///< a lease or a decline that began later replaces them
-    /// The other server has deleted these leases. Each ends the row that it is the last news of,
-    /// and is Kept if there is none.
-    End,
 };
 
 /// What became of one lease.

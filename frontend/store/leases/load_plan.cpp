@@ -80,19 +80,6 @@ bool is_later_load(const Lease& row, const Lease& lease, DatabaseTime now) {
     return begun_at(row) > begun_at(lease);
 }
 
-/// The deleted lease has no lifetime, and ends when it was last given or renewed. It never ends
-/// another client's row, which may come from the partner of its server.
-LoadPlan plan_end(const Lease& deleted, const Lease* row, DatabaseTime now) {
-    if (row == nullptr || row->expires_at <= now || !is_as_loaded(*row, now))
-        return finished(Loaded::Kept);
-    if (row->owner != deleted.owner || deleted.expires_at < begun_at(*row) ||
-        row->expires_at == deleted.expires_at) {
-        return finished(Loaded::Kept);
-    }
-    return {.outcome = {.kind = Loaded::Added, .message = {}, .replaced = true},
-            .seen = row->write_id};
-}
-
 /// The lease and the row at its address belong to the same owner, or both to nobody.
 LoadPlan plan_own(const Lease& lease, const Lease& row) {
     if (row.expires_at >= lease.expires_at || is_outdated(lease, row))
@@ -153,7 +140,6 @@ bool stays_current(const Lease& row, const Lease& brought, DatabaseTime now) {
 LoadPlan plan_load(const Lease& lease, const KnownRows& known, LoadMode mode) {
     if (lease.expires_at + kRememberedMax < known.now) return finished(Loaded::Forgotten);
     const Lease* row = known.at(lease.address);
-    if (mode == LoadMode::End) return plan_end(lease, row, known.now);
     if (row != nullptr && row->owner == lease.owner) return plan_own(lease, *row);
 
     const bool ended = lease.expires_at <= known.now;

@@ -216,8 +216,7 @@ def test_the_recipe_moves_a_pair_while_clients_come_release_and_decline(database
             frontend.start()
         clients.are_served(time.time(), leases=4)
         renewed = clients.keep_their_addresses()
-        # The standby was stopped first, so its file may bring back what was released in between.
-        clients.released.clear()
+        clients.released.clear()  # an import ends no lease that was released at Kea
         clients.lost_nothing(lab.database)
         held = {address.partition("/")[0] for family in (4, 6)
                 for address, in lab.database.rows(f"SELECT address FROM leasehold.lease{family} WHERE state = 1")}

@@ -163,7 +163,7 @@ def test_a_kea_pair_moves_and_survives_the_loss_of_each_host() -> None:
         clients.are_served(time.time())
         switch, of_kea, duids = time.time(), clients.count(), {duid.hex() for duid in clients.server_duids}
         follow(machines, "switch")
-        clients.released.clear()  # the file of the Kea that stopped first may bring back a released lease
+        clients.released.clear()  # an import ends no lease that was released at Kea
         clients.are_served(time.time())
         primary, _ = roles(machines)
         clients.lost_nothing(primary)

@@ -1,5 +1,6 @@
 """Imports that are repeated, dumps that are loaded again, restores, and leasehold-from-kea with files that change."""
 import contextlib
+import itertools
 import pathlib
 import tempfile
 import time
@@ -51,28 +52,25 @@ def follows_kea(lab: Lab, family: int) -> None:
     later = [line(family, 1, 1, now - 600, 0), line(family, 1, 11, now - 300),  # changes hands
              line(family, 2, NOBODY, now - 300, 600, DECLINED), line(family, 12, 2, now - 290),
              line(family, 3, NOBODY, now - 600, DAY, DECLINED),  # in the second in which it was given
-             line(family, 4, 4, now - 600, 0),  # released
+             line(family, 4, 4, now - 600, 0),  # released, which ends nothing here
              line(family, 5, 6, now - 300), line(family, 6, 5, now - 300),  # two clients swap
              line(family, 8, 18, now - 300),  # the operator has freed a declined address
              line(family, 9, 19, now - 1)]  # changes hands in the second of the first import
     with contextlib.suppress(LabError):
         load(first + later[1:2], "lease-upload")
     expect(holders(lab.database, family)[1] == 1, "lease-upload has replaced a live lease")
-    wanted = {1: 11, 2: NOBODY, 3: NOBODY, 5: 6, 6: 5, 7: 7, 8: 18, 9: 19, 12: 2}
+    wanted = {1: 11, 2: NOBODY, 3: NOBODY, 4: 4, 5: 6, 6: 5, 7: 7, 8: 18, 9: 19, 12: 2}
     for _ in range(2):
         said = load(first + later)
         expect(holders(lab.database, family) == wanted, f"{said}{holders(lab.database, family)}")
-    # Kea gave the released address to its client again before the import had seen the release.
-    load([line(family, 4, 4, now - 200)])
     # The partner was stopped earlier, so its file lacks the changes.
     said = load(first[:8])
-    expect(holders(lab.database, family) == {**wanted, 4: 4} and "is outdated" in said, f"{said}{holders(lab.database, family)}")
+    expect(holders(lab.database, family) == wanted and "is outdated" in said, f"{said}{holders(lab.database, family)}")
     # Rows of frontends begin when they are written.
     lab.database.rows(f"UPDATE {lab.database.view.removesuffix('4')} SET changed_at = {(now - 600) * 10 ** 6}")
-    load([line(family, 7, 7, now - 100, 0)])
     with contextlib.suppress(LabError):
         load([line(family, 7, 17, now - 50)])
-    expect(holders(lab.database, family)[7] == 7, "an import has ended or replaced the lease of a frontend")
+    expect(holders(lab.database, family)[7] == 7, "an import has replaced the lease of a frontend")
 
 
 @case("postgres", soak=("mariadb",))
@@ -131,6 +129,8 @@ def test_a_repeated_import_takes_no_lease_in_silence() -> None:
         code, said = load(line(4, 1, 11, now - 100), line(4, 2, 12, now - 100, 0), *two_addresses, line(4, 4, 3, now - 300, 0))
         expect(code == 0 and clients_in(target) == [11, 2, 3] and "192.0.2.1 is taken from the client" in said,
                f"{said}{clients_in(target)}")
+        held = target.rows("SELECT state FROM lease4 WHERE address = '192.0.2.3'")
+        expect(held == [(DECLINED,)], f"the address that the third client still uses is not held: {held}")
     with new_target() as target:
         (target.folder / "config").write_text("Dhcp4: {subnet4: [{id: 1, subnet: 192.0.2.0/24, pools: [{pool: 192.0.2.0/29}]}]}")
         upload(target, 4, [line(4, 2, 2, now - 2 * DAY)])
@@ -138,6 +138,22 @@ def test_a_repeated_import_takes_no_lease_in_silence() -> None:
         target.rows("UPDATE lease SET expires_at = expires_at - expires_at % 1000000 - 1")  # never a whole second
         code, said = import_files(target, {"": HEADERS[4] + line(4, 2, 9, now - 20)})
         expect(code == 1 and "cannot keep" in said, said)
+
+
+@case()
+def test_a_lease_that_only_one_kea_of_a_pair_has_deleted_stays() -> None:
+    """A busy standby may apply a release after the next lease of that address, and so delete the wrong one."""
+    now = int(time.time())
+    for family, next_client, order in itertools.product((4, 6), (1, 2), (1, -1)):
+        old, new = line(family, 1, 1, now - 500), line(family, 1, next_client, now - 100)
+        primary = old + line(family, 1, 1, now - 500, 0) + new
+        standby = old + new + line(family, 1, next_client, now - 100, 0)
+        with new_target() as target:
+            for lines in (old, *(primary, standby)[::order]):
+                code, said = import_files(target, {"": HEADERS[family] + lines})
+                expect(code == 0, said)
+            rows = target.rows(f"SELECT substr({'hwaddr' if family == 4 else 'duid'}, -1), state FROM lease{family}")
+            expect(rows == [(str(next_client), ASSIGNED)], f"DHCPv{family}: client {next_client} has the address, not {rows}")
 
 
 @case()
