@@ -1,7 +1,5 @@
 #include "admin/import/lease_import.h"
 
-#include <algorithm>
-
 #include "base/text.h"
 #include "store/open/session_factory.h"
 #include "store/registry/secret.h"
@@ -32,6 +30,15 @@ constexpr std::array kLines = {
     Line{Loaded::Refused, "refused: the warnings say why"},
     Line{Loaded::Forgotten, "left out: ended more than a year ago"},
 };
+
+/// The words between the address and the outcome's message in a warning.
+const char* verb_of(const LoadOutcome& outcome) {
+    if (outcome.outdated) return " is outdated: another import brought it as ";
+    if (outcome.kind == Loaded::Added) return " is taken from the client of an earlier import: ";
+    if (outcome.kind == Loaded::Moved || outcome.kind == Loaded::Kept)
+        return " is held for nobody: ";
+    return outcome.kind == Loaded::Taken ? " was not taken: " : " was refused: ";
+}
 
 }  // namespace
 
@@ -85,13 +92,7 @@ Result<void> LeaseImport::finish() {
         replaced_ += outcome.replaced ? 1 : 0;
         outdated_ += outcome.outdated ? 1 : 0;
         if (outcome.message.empty()) continue;
-        const char* verb = outcome.outdated ? " is outdated: another import brought it as "
-                           : outcome.kind == Loaded::Added
-                               ? " is taken from the client of an earlier import: "
-                           : outcome.kind == Loaded::Moved ? " is held for nobody: "
-                           : outcome.kind == Loaded::Taken ? " was not taken: "
-                                                           : " was refused: ";
-        say(places_[i] + ": " + batch_[i].address.text() + verb + outcome.message);
+        say(places_[i] + ": " + batch_[i].address.text() + verb_of(outcome) + outcome.message);
     }
     batch_.clear();
     places_.clear();

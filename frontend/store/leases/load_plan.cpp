@@ -145,12 +145,17 @@ LoadPlan plan_load(const Lease& lease, const KnownRows& known, LoadMode mode) {
     const bool ended = lease.expires_at <= known.now;
     const Lease* other = known.of(lease.owner);
     const bool moved = other != nullptr && stays_current(*other, lease, known.now);
+    const auto why_moved = [&] {
+        return "the client has " + other->address.text() + " " + until(*other);
+    };
     bool replaces = false;
     if (row != nullptr) {
         const bool live = row->expires_at + known.skew_margin > known.now;
-        if (live && row->owner.empty() && moved && row->expires_at >= lease.expires_at)
-            return finished(Loaded::Kept);
         const bool follows = mode == LoadMode::Follow && live && !ended;
+        if (live && row->owner.empty() && moved && row->expires_at >= lease.expires_at) {
+            // The client may have released its other address since, so the operator must be told.
+            return finished(Loaded::Kept, follows ? why_moved() : "");
+        }
         replaces = follows && supersedes(lease, *row, known.now);
         if (live && !replaces && (ended || !gives_way(*row, lease))) {
             LoadPlan taken = finished(Loaded::Taken, standing(*row));
@@ -164,8 +169,7 @@ LoadPlan plan_load(const Lease& lease, const KnownRows& known, LoadMode mode) {
     LoadPlan write{.outcome = {Loaded::Added, {}, false},
                    .seen = row == nullptr ? 0 : row->write_id};
     if (moved) {
-        write.outcome = {Loaded::Moved,
-                         "the client has " + other->address.text() + " " + until(*other), false};
+        write.outcome = {Loaded::Moved, why_moved(), false};
         write.done = ended;
         write.for_nobody = true;
     } else {

@@ -63,6 +63,10 @@ def follows_kea(lab: Lab, family: int) -> None:
     for _ in range(2):
         said = load(first + later)
         expect(holders(lab.database, family) == wanted, f"{said}{holders(lab.database, family)}")
+    # Kea gave a released address to its client again before the import had seen the release.
+    load([line(family, 10, 10, now - 600, 100, RELEASED)])
+    load([line(family, 10, 10, now - 200)])
+    wanted[10] = 10
     # The partner was stopped earlier, so its file lacks the changes.
     said = load(first[:8])
     expect(holders(lab.database, family) == wanted and "is outdated" in said, f"{said}{holders(lab.database, family)}")
@@ -130,7 +134,7 @@ def test_a_repeated_import_takes_no_lease_in_silence() -> None:
         expect(code == 0 and clients_in(target) == [11, 2, 3] and "192.0.2.1 is taken from the client" in said,
                f"{said}{clients_in(target)}")
         held = target.rows("SELECT state FROM lease4 WHERE address = '192.0.2.3'")
-        expect(held == [(DECLINED,)], f"the address that the third client still uses is not held: {held}")
+        expect(held == [(DECLINED,)] and "192.0.2.3 is held for nobody: the client has 192.0.2.4" in said, f"{said}{held}")
     with new_target() as target:
         (target.folder / "config").write_text("Dhcp4: {subnet4: [{id: 1, subnet: 192.0.2.0/24, pools: [{pool: 192.0.2.0/29}]}]}")
         upload(target, 4, [line(4, 2, 2, now - 2 * DAY)])
