@@ -96,6 +96,7 @@ def system(options: Options) -> Iterator[Step]:
     """long system cases, the others on further databases, and repeated kills; some need Docker"""
     yield building("install PowerDNS", "./dev", "setup", "pdns-server", "pdns-backend-sqlite3")
     yield Step("the cases of the suite soak", [*SYSTEM, "--jobs", "3", "--suite", "soak"], 2 * HOUR)
+    yield Step("the cases that compare rates, and so must run alone", [*SYSTEM, "--jobs", "1", "--suite", "rates"])
     for number in range(1, options.kills + 1):
         yield Step(f"kill {number} of {options.kills}", [*SYSTEM, "--suite", "system", "killed"])
     yield Step(f"databases killed {options.kills} times in a row", [*SYSTEM, "--jobs", "1", "the_server_is_killed"],

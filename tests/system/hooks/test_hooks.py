@@ -249,7 +249,7 @@ def rate_beside(lab: Lab6, relay: Relay, fault: Optional[str], rate: int, second
     return leases["received packets"] / seconds
 
 
-@case(suite="soak", seconds=600)
+@case(suite="rates", seconds=600)
 def test_other_clients_keep_their_rate_beside_a_faulty_hook(rate: int = 1000, seconds: int = 10) -> None:
     with Lab6("sqlite", clients="198.18.0.0/15", pool_size=120_000) as lab:
         frontend = lab.frontend(settings_with(lab, {**FAULTY, "on-failure": "continue"}, "4")).start()
