@@ -13,6 +13,9 @@ constexpr Duration kSendsFor = seconds(7);
 constexpr Duration kPauseAfterError = milliseconds(500), kPauseAfterErrorMax = seconds(4);
 /// Errors of the database that go on for this long are not a passing outage.
 constexpr Duration kErrorsLast = seconds(10);
+/// The keeper takes no replies while it waits for the database, and a server gets only a few
+/// updates at once. So the jobs then get as much time as the database took, up to this limit.
+constexpr Duration kTimeForJobsMax = milliseconds(250);
 
 }  // namespace
 
@@ -35,17 +38,24 @@ void DnsKeeper::configure(std::shared_ptr<const Config> config,
 MonotonicTime DnsKeeper::due() const {
     const MonotonicTime next =
         working_ ? std::min({duty_.due(), follower_->due(), publisher_.due()}) : duty_.due();
-    return std::max(next, paused_until_);
+    return std::max(next, next_work());
+}
+
+MonotonicTime DnsKeeper::next_work() const {
+    return publisher_.has_running_jobs() ? std::max(paused_until_, jobs_first_until_)
+                                         : paused_until_;
 }
 
 MonotonicTime DnsKeeper::tick(const Stores& stores) {
     check_duty();
-    if (clock_() < paused_until_) return due();
+    const MonotonicTime begun = clock_();
+    if (begun < next_work()) return due();
     if (const auto done = work(stores); !done) {
         note_store_error(done.error());
     } else if (working_ || clock_() >= error_kept_until_) {
         store_error_.reset();
     }
+    jobs_first_until_ = clock_() + std::min(clock_() - begun, kTimeForJobsMax);
     if (check_duty()) publisher_.send(clock_());
     return due();
 }

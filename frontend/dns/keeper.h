@@ -54,6 +54,8 @@ class DnsKeeper {
         MonotonicTime since;
         std::string message;
     };
+    /// The keeper does not use the database before this time.
+    MonotonicTime next_work() const;
     Result<void> work(const Stores& stores);
     void follow_epoch(const Stores& stores);
     void note_store_error(const Error& error);
@@ -79,7 +81,7 @@ class DnsKeeper {
     std::optional<StoreError> store_error_;
     bool working_ = false;
     DatabaseTime renewed_at_;
-    MonotonicTime renewed_locally_, paused_until_, error_kept_until_;
+    MonotonicTime renewed_locally_, paused_until_, jobs_first_until_, error_kept_until_;
 };
 
 }  // namespace leasehold

@@ -32,6 +32,7 @@ class DnsPublisher {
 
     void send(MonotonicTime now) { jobs_.send_waiting(now); }
     void take(const DnsReply& reply, MonotonicTime now) { jobs_.take(reply, now); }
+    bool has_running_jobs() const { return jobs_.running() > 0; }
     /// Forgets all work.
     void abandon(MonotonicTime now);
     /// After a failover, no outcome that was stored lately can be trusted. This forgets all work,

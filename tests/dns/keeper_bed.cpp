@@ -8,7 +8,9 @@ KeeperBed::Frontend::Frontend(KeeperBed& bed, Family of)
       sender(bed.network, [&bed] { return bed.now_; }),
       keeper(
           {dns_duty(of), "frontend", ++bed.last_id_}, sender, [&bed] { return bed.now_; },
-          [&bed](DnsEvent event, const std::string&) { ++bed.events[event]; }) {}
+          [&bed](DnsEvent event, const std::string&) { ++bed.events[event]; }) {
+    store.before_call = [&bed] { bed.now_ = bed.now_ + bed.call_time; };
+}
 
 KeeperBed::KeeperBed() {
     network.after = [this](Duration delay, std::function<void()> action) {
@@ -67,6 +69,7 @@ void KeeperBed::run(Duration length) {
     constexpr unsigned kStepsAtOnceMax = 500;
     const MonotonicTime until = now_ + length;
     for (unsigned steps = 0; now_ < until;) {
+        const MonotonicTime begun = now_;
         while (!in_transit_.empty() && in_transit_.begin()->first <= now_) {
             in_transit_.extract(in_transit_.begin()).mapped()();
         }
@@ -78,9 +81,9 @@ void KeeperBed::run(Duration length) {
             next = std::min({next, one.keeper.due(), one.sender.due()});
         }
         if (!in_transit_.empty()) next = std::min(next, in_transit_.begin()->first);
-        steps = next > now_ ? 0 : steps + 1;
-        ASSERT_LT(steps, kStepsAtOnceMax) << "a keeper spins";
         now_ = std::max(now_, next);
+        steps = now_ > begun ? 0 : steps + 1;
+        ASSERT_LT(steps, kStepsAtOnceMax) << "a keeper spins";
     }
 }
 

@@ -61,7 +61,8 @@ class KeeperBed {
     DnsNetwork network;
     DnsServerModel& server = network.server;
     ModelLookup lookup{network};
-    Epoch epoch = 0;  ///< 0: the database has no failovers
+    Epoch epoch = 0;     ///< 0: the database has no failovers
+    Duration call_time;  ///< how long each call of a store blocks
     std::map<DnsEvent, std::size_t> events;
     std::deque<Frontend> frontends;
 

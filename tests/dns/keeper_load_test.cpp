@@ -53,6 +53,30 @@ TEST_F(KeeperLoad, DrainsABacklog) {
     EXPECT_LT(store.writes, clients / 20);
 }
 
+TEST_F(KeeperLoad, DrainsABacklogOnASlowDatabase) {
+    constexpr unsigned kClients = 2000;
+    call_time = milliseconds(100);
+    for (unsigned i = 1; i <= kClients; ++i)
+        give(address(i), i, "pc" + std::to_string(i) + ".example.org");
+    run(seconds(30));
+    EXPECT_EQ(server.names.size(), 2 * kClients);
+    EXPECT_EQ(network.messages, 2 * kClients);
+}
+
+TEST_F(KeeperLoad, ASilentServerCostsNoDutyOnASlowDatabase) {
+    call_time = milliseconds(400);
+    add_zone("dead.org", {{kOtherServer}});
+    zones->timeout = seconds(5);
+    network.away.insert(kOtherServer);
+    reload();
+    give(address(1), 1, "pc.dead.org");
+    run(seconds(10));
+    give(address(2), 2, "pc.example.org");
+    run(seconds(15));
+    EXPECT_EQ(resolve("pc.example.org"), address(2).text());
+    EXPECT_EQ(events[DnsEvent::DutyLost], 0U);
+}
+
 TEST_F(KeeperLoad, ChangedLeasesGoBeforeTheUpdatesThatAFailoverRepeats) {
     epoch = 1;
     constexpr unsigned kLeases = 4000;

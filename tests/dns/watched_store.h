@@ -31,6 +31,7 @@ class WatchedStore final : public LeaseStore,
     bool may_write_records = true;
     std::size_t failing_call = 0;  ///< the number of the call that fails; 0: none does
     bool fails_after_acting = false;
+    std::function<void()> before_call = [] {};
 
   private:
     bool is_quiet() const {
@@ -39,6 +40,7 @@ class WatchedStore final : public LeaseStore,
     }
     template <class Action>
     auto call(Action action) -> decltype(action()) {
+        before_call();
         if (++calls != failing_call && !down) return action();
         if (fails_after_acting && !down) (void)action();
         return fail("the connection to the database was lost");
