@@ -92,7 +92,8 @@ Result<void> LeaseImport::finish() {
         replaced_ += outcome.replaced ? 1 : 0;
         outdated_ += outcome.outdated ? 1 : 0;
         if (outcome.message.empty()) continue;
-        say(places_[i] + ": " + batch_[i].address.text() + verb_of(outcome) + outcome.message);
+        const char* const verb = verb_of(outcome);
+        say(places_[i] + ": " + batch_[i].address.text() + verb + outcome.message, verb);
     }
     batch_.clear();
     places_.clear();
@@ -118,9 +119,10 @@ int LeaseImport::summary(std::ostream& out) const {
     return well ? 0 : 1;
 }
 
-void LeaseImport::say(const std::string& line) {
-    if (said_ < kSaidMax) *error_ << "WARNING/leasehold-admin: " << printable(line) << "\n";
-    if (++said_ == kSaidMax) *error_ << "WARNING/leasehold-admin: more of these are only counted\n";
+void LeaseImport::say(const std::string& line, std::string_view kind) {
+    std::size_t& said = said_[kind];
+    if (said < kSaidMax) *error_ << "WARNING/leasehold-admin: " << printable(line) << "\n";
+    if (++said == kSaidMax) *error_ << "WARNING/leasehold-admin: more of these are only counted\n";
 }
 
 }  // namespace leasehold

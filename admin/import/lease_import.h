@@ -4,9 +4,11 @@
 // well. For every command that loads leases.
 
 #include <array>
+#include <map>
 #include <memory>
 #include <ostream>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "admin/migrate/migrator.h"
@@ -54,7 +56,8 @@ class LeaseImport {
     LeaseImport(std::unique_ptr<Session> session, Random random, LoadMode mode,
                 std::ostream& error);
 
-    void say(const std::string& line);
+    /// Each `kind`, which is a literal, has its own limit, so a flood of one cannot hide another.
+    void say(const std::string& line, std::string_view kind = "");
 
     std::unique_ptr<Session> session_;  ///< none: a dry run
     std::unique_ptr<LeaseLoader> loader_;
@@ -63,7 +66,8 @@ class LeaseImport {
     std::vector<Lease> batch_;
     std::vector<std::string> places_;
     std::array<std::size_t, 7> counts_{};
-    std::size_t wrong_ = 0, lost_ = 0, total_ = 0, said_ = 0;
+    std::size_t wrong_ = 0, lost_ = 0, total_ = 0;
+    std::map<std::string_view, std::size_t> said_;
     std::size_t deleted_ = 0, replaced_ = 0, outdated_ = 0;
 };
 

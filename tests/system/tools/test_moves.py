@@ -121,6 +121,16 @@ def clients_in(target: Target) -> list[int]:
 
 
 @case()
+def test_many_warnings_of_one_kind_hide_none_of_another() -> None:
+    now = int(time.time())
+    moves = HEADERS[4] + "".join(line(4, address, 3, now - 500 - address) for address in range(1, 211))
+    with new_target() as target:
+        import_files(target, {"": moves + line(4, 250, 1, now - 500)})
+        _, said = import_files(target, {"": moves + line(4, 250, 2, now - 100)})
+        expect(said.count("is held for nobody") == 200 and "192.0.2.250 is taken from the client" in said, said[-1000:])
+
+
+@case()
 def test_a_repeated_import_takes_no_lease_in_silence() -> None:
     now = int(time.time())
     with new_target() as target:
