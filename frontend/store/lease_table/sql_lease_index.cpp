@@ -311,7 +311,8 @@ SessionResult<Recounted> SqlLeaseIndex::recount() {
 }
 
 SessionResult<bool> SqlLeaseIndex::turn(LeaseCounts& counts, const Configs& configs,
-                                        Duration patience) {
+                                        Duration patience,
+                                        const std::function<void()>& before_write) {
     rows_.clear();
     auto state = read_state(counts);
     if (!state) return tl::unexpected(state.error());
@@ -327,6 +328,7 @@ SessionResult<bool> SqlLeaseIndex::turn(LeaseCounts& counts, const Configs& conf
         return tl::unexpected(compared.error());
     }
     const PoolCounts counted = count_rows(configs);
+    before_write();
     if (auto written = commit(*state, counted); !written.value_or(false)) return written;
     for (const auto& [pool, count] : counted) counts.pools[pool] += count;
     counts.version = counts.own_version = state->version + 1;

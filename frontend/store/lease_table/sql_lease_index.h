@@ -10,6 +10,7 @@
 // was read: of two frontends at once one gets nothing done. So a turn may run twice, and what is
 // counted is always the index.
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <vector>
@@ -31,8 +32,9 @@ class SqlLeaseIndex {
     /// The session outlives this, which is for one call.
     explicit SqlLeaseIndex(Session& session) : session_(session) {}
 
-    /// LeaseStore::count_leases.
-    SessionResult<bool> turn(LeaseCounts& counts, const Configs& configs, Duration patience);
+    /// LeaseStore::count_leases. Calls `before_write` between the reads and the transaction.
+    SessionResult<bool> turn(LeaseCounts& counts, const Configs& configs, Duration patience,
+                             const std::function<void()>& before_write);
     /// The index has all changes before this time; nothing: it still lacks leases of long ago.
     SessionResult<std::optional<DatabaseTime>> complete_until();
     /// Compares the index with all leases, and the counts with the index, and corrects both.

@@ -414,8 +414,10 @@ Result<std::size_t> SqlLeaseStore::forget_history(std::uint32_t retention_second
 
 Result<bool> SqlLeaseStore::count_leases(LeaseCounts& counts, const Configs& configs,
                                          Duration patience) {
-    auto more =
-        database_.call([&] { return SqlLeaseIndex(session_).turn(counts, configs, patience); });
+    // A turn takes some 25 round trips, so its reads and its transaction each get a deadline.
+    const auto renew_deadline = [&] { database_.start(); };
+    auto more = database_.call(
+        [&] { return SqlLeaseIndex(session_).turn(counts, configs, patience, renew_deadline); });
     // If counting failed on a working connection (a missing privilege, a lock), report that in
     // `counts`. An error would tell the caller that the whole store is unusable.
     const bool is_refused = !more && more.error().kind == Error::Kind::Other;

@@ -15,10 +15,10 @@ constexpr const char* kDiskFull = "53100";
 
 }  // namespace
 
-void prepare_in_own_schema(PostgresConnection& server, const std::string& name,
-                           const std::string& sql) {
+PostgresResult prepare_in_own_schema(PostgresConnection& server, const std::string& name,
+                                     const std::string& sql) {
     try {
-        server.prepare(name, sql);
+        return server.prepare(name, sql);
     } catch (const pqxx::sql_error& error) {
         if (error.sqlstate() != kUndefinedTable) throw;
         const bool has_failed = PQtransactionStatus(&server.raw()) == PQTRANS_INERROR;

@@ -9,10 +9,10 @@
 
 namespace leasehold {
 
-/// Prepares a statement. If its table is missing only because a pooler has lost the session's
-/// search_path, this throws as throw_lost_by_pooler() does.
-void prepare_in_own_schema(PostgresConnection& server, const std::string& name,
-                           const std::string& sql);
+/// PostgresConnection::prepare(). If a table is missing only because a pooler has lost the
+/// session's search_path, this throws as throw_lost_by_pooler() does.
+PostgresResult prepare_in_own_schema(PostgresConnection& server, const std::string& name,
+                                     const std::string& sql);
 
 /// Throws the error that the server gives for an unknown prepared statement.
 [[noreturn]] void throw_lost_by_pooler(const std::string& what);

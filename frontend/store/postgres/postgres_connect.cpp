@@ -61,7 +61,14 @@ SessionResult<void> make_durable(const PostgresRun& run) {
         .map([](const Answer&) {});
 }
 
+/// Tries all settings in one round trip first, since few servers refuse any.
 SessionResult<void> set_where_known(const PostgresRun& run) {
+    std::string all;
+    for (const std::string_view statement : statements::kWhereKnown) all.append(statement) += ';';
+    const auto together = run(all);
+    if (together) return {};
+    if (together.error().kind != SessionError::Kind::Refused)
+        return tl::unexpected(together.error());
     for (const std::string_view statement : statements::kWhereKnown) {
         const auto done = run(statement);
         if (!done && done.error().kind != SessionError::Kind::Refused)

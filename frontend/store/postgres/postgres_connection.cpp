@@ -1,7 +1,9 @@
 #include "store/postgres/postgres_connection.h"
 
-#include <unordered_set>
+#include <unordered_map>
 #include <utility>
+
+#include "store/sql/server_statements.h"
 
 namespace leasehold {
 namespace {
@@ -55,7 +57,7 @@ struct PostgresConnection::Driver {
     explicit Driver(OwnedPGconn established) : connection(adopt(std::move(established))) {}
 
     DriverConnection connection;
-    std::unordered_set<std::string> prepared;
+    std::unordered_map<std::string, bool> is_prepared;
 };
 
 PostgresConnection::PostgresConnection(OwnedPGconn established)
@@ -65,14 +67,11 @@ PostgresConnection::~PostgresConnection() = default;
 
 PostgresResult PostgresConnection::run(const std::string& sql) { return run_text(*raw_, sql); }
 
-void PostgresConnection::prepare(const std::string& name, const std::string& sql) {
-    if (driver_->prepared.contains(name)) return;
-    prepare_statement(*raw_, name, sql);
-    driver_->prepared.insert(name);
-}
-
-std::string PostgresConnection::quote(const std::string& text) const {
-    return driver_->connection.quote(text);
+PostgresResult PostgresConnection::prepare(const std::string& name, const std::string& sql) {
+    const std::string types =
+        std::string(statements::kParameterTypes) + driver_->connection.quote(name);
+    bool& is_prepared = driver_->is_prepared[name];
+    return is_prepared ? run(types) : prepare_and_query(*raw_, name, sql, types, is_prepared);
 }
 
 bool PostgresConnection::is_open() const { return driver_->connection.is_open(); }

@@ -25,9 +25,8 @@ class PostgresConnection {
 
     PostgresResult run(const std::string& sql);
     /// Sends the statement to the server at once, unless the server has one of that name already.
-    void prepare(const std::string& name, const std::string& sql);
-    /// The text as a string literal of SQL.
-    std::string quote(const std::string& text) const;
+    /// Returns a row with the type of each parameter.
+    PostgresResult prepare(const std::string& name, const std::string& sql);
     bool is_open() const;
 
     /// The libpq handle, for what not every libpqxx offers: pipelines, binary results

@@ -52,6 +52,39 @@ PostgresResult last_result(PGconn& connection, const char* statement) {
     return last;
 }
 
+void start_pipeline(PGconn& connection) {
+    if (PQenterPipelineMode(&connection) == 0) {
+        throw pqxx::broken_connection(PQerrorMessage(&connection));
+    }
+}
+
+/// Returns the last result, or throws the first error. Before that, it calls `on_command` for each
+/// command without rows that has succeeded.
+PostgresResult end_pipeline(PGconn& connection, const char* statement, const auto& on_command) {
+    if (PQpipelineSync(&connection) == 0) {
+        throw pqxx::broken_connection(PQerrorMessage(&connection));
+    }
+    PostgresResult last(nullptr, PQclear), failed(nullptr, PQclear);
+    // An end comes behind each statement's results, and none behind those of a lost connection.
+    for (ExecStatusType status = PGRES_EMPTY_QUERY; status != PGRES_PIPELINE_SYNC;) {
+        if (PQstatus(&connection) != CONNECTION_OK) {
+            throw pqxx::broken_connection(failed != nullptr ? PQresultErrorMessage(failed.get())
+                                                            : PQerrorMessage(&connection));
+        }
+        PostgresResult result(PQgetResult(&connection), PQclear);
+        if (result == nullptr) continue;
+        status = PQresultStatus(result.get());
+        if (status == PGRES_COMMAND_OK) on_command();
+        if (failed == nullptr && has_failed(result.get()))
+            failed = std::move(result);
+        else if (status != PGRES_PIPELINE_SYNC)
+            last = std::move(result);
+    }
+    PQexitPipelineMode(&connection);
+    if (failed != nullptr) throw_failure(failed.get(), statement);
+    return last;
+}
+
 }  // namespace
 
 PostgresResult run_text(PGconn& connection, const std::string& sql) {
@@ -61,11 +94,15 @@ PostgresResult run_text(PGconn& connection, const std::string& sql) {
     return last_result(connection, sql.c_str());
 }
 
-void prepare_statement(PGconn& connection, const std::string& name, const std::string& sql) {
+PostgresResult prepare_and_query(PGconn& connection, const std::string& name,
+                                 const std::string& sql, const std::string& query,
+                                 bool& is_prepared) {
+    start_pipeline(connection);
     if (PQsendPrepare(&connection, name.c_str(), sql.c_str(), 0, nullptr) == 0) {
         throw pqxx::broken_connection(PQerrorMessage(&connection));
     }
-    last_result(connection, name.c_str());
+    send_text(connection, query.c_str());
+    return end_pipeline(connection, name.c_str(), [&] { is_prepared = true; });
 }
 
 PostgresResult run_prepared(PGconn& connection, const PreparedCall& call) {
@@ -75,32 +112,11 @@ PostgresResult run_prepared(PGconn& connection, const PreparedCall& call) {
 
 PostgresResult run_pipeline(PGconn& connection, std::span<const PreparedCall> calls,
                             PipelinePart part) {
-    if (PQenterPipelineMode(&connection) == 0) {
-        throw pqxx::broken_connection(PQerrorMessage(&connection));
-    }
+    start_pipeline(connection);
     if (part == PipelinePart::Start) send_text(connection, "BEGIN");
     for (const PreparedCall& call : calls) send(connection, call);
     if (part == PipelinePart::End) send_text(connection, "COMMIT");
-    if (PQpipelineSync(&connection) == 0) {
-        throw pqxx::broken_connection(PQerrorMessage(&connection));
-    }
-    PostgresResult last(nullptr, PQclear), failed(nullptr, PQclear);
-    // An end comes behind each statement's results, and none behind those of a lost connection.
-    for (ExecStatusType status = PGRES_EMPTY_QUERY; status != PGRES_PIPELINE_SYNC;) {
-        if (PQstatus(&connection) != CONNECTION_OK) {
-            throw pqxx::broken_connection(PQerrorMessage(&connection));
-        }
-        PostgresResult result(PQgetResult(&connection), PQclear);
-        if (result == nullptr) continue;
-        status = PQresultStatus(result.get());
-        if (failed == nullptr && has_failed(result.get()))
-            failed = std::move(result);
-        else if (status != PGRES_PIPELINE_SYNC)
-            last = std::move(result);
-    }
-    PQexitPipelineMode(&connection);
-    if (failed != nullptr) throw_failure(failed.get(), calls.front().name);
-    return last;
+    return end_pipeline(connection, calls.front().name, [] {});
 }
 
 }  // namespace leasehold

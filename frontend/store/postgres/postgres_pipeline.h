@@ -31,7 +31,11 @@ enum class PipelinePart : std::uint8_t {
 /// `sql` may be several statements, but no COPY. Returns the last one's result.
 PostgresResult run_text(PGconn& connection, const std::string& sql);
 
-void prepare_statement(PGconn& connection, const std::string& name, const std::string& sql);
+/// Prepares `sql`, and returns the rows of `query`, in one round trip. Sets `is_prepared` even if
+/// the query then fails, because the server keeps the statement.
+PostgresResult prepare_and_query(PGconn& connection, const std::string& name,
+                                 const std::string& sql, const std::string& query,
+                                 bool& is_prepared);
 
 PostgresResult run_prepared(PGconn& connection, const PreparedCall& call);
 

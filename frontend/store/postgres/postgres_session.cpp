@@ -10,7 +10,6 @@
 #include "store/postgres/postgres_connect.h"
 #include "store/postgres/postgres_pipeline.h"
 #include "store/postgres/postgres_values.h"
-#include "store/sql/server_statements.h"
 #include "store/sql/statement.h"
 #include "threads/watchdog.h"
 
@@ -241,10 +240,9 @@ class PostgresSession final : public Session {
                                    std::size_t parameters) {
         const auto known = to.prepared.find(&statement);
         if (known != to.prepared.end()) return known->second;
-        prepare_in_own_schema(to.server, statement.name, statement.text(Dialect::Postgres));
+        const Answer listed = answer_of(
+            prepare_in_own_schema(to.server, statement.name, statement.text(Dialect::Postgres)));
         std::vector<PostgresType> types;
-        const Answer listed = answer_of(to.server.run(std::string(statements::kParameterTypes) +
-                                                      to.server.quote(statement.name)));
         types.reserve(listed.rows.size());
         for (const Row& row : listed.rows) {
             types.push_back(static_cast<PostgresType>(std::get<std::int64_t>(row.at(0))));

@@ -9,6 +9,7 @@
 #include <algorithm>
 
 #include "store/mysql/own_sockets.h"
+#include "store/postgres/postgres_connect.h"
 #include "tests/store/connect_lab.h"
 #include "tests/support/private_postgres.h"
 #include "tests/support/private_process.h"
@@ -144,6 +145,24 @@ TEST(PostgresLimits, TooManyConnectionsSaysWhatToRaise) {
     const std::string error = why_not(database);
     EXPECT_TRUE(has(error, "too many connections")) << error;
     EXPECT_TRUE(has(error, "raise the server's max_connections or the user's limit")) << error;
+}
+
+/// A server on Windows refuses client_connection_check_interval.
+TEST(PostgresSetUp, ARefusedSettingLeavesTheOthersInEffect) {
+    std::string accepted;
+    const auto run = [&](std::string_view sql) -> SessionResult<Answer> {
+        if (sql.find("client_connection_check_interval") != std::string_view::npos) {
+            return tl::unexpected(SessionError{SessionError::Kind::Refused, "invalid value"});
+        }
+        accepted += sql;
+        Answer zero;
+        zero.rows.push_back({Cell(std::int64_t{0})});
+        return zero;
+    };
+    EXPECT_TRUE(set_up_postgres({}, "", run));
+    for (const char* name : {"tcp_user_timeout", "jit", "plan_cache_mode", "synchronous_commit"}) {
+        EXPECT_TRUE(has(accepted, name)) << name;
+    }
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <thread>
 
 #include "store/open/session_factory.h"
+#include "store/sql/statement.h"
 #include "tests/store/connect_lab.h"
 #include "tests/store/contract.h"
 #include "tests/store/killed_sessions.h"
@@ -61,6 +62,27 @@ TEST_F(PostgresServer, ALostConnectionIsReportedWithTheServersReason) {
     EXPECT_EQ(answer.error().kind, SessionError::Kind::InDoubt);
     EXPECT_NE(answer.error().message.find("administrator command"), std::string::npos)
         << answer.error().message;
+}
+
+TEST_F(PostgresServer, ALostPipelineIsReportedWithTheServersReason) {
+    static constexpr Statement kEnd = {{"end_session", false},
+                                       "SELECT pg_terminate_backend(pg_backend_pid())::int"};
+    const auto answer = bed_->session()->run_together(std::vector<BoundStatement>(2, {&kEnd, {}}));
+    ASSERT_FALSE(answer);
+    EXPECT_EQ(answer.error().kind, SessionError::Kind::InDoubt);
+    EXPECT_TRUE(has(answer.error().message, "administrator command")) << answer.error().message;
+}
+
+TEST_F(PostgresServer, AStatementIsNotPreparedTwiceIfItsTypesCouldNotBeRead) {
+    static constexpr Statement kOne = {{"one", false}, "SELECT 1"};
+    const auto session = bed_->session(), holder = bed_->session();
+    ASSERT_TRUE(session->run_raw("SET lock_timeout TO 50"));
+    ASSERT_TRUE(holder->begin());
+    ASSERT_TRUE(holder->run_raw("LOCK TABLE pg_prepared_statements"));
+    EXPECT_FALSE(session->run(kOne, {}));
+    holder->rollback();
+    const auto answer = session->run(kOne, {});
+    EXPECT_TRUE(answer) << answer.error().message;
 }
 
 TEST_F(PostgresServer, AnErrorIsClassedByItsCode) {

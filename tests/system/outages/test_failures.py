@@ -195,15 +195,21 @@ def test_a_backend_that_hangs_costs_one_worker_its_session(database):
         running.finish()
 
 
+def start_behind_a_line(lab: Lab, frontends: int) -> SlowLine:
+    line = SlowLine(lab.host("proxy", 6), str(SERVER_NETWORK[6]), lab.database.address, 5432)
+    lab.own(line)
+    settings = lab.configuration()
+    settings["Dhcp4"]["lease-database"]["host"] = line.address
+    for frontend in [lab.frontend(settings).launch() for _ in range(frontends)]:
+        frontend.serves()
+    return line
+
+
 @contextlib.contextmanager
 def slow_trial(database):
-    """The same, by a line that a test makes slow."""
+    """As trial(), with a line to the database that the test can slow down."""
     with Lab(database, **WIDE) as lab:
-        line = lab.own(SlowLine(lab.host("proxy", 6), str(SERVER_NETWORK[6]), lab.database.address, 5432))
-        settings = lab.configuration()
-        settings["Dhcp4"]["lease-database"]["host"] = line.address
-        for frontend in [lab.frontend(settings).launch() for _ in range(2)]:
-            frontend.serves()
+        line = start_behind_a_line(lab, frontends=2)
         running = Trial(lab)
         yield running, line
         running.finish()
@@ -216,7 +222,21 @@ def test_a_slow_way_to_the_database_costs_time(database):
         slow = time.time()
         running.heard(300, slow + 1)
         print(f"with 100 ms each way: {len(running.acks(slow + 1)) / (time.time() - slow - 1):.0f} ACKs/s of 150")
-        expect(said_by(running.lab, LOST) == 0, "a session was dropped because of a slow line")
+        expect_unsaid(running.lab, LOST, "a session was dropped because of a slow line")
+
+
+@case("postgres")
+def test_new_sessions_on_a_slow_line_count_leases(database: str) -> None:
+    """A session that misses a deadline loses its prepared statements, so the next try is no faster."""
+    with Lab(database, **WIDE) as lab:
+        line = start_behind_a_line(lab, frontends=1)
+        lease_new_clients(lab.sender(), lab.frontends[0], lab.capture(), [1])
+        line.delay(0.1)
+        server = lab.database
+        server.sql(f"SELECT pg_terminate_backend(pid, {1000 * PATIENCE}) {SESSIONS}", "postgres")
+        server.sql("DELETE FROM leasehold.lease_index; DELETE FROM leasehold.lease_count")
+        until(lambda: server.rows("SELECT 1 FROM leasehold.lease_index"), 2 * PATIENCE, "the lease to be counted")
+        line.delay(0)
 
 
 @case("postgres", suite="soak")
