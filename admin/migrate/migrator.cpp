@@ -5,6 +5,7 @@
 #include "admin/migrate/gossip_key.h"
 #include "admin/migrate/server_duid.h"
 #include "store/open/session_factory.h"
+#include "store/open/startup_session.h"
 #include "store/private_file.h"
 
 namespace leasehold {
@@ -46,19 +47,25 @@ bool is_foreign(const SchemaFound& found) { return !found.ours && !found.tables.
 
 std::string text_of(int version) { return std::to_string(version) + ".0"; }
 
-}  // namespace
+Result<SchemaFound> inspect_schema(const std::unique_ptr<Session>& session) {
+    const std::vector<Step> steps = embedded_steps(session->dialect());
+    return Migration(*session, steps, [](const std::string&) {}).inspect();
+}
 
-Result<SchemaVersion> read_schema_version(const DatabaseConfig& database) {
-    const auto session = open_session(database, MissingFile::Refuse);
-    if (!session) return tl::unexpected(session.error());
-    const std::vector<Step> steps = embedded_steps((*session)->dialect());
-    const auto found = Migration(**session, steps, [](const std::string&) {}).inspect();
+Result<SchemaVersion> read_own_version(const std::unique_ptr<Session>& session) {
+    const auto found = inspect_schema(session);
     if (!found) return tl::unexpected(found.error());
     if (is_foreign(*found))
         return fail("the database is not Leasehold's, it holds " + found->tables.front() +
                     (found->tables.size() > 1 ? " and more" : "") +
                     "; give Leasehold one of its own");
     return found->version;
+}
+
+}  // namespace
+
+Result<SchemaVersion> read_schema_version(const DatabaseConfig& database) {
+    return open_session(database).and_then(read_own_version);
 }
 
 Result<SchemaVersion> initialise_schema(const DatabaseConfig& database, const Progress& progress) {
@@ -89,7 +96,7 @@ Result<SchemaVersion> ensure_schema(const DatabaseConfig& database, const Progre
         return SchemaVersion{kSchemaVersion, kSchemaSteps.back().oldest_compatible};
     auto found = database.type == DatabaseType::Sqlite
                      ? migrate(database, MissingFile::Create, MigrationKind::AtStart, progress)
-                     : read_schema_version(database);
+                     : open_startup_session(database).and_then(read_own_version);
     if (!found) return found;
     if (auto fits = check_schema(*found); !fits) return tl::unexpected(fits.error());
     return found;
@@ -97,10 +104,7 @@ Result<SchemaVersion> ensure_schema(const DatabaseConfig& database, const Progre
 
 bool is_unfit(const DatabaseConfig& database) {
     if (database.type == DatabaseType::Memory) return false;
-    const auto session = open_session(database, MissingFile::Refuse);
-    if (!session) return false;
-    const std::vector<Step> steps = embedded_steps((*session)->dialect());
-    const auto found = Migration(**session, steps, [](const std::string&) {}).inspect();
+    const auto found = open_startup_session(database).and_then(inspect_schema);
     return found && (is_foreign(*found) || found->version.oldest_compatible > kSchemaVersion);
 }
 

@@ -1,7 +1,7 @@
 #include "admin/import/kea/kea_advice.h"
 
 #include "admin/import/kea/kea_database.h"
-#include "store/open/session_factory.h"
+#include "store/open/startup_session.h"
 
 namespace leasehold {
 
@@ -25,7 +25,7 @@ std::optional<std::string> advice_if_keas(const DatabaseConfig& database,
     }
     DatabaseConfig kea_s = database;
     kea_s.readonly = true;
-    auto session = open_session(kea_s);
+    auto session = open_startup_session(kea_s);
     if (!session) return std::nullopt;
     const auto kea = KeaDatabase::open(std::move(*session), SubnetPlan(), 0);
     if (!kea) return std::nullopt;

@@ -8,6 +8,7 @@
 #include "server/runtime/clock.h"
 #include "store/hosts/host_statements.h"
 #include "store/open/session_factory.h"
+#include "store/open/startup_session.h"
 #include "store/registry/registry_statements.h"
 #include "store/servers/shared_database.h"
 #include "store/store_options.h"
@@ -108,9 +109,10 @@ DatabaseState look_at_hosts_database(const DatabaseConfig& database, Family fami
         return {DatabaseState::Kind::Unreachable,
                 "hosts database \"" + database.name + "\": " + what};
     };
-    const auto session = open_session(database);
+    const auto session = open_startup_session(database);
     if (!session) return missing(session.error().message);
     const auto wanted = (*session)->run(statements::kSchemaWanted, {});
+    if (!wanted && !(*session)->connected()) return missing(wanted.error().message);
     if (!wanted || wanted->rows.empty()) {
         return missing((wanted ? "its schema_version is empty" : wanted.error().message) +
                        "; it must be made by leasehold-admin db-init, and this user must be "
@@ -130,6 +132,7 @@ DatabaseState look_at_hosts_database(const DatabaseConfig& database, Family fami
     const auto rows =
         (*session)->run(is_v4 ? statements::kReservations : statements::kReservations6, nothing);
     if (rows) return {};
+    if (!(*session)->connected()) return missing(rows.error().message);
     return missing(rows.error().message + "; a schema before " + (is_v4 ? "5" : "7") +
                    ".0 needs leasehold-admin db-upgrade, and this user the right to read " +
                    (is_v4 ? "reservation" : "reservation_ipv6") + " and schema_version");

@@ -11,11 +11,12 @@ CLONE_NEWNS = 0x00020000
 
 
 class SlowLine:
-    """A way to a server that takes `delay` seconds in each direction, 0 at first."""
-    def __init__(self, host, address, server, port):
+    """A way to a server that takes `delay` seconds in each direction, 0 at first.
+    For each text of `silent_at` in turn, one request that contains it gets no answer."""
+    def __init__(self, host, address, server, port, silent_at=()):
         self.address, self.file = address, os.path.join(host.directory, f"{host.name}.delay")
         self.delay(0)
-        self.process = host.start("proxy", [sys.executable, SCRIPT, address, port, server, port, self.file])
+        self.process = host.start("proxy", [sys.executable, SCRIPT, address, port, server, port, self.file, *silent_at])
         self.process.wait_for("listening")
 
     def delay(self, seconds):

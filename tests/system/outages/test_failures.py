@@ -239,6 +239,24 @@ def test_new_sessions_on_a_slow_line_count_leases(database: str) -> None:
         line.delay(0)
 
 
+@case("mariadb", soak=("postgres",))
+def test_a_starting_frontend_tries_again_when_its_database_goes_silent(database: str) -> None:
+    # Two checks of the lease database, one of the hosts database, and the question whether that one is Kea's.
+    checks = ("schema_version", "schema_version", "FROM reservation", "lease4")
+    with Lab(database) as lab:
+        settings = lab.configuration()
+        leases = settings["Dhcp4"]["lease-database"]
+        line = lab.own(SlowLine(lab.host("proxy", 6), str(SERVER_NETWORK[6]), lab.database.address, leases["port"], checks))
+        leases["host"] = line.address
+        settings["Dhcp4"]["hosts-database"] = leases
+        frontend = lab.frontend(settings).launch()
+        frontend.process.wait_for("DHCP4_DB_NOT_READY.*no answer in time")
+        frontend.process.wait_for("DHCP4_DB_NOT_READY hosts database.*no answer in time")
+        frontend.serves()
+        expect(line.process.output().count("silent at") == len(checks), line.process.output())
+        expect_unsaid(lab, "db-upgrade", "silence was taken for an old schema")
+
+
 @case("postgres", suite="soak")
 def test_a_way_to_the_database_that_is_too_slow_costs_service(database):
     with slow_trial(database) as (running, line):
