@@ -65,13 +65,16 @@ PostgresResult end_pipeline(PGconn& connection, const char* statement, const aut
         throw pqxx::broken_connection(PQerrorMessage(&connection));
     }
     PostgresResult last(nullptr, PQclear), failed(nullptr, PQclear);
-    // An end comes behind each statement's results, and none behind those of a lost connection.
+    // One null ends each statement's results. A second means that libpq has stopped reading, as it
+    // does after a failed write, although it may still call the connection good.
+    int nulls = 0;
     for (ExecStatusType status = PGRES_EMPTY_QUERY; status != PGRES_PIPELINE_SYNC;) {
-        if (PQstatus(&connection) != CONNECTION_OK) {
+        if (nulls > 1 || PQstatus(&connection) != CONNECTION_OK) {
             throw pqxx::broken_connection(failed != nullptr ? PQresultErrorMessage(failed.get())
                                                             : PQerrorMessage(&connection));
         }
         PostgresResult result(PQgetResult(&connection), PQclear);
+        nulls = result == nullptr ? nulls + 1 : 0;
         if (result == nullptr) continue;
         status = PQresultStatus(result.get());
         if (status == PGRES_COMMAND_OK) on_command();

@@ -1,10 +1,14 @@
 // What only a server can do to a store: end its sessions, say nothing, or warn about a commit.
 
+#include <poll.h>
+#include <sys/socket.h>
+
 #include <atomic>
 #include <chrono>
 #include <thread>
 
 #include "store/open/session_factory.h"
+#include "store/postgres/postgres_connection.h"
 #include "store/sql/statement.h"
 #include "tests/store/connect_lab.h"
 #include "tests/store/contract.h"
@@ -71,6 +75,20 @@ TEST_F(PostgresServer, ALostPipelineIsReportedWithTheServersReason) {
     ASSERT_FALSE(answer);
     EXPECT_EQ(answer.error().kind, SessionError::Kind::InDoubt);
     EXPECT_TRUE(has(answer.error().message, "administrator command")) << answer.error().message;
+}
+
+/// A crashing server leaves its sessions so: a warning is unread, and the next write fails.
+TEST(PostgresPipeline, AFailedWriteEndsItEvenIfAMessageIsUnread) {
+    const PrivatePostgres& server = PrivatePostgres::server();
+    const std::string conninfo =
+        "user=postgres host=" + server.folder() + " port=" + std::to_string(server.port());
+    PostgresConnection connection(OwnedPGconn(PQconnectdb(conninfo.c_str()), PQfinish));
+    connection.run("LISTEN unread");
+    server.run("postgres", "NOTIFY unread");
+    pollfd readable{PQsocket(&connection.raw()), POLLIN, 0};
+    ASSERT_EQ(poll(&readable, 1, static_cast<int>(kHangLimit / std::chrono::milliseconds(1))), 1);
+    ASSERT_EQ(shutdown(readable.fd, SHUT_WR), 0);
+    EXPECT_THROW(connection.prepare("one", "SELECT 1"), pqxx::broken_connection);
 }
 
 TEST_F(PostgresServer, AStatementIsNotPreparedTwiceIfItsTypesCouldNotBeRead) {
