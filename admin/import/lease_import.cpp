@@ -93,7 +93,9 @@ Result<void> LeaseImport::finish() {
         outdated_ += outcome.outdated ? 1 : 0;
         if (outcome.message.empty()) continue;
         const char* const verb = verb_of(outcome);
-        say(places_[i] + ": " + batch_[i].address.text() + verb + outcome.message, verb);
+        // Expired leases that were not taken have the same verb, and must not hide a live one.
+        say(places_[i] + ": " + batch_[i].address.text() + verb + outcome.message,
+            outcome.lost ? "lost" : verb);
     }
     batch_.clear();
     places_.clear();

@@ -131,6 +131,18 @@ def test_many_warnings_of_one_kind_hide_none_of_another() -> None:
 
 
 @case()
+def test_expired_leases_that_were_not_taken_hide_no_live_one() -> None:
+    now = int(time.time())
+    live = "".join(line(4, address, 1, now - 500 - address) for address in range(1, 211))
+    expired = "".join(line(4, address, 2, now - 2 * DAY) for address in range(1, 211))
+    with new_target() as target:
+        import_files(target, {"": HEADERS[4] + live + line(4, 211, 3, now - 500)})
+        (target.folder / "in").write_text(HEADERS[4] + expired + line(4, 211, 2, now - 100))
+        code, said = target.run("lease-upload", "-i", target.folder / "in")
+        expect(code == 1 and "192.0.2.211 was not taken" in said, said[-1000:])
+
+
+@case()
 def test_a_repeated_import_takes_no_lease_in_silence() -> None:
     now = int(time.time())
     with new_target() as target:
