@@ -27,16 +27,15 @@ std::optional<std::string> advice_if_keas(const DatabaseConfig& database,
     kea_s.readonly = true;
     auto session = open_startup_session(kea_s);
     if (!session) return std::nullopt;
-    const auto kea = KeaDatabase::open(std::move(*session), SubnetPlan(), 0);
-    if (!kea) return std::nullopt;
+    const auto version = KeaDatabase::recognise(std::move(*session));
+    if (!version) return std::nullopt;
     const std::string backend = database.type == DatabaseType::Postgres ? "pgsql" : "mysql";
     const std::string own = database.name == "leasehold" ? "leasehold4" : "leasehold";
     const std::string target = " " + backend + connection_words(database, own, "--");
-    return "the database \"" + database.name + "\" is Kea's own (its schema is " +
-           (*kea)->schema_version() + ") and stays as it is. Make an empty one for Leasehold, \"" +
-           own + "\", name it in " + config_file +
-           ", and bring Kea's leases and reservations over: leasehold-admin db-init" + target +
-           " && leasehold-admin import kea-db" + target + " --from-type " + backend +
+    return "the database \"" + database.name + "\" is Kea's own (its schema is " + *version +
+           ") and stays as it is. Make an empty one for Leasehold, \"" + own + "\", name it in " +
+           config_file + ", and bring Kea's leases and reservations over: leasehold-admin db-init" +
+           target + " && leasehold-admin import kea-db" + target + " --from-type " + backend +
            connection_words(database, database.name, "--from-") + " --config " + config_file;
 }
 

@@ -55,6 +55,7 @@ constexpr bool is_number_type(std::string_view type) {
 KeaDatabase::KeaDatabase(std::unique_ptr<Session> session, SubnetPlan plan,
                          std::int64_t shift_seconds)
     : session_(std::move(session)) {
+    check(session_->dialect() != Dialect::Sqlite, "Kea has no SQLite database");
     reading_.plan = std::move(plan);
     reading_.shift_seconds = shift_seconds;
 }
@@ -62,11 +63,16 @@ KeaDatabase::KeaDatabase(std::unique_ptr<Session> session, SubnetPlan plan,
 Result<std::unique_ptr<KeaDatabase>> KeaDatabase::open(std::unique_ptr<Session> session,
                                                        SubnetPlan plan,
                                                        std::int64_t shift_seconds) {
-    check(session->dialect() != Dialect::Sqlite, "Kea has no SQLite database");
     std::unique_ptr<KeaDatabase> kea(
         new KeaDatabase(std::move(session), std::move(plan), shift_seconds));
     if (auto known = kea->inspect(); !known) return tl::unexpected(known.error());
+    if (auto measured = kea->measure_age(); !measured) return tl::unexpected(measured.error());
     return kea;
+}
+
+Result<std::string> KeaDatabase::recognise(std::unique_ptr<Session> session) {
+    KeaDatabase kea(std::move(session), SubnetPlan(), 0);
+    return kea.inspect().map([&] { return kea.schema_version_; });
 }
 
 Result<void> KeaDatabase::inspect() {
@@ -81,7 +87,7 @@ Result<void> KeaDatabase::inspect() {
     if (!version || version->empty())
         return fail("the source is not Kea's lease database: it has no schema_version");
     schema_version_ = text_of(version->at(0).at(0)) + "." + text_of(version->at(0).at(1));
-    return measure_age();
+    return {};
 }
 
 Result<void> KeaDatabase::add_table(bool v6) {

@@ -18,6 +18,8 @@ class KeaDatabase final : public LeaseSource {
     /// Takes a connected session and makes it read only. Error: the database is not Kea's.
     static Result<std::unique_ptr<KeaDatabase>> open(std::unique_ptr<Session> session,
                                                      SubnetPlan plan, std::int64_t shift_seconds);
+    /// Returns only the schema's version, and reads no lease. It fails as open() does.
+    static Result<std::string> recognise(std::unique_ptr<Session> session);
 
     /// "13.0": what Kea calls the version of its schema.
     const std::string& schema_version() const { return schema_version_; }

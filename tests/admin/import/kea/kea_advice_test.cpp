@@ -13,16 +13,21 @@ class KeaAdvice : public testing::TestWithParam<DatabaseType> {
   protected:
     KeaAdvice() : database_(GetParam()) {}
 
+    std::unique_ptr<Session> create_keas_tables() {
+        auto session = database_.session();
+        if (GetParam() == DatabaseType::Postgres) session->run_raw("SET search_path TO public");
+        for (const std::string& table : kea_tables(GetParam(), KeaRelease::Kea30)) {
+            EXPECT_TRUE(session->run_raw(table));
+        }
+        return session;
+    }
+
     ScratchDatabase database_;
 };
 
 // Whoever names Kea's database in lease-database or hosts-databases is told how to go on.
 TEST_P(KeaAdvice, NamesTheCommandsThatBringKeasDataOver) {
-    auto session = database_.session();
-    if (GetParam() == DatabaseType::Postgres) session->run_raw("SET search_path TO public");
-    for (const std::string& table : kea_tables(GetParam(), KeaRelease::Kea30)) {
-        ASSERT_TRUE(session->run_raw(table));
-    }
+    create_keas_tables();
     const DatabaseConfig config = database_.config();
     const auto advice = advice_if_keas(config, "/etc/kea/kea-dhcp4.conf");
     ASSERT_TRUE(advice);
@@ -34,6 +39,14 @@ TEST_P(KeaAdvice, NamesTheCommandsThatBringKeasDataOver) {
           "--from-name " + config.name, std::string("--config /etc/kea/kea-dhcp4.conf")}) {
         EXPECT_NE(advice->find(words), std::string::npos) << words << "\nin: " << *advice;
     }
+}
+
+// Reading a large table would outlast the deadline of a starting frontend's checks.
+TEST_P(KeaAdvice, IsGivenWithoutReadingKeasLeases) {
+    const auto holder = create_keas_tables();
+    ASSERT_TRUE(holder->run_raw(GetParam() == DatabaseType::Postgres ? "BEGIN; LOCK TABLE lease4"
+                                                                     : "LOCK TABLES lease4 WRITE"));
+    EXPECT_TRUE(advice_if_keas(database_.config(), "c"));
 }
 
 TEST_P(KeaAdvice, IsNotGivenForOurOwnDatabaseOrAnEmptyOne) {
