@@ -1,20 +1,21 @@
 #include "store/open/startup_session.h"
 
-#include <chrono>
-
 #include "store/open/session_factory.h"
 
 namespace leasehold {
 
+std::chrono::seconds startup_check_limit(const DatabaseConfig& database) {
+    const bool has_few_tries = database.max_reconnect_tries || database.reconnect_wait_ms == 0U;
+    const bool may_exit = database.retry_on_startup == false ||
+                          (has_few_tries && database.on_fail != OnFail::ServeRetryContinue);
+    // PostgreSQL's check of the schema waits up to a minute for a migration's locks.
+    return std::chrono::seconds(may_exit ? 70 : 10);
+}
+
 Result<std::unique_ptr<Session>> open_startup_session(const DatabaseConfig& database) {
-    // The check waits up to a minute for a migration's locks. A frontend that may exit after a
-    // failed check must not cut that short.
-    const bool may_exit = database.retry_on_startup == false || database.max_reconnect_tries ||
-                          database.reconnect_wait_ms == 0U;
-    const std::chrono::seconds limit(may_exit ? 70 : 10);
     auto session = open_session(database);
     if (session && database.type != DatabaseType::Sqlite) {
-        (*session)->set_deadline(Session::Deadline::clock::now() + limit);
+        (*session)->set_deadline(Session::Deadline::clock::now() + startup_check_limit(database));
     }
     return session;
 }
