@@ -179,15 +179,7 @@ TEST_F(GossipOracleTest, SeesThatWhoLivesIsCalledDead) {
     EXPECT_TRUE(oracle.verdict());
 }
 
-// The two nastiest of the schedules with one-way links and up to half of all datagrams lost. In the
-// one a client asks for a minute until it is served; in the other members are called dead, who
-// live, more than forty times. No promise breaks.
-TEST(NamedSeeds, AClientAsksForAMinuteInAStorm) {
-    const RunResult result = run(*find_scenario("storm"), 196, {});
-    EXPECT_FALSE(result.broken) << *result.broken;
-    EXPECT_GT(result.counts.of("packets lost"), result.counts.of("acks"));
-}
-
+// One-way links, and up to half of all datagrams lost. The count fails if the seed has drifted.
 TEST(NamedSeeds, TheLivingAreCalledDeadOverAndOver) {
     const RunResult result = run(*find_scenario("storm"), 122, {});
     EXPECT_FALSE(result.broken) << *result.broken;

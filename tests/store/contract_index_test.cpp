@@ -163,8 +163,11 @@ TEST_P(SqlContract, RowsThatPeopleDeleteAreCountedNoMore) {
     EXPECT_EQ(bed_->sql("SELECT address FROM lease_index").rows.size(), 0U);
 }
 
-TEST_P(SqlContract, ALockedIndexIsReportedAndDoesNotStopASearch) {
-    if (GetParam() != BedKind::Postgres) return;  // MariaDB would wait a second at each try
+/// MariaDB would wait a second at each try.
+class LockedIndex : public SqlContract {};
+INSTANTIATE_TEST_SUITE_P(, LockedIndex, ::testing::Values(BedKind::Postgres), bed_name);
+
+TEST_P(LockedIndex, ALockedIndexIsReportedAndDoesNotStopASearch) {
     taken(named_wish(1, "printer"));
     LeaseCounts counts = counted(*bed_, *store_);
     const auto holder = bed_->session();

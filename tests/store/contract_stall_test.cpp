@@ -40,8 +40,14 @@ class Stall : public Contract {
     }
 };
 
-TEST_P(Stall, ARenewalThatWaitsForItsCommitAndANewLeaseInItsPrefixAreNotBothCommitted) {
-    if (GetParam() == BedKind::Sqlite) return;  // it has one writer at a time
+/// SQLite has one writer at a time.
+class ServerStall : public Stall {};
+INSTANTIATE_TEST_SUITE_P(, ServerStall,
+                         ::testing::Values(BedKind::Postgres, BedKind::MariaDb,
+                                           BedKind::MariaDbGalera),
+                         bed_name);
+
+TEST_P(ServerStall, ARenewalThatWaitsForItsCommitAndANewLeaseInItsPrefixAreNotBothCommitted) {
     taken(delegation(1, kWhole));
     const Lease renewed = delegation(1, kWhole, 10 * kLifetime);
     const auto stalled = bed_->session();

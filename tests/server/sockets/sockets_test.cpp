@@ -31,7 +31,7 @@ TEST(Sockets, AnswerFromTheAddressThatWasAsked) {
 
 // On the same port as DHCPv4's, if somebody asks for that by -p.
 TEST(Sockets, ServeBothFamiliesBesideEachOther) {
-    if (!has_ipv6()) return;  // nothing to serve
+    if (!has_ipv6()) GTEST_SKIP() << "this host has no ::1";
     Sockets v4(Family::V4, kPort), v6(Family::V6, kPort);
     EXPECT_EQ(open(v4, loopback()).failed.size(), 0U);
     const OpenReport report = open(v6, loopback({"::1"}));

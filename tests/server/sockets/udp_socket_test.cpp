@@ -21,7 +21,7 @@ TEST(UdpSocket, SaysWhereADatagramCameFromAndWhatItWasSentTo) {
 }
 
 TEST(UdpSocket, HearsIpv6AsWell) {
-    if (!has_ipv6()) return;  // nothing to hear
+    if (!has_ipv6()) GTEST_SKIP() << "this host has no ::1";
     auto server = udp_socket("::1", kPort);
     ASSERT_TRUE(sent(server, {{1, 2, 3}, ip("::1"), kPort, "lo", ip("::1")}));
     const std::vector<Datagram> heard = wait_for(server);
@@ -33,7 +33,7 @@ TEST(UdpSocket, HearsIpv6AsWell) {
 
 // Relay agents put one message into another, each with its options.
 TEST(UdpSocket, TakesTheLongestDatagramOfIpv6) {
-    if (!has_ipv6()) return;
+    if (!has_ipv6()) GTEST_SKIP() << "this host has no ::1";
     auto server = udp_socket("::1", kPort);
     const Bytes longest(kMessageSizeMax6, 7);
     ASSERT_TRUE(sent(server, {longest, ip("::1"), kPort, "lo", ip("::1")}));

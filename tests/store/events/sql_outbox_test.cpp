@@ -85,8 +85,12 @@ TEST_P(SqlEventContract, ARepeatedReclaimReportsEachLeaseOnce) {
     EXPECT_EQ(texts_of(listener_->take()), EventTexts{"expired 10.0.0.1 of 1"});
 }
 
-TEST_P(SqlEventContract, ARowThatAppearsBetweenTheLockAndTheClaimIsRenewed) {
-    if (GetParam() == BedKind::Sqlite) return;  // it has one writer at a time
+/// SQLite has one writer at a time.
+class ServerEventContract : public SqlEventContract {};
+INSTANTIATE_TEST_SUITE_P(, ServerEventContract,
+                         ::testing::Values(BedKind::Postgres, BedKind::MariaDb), bed_name);
+
+TEST_P(ServerEventContract, ARowThatAppearsBetweenTheLockAndTheClaimIsRenewed) {
     subscribe(kAll4);
     watch_session();
     const auto west = bed_->store(frontend_options("west"));

@@ -117,8 +117,14 @@ TEST_P(RevisionContract, TheLoserOfARaceEditsTheWinnersRevision) {
     EXPECT_EQ(names(nullptr), "1@1 2@2 ");
 }
 
-TEST_P(RevisionContract, WritersAtTheSameTimeLoseNoChange) {
-    if (GetParam() == BedKind::Memory) return;  // it is not thread-safe
+/// The memory store is not thread-safe.
+class SqlRevisionContract : public RevisionContract {};
+INSTANTIATE_TEST_SUITE_P(, SqlRevisionContract,
+                         ::testing::Values(BedKind::Sqlite, BedKind::Postgres, BedKind::MariaDb,
+                                           BedKind::MariaDbGalera),
+                         bed_name);
+
+TEST_P(SqlRevisionContract, WritersAtTheSameTimeLoseNoChange) {
     constexpr std::uint32_t kWriters = 3, kEach = 8;
     {
         std::vector<std::jthread> writers;
