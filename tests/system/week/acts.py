@@ -25,6 +25,7 @@ def command(story: Story, name: str, arguments: dict[str, Any],
     frontend = story.random.choice(story.present())
     answer = story.site.ask(frontend, name, arguments, family, COMMAND_SECONDS) or {"result": 1, "text": "no answer"}
     story.tell(f"{name} at {frontend.name}: {answer.get('text', '')[:120]}")
+    expect(answer["result"] == 0 or not story.needs_success, f"{name} fails without a fault: {answer}")
     return frontend.name, answer.get("arguments", {}) if answer["result"] == 0 else None
 
 
@@ -32,9 +33,9 @@ def identifier_of(identity: Identity) -> dict[str, str]:
     return {"hw-address": identity.hwaddr.hex(":")} if identity.family == 4 else {"duid": identity.duid.hex(":")}
 
 
-def add_subnet(story: Story) -> int | None:
+def add_subnet(story: Story, family: int = 0) -> int | None:
     """With some clients. Returns the revision, if it was confirmed."""
-    family, number = story.random.choice((4, 6)), story.next_subnet
+    family, number = family or story.random.choice((4, 6)), story.next_subnet
     story.next_subnet += 1
     _, done = command(story, f"subnet{family}-add", {f"subnet{family}": [subnet_of(family, number)]}, family)
     if done is None:
@@ -48,8 +49,8 @@ def add_subnet(story: Story) -> int | None:
     return int(done["revision"])
 
 
-def add_subnet_and_revert(story: Story) -> None:
-    if (revision := add_subnet(story)) is None:
+def add_subnet_and_revert(story: Story, family: int = 0) -> None:
+    if (revision := add_subnet(story, family)) is None:
         return
     story.pass_time(3)
     key = next(reversed(story.audit.subnets))
@@ -62,9 +63,9 @@ def add_subnet_and_revert(story: Story) -> None:
         story.audit.subnets[key] = False
 
 
-def reserve_leased_address(story: Story) -> None:
+def reserve_leased_address(story: Story, family: int = 0) -> None:
     """Its holder must move, and so must the new client if it got another meanwhile. They must never have it at once."""
-    family = story.random.choice((4, 6))
+    family = family or story.random.choice((4, 6))
     leases = sorted(lease for lease, client in story.ledger.live() if "/" not in lease and lease not in story.ledger.reserved
                     and story.crowd.identities[client] == Identity(client, family, BRIEF_SUBNET))
     address, heir = story.random.choice(leases or [""]), story.crowd.identify(family, BRIEF_SUBNET)
@@ -80,9 +81,9 @@ def reserve_leased_address(story: Story) -> None:
     story.crowd.admit(heir)
 
 
-def lease_commands(story: Story) -> None:
+def lease_commands(story: Story, family: int = 0) -> None:
     """Adds two leases outside the pools, renames the first, and deletes the second."""
-    family = story.random.choice((4, 6))
+    family = family or story.random.choice((4, 6))
     for second in (f"lease{family}-update", f"lease{family}-del"):
         host = story.crowd.identify(family, LASTING_SUBNET)
         address, began = str(network(family, LASTING_SUBNET)[-2 - host.number]), time.time()
@@ -107,6 +108,25 @@ def reload_all(story: Story) -> None:
     for number, frontend in enumerate(story.site.frontends, 1):
         frontend.configure(story.site.own_settings(number))
         frontend.process.send(signal.SIGHUP)
+
+
+def has_reloaded(story: Story, frontend: Frontend) -> bool:
+    answer = story.site.ask(frontend, "config-get", family=4)
+    if not answer or answer["result"] != 0:
+        return False
+    return bool(answer["arguments"]["Dhcp4"]["event-subscribers"][0]["max-batch"] == story.site.batch_max())
+
+
+def rehearse(story: Story) -> None:
+    """Without a fault, commands and reloads must succeed. Otherwise one that never works would be blamed on the faults."""
+    story.tell("the operator tries each command")
+    story.needs_success = True
+    for family in (4, 6):
+        for act in (add_subnet_and_revert, reserve_leased_address, lease_commands):
+            act(story, family)
+    story.needs_success = False
+    reload_all(story)
+    until(lambda: all(has_reloaded(story, frontend) for frontend in story.site.frontends), PATIENCE, "all frontends to reload")
 
 
 def wait_for_start(story: Story, frontend: Frontend) -> None:

@@ -110,10 +110,25 @@ class Subscriber:
             self.ended[lease] = happened, event["frontend"]
 
 
+class Names:
+    """Compares the names that clients have sent with the table's. A thawed frontend may serve an old message, and so
+    bring back an old name. So a wrong name counts only if the client's next renewal does not correct it."""
+    def __init__(self, ledger: Ledger) -> None:
+        self.ledger = ledger
+        self.wrong_since: dict[tuple[str, str, str], float] = {}  # by the lease, the client's name and the table's
+
+    def compare(self, sent: dict[tuple[str, int], tuple[str, float]], table: dict[str, Row]) -> None:
+        """`sent` is what Crowd.acknowledged_names() returned before the table was read."""
+        for (lease, client), (name, when) in sent.items():
+            if (row := table.get(lease)) and row.client == client and row.name != name:
+                if when > self.wrong_since.setdefault((lease, name, row.name), time.time()):
+                    self.ledger.judge(lease, f"client {client} has renewed {lease} as {name}, but the table has {row}", None)
+
+
 class Audit:
     def __init__(self, site: Site, ledger: Ledger, crowd: Crowd) -> None:
         self.site, self.ledger, self.crowd = site, ledger, crowd
-        self.subscriber = Subscriber(ledger)
+        self.subscriber, self.clients_names = Subscriber(ledger), Names(ledger)
         self.deleted: set[tuple[str, int]] = set()  # leases that a command has deleted, with their clients
         self.added: set[str] = set()  # by commands, outside the pools
         self.added_before_loss: set[str] = set()
@@ -124,7 +139,7 @@ class Audit:
 
     def differences(self) -> set[Difference]:
         """Reports what is certainly wrong to the ledger, and returns what may only be late."""
-        before = self.ledger.live()
+        before, sent = self.ledger.live(), self.crowd.acknowledged_names()
         table = read_table(self.site)
         for (lease, client), belief in self.ledger.live().items():
             row = table.get(lease)
@@ -134,6 +149,7 @@ class Audit:
                 self.ledger.judge(lease, f"P3: client {client} has {lease}, but the table has {row}",
                                   self.ledger.why_lost(lease, belief))
         assigned = {lease: row for lease, row in table.items() if row.state == ASSIGNED}
+        self.clients_names.compare(sent, assigned)
         self.subscriber.read(self.site.webhook.log)
         return {*self.of_table(assigned), *self.of_zones(assigned), *self.of_events(assigned), *self.of_subnets(),
                 *self.of_reservations()}
@@ -207,6 +223,7 @@ class Audit:
         self.added_before_loss |= self.added
         self.deleted.clear()
         self.names.clear()
+        self.clients_names.wrong_since.clear()
         self.deleted_before_loss |= self.crowd.closed
         self.crowd.era += 1
         for condition in (events, conditions.LIMIT_EXCEEDED):

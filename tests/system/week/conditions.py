@@ -13,5 +13,6 @@ EVENTS_REFUSED = Condition("events.md", "for lack of a right or of space. Leases
 ORPHAN_OUTSIDE_POOLS = Condition("dns.md", "if they have a DHCID and an address in your pools")
 LIMIT_EXCEEDED = Condition("client-limits.md", "A live lease is never refused")
 RENEWAL_WAITS = Condition("hooks.md", "A DHCPv4 client that renews may wait until its lease ends")
+LATE_ALARM = Condition("high-availability.md", "have waited for over 60 s")
 
 ALL = [value for value in list(globals().values()) if isinstance(value, Condition)]

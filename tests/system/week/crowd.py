@@ -103,6 +103,12 @@ class Crowd:
                     if one.wants_since and one.wants_since < time.time() - seconds and not one.identity.line
                     and (one.identity.family, one.identity.subnet) not in self.closed]
 
+    def acknowledged_names(self) -> dict[tuple[str, int], tuple[str, float]]:
+        """By address and client: the name in its last request, and when that was sent. Only of clients that await no answer."""
+        with self.lock:
+            return {(lease, number): (one.name, one.first_sent) for number, one in self.clients.items() if not one.message
+                    for lease in one.leases if "/" not in lease}
+
     def renewing4(self) -> set[int]:
         with self.lock:
             return {number for number, one in self.clients.items() if one.identity.family == 4 and one.wants_renewal}

@@ -82,6 +82,7 @@ def failing_hook(story: Story) -> Iterator[None]:
 
 
 def sometimes_await_alarm(story: Story, text: str) -> None:
+    story.ledger.excused[conditions.LATE_ALARM].add(f"outage {len(story.timeline)}")
     if story.random.random() < 0.3 and not story.causes:
         with story.cause(text, grace=BACKLOG_SECONDS):
             story.pass_time(BACKLOG_SECONDS + ALARM_SECONDS + 2)

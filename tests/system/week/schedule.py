@@ -79,6 +79,8 @@ def play_week(database: str, seed: int, seconds: float, first: Sequence[Sequence
             if release:
                 play_rolling_upgrade(story)
                 story.settle()
+            acts.rehearse(story)
+            story.settle()
             later = itertools.takewhile(lambda _: time.time() < story.began + seconds, episodes(seed))
             for number, names in enumerate(itertools.chain(first, later)):
                 story.random.seed(f"{seed} {number}")

@@ -111,6 +111,9 @@ class Site(EventsLab):
         return {"client-classes": [line], "decline-probation-period": 20,
                 f"subnet{family}": [subnet_of(family, number) for number in (BRIEF_SUBNET, LASTING_SUBNET)]}
 
+    def batch_max(self) -> int:
+        return 100 + self.reloads
+
     def own_settings(self, number: int) -> Settings:
         """A frontend's file. Each reload changes the settings of the subscriber and the hook."""
         settings = self.settings(all_zones_of(self.dns))
@@ -122,7 +125,7 @@ class Site(EventsLab):
             section.update({
                 "config-control": {"use-lease-database": True}, "lease-history": {"enabled": True},
                 "event-subscribers": [{"name": "all", "url": f"http://{SERVER_NETWORK[80]}:8080/",
-                                       "secret-file": self.secret_file(), "max-batch": 100 + self.reloads}],
+                                       "secret-file": self.secret_file(), "max-batch": self.batch_max()}],
                 "packet-hook": {"program": sys.executable, "arguments": ["-I", "-S", "-c", HOOK, self.hook_fault],
                                 "on-failure": "drop", "timeout": 3000 + self.reloads}})
         if self.uses_proxy:

@@ -53,6 +53,7 @@ class Story:
         self.health: dict[str, str] = {}
         self.may_have_full_pools = False  # after-restore holds them
         self.database_is_sound = True
+        self.needs_success = False  # of the operator's commands
         self.all_ok_since = self.sound_since = self.hooks_work_since = self.looked = 0.0
         self.pool_generation, self.next_subnet = 0, 10
 

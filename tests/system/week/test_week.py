@@ -8,7 +8,7 @@ from lab.claims import expect
 from lab.process import text_of
 from lab.programs import ROOT
 from week import conditions
-from week.audit import Subscriber
+from week.audit import ASSIGNED, Names, Row, Subscriber
 from week.ledger import Ledger
 from week.schedule import play_week
 
@@ -80,6 +80,17 @@ def test_an_excuse_ends_with_its_lease_or_with_its_condition() -> None:
         ledger.refused(lease, client, "b")
     found = [lease for lease, _ in ledger.violations]
     expect(found == ["not to the rival", "unreported", "reserved"], f"the violations are {ledger.violations}")
+
+
+@case()
+def test_a_wrong_name_counts_once_it_has_outlasted_a_renewal() -> None:
+    ledger, now = Ledger(), time.time()
+    names = Names(ledger)
+    table = {lease: Row(1, ASSIGNED, now + 3600, "old", 1, True) for lease in ("ignored", "not renewed", "corrected")}
+    names.compare({(lease, 1): ("new", now - 1) for lease in table}, table)
+    table["corrected"] = Row(1, ASSIGNED, now + 3600, "new", 1, True)
+    names.compare({(lease, 1): ("new", now - 1 if lease == "not renewed" else now + 600) for lease in table}, table)
+    expect([lease for lease, _ in ledger.violations] == ["ignored"], f"the violations are {ledger.violations}")
 
 
 @case()
