@@ -123,10 +123,8 @@ def replicas(options: Options) -> Iterator[Step]:
     yield Step("the pages' commands", [*cases, "setup_scripts.", "patroni_page.", "two_hosts."])
     yield Step("replicas that lag", [*cases, "[patroni]", "[postgres]", "[mariadb]"], HOUR + 300 * options.kills,
                {"LAB_KILLS": str(options.kills)})
-    if why := mysql_server.install():
-        print(f"==> soak: replicas: skipped on MySQL: {why}", flush=True)
-    else:
-        yield Step("a replica of MySQL", [*cases, "[mysql]"], environment={"LEASEHOLD_MYSQL": str(mysql_server.folder())})
+    yield Step("a replica of MySQL", [*cases, "[mysql]"], obstacle=mysql_server.install(),
+               environment={"LEASEHOLD_MYSQL": str(mysql_server.folder())})
 
 
 def released(_: Options) -> Iterator[Step]:

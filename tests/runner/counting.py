@@ -51,13 +51,14 @@ class Tally:
         return self
 
 
-def by_exit_code(name: str, command: Command, seconds_max: float, expected: int = 0) -> Tally:
-    """One case: the program exits with the expected code."""
+def by_exit_code(name: str, command: Command, seconds_max: float, finding: str = "") -> Tally:
+    """One case: the program exits with 0. With `finding` it must print that text and exit with 1."""
     result = run(name, command, seconds_max)
-    tally = Tally(passed=int(result.code == expected), processor_seconds=result.processor_seconds)
-    if not tally.passed:
+    has_passed = result.code == (1 if finding else 0) and finding in result.output
+    tally = Tally(passed=int(has_passed), processor_seconds=result.processor_seconds)
+    if not has_passed:
         tally.show(result.output, 200)
-        tally.fail(f"{name} {result.ending}" + (f", but had to exit with {expected}" if expected else ""))
+        tally.fail(f"{name} {result.ending}" + (f", but had to print '{finding}' and exit with 1" if finding else ""))
     return tally
 
 

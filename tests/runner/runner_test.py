@@ -41,8 +41,10 @@ class Counting(unittest.TestCase):
         tally = counted("echo passed only at its second try: a.b; echo 2 passed, 0 failed")
         self.assertEqual((tally.text(), tally.notes), ("2 passed, 0 failed", ["passed only at its second try: a.b"]))
 
-    def test_a_program_that_must_fail_may_not_pass(self) -> None:
-        self.assertEqual(by_exit_code("runner-test-sample", ["true"], 120, expected=1).failed, 1)
+    def test_a_program_that_must_fail_has_to_do_so_for_the_right_reason(self) -> None:
+        scripts = ("echo found", "echo other; exit 1", "echo found; exit 2", "echo found; exit 1")
+        passed = [by_exit_code("runner-test-sample", ["sh", "-c", script], 120, finding="found").passed for script in scripts]
+        self.assertEqual(passed, [0, 0, 0, 1])
 
     def test_processor_time_includes_children(self) -> None:
         burn = f"{sys.executable} -c 'import time\nwhile time.process_time() < 0.2: pass'; true"
@@ -121,6 +123,13 @@ class SoakSteps(unittest.TestCase):
     def test_old_programs_are_not_tested_after_a_failed_build(self) -> None:
         self.assertEqual(self.soak(Step("build", ["false"], builds=True), Step("test", ["true"])),
                          "0 passed, 1 failed, 1 skipped")
+
+    def test_a_step_that_cannot_run_here_is_skipped(self) -> None:
+        self.assertEqual(self.soak(Step("test", ["true"], obstacle="no server")), "0 passed, 0 failed, 1 skipped")
+
+    def test_a_filter_that_matches_no_test_fails(self) -> None:
+        step = Step("test", ["echo", "[==========] 0 tests from 0 test suites ran. (0 ms total)"])
+        self.assertEqual(self.soak(step), "0 passed, 1 failed")
 
     def test_a_build_is_no_passed_check(self) -> None:
         self.assertEqual(self.soak(Step("build", ["true"], builds=True)), "0 passed, 0 failed")

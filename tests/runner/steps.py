@@ -15,6 +15,7 @@ from runner.process import ROOT, Command, run
 
 # As our own runners and GoogleTest say it.
 SKIPPED = re.compile(r"^(?:skipped: (.*)|\[  SKIPPED \] (\d+ tests?)\b.*)", re.MULTILINE)
+NO_GTEST_RAN = re.compile(r"^\[=+\] 0 tests from 0 test suites ran", re.MULTILINE)
 # A step ends even if the soak is killed.
 WITH_PARENT = ["setpriv", "--pdeathsig", "TERM"]
 # These variables change what a step checks.
@@ -28,6 +29,7 @@ class Step:
     seconds_max: float = 3600
     environment: dict[str, str] = dataclasses.field(default_factory=dict)
     builds: bool = False  # or installs: it checks nothing
+    obstacle: str = ""  # why this machine cannot run it
 
 
 def code_under_test() -> str:
@@ -53,7 +55,9 @@ class Soak:
         is_built = True
         for step in steps:
             title = f"{part}: {step.name}"
-            if step.builds:
+            if step.obstacle:
+                self.tally.skip(f"{title}: {step.obstacle}")
+            elif step.builds:
                 is_built = self.run_step(title, step)
             elif is_built:
                 self.run_step(title, step)
@@ -86,10 +90,11 @@ class Soak:
         start = time.monotonic()
         result = run(f"soak {title}", [*WITH_PARENT, *step.command], step.seconds_max, step.environment, shown=True)
         seconds = time.monotonic() - start
-        verdict = "done" if result.code == 0 else f"FAILED, it {result.ending}"
+        failure = result.ending if result.code != 0 else "found no test" if NO_GTEST_RAN.search(result.output) else ""
+        verdict = f"FAILED, it {failure}" if failure else "done"
         print(f"==> soak: {title}: {verdict} ({seconds:.0f} s)", flush=True)
         self.minutes["builds" if step.builds else "checks"] += seconds / 60
-        return result.output if result.code == 0 else None
+        return None if failure else result.output
 
     def remember(self, fingerprint: str, skipped: list[str] | None) -> None:
         self.passed.pop(fingerprint, None)

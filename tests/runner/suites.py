@@ -120,19 +120,17 @@ def talks(choice: Choice) -> Plan:
 
 def simulator(choice: Choice) -> Plan:
     """Names are scenarios. ./dev soak runs many more seeds."""
-    def simulate(name: str, *words: str, expected: int = 0) -> tuple[str, Job]:
-        return name, partial(by_exit_code, name, [BIN / "simulate", *words], 1800, expected)
+    def simulate(name: str, *words: str, finding: str = "") -> tuple[str, Job]:
+        return name, partial(by_exit_code, name, [BIN / "simulate", *words], 1800, finding)
 
     jobs = [simulate(f"simulate-{name}", "--scenario", name, "--seeds", "1..20") for name in choice.names or ["all"]]
     if not choice.names:
-        # The simulator must be able to fail: without the claim's condition, a seed must find a broken promise.
-        jobs.append(simulate("simulate-break-claim", "--scenario", "contention", "--break", "claim", expected=1))
-        jobs.append(simulate("simulate-break-outbox", "--scenario", "everything", "--break", "outbox", expected=1))
-        jobs.append(simulate("simulate-break-revocation", "--scenario", "stalled-commits", "--break", "revocation", expected=1))
-        jobs.append(simulate("simulate-break-repair", "--scenario", "failover", "--break", "repair", expected=1))
-        jobs.append(simulate("simulate-break-refusal", "--scenario", "failover", "--break", "refusal", expected=1))
-        for part in ("revision-check", "revision-race", "revision-read"):
-            jobs.append(simulate(f"simulate-break-{part}", "--scenario", "revisions", "--break", part, expected=1))
+        # The oracle must be able to fail: without each of these parts, a seed must break a promise. The exit code does not
+        # show that, because a scenario also fails if it never uses the part.
+        scenarios = {"claim": "contention", "outbox": "everything", "revocation": "stalled-commits", "repair": "failover",
+                     "refusal": "failover", **dict.fromkeys(("revision-check", "revision-race", "revision-read"), "revisions")}
+        jobs += [simulate(f"simulate-break-{part}", "--scenario", scenario, "--break", part, finding=f"FAIL {scenario}, seed ")
+                 for part, scenario in scenarios.items()]
     return Plan(["simulate"], dict(jobs))
 
 

@@ -221,6 +221,7 @@ def main():
         if not any(has_word(mutation, word) for mutation in chosen):
             parser.error(f"no rule or test has {word}")
     faults = {mutation["number"]: fault_of_text(mutation) for mutation in chosen}
+    tried = []
     if not options.check:
         tried = [mutation for mutation in chosen if not faults[mutation["number"]]]
         if options.changed:
@@ -230,7 +231,9 @@ def main():
     failed = [mutation for mutation in chosen if faults[mutation["number"]]]
     for mutation in failed:
         print(f"FAIL tests/talks/mutations.txt:{mutation['number']}: {mutation['rule']}: {faults[mutation['number']]}")
-    print(f"{len(chosen) - len(failed)} passed, {len(failed)} failed")
+    # A rule passes only if it was tried. The check of all texts is one more case.
+    passed = sum(not faults[mutation["number"]] for mutation in tried) + (not any(map(fault_of_text, chosen)))
+    print(f"{passed} passed, {len(failed)} failed")
     return 1 if failed or not chosen else 0
 
 

@@ -55,7 +55,9 @@ class Booted:
         for _ in range(240):
             if not self.process.alive:
                 return False
-            if self.init() and "running" in self.run("systemctl", "is-system-running", "--wait", seconds=120, check=False):
+            state = self.run("systemctl", "is-system-running", "--wait", seconds=120, check=False) if self.init() else ""
+            # A failed unit makes it degraded. That may be ours, so the case must not be skipped.
+            if "running" in state or "degraded" in state:
                 return True
             time.sleep(0.5)
         return False
