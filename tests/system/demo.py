@@ -26,7 +26,7 @@ from lab.doorway import Doorway  # noqa: E402
 from lab.lab import SERVER_NETWORK  # noqa: E402
 from lab.lab6 import SERVERS as NETWORK6, Lab6, configuration6  # noqa: E402
 from lab.programs import missing  # noqa: E402
-from lab.wire.service import first_said, longest_wait, one_answer_each  # noqa: E402
+from lab.wire.service import before_kill, first_said, longest_wait, one_answer_each  # noqa: E402
 from lab.wire.story import Story  # noqa: E402
 
 FRONTENDS = 3
@@ -223,9 +223,9 @@ def cross_check(lab, story, calm_until):
     messages, leases = story.messages(), lab.database.leases()
     exactly_what_was_acked(messages, leases)
     heard = acks(messages)
-    calm = lambda messages: [one for one in messages if one.time < calm_until]
-    count = one_answer_each(calm(messages), calm(lab.server_capture.messages()))
-    one_answer_each(calm(messages), calm(messages))
+    calm = before_kill(messages, messages, calm_until)
+    count = one_answer_each(calm, before_kill(lab.server_capture.messages(), messages, calm_until))
+    one_answer_each(calm, calm)
     print(f"{len(heard)} ACKs were heard by clients, "
           f"for {len({ack.yiaddr for ack in heard})} leases; "
           f"{len(in_use(leases))} leases stand in the table: the same.\n"

@@ -8,7 +8,7 @@ from lab.databases.database import Lease
 from lab.wire import gossip
 from lab.wire.dhcp import LIFETIME, SERVER_ID, TYPE, Message
 from lab.wire.service import acks_asked_since, first_said, longest_gap, longest_wait, one_answer_each, says_nothing_of_leases
-from lab.wire.service import start_of_calm
+from lab.wire.service import before_kill, start_of_calm
 from lab_checks.test_readers import KEY, datagram, update
 
 NOW = 1_800_000_000.0
@@ -91,6 +91,14 @@ def test_two_answers_to_one_question_are_found_and_so_is_none():
     fails(one_answer_each, bound, [*bound, answers("ACK", 0.31, xid=2)])
     fails(one_answer_each, bound, bound[:-1])
     fails(one_answer_each, [], [])
+
+
+@case()
+def test_only_a_question_just_before_a_kill_may_go_unanswered() -> None:
+    bound = [asks("REQUEST", 0), answers("ACK", 0.1)]
+    heard = [*bound, asks("REQUEST", 2, "b"), asks("REQUEST", 3.9), asks("REQUEST", 5, "c")]
+    kept = before_kill(heard, heard, NOW + 4)
+    expect(kept == [*bound, asks("REQUEST", 2, "b")], f"{kept}")
 
 
 @case()

@@ -189,16 +189,17 @@ def test_a_client_is_traced_by_whichever_frontend_hears_it(database):
         def lines_of(frontend, hwaddr):
             return [line for line in frontend.output().splitlines() if hwaddr in line and "DEBUG" in line]
 
-        def both_tell():
+        words = ("DHCP4_PACKET_RECEIVED", "DHCP4_SUBNET_SELECTED", "LEASEHOLD_LEASES_FOUND", "DHCP4_PACKET_SEND",
+                 "HA_BUFFER4_RECEIVE_NOT_FOR_US")
+
+        def both_tell() -> bool:
+            """The trace may reach a frontend in the middle of a message, so the client keeps asking."""
             for frontend in lab.frontends:
                 sender.send(frontend.address, [discover(number, sender.address) for number in (1, 2)])
-            return all(lines_of(frontend, client) for frontend in lab.frontends)
+            told = ["\n".join(lines_of(frontend, client)) for frontend in lab.frontends]
+            return all(told) and all(word in "".join(told) for word in words)
 
-        until(both_tell, PATIENCE, "both frontends to tell of the client")
-        for word in ("DHCP4_PACKET_RECEIVED", "DHCP4_SUBNET_SELECTED", "LEASEHOLD_LEASES_FOUND", "DHCP4_PACKET_SEND",
-                     "HA_BUFFER4_RECEIVE_NOT_FOR_US"):
-            until(lambda: any(word in line for frontend in lab.frontends for line in lines_of(frontend, client)), PATIENCE,
-                  f"a frontend to say {word}")
+        until(both_tell, PATIENCE, f"both frontends to tell of the client, with {', '.join(words)}")
         print("\n".join(line for frontend in lab.frontends for line in lines_of(frontend, client)))
         expect(not any(lines_of(frontend, nobody) for frontend in lab.frontends), "another client is traced")
         ask_unix(path, "trace-client", arguments={"hw-address": client, "max-period": 0})

@@ -14,6 +14,7 @@ ASKS_FOR = {answer: ask for ask, answers in ANSWERS.items() for answer in answer
 PIECE = 0.25
 # … more than this part of what was asked got no answer.
 UNANSWERED_MAX = 0.05
+IN_FLIGHT_SECONDS = 1
 
 
 def one_answer_each(asked, heard):
@@ -56,6 +57,13 @@ def waits(messages):
             asked = waiting.pop(one.hwaddr)
             found.append(Wait(asked, one, one.time - asked.time))
     return found + [Wait(asked, None, messages[-1].time - asked.time) for asked in waiting.values()]
+
+
+def before_kill(messages: list[Message], heard_by_clients: list[Message], killed: float) -> list[Message]:
+    """Leaves out a question that was still in flight when a frontend was killed."""
+    in_flight = {wait.asked.hwaddr: wait.asked.time for wait in waits([one for one in heard_by_clients if one.time < killed])
+                 if wait.answer is None and wait.asked.time > killed - IN_FLIGHT_SECONDS}
+    return [one for one in messages if one.time < in_flight.get(one.hwaddr, killed)]
 
 
 def longest_wait(messages, since=0):
