@@ -264,7 +264,10 @@ class PostgresSession final : public Session {
         SessionResult<Answer> answer = caught(commits, call);
         connection_->alarm->clear();
         if (answer) return answer;
-        if (answer.error().kind == Kind::Lost || answer.error().kind == Kind::InDoubt) {
+        // If memory ran out in a pipeline, the next one would commit its first statements.
+        const bool is_half_sent = PQpipelineStatus(&connection_->server.raw()) != PQ_PIPELINE_OFF;
+        const Kind kind = answer.error().kind;
+        if (kind == Kind::Lost || kind == Kind::InDoubt || is_half_sent) {
             in_transaction_ = false;
             connection_.reset();
         }
