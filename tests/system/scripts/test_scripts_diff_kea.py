@@ -66,6 +66,9 @@ class Side:
             answer = ask_unix(os.path.join(self.folder, "control"), command, arguments=json.loads(arguments))
             expect(answer["result"] == 0, f"{label}: {answer}")
             return
+        if label == "registered":
+            # Kea 3.0's memfile refuses the next step, which repeats this one, unless both fall into the same second.
+            until(lambda: time.time() % 1 < 0.1, PATIENCE, "the start of a second", pause=0.01)
         exchange(self.talk, line)
         self.labels[self.talk.count] = label
 
