@@ -52,6 +52,12 @@ struct DatabaseConfig {
     std::optional<std::uint32_t> max_reconnect_tries;
     std::optional<std::uint32_t> reconnect_wait_ms;
     std::optional<OnFail> on_fail;
+
+    /// Nothing: no limit.
+    std::optional<std::uint32_t> reconnect_tries_max() const {
+        return reconnect_wait_ms == 0U ? 0U : max_reconnect_tries;
+    }
+    bool exits_after_last_try() const { return on_fail != OnFail::ServeRetryContinue; }
     bool operator==(const DatabaseConfig&) const = default;
 };
 

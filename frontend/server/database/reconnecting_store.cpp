@@ -22,14 +22,12 @@ OpenStore store_opener(MakeStores make, SessionPurpose purpose) {
 
 ReconnectPlan ReconnectPlan::of(const DatabaseConfig& database) {
     ReconnectPlan plan;
-    plan.tries_max = database.max_reconnect_tries;
-    if (database.reconnect_wait_ms == 0U) {
-        plan.tries_max = 0;
-    } else if (database.reconnect_wait_ms) {
+    plan.tries_max = database.reconnect_tries_max();
+    if (database.reconnect_wait_ms && *database.reconnect_wait_ms > 0) {
         plan.wait_min = plan.wait_max = milliseconds(*database.reconnect_wait_ms);
     }
     plan.takes_turns = !database.max_reconnect_tries && !database.reconnect_wait_ms;
-    plan.may_exit = database.on_fail != OnFail::ServeRetryContinue;
+    plan.may_exit = database.exits_after_last_try();
     plan.stops_service = database.on_fail == OnFail::StopRetryExit;
     return plan;
 }

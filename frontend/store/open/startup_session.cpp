@@ -5,9 +5,8 @@
 namespace leasehold {
 
 std::chrono::seconds startup_check_limit(const DatabaseConfig& database) {
-    const bool has_few_tries = database.max_reconnect_tries || database.reconnect_wait_ms == 0U;
     const bool may_exit = database.retry_on_startup == false ||
-                          (has_few_tries && database.on_fail != OnFail::ServeRetryContinue);
+                          (database.reconnect_tries_max() && database.exits_after_last_try());
     // PostgreSQL's check of the schema waits up to a minute for a migration's locks.
     return std::chrono::seconds(may_exit ? 70 : 10);
 }
