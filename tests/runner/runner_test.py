@@ -18,6 +18,7 @@ from runner.counting import Tally, by_exit_code, by_last_line  # noqa: E402
 from runner.process import ROOT  # noqa: E402
 from runner.schedule import Schedule  # noqa: E402
 from runner.steps import Soak, Step, code_under_test  # noqa: E402
+from talks.mutate import fault_of_finding  # noqa: E402
 
 
 def counted(script: str, seconds_max: float = 120) -> Tally:
@@ -45,6 +46,10 @@ class Counting(unittest.TestCase):
         scripts = ("echo found", "echo other; exit 1", "echo found; exit 2", "echo found; exit 1")
         passed = [by_exit_code("runner-test-sample", ["sh", "-c", script], 120, finding="found").passed for script in scripts]
         self.assertEqual(passed, [0, 0, 0, 1])
+
+    def test_the_bad_week_catches_a_mutation_only_by_the_violation_that_it_causes(self) -> None:
+        findings = ("", "Violation: seed 1: P8: a client gets no lease", "Violation: seed 1: P9: the zones lack a name")
+        self.assertEqual([not fault_of_finding({"finds": "P9:"}, found) for found in findings], [False, False, True])
 
     def test_processor_time_includes_children(self) -> None:
         burn = f"{sys.executable} -c 'import time\nwhile time.process_time() < 0.2: pass'; true"

@@ -8,6 +8,7 @@ import argparse
 import concurrent.futures
 import json
 import os
+import re
 import shlex
 import subprocess
 import sys
@@ -44,7 +45,8 @@ def read_mutations():
     if block:
         mutations.append(block)
     for block in mutations:
-        missing = {"rule", "in", "line", "off", next((kind for kind in KINDS if kind in block), "talk")} - block.keys()
+        kind = next((kind for kind in KINDS if kind in block), "talk")
+        missing = {"rule", "in", "line", "off", kind, *(["finds"] if kind == "week" else [])} - block.keys()
         if missing:
             sys.exit(f"mutations.txt:{block['number']}: lacks {', '.join(sorted(missing))}")
     return mutations
@@ -135,8 +137,14 @@ def fault_of_text(mutation):
     return "" if "talk" not in mutation or talk_of(mutation).exists() else f"there is no talk {talk_of(mutation).name}"
 
 
+def fault_of_finding(mutation: dict[str, str], found: str) -> str:
+    """A starved cluster breaks promises too, so only the violation that the rule prevents counts."""
+    if not found:
+        return "the bad week finds nothing without the rule"
+    return "" if re.search(mutation["finds"], found) else f"the bad week fails, but not with '{mutation['finds']}': {found}"
+
+
 def fault_of_week(mutation, program):
-    """Only a violation counts, not a lab that does not work."""
     with tempfile.TemporaryDirectory() as folder:
         os.chmod(folder, 0o755)
         (Path(folder) / "leasehold").symlink_to(program)
@@ -146,7 +154,7 @@ def fault_of_week(mutation, program):
                               env={**os.environ, **settings}, capture_output=True, text=True, timeout=3 * SECONDS_MAX)
     found = next((line.strip() for line in done.stdout.splitlines() if "Violation: seed" in line), "")
     print(f"{mutation['rule']}: {found or done.stdout[-2000:]}")
-    return "" if found else "the bad week finds nothing without the rule"
+    return fault_of_finding(mutation, found)
 
 
 def fault_of_run(mutation, build, entry, rest):
