@@ -4,6 +4,7 @@
 // proves nothing: a primary shows rows that its synchronous standby never received, and a failover
 // loses them. Belongs to the session's thread.
 
+#include "base/backoff.h"
 #include "base/result.h"
 #include "store/session.h"
 
@@ -21,10 +22,13 @@ class CommitReconnector {
     Result<void> reconnect(const SessionError& error);
 
   private:
+    void pause();
+
     Session& session_;
     Session::Deadline deadline_;
     bool in_doubt_ = false;
     unsigned lost_connections_ = 0;
+    Backoff backoff_{milliseconds(10), milliseconds(200)};
 };
 
 }  // namespace leasehold

@@ -184,7 +184,13 @@ class MySqlSession final : public Session {
     SessionResult<Answer> guarded(const Call& call, bool commits, int* code) {
         if (!connected()) return not_connected();
         connection_.alarm->set(deadline_);
-        SessionResult<Answer> answer = caught(call, commits, code);
+        SessionResult<Answer> answer;
+        try {
+            answer = caught(call, commits, code);
+        } catch (const std::bad_alloc&) {
+            drop();
+            return tl::unexpected(out_of_memory(where_, commits));
+        }
         connection_.alarm->clear();
         if (answer) return answer;
         const Kind kind = answer.error().kind;
@@ -204,6 +210,8 @@ class MySqlSession final : public Session {
             return tl::unexpected(
                 SessionError{kind, where_ + (late ? "no answer in time: " : "") + error.what(),
                              mysql_error_cause(error.getErrorCode(), error.what())});
+        } catch (const std::bad_alloc&) {
+            throw;
         } catch (const std::exception& error) {
             return tl::unexpected(SessionError{Kind::Unusable, where_ + error.what()});
         }

@@ -253,6 +253,11 @@ class PostgresSession final : public Session {
         return to.prepared.emplace(&statement, Prepared{std::move(types)}).first->second;
     }
 
+    void drop() {
+        in_transaction_ = false;
+        connection_.reset();
+    }
+
     /// Runs a statement up to the deadline. `commits`: once it is sent it may be durable, whatever
     /// becomes of the connection.
     template <class Call>
@@ -261,16 +266,19 @@ class PostgresSession final : public Session {
             return tl::unexpected(SessionError{Kind::Lost, where_ + "not connected"});
         }
         connection_->alarm->set(deadline_);
-        SessionResult<Answer> answer = caught(commits, call);
+        SessionResult<Answer> answer;
+        try {
+            answer = caught(commits, call);
+        } catch (const std::bad_alloc&) {
+            drop();
+            return tl::unexpected(out_of_memory(where_, commits));
+        }
         connection_->alarm->clear();
         if (answer) return answer;
-        // If memory ran out in a pipeline, the next one would commit its first statements.
+        // The next pipeline would commit the first statements of an unfinished one.
         const bool is_half_sent = PQpipelineStatus(&connection_->server.raw()) != PQ_PIPELINE_OFF;
         const Kind kind = answer.error().kind;
-        if (kind == Kind::Lost || kind == Kind::InDoubt || is_half_sent) {
-            in_transaction_ = false;
-            connection_.reset();
-        }
+        if (kind == Kind::Lost || kind == Kind::InDoubt || is_half_sent) drop();
         return answer;
     }
 
@@ -307,6 +315,8 @@ class PostgresSession final : public Session {
             return failed(kind_of(error.sqlstate()), error, error.sqlstate() == kReadOnly);
         } catch (const pqxx::failure& error) {
             return failed(Kind::Lost, error);
+        } catch (const std::bad_alloc&) {
+            throw;
         } catch (const std::exception& error) {
             return failed(Kind::Unusable, error);
         }

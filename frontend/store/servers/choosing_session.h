@@ -19,6 +19,13 @@ struct ServerDriver {
     std::unique_ptr<Session> (*make)(DatabaseConfig, ConnectTarget) = nullptr;
 };
 
+/// The error of a driver's call that ran out of memory, and has dropped its connection. The server
+/// has refused nothing, so the call may be repeated. `commits`: it may have been committed already.
+inline SessionError out_of_memory(const std::string& where, bool commits) {
+    return {commits ? SessionError::Kind::InDoubt : SessionError::Kind::Lost,
+            where + "this process ran out of memory; give it more"};
+}
+
 /// The session is not connected yet, and belongs to one thread.
 std::unique_ptr<Session> make_choosing_session(DatabaseConfig database, ServerDriver driver);
 

@@ -1,8 +1,9 @@
-// A PostgreSQL session that runs out of memory. This file replaces operator new for the whole test
+// A session that runs out of memory. This file replaces operator new for the whole test
 // program, except with a sanitizer, which brings its own.
 
 #include <cstdlib>
 #include <new>
+#include <optional>
 #include <utility>
 
 #include "store/sql/statement.h"
@@ -31,40 +32,62 @@ void operator delete(void* memory, std::size_t /*size*/) noexcept { std::free(me
 namespace leasehold::test {
 namespace {
 
-/// Returns false if the statements needed no more than so many allocations.
-bool runs_out_of_memory(Session& session, std::span<const BoundStatement> steps, int allocations) {
+struct StarvedCall {
+    bool ran_out = false;
+    std::optional<SessionResult<Answer>> result;  ///< none if the call threw
+};
+
+/// Lets the allocation after so many fail.
+StarvedCall run_starved(Session& session, std::span<const BoundStatement> steps, int allocations) {
+    StarvedCall call;
     allocations_until_failure = allocations;
     try {
-        (void)session.run_together(steps);
+        call.result = session.run_together(steps);
     } catch (const std::bad_alloc&) {
-        return true;
+        session.rollback();  // as Database does
     }
-    return std::exchange(allocations_until_failure, -1) < 0;
+    call.ran_out = std::exchange(allocations_until_failure, -1) < 0;
+    return call;
 }
 
-TEST(PostgresMemory, NoLaterPipelineCommitsHalfOfAFailedTransaction) {
+using SessionMemory = ::testing::TestWithParam<BedKind>;
+
+TEST_P(SessionMemory, AFailedAllocationCommitsAllOrNothingAndSaysWhatIsKnown) {
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
     GTEST_SKIP() << "with a sanitizer, no allocation can be made to fail";
 #endif
     static constexpr Statement kInsert = {{"insert_half", true, "half:bigint"},
-                                          "INSERT INTO halves VALUES ($half)"};
+                                          "INSERT INTO halves VALUES ($half) RETURNING half"};
     static constexpr Statement kClear = {{"clear_halves", true}, "DELETE FROM halves RETURNING 1"};
-    const auto bed = make_bed(BedKind::Postgres);
+    const auto bed = make_bed(GetParam());
     bed->sql("CREATE TABLE halves (half bigint)");
     const std::vector<BoundStatement> both(2, {&kInsert, scalars_of({std::int64_t{1}})});
     const std::vector<BoundStatement> clear = {{&kClear, {}}};
     const auto session = bed->session();
-    int allocations = 0;
-    for (bool has_failed = true; has_failed && allocations < 1000; ++allocations) {
+    int errors = 0;
+    for (int allocations = 0; allocations < 1000; ++allocations) {
+        SCOPED_TRACE(allocations);
         // This prepares both statements.
         ASSERT_TRUE(session->run_together(both) && session->run_together(clear));
-        has_failed = runs_out_of_memory(*session, both, allocations);
+        const StarvedCall call = run_starved(*session, both, allocations);
+        if (!call.ran_out) break;
         ASSERT_TRUE(session->connected() || session->connect());
-        EXPECT_NE(session->run_together(clear).value().rows.size(), 1U) << allocations;
+        const std::size_t written = session->run_together(clear).value().rows.size();
+        EXPECT_NE(written, 1U);
+        if (!call.result || *call.result) continue;
+        ++errors;
+        // After any other kind, the outbox would commit the leases without their events.
+        const SessionError& error = call.result->error();
+        EXPECT_TRUE(error.kind == SessionError::Kind::InDoubt ||
+                    (error.kind == SessionError::Kind::Lost && written == 0))
+            << error.message;
     }
-    EXPECT_GT(allocations, 1) << "no allocation has failed";
+    EXPECT_GT(errors, 0) << "no allocation has failed";
     bed->sql("DROP TABLE halves");
 }
+
+INSTANTIATE_TEST_SUITE_P(, SessionMemory, ::testing::Values(BedKind::Postgres, BedKind::MariaDb),
+                         bed_name);
 
 }  // namespace
 }  // namespace leasehold::test
