@@ -3,7 +3,6 @@
 #include <cppconn/connection.h>
 #include <cppconn/exception.h>
 #include <mysql_driver.h>
-#include <sys/socket.h>
 
 #include <algorithm>
 #include <mutex>
@@ -34,8 +33,8 @@ constexpr auto kSyncWait = "SET SESSION wsrep_sync_wait = 1";
 constexpr auto kIdleTransactions = "SET SESSION idle_transaction_timeout = 10";
 constexpr int kUnknownVariable = 1193;
 
-/// The driver does not tell its socket: it is the one that was not there before, if sessions
-/// connect one after the other. There is one driver in a process, so one lock.
+/// Until the server has greeted, the driver's socket can only be recognised by being new. So the
+/// sessions of a process connect one after the other.
 std::timed_mutex& connecting() {
     static std::timed_mutex lock;
     return lock;
@@ -72,13 +71,17 @@ SilentTargets& silent_targets() {
     return silent;
 }
 
-/// The driver's socket, which is the one that was not there `before`. -1: there is none.
-int new_socket_to(const DatabaseHost& host, const std::vector<OwnSocket>& before) {
-    int found = -1;
-    for (const OwnSocket& socket : own_sockets_to(host.name, host.port)) {
-        if (!std::ranges::binary_search(before, socket)) found = socket.descriptor;
-    }
-    return found;
+/// Returns nothing if it cannot be told from a socket that another thread has connected meanwhile.
+std::optional<OwnSocket> drivers_socket(const DatabaseHost& host,
+                                        const std::vector<OwnSocket>& before,
+                                        const MySqlGreeting& greeting) {
+    std::vector<OwnSocket> sockets = own_sockets_to(host.name, host.port);
+    const int greeted = greeting.descriptor();
+    std::erase_if(sockets, [&](const OwnSocket& socket) {
+        return std::ranges::binary_search(before, socket) ||
+               (greeted >= 0 && socket.descriptor != greeted);
+    });
+    return sockets.size() == 1 ? std::optional(sockets.front()) : std::nullopt;
 }
 
 sql::SQLString driver_text(const std::string& text) { return {text.data(), text.size()}; }
@@ -166,16 +169,16 @@ SessionResult<MySqlConnection> connect_mysql(const DatabaseConfig& database,
     std::unique_lock lock(connecting(), std::defer_lock);
     if (!lock.try_lock_until(until)) return lost("other sessions take too long to connect");
     const std::vector<OwnSocket> before = own_sockets_to(target.host.name, target.host.port);
+    MySqlGreeting greeting(database.tls.effective_mode().value_or(SslMode::Disable));
+    // If the alarm finds no socket, the attempt ends at the greeting or by the driver's own
+    // timeout.
     const auto timeout = Alarm::make([&] {
-        const int socket = new_socket_to(target.host, before);
-        if (socket >= 0) shutdown(socket, SHUT_RDWR);
+        greeting.expire();
+        if (const auto socket = drivers_socket(target.host, before, greeting)) socket->shut_down();
     });
     if (!timeout) return lost(timeout.error().message);
     (*timeout)->set(until);
     MySqlConnection made;
-    std::optional<MySqlGreeting> greeting;
-    const auto mode = database.tls.effective_mode().value_or(SslMode::Disable);
-    if (mode != SslMode::Disable) greeting.emplace(mode);
     try {
         sql::ConnectOptionsMap options = connect_options(database, target, until);
         made.driver.reset(sql::mysql::get_mysql_driver_instance()->connect(options));
@@ -187,14 +190,14 @@ SessionResult<MySqlConnection> connect_mysql(const DatabaseConfig& database,
         return lost(error.what());
     }
     silent_targets().note(target, false);
-    const int socket = new_socket_to(target.host, before);
-    if (socket < 0) {
+    const auto socket = drivers_socket(target.host, before, greeting);
+    if (!socket) {
         return lost(
             "connected by a socket that cannot be told from others, so that no call would have a "
             "deadline: name the host by its address");
     }
     // Still under the lock, or the next session would take the alarm's descriptor for its own.
-    auto alarm = Alarm::for_socket(socket);
+    auto alarm = Alarm::for_socket(socket->descriptor);
     if (!alarm) return lost(alarm.error().message);
     made.alarm = std::move(*alarm);
     return made;

@@ -1,15 +1,18 @@
 #include "store/mysql/mysql_greeting.h"
 
+#include <sys/socket.h>
+
 #include <algorithm>
 #include <mutex>
 #include <optional>
 
 #include "base/check.h"
 
-// Two functions of libmariadb, which the driver is made of. Its headers are in a package of their
+// Functions of libmariadb, on which the driver is built. Its headers are in a package of their
 // own, which nothing else here needs.
 struct st_mysql;
 extern "C" {
+int mysql_get_socket(st_mysql* connection);
 int mysql_options(st_mysql* connection, int option, const void* value);
 /// `heard` is called with all that connections read (direction 0) and write.
 int ma_pvio_register_callback(char on, void (*heard)(int direction, st_mysql* connection,
@@ -30,6 +33,7 @@ constexpr std::size_t kReadMax = 65536;
 
 struct Waiting {
     SslMode wanted = SslMode::VerifyFull;
+    MySqlGreeting* greeting = nullptr;
     Bytes read;
 };
 
@@ -56,17 +60,19 @@ void loosen(st_mysql* connection, SslMode wanted, bool tls) {
 }
 
 void hear(int direction, st_mysql* connection, const unsigned char* data, std::size_t size) {
-    if (!waiting() || direction != 0 || size > kReadMax) return;  // -1: nothing was read
-    Bytes& read = waiting()->read;
+    std::optional<Waiting>& state = waiting();
+    if (!state || direction != 0 || size > kReadMax) return;  // -1: nothing was read
+    state->greeting->note_socket(mysql_get_socket(connection));
+    if (state->wanted == SslMode::Disable) return;
+    Bytes& read = state->read;
     read.insert(read.end(), data, data + size);
     if (read.size() < kHeaderSize) return;
     const std::size_t length =
         std::size_t{read[0]} | std::size_t{read[1]} << 8U | std::size_t{read[2]} << 16U;
     if (read.size() < kHeaderSize + length && read.size() <= kReadMax) return;
     const ByteView packet = ByteView(read).subspan(kHeaderSize);
-    loosen(connection, waiting()->wanted,
-           offers_tls(packet.first(std::min(length, packet.size()))));
-    waiting().reset();
+    loosen(connection, state->wanted, offers_tls(packet.first(std::min(length, packet.size()))));
+    state.reset();
 }
 
 }  // namespace
@@ -75,10 +81,15 @@ MySqlGreeting::MySqlGreeting(SslMode wanted) {
     static std::once_flag once;
     std::call_once(once, [] { ma_pvio_register_callback(1, hear); });
     check(!waiting(), "two connections wait for a greeting in one thread");
-    waiting() = {wanted, {}};
+    waiting() = {wanted, this, {}};
 }
 
 MySqlGreeting::~MySqlGreeting() { waiting().reset(); }
+
+void MySqlGreeting::note_socket(int descriptor) {
+    descriptor_ = descriptor;
+    if (is_expired_) shutdown(descriptor, SHUT_RDWR);
+}
 
 // Protocol::HandshakeV10: version, text up to NUL, connection id, 8 octets of the scramble and one
 // of padding, then what the server can, least significant octet first.

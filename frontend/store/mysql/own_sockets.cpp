@@ -1,5 +1,6 @@
 #include "store/mysql/own_sockets.h"
 
+#include <fcntl.h>
 #include <netdb.h>
 #include <netinet/in.h>
 #include <poll.h>
@@ -16,6 +17,8 @@
 #include <mutex>
 #include <set>
 #include <system_error>
+
+#include "threads/descriptor.h"
 
 namespace leasehold {
 namespace {
@@ -82,6 +85,15 @@ class KnockingSocket {
 Result<void> system_error(int number) { return fail(std::generic_category().message(number)); }
 
 }  // namespace
+
+void OwnSocket::shut_down() const {
+    // No other thread can close the copy between the check and the shutdown.
+    const Descriptor copy(fcntl(descriptor, F_DUPFD_CLOEXEC, 0));
+    struct stat about{};
+    if (fstat(copy.number(), &about) == 0 && about.st_ino == inode) {
+        shutdown(copy.number(), SHUT_RDWR);
+    }
+}
 
 Result<void> knock_at(const std::string& address, std::uint16_t port,
                       std::chrono::steady_clock::time_point until) {

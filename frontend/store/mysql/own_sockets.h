@@ -15,6 +15,9 @@ namespace leasehold {
 struct OwnSocket {
     std::uint64_t inode = 0;  ///< of this socket alone, where descriptors are used again
     int descriptor = -1;
+
+    /// Does nothing if the descriptor has been closed, or belongs to another socket by now.
+    void shut_down() const;
     auto operator<=>(const OwnSocket&) const = default;
 };
 

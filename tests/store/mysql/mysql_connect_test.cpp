@@ -1,10 +1,16 @@
 // Hosts, deadlines and limits towards MariaDB, with real servers.
 
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <future>
+
+#include "store/mysql/own_sockets.h"
 #include "tests/store/connect_lab.h"
 #include "tests/support/mariadb_install.h"
 #include "tests/support/private_mariadb.h"
 #include "tests/support/private_process.h"
 #include "tests/support/tcp_proxy.h"
+#include "threads/watchdog.h"
 
 namespace leasehold::test {
 namespace {
@@ -162,6 +168,45 @@ TEST(MariaDbDeadline, HoldsWhenNothingIsForwardedAnyMore) {
     EXPECT_TRUE((*session)->run_raw("SELECT 1"));
     proxy.stall();
     expect_deadline_ends(**session, "SELECT 1");
+}
+
+TEST(MariaDbDeadline, HoldsIfAnotherThreadConnectsDuringTheHandshake) {
+    TcpProxy proxy(first_port());
+    DatabaseConfig database = with_hosts(on_loopback(proxy.port()));
+    database.connect_timeout_s = kHangLimit.count();
+    proxy.stall();
+    auto opening = std::async(std::launch::async, [&] { return open_session(database); });
+    ASSERT_TRUE(eventually([&] { return !own_sockets_to("127.0.0.1", proxy.port()).empty(); }));
+    boost::asio::io_context context;
+    boost::asio::ip::tcp::socket stranger(context);
+    stranger.connect({boost::asio::ip::address_v4::loopback(), proxy.port()});
+    proxy.resume();
+    const auto session = opening.get();
+    ASSERT_TRUE(session) << session.error().message;
+    expect_deadline_ends(**session, "SELECT SLEEP(70)");
+}
+
+TEST(MariaDbDeadline, ALateGreetingEndsAnAttemptWhoseSocketWasUnknownAtTheDeadline) {
+    TcpProxy proxy(first_port());
+    const auto session = make_session(with_hosts(on_loopback(proxy.port()))).value();
+    // The driver rounds its own timeout up to 2 s.
+    const auto deadline = Session::Deadline::clock::now() + milliseconds(1200);
+    session->set_deadline(deadline);
+    proxy.stall();
+    auto connecting = std::async(std::launch::async, [&] { return session->connect(); });
+    ASSERT_TRUE(eventually([&] {
+        return !own_sockets_to("127.0.0.1", proxy.port()).empty() ||
+               connecting.wait_for(milliseconds(0)) == std::future_status::ready;
+    }));
+    boost::asio::io_context context;
+    boost::asio::ip::tcp::socket stranger(context);
+    stranger.connect({boost::asio::ip::address_v4::loopback(), proxy.port()});
+    // Alarms ring in the order in which they were made.
+    const auto greets = Alarm::make([&] { proxy.resume(); }).value();
+    greets->set(deadline);
+    const auto connected = connecting.get();
+    ASSERT_FALSE(connected);
+    EXPECT_TRUE(has(connected.error().message, "timeout expired")) << connected.error().message;
 }
 
 TEST(MariaDbLimits, TooManyConnectionsSaysWhatToRaise) {

@@ -55,5 +55,22 @@ TEST(OwnSockets, ADescriptorThatIsReusedDuringTheSearchIsLeftOut) {
     EXPECT_EQ(own_sockets_to(address.path(), 0), expected);
 }
 
+TEST(OwnSockets, ASocketThatHasTakenOverTheDescriptorIsNotShutDown) {
+    const ScratchFolder folder;
+    const Local::endpoint address(folder.path() + "/socket");
+    boost::asio::io_context context;
+    const Local::socket server(context, address);
+    Local::socket client(context, Local()), stranger(context, Local());
+    client.connect(address);
+    const OwnSocket former = own_sockets_to(address.path(), 0).at(0);
+    stranger.connect(address);
+    ASSERT_EQ(dup2(stranger.native_handle(), former.descriptor), former.descriptor);
+
+    former.shut_down();
+    EXPECT_EQ(send(stranger.native_handle(), "x", 1, MSG_NOSIGNAL), 1);
+    own_sockets_to(address.path(), 0).at(0).shut_down();
+    EXPECT_EQ(send(stranger.native_handle(), "x", 1, MSG_NOSIGNAL), -1);
+}
+
 }  // namespace
 }  // namespace leasehold::test
