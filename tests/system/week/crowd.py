@@ -96,6 +96,19 @@ class Crowd:
             if (identity.family, identity.subnet) not in self.closed:
                 self.add(identity.family, identity.subnet, identity.line)
 
+    def lasting_names(self) -> list[tuple[int, str]]:
+        """The clients that have a long lease, each with its name."""
+        with self.lock:
+            return [(number, one.name) for number, one in self.clients.items()
+                    if one.leases and one.identity.subnet == LASTING_SUBNET]
+
+    def rename(self, number: int, name: str = "") -> None:
+        """The client renews with this name, or a new one, unless it is busy or has no lease."""
+        with self.lock:
+            if (client := self.clients.get(number)) and client.leases and not client.message:
+                client.name = name or f"pc{number}-{next(self.transactions)}.{DOMAIN}"
+                self.begin(client, "RENEW", tuple(client.leases))
+
     def unserved(self, seconds: float) -> list[int]:
         """The clients that should be served, and have been asking for so long."""
         with self.lock:
@@ -151,8 +164,8 @@ class Crowd:
         weights = {"renew": 12 if is_brief else 4, "rename": 2, "pause": 3, "leave": 2, "vanish": is_brief, "decline": 0.1}
         step, leases = self.random.choices(list(weights), list(weights.values()))[0], tuple(client.leases)
         if step == "rename":
-            client.name = f"pc{client.identity.number}-{next(self.transactions)}.{DOMAIN}"
-        if step in ("renew", "rename"):
+            self.rename(client.identity.number)
+        elif step == "renew":
             self.begin(client, "RENEW", leases)
         elif step == "vanish":
             self.replace(client)

@@ -2,6 +2,7 @@
 import contextlib
 import dataclasses
 import os
+import random
 import signal
 import time
 from collections.abc import Iterator
@@ -169,12 +170,26 @@ def switchover(story: Story) -> Iterator[None]:
     story.site.database.promote()
 
 
+def rename_and_change_back(story: Story) -> None:
+    """If the primary dies now, the last of these clients have the names that the standby believes to be in DNS, but
+    DNS still has the others. The clients' own changes seldom meet that moment."""
+    names = story.crowd.lasting_names()
+    chosen = random.Random(0).sample(names, min(len(names), 30))
+    for client, _ in chosen:
+        story.crowd.rename(client)
+    story.pass_time(2)
+    for client, name in chosen:
+        story.crowd.rename(client, name)
+        time.sleep(0.02)
+
+
 @contextlib.contextmanager
 def lagging_failover(story: Story) -> Iterator[None]:
     story.tell("the standby falls behind")
     began, pair = time.time(), story.site.database
     pair.fall_behind()
     yield
+    rename_and_change_back(story)
     pair.primary.crash()
     story.tell("the primary dies")
     story.pass_time(story.random.uniform(0.5, 4))
