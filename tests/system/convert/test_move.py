@@ -2,6 +2,7 @@
 import json
 import os
 import pathlib
+import re
 import shutil
 import signal
 from collections.abc import Sequence
@@ -79,9 +80,12 @@ class Site:
         return script
 
     def type_in(self, words: str, exit_codes: Sequence[int] = (0,)) -> str:
-        shell = self.hosts[0].start("shell", ["bash", "-eo", "pipefail", "-c", self.script(words)], environment={
+        return self.run(self.script(words), exit_codes)
+
+    def run(self, script: str, exit_codes: Sequence[int] = (0,)) -> str:
+        shell = self.hosts[0].start("shell", ["bash", "-eo", "pipefail", "-c", script], environment={
             "PATH": f"{BIN}:{os.environ['PATH']}", "LEASEHOLD_DB_PASSWORD": self.lab.database.password})
-        expect(shell.wait() in exit_codes, f"{words}: exit code {shell.wait()}: {shell.output()}")
+        expect(shell.wait() in exit_codes, f"{script}: exit code {shell.wait()}: {shell.output()}")
         return str(shell.output())
 
     def connect(self, kind: str, name: str, *flags: str) -> None:
@@ -124,9 +128,26 @@ class Site:
             until(lambda: marker.encode() in (self.folder / host.name / "old.pcap").read_bytes(), PATIENCE, "the capture")
             tcpdump.stop(signal.SIGINT)
 
+    def reports(self, *exit_codes: int) -> str:
+        text = ""
+        for host in self.hosts:
+            self.own_words["a/old.pcap"] = f"{host.name}/old.pcap"
+            text += self.type_in("rehearse", exit_codes)
+        return text
+
+    def rehearse(self, mistakes: Sequence[tuple[str, str, str]]) -> None:
+        self.reports(0)
+        correct = self.configuration.read_text()
+        for right, wrong, finding in mistakes:
+            expect(right in correct, f"no {right} in {correct}")
+            self.configuration.write_text(correct.replace(right, wrong))
+            report = self.reports(0, 2)  # a client may be in only one capture
+            expect(finding in report, f"{wrong}: expected {finding} in {report}")
+        self.configuration.write_text(correct)
+
     def name_database(self) -> None:
         line = f"  lease-database: {json.dumps(self.lab.database.configuration())}\n"
-        self.configuration.write_text(self.configuration.read_text().replace("Dhcp4:\n", "Dhcp4:\n" + line))
+        self.configuration.write_text(re.sub(r"(?m)^Dhcp[46]:\n", lambda title: title[0] + line, self.configuration.read_text()))
 
     def start_frontends(self) -> None:
         self.frontends = [self.lab.own(Frontend(host, [address], "")) for host, address in zip(self.hosts, self.addresses)]
@@ -146,6 +167,12 @@ def grants(client: Client) -> list[dict[str, object]]:
 
 def address_of(client: Client) -> str:
     return str(grants(client)[0]["address"])
+
+
+def check_names(bind: Bind, wanted: set[Entry]) -> None:
+    """Ignores the guards, which differ between dhcpd and Leasehold."""
+    found = {(one.name, one.type, one.data) for one in bind.records() if one.type in ("A", "AAAA", "PTR")}
+    expect(found == wanted, f"DNS lacks {wanted - found}, and should not have {found - wanted}")
 
 
 class PairSite(Site):
@@ -174,8 +201,7 @@ class PairSite(Site):
         return {entry(f"{one.name}.{DOMAIN}", address_of(one)) for one in self.clients for entry in (forward, pointer)}
 
     def check_names(self) -> None:
-        found = {(one.name, one.type, one.data) for one in self.bind.records() if one.type in ("A", "PTR")}
-        expect(found == self.names(), f"DNS lacks {self.names() - found}, and should not have {found - self.names()}")
+        check_names(self.bind, self.names())
 
     def serve_by_dhcpd(self) -> None:
         self.start_pair()
@@ -199,23 +225,6 @@ class PairSite(Site):
         self.renew()  # both servers answer a reboot, and the slower one may have given the MCLT
         self.stop_captures(tcpdumps)
         settled(self.check_names)
-
-    def reports(self, *exit_codes: int) -> str:
-        text = ""
-        for host in self.hosts:
-            self.own_words["a/old.pcap"] = f"{host.name}/old.pcap"
-            text += self.type_in("rehearse", exit_codes)
-        return text
-
-    def rehearse(self) -> None:
-        self.reports(0)
-        correct = self.configuration.read_text()
-        for right, wrong, finding in MISTAKES:
-            expect(right in correct, f"no {right} in {correct}")
-            self.configuration.write_text(correct.replace(right, wrong))
-            report = self.reports(0, 2)  # a client may be in only one capture
-            expect(finding in report, f"{wrong}: expected {finding} in {report}")
-        self.configuration.write_text(correct)
 
     def switch(self) -> None:
         self.name_database()
@@ -258,7 +267,7 @@ def move_pair(style: str) -> None:
         site.type_in("convert")
         site.type_in("db-init")
         site.capture()
-        site.rehearse()
+        site.rehearse(MISTAKES)
         site.switch()
         site.serve_by_leasehold()
         site.go_back()
