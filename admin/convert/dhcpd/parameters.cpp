@@ -20,11 +20,10 @@ constexpr Switch kSwitches[] = {
     {"ddns-updates", "ddns-send-updates", "true", "false"},
     {"client-updates", "ddns-override-client-update", "false", "true"},
     {"update-optimization", "ddns-update-on-renew", "false", "true"},
-    {"update-conflict-detection", "ddns-conflict-resolution-mode", "check-with-dhcid",
-     "no-check-with-dhcid"},
-    {"ddns-guard-id-must-match", "ddns-conflict-resolution-mode", "check-with-dhcid",
-     "check-exists-with-dhcid"},
 };
+/// These switches decide ddns-conflict-resolution-mode together.
+constexpr std::string_view kConflictSwitches =
+    "update-conflict-detection ddns-guard-id-must-match ddns-dual-stack-mixed-mode";
 
 /// Statements that do not change what clients get.
 constexpr std::string_view kNeedless =
@@ -32,7 +31,7 @@ constexpr std::string_view kNeedless =
     "dhcpv6-lease-file-name dhcpv6-pid-file-name db-time-format lease-id-format delayed-ack "
     "max-ack-delay dont-use-fsync authoring-byte-order one-lease-per-client always-reply-rfc1048 "
     "check-secs-byte-order server-id-check interface set unset ping-timeout ping-timeout-ms "
-    "ping-cltt-secs stash-agent-options ddns-dual-stack-mixed-mode duplicates";
+    "ping-cltt-secs stash-agent-options duplicates";
 // Switches without an equivalent, by the position in which Leasehold behaves like them.
 constexpr std::string_view kAlwaysOff =
     "get-lease-hostnames always-broadcast use-lease-addr-for-default-route infinite-is-reserved "
@@ -220,6 +219,20 @@ class ParameterReader {
         return false;
     }
 
+    void read_conflict_switch(const std::string& name, bool is_on) {
+        scope_.naming[name] = is_on ? "on" : "off";
+        const bool shares_names = scope_.inherited("ddns-dual-stack-mixed-mode") == "on" ||
+                                  scope_.inherited("ddns-guard-id-must-match") == "off";
+        const char* checked = shares_names ? "check-exists-with-dhcid" : "check-with-dhcid";
+        set("ddns-conflict-resolution-mode", scope_.inherited("update-conflict-detection") == "off"
+                                                 ? "no-check-with-dhcid"
+                                                 : checked);
+        if (name != "ddns-dual-stack-mixed-mode" || !is_on) return;
+        sources_.note(origin_,
+                      "Both families still share a name, but a client can now also take the name "
+                      "of another client.");
+    }
+
     bool read_flag(const std::string& name, const std::function<bool()>& is_on) {
         const bool is_v4 = context_.site.family == Family::V4;
         if (const auto* row = std::ranges::find(kSwitches, name, &Switch::name);
@@ -227,6 +240,8 @@ class ParameterReader {
             const char* value = is_on() ? row->on : row->off;
             if (is_v4 || !is_one_of(row->keyword, "authoritative match-client-id"))
                 set(row->keyword, value);
+        } else if (is_one_of(name, kConflictSwitches) && guard_.empty()) {
+            read_conflict_switch(name, is_on());
         } else if (is_one_of(name, "booting allow-booting")) {
             set(kRefuse, is_on() || !is_v4 ? Bytes() : Bytes{1});
         } else if (is_one_of(name, "unknown-clients boot-unknown-clients")) {

@@ -10,7 +10,7 @@ namespace leasehold::convert {
 struct DhcpdScope {
     const DhcpdScope* outer = nullptr;
     Settings settings = {};
-    /// The parameters that decide about the names of hosts, by dhcpd's keywords.
+    /// The parameters that decide about host names and their DNS records, by dhcpd's keywords.
     std::map<std::string, std::string> naming = {};
 
     /// The innermost value of such a parameter; empty if it is not set.

@@ -52,6 +52,27 @@ struct Survey {
     }
 };
 
+/// Finds the subnets that are declared again later. dhcpd uses only the last declaration, unless
+/// clients reach an earlier one through its shared network.
+class ReplacedSubnets {
+  public:
+    void add(const Statements& block, bool is_shared = false) {
+        for (const Statement& statement : block) {
+            add(statement.block, is_shared || statement.keyword() == "shared-network");
+            if (!is_one_of(statement.keyword(), "subnet subnet6")) continue;
+            const Statement*& last = last_[lower_case(
+                join(statement.words, " ", [](const IscToken& token) { return token.text; }))];
+            if (last != nullptr) replaced_.insert(last);
+            last = is_shared ? nullptr : &statement;
+        }
+    }
+    bool contains(const Statement& subnet) const { return replaced_.contains(&subnet); }
+
+  private:
+    std::map<std::string, const Statement*> last_;
+    std::set<const Statement*> replaced_;
+};
+
 class DhcpdReader {
   public:
     DhcpdReader(const Survey& survey, Site& site, Sources& sources)
@@ -60,6 +81,7 @@ class DhcpdReader {
     void read(const Statements& file) {
         set_defaults();
         read_definitions();
+        replaced_.add(file);
         DhcpdScope& global = open(file, nullptr);
         overlay(site_.global, global.settings);
         classes_ = read_classes(survey_.classes, global, context_);
@@ -89,6 +111,7 @@ class DhcpdReader {
         std::string network = {};
         Guard permits = {};
         bool is_in_pool = false;
+        bool is_in_replaced_subnet = false;
     };
 
     void set_defaults() {
@@ -154,7 +177,7 @@ class DhcpdReader {
             } else if (is_one_of(keyword, kBlocks)) {
                 read_block(statement, position);
             } else if (is_one_of(keyword, "range range6 prefix6")) {
-                read_range(statement, position);
+                if (!position.is_in_replaced_subnet) read_range(statement, position);
             } else if (keyword == "failover" && !statement.block.empty()) {
                 sources_.note(statement.origin,
                               "Failover needs no settings: give each host this file, with one "
@@ -182,6 +205,13 @@ class DhcpdReader {
         position.scope = &open(statement.block, position.scope, is_pool);
         position.is_in_pool = is_pool;
         if (is_pool) position.permits = read_permits(statement.block);
+        if (replaced_.contains(statement)) {
+            sources_.note(statement.origin,
+                          "This subnet is declared again later, so dhcpd does not use this block. "
+                          "Only its hosts are converted.");
+            position.is_in_replaced_subnet = true;
+            return read_declarations(statement.block, position);
+        }
         if (keyword == "shared-network") {
             position.network = words.text();
             while (position.network.empty() || site_.networks.contains(position.network))
@@ -363,6 +393,7 @@ class DhcpdReader {
     DhcpdContext context_;
     std::deque<DhcpdScope> scopes_;  ///< the first is the global one
     DhcpdSubnets subnets_;
+    ReplacedSubnets replaced_;
     std::map<std::string, std::string> classes_;  ///< their tests
     std::vector<std::pair<const Statement*, const DhcpdScope*>> hosts_;
     std::vector<std::pair<SitePool, bool>> ranges_;  ///< true: dynamic-bootp

@@ -6,6 +6,7 @@ from lab.claims import expect
 SUBNET = "subnet 192.0.2.0 netmask 255.255.255.0"
 RANGE = "range 192.0.2.10 192.0.2.19;"
 HOST = f"hardware ethernet {hardware(1)};"
+UPDATES = "ddns-update-style standard; zone example. { primary 192.0.2.53; }"
 POOL = "dhcp-range=192.0.2.100,192.0.2.199,2h\n"
 
 # A file, the options that client 1 sends, and patterns for its answer.
@@ -18,6 +19,7 @@ ANSWERS: list[tuple[str, list[str], list[str]]] = [
          {SUBNET} {{ {RANGE} vendor-option-space v; option v.a "x"; }}""", [], ["option 43.*01:?01:?07"]),
     (f'{SUBNET} {{ {RANGE} }} class "c" {{ spawn with concat("-", option user-class); filename "c"; }}', [], ["!boot-file"]),
     (rf'{SUBNET} {{ {RANGE} }} if option host-name ~~ "^P\\S$" {{ filename "c"; }}', ["12=pc"], ["boot-file-name +c "]),
+    (f'{SUBNET} {{ {RANGE} filename "a"; }} {SUBNET} {{ range 192.0.2.77; }}', [], [r"192\.0\.2\.77 ", "!boot-file"]),
     ("dhcp-range=tag:eth0,set:eth0,192.0.2.100,192.0.2.199", [], ["OFFER"]),
     (POOL + "dhcp-host=00:00:5e:*:*:*\ndhcp-ignore=tag:!known", [], ["OFFER"]),
     (POOL + "dhcp-host=02:00:5e:*:*:*\ndhcp-ignore=tag:!known", [], ["no answer"]),
@@ -28,9 +30,22 @@ ANSWERS: list[tuple[str, list[str], list[str]]] = [
     (POOL + "dhcp-option=60,PXEClient\ndhcp-option=vendor:MSFT,2,1i", ["60=MSFT 5.0", "55=0x2b"], ["option 43"]),
     (POOL + f"dhcp-host={hardware(1)},192.0.2.5,[2001:db8::4/126]", [], [r"192\.0\.2\.5 "]),
 ]
+# A file, and patterns for its result, where one answer cannot show the effect.
+RESULTS: list[tuple[str, list[str]]] = [
+    (f"{SUBNET} {{ {RANGE} range dynamic-bootp 192.0.2.77; }}", ["libdhcp_bootp", r"not member\('BOOTP'\)"]),
+    (f"{SUBNET} {{ pool {{ {RANGE} allow dynamic bootp clients; }} }}", ["libdhcp_bootp", "!not member"]),
+    (f"{SUBNET} {{ pool {{ {RANGE} deny dynamic bootp clients; }} }}", ["!(?i)bootp"]),
+    (f"""{UPDATES} option domain-name "a.example b.example";
+         {SUBNET} {{ pool {{ {RANGE} ddns-domainname "pool.example"; }} }}""", [r'suffix: "?a\.example"?\n', 'suffix: "?pool']),
+    (f"{UPDATES} ddns-dual-stack-mixed-mode on; update-conflict-detection on;\n{SUBNET} {{}}", ["check-exists-with-dhcid"]),
+    (f"{UPDATES} update-conflict-detection off; ddns-guard-id-must-match on;\n{SUBNET} {{}}", ["no-check-with-dhcid"]),
+    ("dhcp-range=192.0.2.100,192.0.3.100,255.255.254.0\ndhcp-option=3\ndhcp-option=6", ["exclude-first-last-24: true"]),
+    (POOL, ["!exclude-first-last-24"]),
+]
 # A file whose second line cannot be converted, and words of the report.
 GAPS = [
     (f'{SUBNET} {{ {RANGE}\noption host-name "all"; }}', "host name outside a host"),
+    (f"shared-network n {{ {SUBNET} {{ {RANGE} }}\n{SUBNET} {{}} }}", "declared twice"),
     (f"{SUBNET} {{ {RANGE} }}\nomapi-port 7911;", "control API"),
     (f"{SUBNET} {{ {RANGE} }}\nno-such-thing 1;", "no-such-thing"),
     (f'{SUBNET} {{ {RANGE} }}\ninclude "absent.conf";', "Everything in that file is missing"),
@@ -57,6 +72,13 @@ def test_clients_get_what_the_old_server_gave() -> None:
     for text, options, patterns in ANSWERS:
         with converting({"old.conf": text}) as result:
             shows(result.answer(1, *options), *patterns)
+
+
+@case()
+def test_the_result_has_the_equivalent_settings() -> None:
+    for text, patterns in RESULTS:
+        with converting({"old.conf": text}) as result:
+            shows(result.yaml, *patterns)
 
 
 @case()
