@@ -21,7 +21,7 @@ void find_subnets(ConfigNode& node, std::vector<ConfigNode*>& subnets) {
     }
 }
 
-/// The reservations that the subnets have.
+/// An index of the file's reservations.
 struct Reserved {
     std::map<std::pair<std::size_t, Bytes>, Origin> clients;  ///< by subnet and identifier
     std::map<Ip, Origin> addresses;
@@ -107,7 +107,10 @@ void add_reservations(ConfigNode& root, const std::vector<SiteHost>& hosts, Sour
     std::vector<ConfigNode*> subnets;
     for (ConfigNode& section : root.children) find_subnets(section, subnets);
     PrefixIndex index;
-    Reserved reserved;
+    Reserved reserved, global;
+    for (ConfigNode& section : root.children) {
+        for (const ConfigNode& host : section.items("reservations")) global.add(host, 0);
+    }
     for (std::size_t i = 0; i < subnets.size(); ++i) {
         if (const auto prefix = network_of(std::string(subnets[i]->text_at("subnet"))))
             index.add(*prefix, i);
@@ -125,6 +128,12 @@ void add_reservations(ConfigNode& root, const std::vector<SiteHost>& hosts, Sour
             report_row(host.origin,
                        address.text() + " is also reserved at " +
                            sources.place(reserved.addresses.at(address)),
+                       sources);
+        } else if (global.addresses.contains(address) &&
+                   !global.pairs.contains({address, client.second})) {
+            report_row(host.origin,
+                       address.text() + " is reserved globally at " +
+                           sources.place(global.addresses.at(address)),
                        sources);
         } else if (reserved.clients.contains(client)) {
             report_row(host.origin,

@@ -71,3 +71,11 @@ def test_a_table_goes_into_the_file_or_the_database() -> None:
         for _ in range(2):
             shows(result.admin(1, *"import reservations sqlite -n db -i hosts.csv --config base.yaml".split()), *problems)
         shows(run("sqlite3", result.folder / "db", "SELECT address, hostname FROM reservation"), r"^192.0.2.5\|printer$")
+
+
+@case()
+def test_a_table_does_not_take_a_globally_reserved_address() -> None:
+    base = BASE.replace("subnet4", f"reservations: [{{hw-address: '{hardware(2)}', ip-address: 192.0.2.5}}], subnet4")
+    with converting({"hosts.csv": f"192.0.2.5,{hardware(1)}", "base.yaml": base}, "--config=base.yaml", code=2) as result:
+        shows(result.report, "hosts.csv:1: 192.0.2.5 is reserved globally at base.yaml:2")
+        shows(result.yaml, "!" + hardware(1))
