@@ -75,6 +75,9 @@ Result<void> IscSource::find_places() {
         if (!piece.too_long) piece.text += lines.text() + "\n";
     }
     keep_the_last();
+    // dhcpd also writes a DUID into its DHCPv4 file, but no client knows that one.
+    const auto is_v4 = [](const Place& place) { return place.kind == LeaseKind::V4; };
+    if (std::ranges::all_of(places_, is_v4)) server_duid_.clear();
     return {};
 }
 

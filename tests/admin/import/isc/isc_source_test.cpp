@@ -58,6 +58,15 @@ class IscFileTest : public testing::Test {
     SubnetPlan plan_;
 };
 
+TEST_F(IscFileTest, IgnoresTheDuidOfADhcpv4Server) {
+    const std::string duid = "server-duid 00:03:00:01:02:00:00:00:00:0b;\n";
+    EXPECT_TRUE(open(duid + lease(10)).value().server_duid().empty());
+    const std::string lease6 =
+        "ia-na 01:00:00:00:00:03:00:01:02:00:00:00:00:01 {\n"
+        "  iaaddr 2001:db8::5 { binding state active; ends never; }\n}\n";
+    EXPECT_EQ(open(duid + lease6).value().server_duid().size(), 10U);
+}
+
 TEST_F(IscFileTest, PutsEachLeaseIntoItsSubnetInTheOrderOfAddresses) {
     auto source = open(
         "lease 203.0.113.1 { ends never; }\n"
