@@ -47,7 +47,7 @@ void CaptureRehearsal::add(const CapturedFrame& frame) {
     if (datagram == nullptr) {
         const FrameFault fault = std::get<FrameFault>(content);
         ++notes_[note_for(fault)];
-        if (fault == FrameFault::Truncated || fault == FrameFault::Fragmented) is_complete_ = false;
+        if (fault != FrameFault::NotDhcp) is_complete_ = false;
     } else if (!families_.contains(datagram->family())) {
         const auto other = decode_captured(*datagram);
         if (other && other->purpose == CapturedMessage::Purpose::Reply) has_other_family_ = true;

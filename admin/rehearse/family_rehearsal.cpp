@@ -125,6 +125,7 @@ void FamilyRehearsal::record_leases(std::uint32_t client, const OldExchange& old
         for (const Claim& claim : rehearsal.writes.claims) {
             if (claim.lease.address != given.prefix.address) continue;
             lease = claim.lease;
+            check_subnet_id(client, lease, old.time);
             // dhcpd keeps no lease for a fixed address, and its client needs none.
             needs_import = !is_reserved_for_sender(*rehearsal.request, given);
         }
@@ -138,6 +139,17 @@ void FamilyRehearsal::record_leases(std::uint32_t client, const OldExchange& old
         site_.leases().grant(std::move(lease), old,
                              needs_import ? std::optional(client) : std::nullopt);
     }
+}
+
+void FamilyRehearsal::check_subnet_id(std::uint32_t client, const Lease& lease, DatabaseTime time) {
+    const LeaseChecks checks = site_.config().lease_checks;
+    if (checks == LeaseChecks::Fix || checks == LeaseChecks::FixOrDelete) return;
+    const auto stored = site_.leases().stored_subnet_id(lease, time);
+    if (!stored || *stored == lease.subnet_id) return;
+    findings_.add(client,
+                  {"would not be recognised after a restart: the subnet's id differs",
+                   before_and_after(std::to_string(*stored), std::to_string(lease.subnet_id), ""),
+                   "Keep the ids that the leases have, or set 'lease-checks: fix'."});
 }
 
 void FamilyRehearsal::mark_served(std::uint32_t client) {

@@ -37,6 +37,7 @@ class FamilyRehearsal {
     void compare(std::uint32_t client, const OldExchange& old, const Rehearsal& rehearsal);
     ReplyDifference refusal(const OldExchange& old, const Rehearsal& rehearsal) const;
     void record_leases(std::uint32_t client, const OldExchange& old, const Rehearsal& rehearsal);
+    void check_subnet_id(std::uint32_t client, const Lease& lease, DatabaseTime time);
     void mark_served(std::uint32_t client);
     void keep_unserved(std::uint32_t client, CapturedExchange exchange, bool discovers);
     void compare_unserved(std::uint32_t client, const CapturedExchange& exchange);

@@ -50,7 +50,8 @@ void LeaseBook::add_stored(Lease lease) {
     const DatabaseTime begun = lease.state == LeaseState::Assigned
                                    ? begun_at(lease)
                                    : std::min(lease.changed_at, lease.expires_at);
-    entry.stored = Stored{holder_hash(lease), begun, lease.changed_at, lease.expires_at};
+    entry.stored =
+        Stored{holder_hash(lease), begun, lease.changed_at, lease.expires_at, lease.subnet_id};
     last_write_ = std::max(last_write_, lease.changed_at);
     stored_by_owner_[owner_hash(lease.owner)] = &entry;
     entry.lease = std::move(lease);
@@ -137,6 +138,15 @@ std::optional<DatabaseTime> LeaseBook::granted_until(const Ip& address) const {
     const auto found = entries_.find(address);
     if (found == entries_.end() || !found->second.granted_at) return std::nullopt;
     return found->second.lease.expires_at;
+}
+
+std::optional<std::uint32_t> LeaseBook::stored_subnet_id(const Lease& lease,
+                                                         DatabaseTime time) const {
+    const auto found = entries_.find(lease.address);
+    if (found == entries_.end()) return std::nullopt;
+    const std::optional<Stored>& stored = found->second.stored;
+    if (!stored || stored->holder != holder_hash(lease) || stored->end <= time) return std::nullopt;
+    return stored->subnet_id;
 }
 
 std::vector<LeaseBook::Missing> LeaseBook::missing(DatabaseTime now) const {

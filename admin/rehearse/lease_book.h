@@ -41,12 +41,15 @@ class LeaseBook {
     std::size_t granted() const { return granted_; }
     /// `now` is the database's time.
     std::vector<Missing> missing(DatabaseTime now) const;
+    /// The subnet id under which the database has this address for the same device at that time.
+    std::optional<std::uint32_t> stored_subnet_id(const Lease& lease, DatabaseTime time) const;
 
   private:
     /// The parts of the database's row that are kept when the capture replaces it.
     struct Stored {
         std::uint64_t holder = 0;
         DatabaseTime begun, written, end;
+        std::uint32_t subnet_id = 0;
 
         /// Whether it is at least as recent as a lease for this period.
         bool supersedes(DatabaseTime from, DatabaseTime until) const;

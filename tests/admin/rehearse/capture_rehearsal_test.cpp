@@ -193,6 +193,18 @@ TEST_F(CaptureRehearsalTest, MissesALeaseAfterNoImportOrAnOldOne) {
     EXPECT_EQ(missing_.size(), 1U);
 }
 
+TEST_F(CaptureRehearsalTest, ReportsAChangedSubnetIdUnlessTheFrontendsWouldFixIt) {
+    store(1, 20, -600);
+    Packet4 renewal = client_message(MessageType4::Request, 1);
+    renewal.ciaddr = in_subnet(20);
+    answer(renewal, 20);
+    expect_causes(0);
+    config_.replace(config_.find("id: 1"), 5, "id: 7");
+    expect_causes(1, {"the subnet's id differs", "was 1; would be 7"});
+    config_.insert(config_.find("subnet4"), "sanity-checks: {lease-checks: fix}, ");
+    expect_causes(0);
+}
+
 TEST_F(CaptureRehearsalTest, KnowsWhenAnswersWereLeftOut) {
     join(1, 20);
     Packet6 other;
@@ -208,6 +220,9 @@ TEST_F(CaptureRehearsalTest, KnowsWhenAnswersWereLeftOut) {
     EXPECT_FALSE(is_complete_);
     frames_.back().second = encode(
         UdpPacket{in_subnet(2), in_subnet(1), kServerPort4, kServerPort4, 0, 64, {kBootReply}});
+    expect_causes(0, {"Undecodable"});
+    EXPECT_FALSE(is_complete_);
+    frames_.back().second.at(25) = 3;  // the UDP length
     expect_causes(0, {"Undecodable"});
     EXPECT_FALSE(is_complete_);
 }
