@@ -29,6 +29,15 @@ std::string refusal_of(const std::string& classes) {
     return said.starts_with(where) ? said.substr(where.size()) : said;
 }
 
+TEST(ConfigClasses, NotesThatTheLifetimesOfAnAdditionalClassNeedASwitch) {
+    const std::string text =
+        "Dhcp4:\n"
+        "  client-classes: [{name: a, only-in-additional-list: true, valid-lifetime: 120}]\n";
+    const std::string remedy = "additional-class-lifetimes: true";
+    EXPECT_NE(notes(text).find(remedy), std::string::npos) << notes(text);
+    EXPECT_EQ(notes(text + "  " + remedy).find(remedy), std::string::npos);
+}
+
 TEST(ConfigClasses, ReadsEveryKeywordOfAClass) {
     const Config config = loaded(with_classes(R"(
         { "name": "a", "test": "option[60].exists", "only-in-additional-list": true,
