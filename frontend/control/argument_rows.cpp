@@ -105,7 +105,7 @@ constexpr ArgumentRow kArgumentRows[] = {
     {"protect-leases", "", ArgumentType::Boolean, "Refuses a change that takes addresses from live leases, or whose leases cannot be read. The check ignores client classes."},
     {"relay", "client-", ArgumentType::String, "The relay's address on the client's link, of either family."},
     {"relay", "", ArgumentType::String, "The relay's address (giaddr)."},
-    {"remote", "remote-", ArgumentType::Map, "Has no effect, because a frontend has one configuration database."},
+    {"remote", "remote-", ArgumentType::Map, "Is only checked, because a frontend has one configuration database."},
     {"remote", "subnet", ArgumentType::String, "The source address of the message."},
     {"remove", "", ArgumentType::Boolean, "Deletes ended leases at once, instead of after hold-reclaimed-time."},
     {"reservation", "", ArgumentType::Map, "The reservation, with its `subnet-id`."},

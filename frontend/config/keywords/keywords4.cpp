@@ -40,7 +40,7 @@ constexpr Keyword kKeywords4[] = {
     {Scope::File, "Netconf", Map, NoEffect, "there is no NETCONF agent"},
 
     // what leases are made of
-    {kTimes, "valid-lifetime", Integer, "7200", kFromDatabase, "Seconds that a lease lasts (4294967295: for ever).", "lifetime_wish.talk"},
+    {kTimes, "valid-lifetime", Integer, "7200", kFromDatabase, "Seconds that a lease lasts (4294967295: for ever). A class that sets a minimum or maximum does not inherit it.", "lifetime_wish.talk"},
     {kTimes, "min-valid-lifetime", Integer, "", kFromDatabase, "The fewest seconds that a client may ask for, by default valid-lifetime.", "lifetime_wish.talk"},
     {kTimes, "max-valid-lifetime", Integer, "", kFromDatabase, "The most seconds that a client may ask for, by default valid-lifetime.", "lifetime_wish.talk"},
     {kInherited, "renew-timer", Integer, "", kFromDatabase, "Seconds until a client renews its lease (T1). It is sent only if below T2 and the lifetime. DHCPv6 needs a T2 for it.", "renewal_times.talk"},
@@ -54,7 +54,7 @@ constexpr Keyword kKeywords4[] = {
     {kInherited, "adaptive-lease-time-threshold", Real, NoEffect, "it belongs to Kea's allocator flq, which is not needed here", "1.0", "", kFromDatabase},
     {kInherited, "allocator", {Word, "iterative|random|flq|shared-flq"}, NoEffect, "addresses are chosen by hashing the client; 'allocation-order: ascending' fills pools in order", "iterative", {"iterative", kShownGlobally}, kFromDatabase},
     {kInherited, "allocation-order", {Word, "hashed|ascending"}, "hashed", kFromDatabase, "Whether a hash of the client picks its address, or pools fill in order.", "allocation_ascending.talk"},
-    {kInherited, "store-extended-info", Boolean, {"false", kShownGlobally}, kFromDatabase, "Stores the relay's options with the lease.", "store_extended_info.talk"},
+    {kInherited, "store-extended-info", Boolean, {"false", kShownGlobally}, kFromDatabase, "Stores the relay's options with the lease. DHCPv4 always does with lease queries or stash-agent-options.", "store_extended_info.talk"},
     {kInherited4, "match-client-id", Boolean, {"true", kShownGlobally}, kFromDatabase, "Recognises a client by its client identifier, if it sends one, instead of its hardware address.", "match_client_id_off.talk"},
     {kInherited4, "authoritative", Boolean, {"false", kShownGlobally}, kFromDatabase, "Sends a NAK to an unknown client that reboots with an address of this network, instead of staying silent. Set it if the network has no other DHCP server.", "reboot_unknown_authoritative.talk"},
     {Scope::Dhcp4, "echo-client-id", Boolean, {"true", kShown}, kFromDatabase, "Repeats the client identifier in answers (RFC 6842).", "client_id_not_echoed.talk"},
@@ -64,7 +64,7 @@ constexpr Keyword kKeywords4[] = {
     {kBoot4, "boot-file-name", Text, {"", kOwnBoot4}, kIsPlain | kFromDatabase, "The file that the client boots.", "boot_fields.talk"},
     {kServer, "decline-probation-period", Integer, "86400", kFromDatabase, "Seconds for which a declined address stays out of use.", "decline.talk"},
     {kServer, "expired-leases-processing", {Map, Scope::ExpiredLeases}, {"", kShown}, kFromDatabase, "What happens to leases that have ended.", "ConfigLoad.ReadsGlobalSettings"},
-    {Scope::ExpiredLeases, "hold-reclaimed-time", Integer, "3600", kFromDatabase, "Seconds for which an ended lease is remembered for its client. Others may still get the address.", "release_without_affinity.talk"},
+    {Scope::ExpiredLeases, "hold-reclaimed-time", Integer, "3600", kFromDatabase, "Seconds for which an ended lease is remembered for its client. Others may still get the address. A frontend with both families deletes leases after the longer time.", "release_without_affinity.talk"},
     {Scope::ExpiredLeases, "reclaim-timer-wait-time", {Integer, 0, 65535}, NoEffect, kByItself, "10", {"10", kShown}, kFromDatabase},
     {Scope::ExpiredLeases, "flush-reclaimed-timer-wait-time", {Integer, 0, 65535}, NoEffect, kByItself, "25", {"25", kShown}, kFromDatabase},
     {Scope::ExpiredLeases, "max-reclaim-leases", Integer, NoEffect, kByItself, "100", {"100", kShown}, kFromDatabase},
@@ -72,7 +72,7 @@ constexpr Keyword kKeywords4[] = {
     {Scope::ExpiredLeases, "unwarned-reclaim-cycles", {Integer, 0, 65535}, NoEffect, kByItself, "5", {"5", kShown}, kFromDatabase},
 
     // Leasehold's own
-    {kInherited, "relay-sends-to", {Word, "auto|all|one"}, "auto", kFromDatabase, "Whether relays send each message to all frontends or to one. With auto, frontends find that out for each relay.", "relay_sends_to_one.talk"},
+    {kInherited, "relay-sends-to", {Word, "auto|all|one"}, "auto", kFromDatabase, "Whether relays send each message to all frontends or to one. With auto, frontends find that out for each relay, but with high-availability it means all.", "relay_sends_to_one.talk"},
     {kServer, "max-declines-per-hour", Integer, "4", kFromDatabase, "How many addresses one client may take out of use in an hour (0: no limit).", "decline_limit.talk"},
     {Scope::Dhcp6, "max-leases-per-client", Integer, "64", kFromDatabase, "How many addresses and prefixes one DUID may hold in a subnet or shared network, besides reserved ones (0: no limit).", "talks/v6/lease_limit.talk"},
 
@@ -104,7 +104,7 @@ constexpr Keyword kKeywords4[] = {
     {Scope::OptionData, "csv-format", Boolean, "", kIsPlain, "Whether data is values between commas, as by default for a defined option, or hexadecimal.", "option_data_forms.talk"},
     {Scope::OptionData, "data", Text, "", kIsPlain, "The option's value.", "option_data_forms.talk"},
     {Scope::OptionData, "always-send", Boolean, {"false", kShown}, kIsPlain, "Sends the option even if the client does not ask for it, except v6-only-preferred.", "always_send.talk"},
-    {Scope::OptionData, "never-send", Boolean, {"false", kShown}, kIsPlain, "Withholds the option, whichever level sets it.", "never_send_is_sticky.talk"},
+    {Scope::OptionData, "never-send", Boolean, {"false", kShown}, kIsPlain, "Withholds the option, whichever level sets it, and ignores client-classes. An encapsulated sub-option from another level is still sent.", "never_send_is_sticky.talk"},
     {Scope::OptionData | Scope::OptionDef | kGuarded, "metadata", Map, NoEffect, "it is Kea's own remark"},
     {kServer | Scope::ClientClass4, "option-def", {MapList, Scope::OptionDef}, {"", kShown}, kIsPlain, "Definitions of options that are not standard. Classes have them only in Dhcp4.", "option_def_types.talk"},
     {Scope::OptionDef, "name", Text, "", kIsPlain, "The name of the new option.", "option_def_types.talk"},
@@ -135,7 +135,7 @@ constexpr Keyword kKeywords4[] = {
     {kHost, "duid", Text, "", kIsPlain, "Identifies the client by its DUID.", "reserved_by_duid.talk"},
     {Scope::Reservation4, "circuit-id", Text, "", kIsPlain, "Identifies the client by its relay's circuit identifier.", "reserved_by_circuit_id.talk"},
     {Scope::Reservation4, "client-id", Text, "", kIsPlain, "Identifies the client by option 61.", "reserved_by_client_id.talk"},
-    {kHost, "flex-id", Text, "", kIsPlain, "Identifies the client by the result of identifier-expression.", "reserved_by_flex_id.talk"},
+    {kHost, "flex-id", Text, "", kIsPlain, "Identifies the client by the result of identifier-expression. Add flex-id to host-reservation-identifiers.", "reserved_by_flex_id.talk"},
     {Scope::Reservation4, "ip-address", Text, "", kIsPlain, "The reserved address.", "reserved_address.talk"},
     {kHost, "hostname", Text, {"", kShown}, kIsPlain, "The name that the client gets.", "reserved_hostname.talk"},
     {kServer, "host-reservation-identifiers", TextList, "", kIsPlain | kFromDatabase, "The kinds of identifier by which reservations are searched, in order.", "reserved_identifier_order.talk"},
@@ -143,7 +143,7 @@ constexpr Keyword kKeywords4[] = {
     {kInherited, "reservations-in-subnet", Boolean, {"true", kShownGlobally}, kFromDatabase, "Searches the subnet's reservations.", "reserved_not_in_subnet.talk"},
     {kInherited, "reservations-out-of-pool", Boolean, {"false", kShownGlobally}, kFromDatabase, "Declares that reserved addresses lie outside the pools. Those that a subnet reserves inside one count as not reserved.", "reserved_out_of_pool_only.talk"},
     {kInherited, "reservation-mode", {Word, "disabled|off|out-of-pool|global|all"}, "", kFromDatabase, "An older form of reservations-global, reservations-in-subnet and reservations-out-of-pool.", "reserved_old_mode.talk"},
-    {kServer, "ip-reservations-unique", Boolean, {"true", kShown}, kFromDatabase, "Refuses two reservations of one address in the same subnet, or two global ones.", "reserved_for_several.talk"},
+    {kServer, "ip-reservations-unique", Boolean, {"true", kShown}, kFromDatabase, "Refuses two reservations of one address in the same subnet, or two global ones, within the configuration or within one hosts database.", "reserved_for_several.talk"},
     {kServer, "reservations-lookup-first", Boolean, NoEffect, "reservations are always looked up first: it costs nothing", "false", {"false", kShown}, kFromDatabase},
     {kServer, "early-global-reservations-lookup", Boolean, {"false", kShown}, kFromDatabase, "Applies the classes of a global reservation before the subnet is selected.", "reserved_early.talk"},
 
@@ -190,7 +190,7 @@ constexpr Keyword kKeywords4[] = {
     {kDdnsScopes, "ddns-send-updates", Boolean, {"true", kShownGlobally}, kFromDatabase, "Updates DNS for these clients, if enable-updates is set.", "ConfigDdns.InheritsEverySetting", "true|false"},
     {kDdnsScopes | Scope::DdnsClient, "ddns-override-no-update", Boolean, {"false", kShownGlobally}, kFromDatabase, "Updates DNS even if the client asks for no update.", "ConfigDdns.InheritsEverySetting", "false"},
     {kDdnsScopes | Scope::DdnsClient, "ddns-override-client-update", Boolean, {"false", kShownGlobally}, kFromDatabase, "Updates the forward record even if the client wants to do so itself.", "ConfigDdns.InheritsEverySetting", "false"},
-    {kDdnsScopes, "ddns-replace-client-name", {Word, "never|always|when-present|when-not-present"}, {"never", kShownGlobally}, kFromDatabase, "When a generated name replaces the client's own.", "ConfigDdns.InheritsEverySetting", "never"},
+    {kDdnsScopes, "ddns-replace-client-name", {Word, "never|always|when-present|when-not-present"}, {"never", kShownGlobally}, kFromDatabase, "When a generated name replaces the client's own, if enable-updates is set and no name is reserved.", "ConfigDdns.InheritsEverySetting", "never"},
     {kDdnsScopes, "ddns-generated-prefix", Text, {"myhost", kShownGlobally}, kIsPlain | kFromDatabase, "The start of a generated name, such as myhost-192-0-2-10.", "ConfigDdns.InheritsEverySetting", "myhost"},
     {kDdnsScopes, "ddns-qualifying-suffix", Text, {"", kShownGlobally}, kIsPlain | kFromDatabase, "The domain that completes a partial name.", "hostname_qualified.talk"},
     {kDdnsScopes, "ddns-update-on-renew", Boolean, {"false", kShownGlobally}, kFromDatabase, "Updates DNS when a lease is extended even if the name is unchanged, for servers that delete old records.", "ConfigDdns.InheritsEverySetting", "false"},
@@ -199,7 +199,7 @@ constexpr Keyword kKeywords4[] = {
     {kDdnsScopes, "ddns-ttl", Integer, "", kFromDatabase, "A fixed TTL for DNS records, in seconds.", "ConfigDdns.InheritsEverySetting"},
     {kDdnsScopes, "ddns-ttl-percent", Real, "", kFromDatabase, "The TTL as a fraction of the lease's lifetime, by default a third.", "ConfigDdns.InheritsEverySetting"},
     {kDdnsScopes, "ddns-ttl-min", Integer, "600", kFromDatabase, "The shortest computed TTL, in seconds.", "ConfigDdns.InheritsEverySetting"},
-    {kDdnsScopes, "ddns-ttl-max", Integer, "", kFromDatabase, "The longest computed TTL, in seconds.", "ConfigDdns.InheritsEverySetting"},
+    {kDdnsScopes, "ddns-ttl-max", Integer, "", kFromDatabase, "The longest computed TTL, in seconds. Short leases still get ddns-ttl-min, even if that is longer.", "ConfigDdns.InheritsEverySetting"},
     {kDdnsScopes, "hostname-char-set", Text, {"[^A-Za-z0-9.-]", kShownGlobally}, kIsPlain | kFromDatabase, "A regular expression for the characters to replace in a client's name.", "hostname_cleaned.talk", "[^A-Za-z0-9.-]"},
     {kDdnsScopes, "hostname-char-replacement", Text, {"", kShownGlobally}, kIsPlain | kFromDatabase, "The text that replaces each character that hostname-char-set matches.", "hostname_cleaned.talk"},
     {Scope::PdPool, "ddns-send-updates", Boolean, NoEffect, kNoRecords, "true|false"},
@@ -238,7 +238,7 @@ constexpr Keyword kKeywords4[] = {
     {kServer, "control-socket", {Map, Scope::ControlSocket}, "", kPerHost, "An older form of control-sockets, for one socket.", "ConfigControl.TakesTheOldKeyword"},
     {kServer, "hooks-libraries", {MapList, Scope::Hook}, {"", kShown}, kIsPlain, "Kea's hook libraries, whose built-in equivalents are turned on.", "ConfigHooks.AcceptsLibrariesThatKeaShips"},
     {Scope::Hook, "library", Text, "", kIsPlain, "The library's file name, which selects a feature and is never opened.", "ConfigHooks.AcceptsLibrariesThatKeaShips"},
-    {kServer | Scope::ControlAgent, "loggers", {MapList, Scope::Logger}, {"", kShown}, kPerHost, "What is logged, and where. It has no effect in Control-agent.", "ConfigLoad.ReadsLoggers"},
+    {kServer | Scope::ControlAgent, "loggers", {MapList, Scope::Logger}, {"", kShown}, kPerHost, "What is logged, and where. It has no effect in Control-agent, or in Dhcp6 if the file also has Dhcp4.", "ConfigLoad.ReadsLoggers"},
 };
 // clang-format on
 

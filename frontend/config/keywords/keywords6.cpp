@@ -26,7 +26,7 @@ constexpr Keyword kKeywords6[] = {
     {Scope::PdPool, "excluded-prefix", Text, "", kIsPlain, "The part of a delegated prefix that the router must not assign downstream (RFC 6603).", "ConfigPools6.ReadsWhatRoutersLeaveOut"},
     {Scope::PdPool, "excluded-prefix-len", {Integer, 0, 128}, "", kIsPlain, "The length of excluded-prefix, in bits.", "ConfigPools6.ReadsWhatRoutersLeaveOut"},
 
-    {kTimes6, "preferred-lifetime", Integer, "", kFromDatabase, "Seconds that an address is preferred, by default 5/8 of the subnet's valid-lifetime, even if a class sets another.", "ConfigDhcp6.ReadsPreferredLifetimes"},
+    {kTimes6, "preferred-lifetime", Integer, "", kFromDatabase, "Seconds that an address is preferred, at most its valid lifetime. The default is 5/8 of the subnet's valid-lifetime, not a class's, or 7200 in a class that sets a minimum or maximum.", "ConfigDhcp6.ReadsPreferredLifetimes"},
     {kTimes6, "min-preferred-lifetime", Integer, "", kFromDatabase, "The fewest preferred seconds that a client may ask for, by default preferred-lifetime.", "ConfigDhcp6.ReadsPreferredLifetimes"},
     {kTimes6, "max-preferred-lifetime", Integer, "", kFromDatabase, "The most preferred seconds that a client may ask for, by default preferred-lifetime.", "ConfigDhcp6.ReadsPreferredLifetimes"},
     {kInherited6, "pd-allocator", {Word, "iterative|random|flq|shared-flq"}, NoEffect, "prefixes are chosen by hashing the client; 'allocation-order: ascending' fills pools in order", "iterative", {"iterative", kShownGlobally}, kFromDatabase},

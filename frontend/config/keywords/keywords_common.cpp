@@ -138,7 +138,7 @@ constexpr Keyword kCommonKeywords[] = {
     {Scope::AgentSockets, "d2", {Map, Scope::AgentSocket}, NoEffect, kOwnSocket},
 
     // loggers
-    {Scope::Logger, "name", Text, "", kIsPlain, "kea-dhcp4 or kea-dhcp6, or for one topic that name with .packets, .bad-packets, .leases, .alloc-engine, .database, .ha-hooks or .ddns.", "ConfigLoad.ReadsLoggers"},
+    {Scope::Logger, "name", Text, "", kIsPlain, "kea-dhcp4 (kea-dhcp6 if only DHCPv6 is served), or for one topic that name with .packets, .bad-packets, .leases, .alloc-engine, .database, .ha-hooks or .ddns.", "ConfigLoad.ReadsLoggers"},
     {Scope::Logger, "severity", {Word, "NONE|FATAL|ERROR|WARN|INFO|DEBUG"}, "", kIsPlain, "The lowest severity that is logged, by default that of the main logger or INFO.", "ConfigLoad.ReadsLoggers"},
     {Scope::Logger, "debuglevel", {Integer, 0, 99}, {"0", kShown}, kIsPlain, "How much detail DEBUG shows. A topic without its own severity uses the main logger's debuglevel.", "ConfigLoad.ReadsLoggers"},
     {Scope::Logger, "output-options", {MapList, Scope::LogOutput}, "", kIsPlain, "Where the lines go.", "ConfigLoad.ReadsLoggers"},
