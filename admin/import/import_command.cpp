@@ -74,7 +74,13 @@ Result<std::string> read_whole_file(const std::string& path) {
 
 Result<SubnetPlan> import_plan(const AdminOptions& options, std::ostream& out) {
     if (!options.config_file.empty()) {
-        return plan_with_stored_subnets(options, read_whole_file, OtherConfigDatabase::Warn, out);
+        auto plan =
+            plan_with_stored_subnets(options, read_whole_file, OtherConfigDatabase::Warn, out);
+        if (plan && plan->subnets().empty()) {
+            out << printable(options.config_file)
+                << " has no subnets. With config-control, run `config import` first.\n";
+        }
+        return plan;
     }
     out << "Without --config every subnet is taken to match client identifiers, which is the "
            "default, and to stand alone. If match-client-id is false somewhere, or there are "

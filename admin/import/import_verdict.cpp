@@ -80,6 +80,10 @@ ImportVerdict compare_lease(const Lease& there, const Lease* here, DatabaseTime 
     // Older imports named the clients of a shared network by the subnet of their address.
     if (columns == "owner") return explained("its client's, by the key of another subnet");
     if (lacks_only_name(there, *here)) return explained("has a name here from another import");
+    if (here->subnet_id != there.subnet_id) {
+        return missing("differs in " + columns +
+                       ": keep the subnet ids of the first import, or use a new database");
+    }
     return missing("differs in " + columns);
 }
 

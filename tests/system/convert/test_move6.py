@@ -107,8 +107,8 @@ class DualStackSite(Site):
         self.copy_files()
         report = self.type_in("isc-leases pgsql")
         commands = re.findall(r"leasehold-admin duid-add .*", report)
-        expect(bool(commands), f"expected duid-add in {report}")
-        self.run(commands[-1].replace("…", f"pgsql -h {self.lab.database.address}"))
+        expect(len(commands) == 1, f"expected one duid-add in {report}")
+        self.run(commands[0].replace("…", f"pgsql -h {self.lab.database.address}"))
         self.start_frontends()
         wait_for_both(self.frontends[0])
 

@@ -183,6 +183,14 @@ TEST_F(IscImport, KnowsTheClientsOfASharedNetworkByItsLowestId) {
               "2 00000001");
 }
 
+TEST_F(IscImport, NamesTheRemedyForAWrongConfiguration) {
+    ASSERT_EQ(import_file(lease(11)).exit_code, 0);
+    write("leasehold.json", R"({"Dhcp4": {"subnet4": [{"id": 7, "subnet": "192.0.2.0/24"}]}})");
+    expect_says(import_file(lease(11)).output, {"keep the subnet ids of the first import"});
+    write("leasehold.json", R"({"Dhcp4": {"config-control": {"use-lease-database": true}}})");
+    expect_says(import_file(lease(11)).output, {"run `config import` first"});
+}
+
 TEST_F(IscImport, SaysWhatItLeavesOutWithAnExitCode) {
     // Another zone than UTC, another subnet, no end.
     const ProgramResult done =
