@@ -24,7 +24,7 @@ namespace {
 constexpr std::size_t kDifferencesMax = 8;
 /// Log lines of several hosts cannot be read together beyond that.
 constexpr Duration kClockMax = seconds(2);
-/// A frontend takes one for each worker, and two more.
+/// A frontend takes one for each worker, and several more.
 constexpr std::int64_t kConnectionsFree = 20;
 /// Tables that frontends only read.
 constexpr std::string_view kReadOnly[] = {"schema_version", "schema_statement", "gossip_key",
@@ -380,7 +380,7 @@ CheckLine check_connections(std::int64_t most, std::int64_t used) {
     const std::string found = std::to_string(used) + " of " + std::to_string(most) + " in use";
     if (most - used >= kConnectionsFree) return {"connections", true, found, ""};
     return {"connections", false, found,
-            "each frontend takes one for each worker and two more: raise max_connections"};
+            "each frontend takes one for each worker and several more: raise max_connections"};
 }
 
 int check_database(const AdminOptions& options, std::ostream& out, std::ostream&) {
