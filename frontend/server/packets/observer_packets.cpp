@@ -363,7 +363,7 @@ void PacketObserver::refused(const Request& request, const std::string& why) {
 void PacketObserver::send_failed(Family family, const Error& error) {
     count(family, Counter::SendFailed);
     if (!admits(kSendFailed)) return;
-    log_.error(kSendFailed.topic, kSendFailed.id, error.message);
+    log_.error(kSendFailed.topic, log_id(family, kSendFailed.id), error.message);
 }
 
 void PacketObserver::store_failed(Family family, const Error& error, std::size_t exchanges) {

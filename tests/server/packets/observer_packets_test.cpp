@@ -69,6 +69,13 @@ TEST(PacketObserver, EveryEventHasItsId) {
     }
 }
 
+TEST(PacketObserver, LogsAFailedSendWithTheIdOfItsFamily) {
+    LogFile file(LogSeverity::Info, kDebugBasic);
+    Counters counters;
+    PacketObserver(file.log(), counters).send_failed(Family::V6, {"no route"});
+    EXPECT_NE(file.text().find(" DHCP6_PACKET_SEND_FAIL no route"), std::string::npos);
+}
+
 TEST(PacketObserver, CountsUnderKeasNames) {
     const Log log = silent_log();
     Counters counters;
