@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "base/hash.h"
-
 namespace leasehold {
 namespace {
 
@@ -167,6 +165,7 @@ std::vector<LeaseBook::Missing> LeaseBook::missing(DatabaseTime now) const {
         const bool is_new = !stored_by_owner_.empty() && *entry.granted_at > last_write_;
         all.push_back({address, *entry.client, is_new});
     }
+    std::ranges::sort(all, {}, &Missing::address);
     return all;
 }
 

@@ -2,9 +2,10 @@
 // The leases that a rehearsal decides by: those of the database, overlaid with what the capture
 // has granted and released so far. The database may be older or newer than the capture.
 
-#include <map>
+#include <unordered_map>
 
 #include "admin/rehearse/captured_message.h"
+#include "base/hash.h"
 #include "domain/exchange.h"
 
 namespace leasehold {
@@ -61,13 +62,16 @@ class LeaseBook {
         std::optional<DatabaseTime> granted_at;
         std::optional<std::uint32_t> client;
     };
+    struct AddressHash {
+        std::size_t operator()(const Ip& ip) const { return hash64(ip.bytes(), HashSeed::Known); }
+    };
 
     Facts rows_for(const Question& question, DatabaseTime now) const;
     bool existed(const Lease& row, const OldExchange& old, const GivenLease& given) const;
 
-    std::map<Ip, Entry> entries_;
+    std::unordered_map<Ip, Entry, AddressHash> entries_;
     /// By the hash of the owner: its address in the database, and its latest in the capture.
-    std::map<std::uint64_t, const Entry*> stored_by_owner_, granted_by_owner_;
+    std::unordered_map<std::uint64_t, const Entry*> stored_by_owner_, granted_by_owner_;
     DatabaseTime last_write_;
     std::size_t granted_ = 0;
 };
