@@ -3,6 +3,7 @@ import json
 import pathlib
 import resource
 import socket
+import statistics
 import struct
 import tempfile
 import time
@@ -33,7 +34,7 @@ def renewal(client: int, now: int) -> bytes:
 
 
 def seconds_for(packets: int) -> float:
-    """Processor time, which other load hardly changes. Every second packet is of a new client, which takes most memory."""
+    """Processor time. Every second packet is of a new client, which takes most memory."""
     with tempfile.TemporaryDirectory() as name:
         capture, configuration, database = (pathlib.Path(name, file) for file in ("old.pcap", "new.json", "leases.db"))
         prefixes = [f"10.{number >> 8}.{number & 255}.0/24" for number in range(SUBNETS)]
@@ -57,7 +58,8 @@ def seconds_for(packets: int) -> float:
 def test_a_million_packets_take_under_a_minute_and_500_mb() -> None:
     if sanitized():
         raise Skip("a sanitizer's time and memory would count too")
-    tenth, whole = seconds_for(100_000), seconds_for(1_000_000)
+    pairs = [(seconds_for(100_000), seconds_for(1_000_000)) for _ in range(3)]
+    tenth, whole = map(statistics.median, zip(*pairs))
     megabytes = resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss * 1024 // 10**6
     print(f"100,000 packets: {tenth:.1f} s; 1,000,000 packets: {whole:.1f} s and {megabytes} MB")
     expect(whole < 60, "a million packets took a minute or more")
