@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "admin/import/restore_plan.h"
 #include "base/text.h"
 #include "domain/dhcpd_lease.h"
 #include "domain/lease_columns.h"
@@ -60,6 +61,10 @@ ImportVerdict compare_lease(const Lease& there, const Lease* here, DatabaseTime 
     if (here != nullptr && columns.empty() && here->expires_at == there.expires_at) return {};
     if (there.expires_at <= now) return compare_ended(there, here, columns);
     if (here == nullptr) return missing("not here");
+    // The import leaves such a hold, because the address may have gone to another client since.
+    if (!there.owner.empty() && here->owner.empty() && here->user_context == kHeldByRestore) {
+        return missing("after-restore holds the address: restore again, and import before it");
+    }
     if (is_ended_since(there, *here)) {
         return explained(here->state == LeaseState::Declined ? "declined here since"
                                                              : "released here since");
@@ -68,7 +73,8 @@ ImportVerdict compare_lease(const Lease& there, const Lease* here, DatabaseTime 
         if (!here->owner.empty()) return missing("the address is another client's here");
         if (here->expires_at < there.expires_at) return missing("the address is held too short");
         return explained(
-            "held for nobody until it ends: its client holds another address of the subnet");
+            "held for nobody until it ends: its client holds another address of the subnet, or "
+            "has declined this one");
     }
     if (here->expires_at < there.expires_at) {
         if (!there.owner.empty() && is_given_later(*here, there))

@@ -10,9 +10,6 @@
 namespace leasehold {
 namespace {
 
-/// The user_context of rows that are held for nobody; it tells operators where they come from.
-constexpr char kHeldByRestore[] = R"({"leasehold": {"held-by": "after-restore"}})";
-
 bool gives_more_than(const RestoredPool& pool, std::uint64_t count) {
     return pool.range.last.prefixes_from(pool.range.first, pool.length) >= count;
 }

@@ -15,6 +15,9 @@
 
 namespace leasehold {
 
+/// The user_context of rows that are held for nobody; it tells operators where they come from.
+inline constexpr std::string_view kHeldByRestore = R"({"leasehold": {"held-by": "after-restore"}})";
+
 /// In a pool of more addresses or prefixes than this, only the existing rows are held. A new
 /// client's hash is unlikely to hit one of the few that are in use.
 inline constexpr std::uint64_t kRestorePoolMax = 1 << 24;

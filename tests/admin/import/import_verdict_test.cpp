@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "admin/import/restore_plan.h"
+
 namespace leasehold {
 
 namespace {
@@ -74,6 +76,22 @@ TEST(ImportVerdict, ExplainsAnAddressHeldForNobody) {
     EXPECT_EQ(compare(lease(), held).kind, Kind::Explained);
     held.expires_at = kNow + seconds(1);
     EXPECT_EQ(compare(lease(), held).kind, Kind::Missing);
+}
+
+TEST(ImportVerdict, MissesALeaseWhoseAddressIsHeldAfterARestore) {
+    Lease held = lease();
+    held.owner.clear();
+    held.state = LeaseState::Declined;
+    held.user_context = kHeldByRestore;
+    held.changed_at = kNow;
+    for (const Duration left : {seconds(1), seconds(60)}) {
+        held.expires_at = kNow + left;
+        EXPECT_EQ(compare(lease(), held).kind, Kind::Missing);
+        EXPECT_TRUE(compare(lease(), held).reason.starts_with("after-restore holds"));
+    }
+    Lease abandoned = lease();
+    abandoned.owner.clear();
+    EXPECT_EQ(compare(abandoned, held).kind, Kind::Explained);
 }
 
 TEST(ImportVerdict, NobodyLosesALeaseThatHasEnded) {
