@@ -4,9 +4,12 @@
 #include <cstdlib>
 #include <filesystem>
 
+#include "admin/command/command.h"
 #include "admin/command/progress_bar.h"
 #include "admin/import/import_command.h"
+#include "base/text.h"
 #include "config/objects/check_change.h"
+#include "config/objects/overridden.h"
 #include "config/objects/tags_in_use.h"
 #include "config/setting_scopes.h"
 #include "domain/clients/hosts.h"
@@ -35,7 +38,7 @@ LoadContext rehearsal_load_context() {
 
 }  // namespace
 
-Result<Configs> load_rehearsed_configs(const AdminOptions& options) {
+Result<Configs> load_rehearsed_configs(const AdminOptions& options, std::ostream& out) {
     const std::string& path = options.config_file;
     const LoadedConfig file = load_config(path, rehearsal_load_context());
     if (!file.errors.empty()) return fail(file.errors.front().text());
@@ -55,8 +58,14 @@ Result<Configs> load_rehearsed_configs(const AdminOptions& options) {
         return read_state(*store, nullptr);
     });
     if (!state) return tl::unexpected(state.error());
-    auto tree = merge(file.configs.written->tree(),
-                      objects_for((*state)->objects, tags_in_use(file.configs)));
+    const ConfigObjects stored = objects_for((*state)->objects, tags_in_use(file.configs));
+    out << "Using revision " << (*state)->revision.number << " of the configuration database.\n";
+    if (const auto keys = overridden_objects(file.configs.written->tree(), stored); !keys.empty()) {
+        out << "Not rehearsed, because the database overrides the file: "
+            << counted(keys.size(), "setting") << ", such as " << printable(keys.front().text())
+            << ". To rehearse a change, edit the output of `config export --merged`.\n";
+    }
+    auto tree = merge(file.configs.written->tree(), stored);
     if (!tree) return tl::unexpected(plain_error(tree.error()));
     const LoadedConfig merged = compile_config(std::move(*tree), rehearsal_load_context());
     if (!merged.errors.empty()) return fail(text_of_merged(merged.errors.front()));

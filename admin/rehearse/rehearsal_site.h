@@ -12,7 +12,7 @@
 namespace leasehold {
 
 /// The file of --config, under config-control with the database's objects.
-Result<Configs> load_rehearsed_configs(const AdminOptions& options);
+Result<Configs> load_rehearsed_configs(const AdminOptions& options, std::ostream& out);
 
 class RehearsalSite {
   public:

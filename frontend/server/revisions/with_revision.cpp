@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "config/objects/overridden.h"
 #include "config/objects/tags_in_use.h"
 #include "config/written.h"
 
@@ -68,19 +69,7 @@ Result<LoadedConfig> with_revision(const Configs& base, const StatePtr& state,
 
 std::vector<ObjectKey> overridden_in_file(const Configs& configs) {
     const MergedFrom& from = *configs.merged_from;
-    const ConfigObjects stored = objects_for(from.state->objects, tags_in_use(configs));
-    std::vector<ObjectKey> overridden;
-    if (stored.empty()) return overridden;
-    for (const auto& [key, object] : split(from.file->root)) {
-        if (key.kind == ObjectKind::ClassOrder) continue;
-        const ObjectPtr other = find_object(stored, key);
-        const bool hides_classes = key.kind == ObjectKind::Class &&
-                                   !objects_of(stored, key.family, ObjectKind::Class).empty();
-        if (other == nullptr ? hides_classes : other->body != object->body) {
-            overridden.push_back(key);
-        }
-    }
-    return overridden;
+    return overridden_objects(*from.file, objects_for(from.state->objects, tags_in_use(configs)));
 }
 
 }  // namespace leasehold

@@ -81,6 +81,29 @@ TEST_P(RehearseTest, TakesObjectsAndReservationsFromTheDatabase) {
                 {"192.0.2.200", "from reservation circuit-id="});
 }
 
+TEST_P(RehearseTest, NamesASettingThatTheDatabaseOverrides) {
+    const std::string objects = file("objects.yaml", config_);
+    config_ = "Dhcp4: {config-control: {use-lease-database: true}, valid-lifetime: 600}";
+    expect_exit(0, "config import", {objects});
+    expect_exit(0, "rehearse", {"--hw-address=02:00:00:00:00:01", "--relay=192.0.2.1"},
+                {"Using revision 1 ", "overrides the file: 1 setting, such as "});
+}
+
+TEST_P(RehearseTest, FindsAPrefixByTheIaidInOption25) {
+    config_ =
+        "Dhcp6: {subnet6: [{id: 1, subnet: '2001:db8::/64',"
+        " pd-pools: [{prefix: 'fd00::', prefix-len: 32, delegated-len: 56}]}]}";
+    const std::string leases = file("leases",
+                                    "ia-pd 02:00:00:00:00:03:00:01:02:00:00:00:00:01 {"
+                                    " iaprefix fd00:0:7:700::/56 { binding state active;"
+                                    " preferred-life 60; max-life 60; ends never; } }\n");
+    expect_exit(0, "import isc-leases", {"-i", leases});
+    expect_exit(0, "rehearse",
+                {"--duid=00030001020000000001", "--relay=2001:db8::1",
+                 "--option=25=0x000000020000000000000000"},
+                {"fd00:0:7:700::/56"});
+}
+
 TEST_P(RehearseTest, SaysWhatIsWrongWithItsInput) {
     const std::string whole = captured_renewal(false);
     expect_exit(2, "rehearse", {"-i", file("cut", whole + "x")}, {"damaged after 2 packets"});
