@@ -14,14 +14,14 @@ from lab.process import run
 from lab.programs import LEASEHOLD_ADMIN
 from lab.sanitizers import sanitized
 
-SUBNETS = 2500
+CLIENTS_MAX = 2_000_000
 LIFETIME = 86400
 SERVER = socket.inet_aton("192.0.2.1")
 
 
-def renewal(client: int, now: int) -> bytes:
+def renewal(client: int, subnets: int, now: int) -> bytes:
     """The pcap records of a REQUEST, and of an ACK with option 150."""
-    address = struct.pack("!BHB", 10, client % SUBNETS, 10 + client // SUBNETS)
+    address = struct.pack("!BHB", 10, client % subnets, 10 + client // subnets)
     request = bytes([53, 1, 3, 55, 2, 1, 150, 60, 5]) + b"phone"
     ack = bytes([53, 1, 5, 1, 4, 255, 255, 255, 0]) + struct.pack("!BBIBB4s", 51, 4, LIFETIME, 150, 4, SERVER)
     records = b""
@@ -33,25 +33,30 @@ def renewal(client: int, now: int) -> bytes:
     return records
 
 
-def seconds_for(packets: int) -> float:
-    """Processor time. Every second packet is of a new client, which takes most memory."""
+def rehearse(clients: int, subnet_count: int) -> tuple[str, float]:
+    """Returns the report and the processor time. Each client renews only once, which takes most memory."""
     with tempfile.TemporaryDirectory() as name:
         capture, configuration, database = (pathlib.Path(name, file) for file in ("old.pcap", "new.json", "leases.db"))
-        prefixes = [f"10.{number >> 8}.{number & 255}.0/24" for number in range(SUBNETS)]
+        prefixes = [f"10.{number >> 8}.{number & 255}.0/24" for number in range(subnet_count)]
         subnets = [{"id": number, "subnet": prefix, "pools": [{"pool": prefix}]} for number, prefix in enumerate(prefixes, 1)]
         configuration.write_text(json.dumps({"Dhcp4": {"valid-lifetime": LIFETIME, "subnet4": subnets}}), encoding="ascii")
         now = int(time.time())
         with capture.open("wb") as file:
             file.write(struct.pack("!6I", 0xa1b2c3d4, 0x20004, 0, 0, 0xffff, 101))
-            file.writelines(renewal(client, now) for client in range(packets // 2))
+            file.writelines(renewal(client, subnet_count, now) for client in range(clients))
         run(LEASEHOLD_ADMIN, "db-init", "sqlite", "-n", database)
         before = resource.getrusage(resource.RUSAGE_CHILDREN)
         report = run(LEASEHOLD_ADMIN, "rehearse", "sqlite", "-n", database, "--config", configuration, "-i", capture,
                      seconds=600, check=False)
         after = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return report, after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+
+
+def seconds_for(packets: int) -> float:
+    report, seconds = rehearse(packets // 2, 2500)
     for cause in ("would lose option 150", "would hold a live lease that the database lacks"):
         expect(f"\n{packets // 2} clients {cause}" in report, report)
-    return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+    return seconds
 
 
 @case(seconds=900, suite="soak")
@@ -65,3 +70,13 @@ def test_a_million_packets_take_under_a_minute_and_500_mb() -> None:
     expect(whole < 60, "a million packets took a minute or more")
     expect(megabytes < 500, "a million packets took 500 MB or more")
     expect(whole <= 12 * tenth, "ten times the packets took more than twelve times as long")
+
+
+@case(seconds=900, suite="soak")
+def test_clients_past_the_limit_are_left_out_and_reported() -> None:
+    if sanitized():
+        raise Skip("too slow with a sanitizer")
+    report, _ = rehearse(CLIENTS_MAX + 7, 10_000)
+    for line in ("Requests after too many clients (split the capture): 7\n", f"saw {CLIENTS_MAX} clients",
+                 "but a part of the capture was not compared"):
+        expect(line in report, report)
