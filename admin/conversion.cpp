@@ -21,8 +21,12 @@ enum class InputKind : std::uint8_t { Dhcpd, Dnsmasq, WindowsXml, Netsh, Spreads
 Result<InputKind> kind_of_input(std::string_view text) {
     if (text.starts_with("PK\x03\x04") || text.starts_with("\xd0\xcf"))
         return fail("this is a workbook or an archive: save the table as CSV");
-    if (text.find('\0') != text.npos)
-        return fail("expected a text in UTF-8, or in UTF-16 with a byte-order mark");
+    if (const std::size_t nul = text.find('\0'); nul != text.npos) {
+        const auto line = 1 + std::ranges::count(text.substr(0, nul), '\n');
+        return fail("expected a text in UTF-8, or in UTF-16 with a byte-order mark, but line " +
+                    std::to_string(line) + " has a NUL byte");
+    }
+    if (trimmed(text).empty()) return fail("the file is empty: copy or export it again");
     if (trimmed(text).starts_with('<')) return InputKind::WindowsXml;
     for (std::string_view rest = text; !rest.empty();) {
         const std::size_t end = std::min(rest.find('\n'), rest.size() - 1) + 1;
@@ -52,7 +56,7 @@ Result<InputKind> kind_of_input(std::string_view text) {
     if (is_spreadsheet(text)) return InputKind::Spreadsheet;
     return fail(
         "expected a dhcpd.conf, a dnsmasq.conf with a dhcp-range, the output of Export-DhcpServer "
-        "or netsh, or a table with IP and hardware addresses");
+        "or netsh, or a table in which some row has an IP and a hardware address");
 }
 
 class Converter {

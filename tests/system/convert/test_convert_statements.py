@@ -64,6 +64,11 @@ ERRORS = [
     (POOL + 'dhcp-option=15,"open', "old.conf:2: this string has no end"),
     ("<DHCPServer>\n<IPv4>", "old.conf:2"),
     ("lease 192.0.2.1 {\n  binding state active;\n}", "import isc-leases"),
+    ("\r\n", "old.conf:1: the file is empty"),
+    ("authoritative;\n\n\0\0", "line 3 has a NUL byte"),
+    ("PK\x03\x04\0", "save the table as CSV"),
+    ("IP address,MAC address\n", "some row has an IP and a hardware address"),
+    ("Dhcp4:\n  subnet4: []\n", "reads this file as it is"),
 ]
 
 
