@@ -21,6 +21,8 @@
 #include "base/text.h"
 #include "config/document/value.h"
 #include "domain/overlap.h"
+#include "store/open/session_factory.h"
+#include "store/revisions/lease_impact.h"
 
 namespace leasehold {
 namespace {
@@ -133,6 +135,17 @@ Result<void> check_convert_arguments(const AdminOptions& options) {
     return fail(output + " exists: add -y to replace it");
 }
 
+Result<void> warn_of_displaced_clients(const DatabaseConfig& database,
+                                       const AddressChanges& changes, std::ostream& error) {
+    constexpr std::size_t kSubnetsListedMax = 20;
+    const auto impact = find_lease_impact(*open_leases(database, Random(0), seconds(60)), changes);
+    if (!impact) return fail("cannot compare the table with the leases: " + impact.error().message);
+    for (const std::string& line : impact->warnings(kSubnetsListedMax)) {
+        error << "WARNING/leasehold-admin: " << line << "\n";
+    }
+    return {};
+}
+
 }  // namespace
 
 int convert_command(const AdminOptions& options, std::ostream& out, std::ostream& error) {
@@ -175,6 +188,7 @@ int import_reservations(const AdminOptions& options, std::ostream& out, std::ost
     std::set<Ip> in_file;
     for (const Prefix& reserved : plan->reserved()) in_file.insert(reserved.address);
     std::map<Ip, SourceHost> rows;
+    AddressChange change4{Family::V4}, change6{Family::V6};
     for (const convert::SiteHost& host : read_spreadsheet(*file, sources)) {
         const Ip& address = host.addresses.front();
         if (options.family == (address.is_v4() ? LeaseFamily::V6 : LeaseFamily::V4)) continue;
@@ -187,6 +201,9 @@ int import_reservations(const AdminOptions& options, std::ostream& out, std::ost
                        sources);
             continue;
         }
+        const Prefix space{address, static_cast<std::uint8_t>(8 * address.bytes().size())};
+        AddressPlan& planned = (address.is_v4() ? change4 : change6).after;
+        planned.reserved.emplace(address, ReservedSpace{space, host.identifier.text()});
         SourceHost& row = rows[address] =
             host_with_address(subnet->id, host.identifier, address, host.hostname);
         if (!host.name.empty())
@@ -196,6 +213,8 @@ int import_reservations(const AdminOptions& options, std::ostream& out, std::ost
     if (!sources.ok()) return refuse(error, {sources.error()});
     out << text_of_findings(sources);
     const int code = import_listed_hosts(rows, "the table", options, out, error);
+    const auto warned = warn_of_displaced_clients(options.database, {change4, change6}, error);
+    if (!warned && code == 0) return refuse(error, warned.error());
     if (std::ranges::none_of(sources.findings(), &convert::Finding::is_gap)) return code;
     return refuse(error, {"some rows were not imported: see the lines above"});
 }

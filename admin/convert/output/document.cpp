@@ -116,11 +116,17 @@ void add_reservations(ConfigNode& root, const std::vector<SiteHost>& hosts, Sour
             index.add(*prefix, i);
         for (const ConfigNode& host : subnets[i]->items("reservations")) reserved.add(host, i);
     }
+    const bool follows_database = std::ranges::any_of(
+        root.children, [](const ConfigNode& section) { return section.has("config-control"); });
     for (const SiteHost& host : hosts) {
         const Ip& address = host.addresses.front();
         const auto subnet = index.find(address);
         const std::pair client(subnet.value_or(0), host.identifier.value);
-        if (!subnet) {
+        if (!subnet && follows_database) {
+            sources.gap(host.origin, "no subnet of the file contains " + address.text(),
+                        "This reservation is missing.",
+                        "For a subnet in the configuration database, use import reservations.");
+        } else if (!subnet) {
             report_row(host.origin, "no subnet contains " + address.text(), sources);
         } else if (reserved.pairs.contains({address, client.second})) {
             sources.note(host.origin, "This reservation exists already, and stays as it is.");

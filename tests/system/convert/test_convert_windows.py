@@ -79,3 +79,25 @@ def test_a_table_does_not_take_a_globally_reserved_address() -> None:
     with converting({"hosts.csv": f"192.0.2.5,{hardware(1)}", "base.yaml": base}, "--config=base.yaml", code=2) as result:
         shows(result.report, "hosts.csv:1: 192.0.2.5 is reserved globally at base.yaml:2")
         shows(result.yaml, "!" + hardware(1))
+
+
+@case()
+def test_a_table_that_reserves_leased_addresses_gets_a_warning() -> None:
+    duid = "00:03:00:01:"
+    files = {"hosts.csv": f"192.0.2.5,{hardware(1)}\n192.0.2.6,{hardware(2)}\n2001:db8::5,{duid}{hardware(1)}\n",
+             "base.yaml": BASE + "Dhcp6: {subnet6: [{id: 1, subnet: '2001:db8::/64'}]}\n",
+             "leases": f"0 {hardware(3)} 192.0.2.5 * *\n0 {hardware(2)} 192.0.2.6 * *\n"
+                       f"duid {duid}{hardware(9)}\n0 1 2001:db8::5 * {duid}{hardware(3)}\n"}
+    with converting(files, "--config=base.yaml") as result:
+        database = ("sqlite", "-n", "db")
+        result.admin(0, "db-init", *database)
+        result.admin(0, "import", "dnsmasq-leases", *database, "-i", "leases", "--config=base.yaml")
+        shows(result.admin(0, "import", "reservations", *database, "-i", "hosts.csv", "--config=base.yaml"),
+              *(f"WARNING.* 1 live lease reserved for another client: {one}\n" for one in ("192.0.2.5", "2001:db8::5")))
+
+
+@case()
+def test_a_table_for_stored_subnets_is_referred_to_the_import() -> None:
+    base = "Dhcp4: {config-control: {use-lease-database: true}}"
+    with converting({"hosts.csv": f"192.0.2.5,{hardware(1)}", "base.yaml": base}, "--config=base.yaml", code=2) as result:
+        shows(result.report, "use import reservations", "!Correct the row")
