@@ -173,8 +173,11 @@ std::string cause_of_loss(const AddressChange& change, const SubnetsByAddress& n
     const ReservedFor was = reserved_for(before, lease), is = reserved_for(after, lease);
     const bool is_outside =
         now != nullptr && lease.kind != LeaseKind::Pd && !now->prefix.contains(lease.address);
-    if (old != nullptr && (now == nullptr || is_outside)) {
-        const std::uint32_t heir = new_subnets.of(lease);
+    const std::uint32_t heir = new_subnets.of(lease);
+    const bool has_pool_moved = old != nullptr && lease.kind == LeaseKind::Pd && heir != 0 &&
+                                heir != lease.subnet_id && is == ReservedFor::Nobody &&
+                                is_in_pool_of(*old, lease);
+    if (old != nullptr && (now == nullptr || is_outside || has_pool_moved)) {
         if (heir != 0) return "renumbered to subnet " + std::to_string(heir);
         return now == nullptr ? kSubnetIsDeleted : "outside the subnet's new prefix";
     }

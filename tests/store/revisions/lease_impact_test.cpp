@@ -114,6 +114,15 @@ TEST_F(ConfigLeaseImpact, NamesEachWayToLoseAnAddress) {
               one + "no longer reserved, and in no pool: 10.0.3.5\n");
 }
 
+TEST_F(ConfigLeaseImpact, APrefixIsRenumberedAlthoughAnotherSubnetTakesItsId) {
+    give("fd01:0:0:100::/56");
+    const std::string renumbered =
+        "Dhcp6: {subnet6: [{id: 1, subnet: 'fd02::/64'}, {id: 2, subnet: 'fd00::/64', "
+        "pd-pools: [{prefix: 'fd01::', prefix-len: 40, delegated-len: 56}]}]}";
+    EXPECT_EQ(warned(subnet6(56), renumbered),
+              "DHCPv6 subnet 1: 1 live lease renumbered to subnet 2: fd01:0:0:100::/56\n");
+}
+
 TEST_F(ConfigLeaseImpact, CoversDelegatedPrefixes) {
     give("fd00::5/128");
     give("fd01:0:0:100::/56");
