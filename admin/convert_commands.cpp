@@ -213,8 +213,11 @@ int import_reservations(const AdminOptions& options, std::ostream& out, std::ost
     if (!sources.ok()) return refuse(error, {sources.error()});
     out << text_of_findings(sources);
     const int code = import_listed_hosts(rows, "the table", options, out, error);
-    const auto warned = warn_of_displaced_clients(options.database, {change4, change6}, error);
-    if (!warned && code == 0) return refuse(error, warned.error());
+    // Otherwise the warnings would also name rows that the database has refused.
+    if (code == 0) {
+        const auto warned = warn_of_displaced_clients(options.database, {change4, change6}, error);
+        if (!warned) return refuse(error, warned.error());
+    }
     if (std::ranges::none_of(sources.findings(), &convert::Finding::is_gap)) return code;
     return refuse(error, {"some rows were not imported: see the lines above"});
 }

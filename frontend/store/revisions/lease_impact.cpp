@@ -6,6 +6,7 @@
 #include <map>
 
 #include "base/text.h"
+#include "codec/duid.h"
 #include "config/document/value.h"
 #include "domain/lease_marks.h"
 #include "domain/overlap.h"
@@ -129,7 +130,11 @@ std::optional<bool> identifies_client(const std::string& identifier, const Lease
     if (identifier.starts_with("circuit-id") || identifier.starts_with("flex-id")) return {};
     const ByteView id = lease.client_id;
     if (is(IdentifierType::HwAddress, lease.hwaddr)) return true;
-    if (lease.kind != LeaseKind::V4) return is(IdentifierType::Duid, id);
+    if (lease.kind != LeaseKind::V4) {
+        // An imported lease has no hardware address, but a frontend will find one in the DUID.
+        const auto in_duid = lease.hwaddr.empty() ? hwaddr_of_duid(id) : std::nullopt;
+        return is(IdentifierType::Duid, id) || (in_duid && is(IdentifierType::HwAddress, *in_duid));
+    }
     // RFC 4361 §6.1: the type 255 and an IAID precede the DUID.
     constexpr std::size_t kBeforeDuid = 5;
     const bool has_duid = id.size() > kBeforeDuid && id.front() == 255;

@@ -84,16 +84,19 @@ def test_a_table_does_not_take_a_globally_reserved_address() -> None:
 @case()
 def test_a_table_that_reserves_leased_addresses_gets_a_warning() -> None:
     duid = "00:03:00:01:"
-    files = {"hosts.csv": f"192.0.2.5,{hardware(1)}\n192.0.2.6,{hardware(2)}\n2001:db8::5,{duid}{hardware(1)}\n",
+    files = {"hosts.csv": f"192.0.2.5,{hardware(1)}\n192.0.2.6,{hardware(2)}\n"
+                          f"2001:db8::5,{duid}{hardware(1)}\n2001:db8::6,{hardware(2)}\n",
+             "refused.csv": f"192.0.2.6,{hardware(4)}\n",
              "base.yaml": BASE + "Dhcp6: {subnet6: [{id: 1, subnet: '2001:db8::/64'}]}\n",
-             "leases": f"0 {hardware(3)} 192.0.2.5 * *\n0 {hardware(2)} 192.0.2.6 * *\n"
-                       f"duid {duid}{hardware(9)}\n0 1 2001:db8::5 * {duid}{hardware(3)}\n"}
+             "leases": f"0 {hardware(3)} 192.0.2.5 * *\n0 {hardware(2)} 192.0.2.6 * *\nduid {duid}{hardware(9)}\n"
+                       f"0 1 2001:db8::5 * {duid}{hardware(3)}\n0 1 2001:db8::6 * {duid}{hardware(2)}\n"}
     with converting(files, "--config=base.yaml") as result:
-        database = ("sqlite", "-n", "db")
-        result.admin(0, "db-init", *database)
-        result.admin(0, "import", "dnsmasq-leases", *database, "-i", "leases", "--config=base.yaml")
-        shows(result.admin(0, "import", "reservations", *database, "-i", "hosts.csv", "--config=base.yaml"),
+        result.admin(0, "db-init", "sqlite", "-n", "db")
+        options = ("sqlite", "-n", "db", "--config=base.yaml", "-i")
+        result.admin(0, "import", "dnsmasq-leases", *options, "leases")
+        shows(result.admin(0, "import", "reservations", *options, "hosts.csv"),
               *(f"WARNING.* 1 live lease reserved for another client: {one}\n" for one in ("192.0.2.5", "2001:db8::5")))
+        shows(result.admin(1, "import", "reservations", *options, "refused.csv"), "MISSING", "!live lease")
 
 
 @case()
