@@ -68,7 +68,8 @@ class Side:
             return
         if label == "registered":
             # Kea 3.0's memfile refuses the next step, which repeats this one, unless both fall into the same second.
-            until(lambda: time.time() % 1 < 0.1, PATIENCE, "the start of a second", pause=0.01)
+            # Its clock, time(), begins each second a few milliseconds late.
+            until(lambda: 0.05 < time.time() % 1 < 0.15, PATIENCE, "the start of a second", pause=0.01)
         exchange(self.talk, line)
         self.labels[self.talk.count] = label
 
