@@ -1,5 +1,6 @@
 """The time that `leasehold-admin convert` takes for many hosts."""
 import resource
+import statistics
 
 from convert.conversion import converting
 from lab.cases import Skip, case
@@ -8,7 +9,7 @@ from lab.sanitizers import sanitized
 
 
 def seconds_for(hosts: int) -> float:
-    """Processor time, which other load hardly changes."""
+    """Processor time. Other load raises it too, though less than the elapsed time."""
     lines = [f"subnet 10.{number >> 8}.{number & 255}.0 netmask 255.255.255.0 {{}}" for number in range(hosts // 100)]
     for number in range(hosts):
         subnet, host = divmod(number, 100)
@@ -21,11 +22,12 @@ def seconds_for(hosts: int) -> float:
     return after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
 
 
-@case(seconds=300, suite="soak")
+@case(seconds=300, suite="rates")
 def test_100000_hosts_take_under_10_s() -> None:
     if sanitized():
         raise Skip("a sanitizer's time would count too")
-    tenth, whole = (sorted(seconds_for(hosts) for _ in range(3))[1] for hosts in (10_000, 100_000))
+    pairs = [(seconds_for(10_000), seconds_for(100_000)) for _ in range(7)]
+    tenth, whole = map(statistics.median, zip(*pairs))
     print(f"10,000 hosts: {tenth:.2f} s; 100,000 hosts: {whole:.2f} s")
     expect(whole < 10, "100,000 hosts took 10 s or more")
     expect(whole <= 12 * tenth, "ten times the hosts took more than twelve times as long")

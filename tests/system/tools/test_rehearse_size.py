@@ -59,7 +59,7 @@ def seconds_for(packets: int) -> float:
     return seconds
 
 
-@case(seconds=900, suite="soak")
+@case(seconds=900, suite="rates")
 def test_a_million_packets_take_under_a_minute_and_500_mb() -> None:
     if sanitized():
         raise Skip("a sanitizer's time and memory would count too")
