@@ -172,33 +172,19 @@ TEST(TroubleWatch, ReportsTheBeginningAndTheEndOfEachLastingTrouble) {
     EXPECT_EQ(look(4, {}), "-v4 has 3 updates");
 }
 
-TEST(DropWatch, CountsOnlyDropsThatGoOn) {
-    DropWatch watch;
-    const auto look = [&](int at, int dropped) {
-        return watch.keeps_dropping(static_cast<std::uint64_t>(dropped),
-                                    MonotonicTime{} + seconds(at));
+TEST(SymptomWatch, CountsOnlySymptomsThatGoOnEvenIfItsCallerStalls) {
+    SymptomWatch watch;
+    const auto look = [&](int at, bool has_occurred) {
+        return watch.persists(has_occurred, MonotonicTime{} + seconds(at));
     };
-    EXPECT_FALSE(look(0, 1000));
-    for (int at = 10; at <= 15; ++at) EXPECT_EQ(look(at, 1000 + at), at == 15);
-    EXPECT_TRUE(look(18, 1015));
-    EXPECT_FALSE(look(19, 1015));
-    for (int at = 20; at <= 25; ++at) look(at, 1000 + at);
-    watch.excuse(1026);
-    EXPECT_FALSE(look(26, 1026));
-}
-
-TEST(DelayWatch, CountsOnlyDelaysThatGoOnEvenIfItsCallerStalls) {
-    DelayWatch watch;
-    const auto look = [&](int at, int waited) {
-        return watch.keeps_waiting(seconds(waited), MonotonicTime{} + seconds(at));
-    };
-    EXPECT_FALSE(look(0, 60));
-    for (int at = 1; at < 10; ++at) EXPECT_FALSE(look(at, 2));
-    for (int at = 10; at <= 15; ++at) EXPECT_EQ(look(at, 3), at == 15);
-    EXPECT_TRUE(look(25, 0));  // the reader has not yet found what came during the stall
-    EXPECT_TRUE(look(26, 10));
-    for (int at = 27; at <= 30; ++at) EXPECT_EQ(look(at, 0), at < 30);
-    EXPECT_FALSE(look(31, 3));
+    for (int at = 0; at < 10; ++at) EXPECT_FALSE(look(at, at % 5 == 0));
+    for (int at = 10; at <= 15; ++at) EXPECT_EQ(look(at, true), at == 15);
+    EXPECT_TRUE(look(25, false));  // the reader has not yet found what came during the stall
+    EXPECT_TRUE(look(26, true));
+    for (int at = 27; at <= 30; ++at) EXPECT_EQ(look(at, false), at < 30);
+    EXPECT_FALSE(look(31, true));
+    EXPECT_FALSE(look(40, true));  // this may be the same burst
+    EXPECT_TRUE(look(41, true));
 }
 
 }  // namespace

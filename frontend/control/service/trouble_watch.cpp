@@ -32,25 +32,17 @@ TroubleWatch::News TroubleWatch::look(std::span<const Trouble> troubles, Monoton
     return news;
 }
 
-bool DropWatch::keeps_dropping(std::uint64_t dropped, MonotonicTime now) {
-    if (now - last_ > kPause) is_dropping_ = false;
-    if (std::exchange(dropped_, dropped) != dropped) {
-        if (!std::exchange(is_dropping_, true)) first_ = now;
+bool SymptomWatch::persists(bool has_occurred, MonotonicTime now) {
+    pause_ = pause_ + std::min(now - std::exchange(called_, now), seconds(1));
+    if (has_occurred) {
+        if (occurrences_ == 0) first_ = now;
+        occurrences_ = std::min(occurrences_ + 1, kOccurrencesMin);
         last_ = now;
+        pause_ = {};
+    } else if (pause_ > kPause) {
+        occurrences_ = 0;
     }
-    return is_dropping_ && last_ - first_ >= kLasting;
-}
-
-bool DelayWatch::keeps_waiting(Duration longest_wait, MonotonicTime now) {
-    calm_ = calm_ + std::min(now - std::exchange(called_, now), seconds(1));
-    if (longest_wait > kLate) {
-        first_ = first_.value_or(now);
-        last_ = now;
-        calm_ = {};
-    } else if (calm_ > DropWatch::kPause) {
-        first_.reset();
-    }
-    return first_ && last_ - *first_ >= DropWatch::kLasting;
+    return occurrences_ == kOccurrencesMin && last_ - first_ >= kLasting;
 }
 
 }  // namespace leasehold

@@ -1,9 +1,7 @@
 #pragma once
 // Follows a frontend's troubles over time. Not thread-safe, and has no clock.
 
-#include <cstdint>
 #include <map>
-#include <optional>
 #include <span>
 #include <string>
 #include <utility>
@@ -36,39 +34,22 @@ class TroubleWatch {
     std::map<std::pair<TroublePart, std::string>, Known> known_;
 };
 
-/// Tells whether a counter of dropped messages keeps growing. A burst does not count.
-class DropWatch {
+/// Tells whether a symptom, such as dropped messages, keeps occurring. A burst does not count.
+class SymptomWatch {
   public:
-    /// Drops count once they have gone on for kLasting, and end with a pause of kPause.
+    /// A symptom counts once it has gone on for kLasting, and ends with a pause of over kPause.
     static constexpr Duration kLasting = seconds(5), kPause = seconds(3);
+    /// Two occurrences could be a single burst, seen before and after a stall of the caller.
+    static constexpr int kOccurrencesMin = 3;
 
-    /// Call it about once a second, with the counter's value.
-    bool keeps_dropping(std::uint64_t dropped, MonotonicTime now);
-    /// Disregards the drops so far, because they have a known cause.
-    void excuse(std::uint64_t dropped) { *this = DropWatch(dropped); }
-
-    explicit DropWatch(std::uint64_t dropped = 0) : dropped_(dropped) {}
-
-  private:
-    std::uint64_t dropped_;
-    bool is_dropping_ = false;
-    MonotonicTime first_, last_;
-};
-
-/// Tells whether messages keep waiting too long. The delay begins and ends as in DropWatch, but a
-/// gap between two calls does not end it: a starved host delays the caller too.
-class DelayWatch {
-  public:
-    /// Half of the 4 s after which a DHCPv4 client asks again (RFC 2131 §4.1).
-    static constexpr Duration kLate = seconds(2);
-
-    /// Call it about once a second, with the longest wait of a message since the last call.
-    bool keeps_waiting(Duration longest_wait, MonotonicTime now);
+    /// Call it about once a second, and say whether the symptom has occurred since the last call.
+    /// A longer gap adds only a second to a pause, because a starved host delays the caller too.
+    bool persists(bool has_occurred, MonotonicTime now);
 
   private:
-    std::optional<MonotonicTime> first_;
-    MonotonicTime last_, called_;
-    Duration calm_;  ///< the time since last_, without the gaps
+    int occurrences_ = 0;  ///< up to kOccurrencesMin
+    MonotonicTime first_, last_, called_;
+    Duration pause_;  ///< the time since last_, without the gaps
 };
 
 }  // namespace leasehold

@@ -11,6 +11,8 @@ namespace leasehold {
 namespace {
 
 constexpr Duration kHealthLook = milliseconds(500);
+/// Half of the 4 s after which a DHCPv4 client asks again (RFC 2131 §4.1).
+constexpr Duration kHealthyWaitMax = seconds(2);
 
 constexpr std::pair<Counter, std::string_view> kDropCauses[] = {
     {Counter::QueueFull, "its queue is full"},
@@ -18,7 +20,8 @@ constexpr std::pair<Counter, std::string_view> kDropCauses[] = {
     {Counter::SendFailed, "it cannot send the answers"},
 };
 
-/// Whether another trouble already explains why messages get no answer.
+/// Whether another trouble already explains why messages get no answer. That counts as a pause of
+/// the symptoms, and resets no watch: a starved frontend can be briefly Down after each stall.
 bool explains_silence(const FrontendStatus& status) {
     return health_of(status).level == HealthLevel::Down ||
            (status.failover.last && status.failover.last->is_repairing);
@@ -32,8 +35,9 @@ void OwnHealth::add_drops(FrontendStatus& status, MonotonicTime now) {
         for (const auto& [of_v4, cause] : kDropCauses) {
             const Counter counter = counter_of(family, of_v4);
             const std::uint64_t dropped = counters_.value(counter);
-            if (has_cause) drops_[counter].excuse(dropped);
-            if (!drops_[counter].keeps_dropping(dropped, now)) continue;
+            Drops& drops = drops_[counter];
+            const bool has_grown = std::exchange(drops.count, dropped) != dropped;
+            if (!drops.watch.persists(has_grown && !has_cause, now) || has_cause) continue;
             status.impair(TroublePart::Packets, numbered("it keeps dropping DHCPv", family) +
                                                     " messages, because " + std::string(cause));
         }
@@ -41,9 +45,8 @@ void OwnHealth::add_drops(FrontendStatus& status, MonotonicTime now) {
 }
 
 void OwnHealth::add_delays(FrontendStatus& status, Duration longest_wait, MonotonicTime now) {
-    if (explains_silence(status)) {
-        delays_ = {};
-    } else if (delays_.keeps_waiting(longest_wait, now)) {
+    const bool has_cause = explains_silence(status);
+    if (delays_.persists(longest_wait > kHealthyWaitMax && !has_cause, now) && !has_cause) {
         status.impair(TroublePart::Packets,
                       "messages keep waiting for over 2 s: check the load on the database and on "
                       "this frontend's host, and whether a client floods it");

@@ -1,6 +1,7 @@
 #pragma once
 // Passes this frontend's troubles on to its log and to gossip. Only the main thread uses it.
 
+#include <cstdint>
 #include <map>
 
 #include "control/controlled_frontend.h"
@@ -22,6 +23,11 @@ class OwnHealth {
     void look(FrontendStatus& status, Duration longest_wait, MonotonicTime now);
 
   private:
+    struct Drops {
+        std::uint64_t count = 0;  ///< at the last look()
+        SymptomWatch watch;
+    };
+
     void add_drops(FrontendStatus& status, MonotonicTime now);
     void add_delays(FrontendStatus& status, Duration longest_wait, MonotonicTime now);
 
@@ -30,8 +36,8 @@ class OwnHealth {
     const Log& log_;
     MonotonicTime due_;
     TroubleWatch troubles_;
-    std::map<Counter, DropWatch> drops_;
-    DelayWatch delays_;
+    std::map<Counter, Drops> drops_;
+    SymptomWatch delays_;
 };
 
 }  // namespace leasehold

@@ -16,7 +16,7 @@ std::vector<Queued> WorkerQueue::push(std::vector<Queued> queued) {
         for (Queued& one : queued) {
             one.queued_at = awake;
             if (one.datagram.first_seen) {
-                longest_socket_wait_ = std::max(longest_socket_wait_, now - one.datagram.received);
+                longest_wait_ = std::max(longest_wait_, now - one.datagram.received);
             }
             update_averages();
             if (auto lost = lanes_.push(std::move(one))) dropped.push_back(std::move(*lost));
@@ -105,12 +105,13 @@ void WorkerQueue::done(const Batch& batch, bool all_pools_exhausted) {
     bool was_stuck = false;
     {
         const std::lock_guard lock(mutex_);
-        const MonotonicTime now = monotonic_now();
+        const MonotonicTime awake = awake_now(), now = monotonic_now();
+        longest_wait_ = std::max(longest_wait_, awake - std::min(awake, batch.queued_at));
         lanes_.done(batch);
         gathering_.done(all_pools_exhausted, now);
         --under_way_;
         waiting_since_.reset();
-        if (under_way_ > 0 || !lanes_.empty()) waiting_since_ = awake_now();
+        if (under_way_ > 0 || !lanes_.empty()) waiting_since_ = awake;
         was_stuck = std::exchange(stuck_, false);
     }
     if (was_stuck) work_.notify_one();
@@ -133,7 +134,7 @@ std::optional<MonotonicTime> WorkerQueue::waiting_since() const {
 Duration WorkerQueue::take_longest_wait() {
     const std::lock_guard lock(mutex_);
     const MonotonicTime now = awake_now();
-    return std::max(now - std::min(now, lanes_.oldest()), std::exchange(longest_socket_wait_, {}));
+    return std::max(now - std::min(now, lanes_.oldest()), std::exchange(longest_wait_, {}));
 }
 
 bool WorkerQueue::any_connected() const {

@@ -36,8 +36,8 @@ class WorkerQueue {
     /// Since when work has been pending without any batch being completed, by awake_now(). Returns
     /// nothing if there is no work.
     std::optional<MonotonicTime> waiting_since() const;
-    /// The age of the oldest datagram that is waiting or in progress, or the longest wait in a
-    /// socket since the last call, whichever is greater. Waits for pings and hooks do not count.
+    /// The longest time since the last call that a datagram has spent in its socket, or queued and
+    /// in progress. Waits that still last count too, but those for pings and hooks do not.
     Duration take_longest_wait();
     bool any_connected() const;
     bool all_connected() const;
@@ -69,7 +69,7 @@ class WorkerQueue {
     std::array<double, 3> averages_{};
     unsigned under_way_ = 0;  ///< batches
     std::optional<MonotonicTime> waiting_since_;
-    Duration longest_socket_wait_;
+    Duration longest_wait_;  ///< of those that have ended since take_longest_wait()
     unsigned workers_, connected_ = 0, ended_count_ = 0;
     /// Every queued datagram belongs to a client that has another in progress.
     bool stuck_ = false;

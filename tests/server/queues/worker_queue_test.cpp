@@ -48,6 +48,18 @@ TEST(WorkerQueue, ReportsAWaitInTheSocketOnceButNoWaitForAPing) {
     EXPECT_LT(queue.take_longest_wait().us, kHour.us);
 }
 
+TEST(WorkerQueue, ReportsASlowBatchOnceAfterItHasEnded) {
+    constexpr Duration kHour = seconds(3600);
+    WorkerQueue queue(2, 64);
+    queue.connected(true);
+    push(queue, 1, 1);
+    Batch batch = queue.take();
+    batch.queued_at = batch.queued_at - kHour;
+    queue.done(batch, false);
+    EXPECT_GE(queue.take_longest_wait().us, kHour.us);
+    EXPECT_LT(queue.take_longest_wait().us, kHour.us);
+}
+
 TEST(WorkerQueue, ClientWithADatagramUnderWayIsTakenWhenThatIsDone) {
     WorkerQueue queue(2, 64);
     queue.connected(true);
