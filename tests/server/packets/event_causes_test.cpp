@@ -1,5 +1,7 @@
 // The responder gives each lease event the messages that caused it.
 
+#include <gtest/gtest.h>
+
 #include "store/events/event_store.h"
 #include "tests/server/lab.h"
 #include "tests/server/lab6.h"

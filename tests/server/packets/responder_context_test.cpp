@@ -1,5 +1,7 @@
 // A user_context that a tool writes stays with its client's lease, and reaches no other client.
 
+#include <gtest/gtest.h>
+
 #include "tests/server/lab.h"
 #include "tests/server/lab6.h"
 
