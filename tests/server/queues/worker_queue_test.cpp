@@ -53,6 +53,7 @@ TEST(WorkerQueue, ReportsASlowBatchOnceAfterItHasEnded) {
     WorkerQueue queue(2, 64);
     queue.connected(true);
     push(queue, 1, 1);
+    queue.take_longest_wait();  // discards the wait in the socket
     Batch batch = queue.take();
     batch.queued_at = batch.queued_at - kHour;
     queue.done(batch, false);
