@@ -342,7 +342,8 @@ def test_a_reload_without_descriptors_is_an_error(database):
         limit = lambda number: run("prlimit", "--pid", frontend.process.pid, f"--nofile={number}:4096")
         reloads = lambda: frontend.output().count("DHCP4_DYNAMIC_RECONFIGURATION_")
         errors = 0
-        for more in range(1, 12):
+        # Background threads may open their sessions meanwhile, and take the descriptors that were meant for the reload.
+        for more in range(1, 64):
             before = reloads()
             limit(numbers[-1] + 1 + more)
             frontend.process.send(signal.SIGHUP)
