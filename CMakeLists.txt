@@ -94,6 +94,7 @@ pkg_check_modules(SQLITE REQUIRED IMPORTED_TARGET sqlite3)
 pkg_check_modules(PQXX REQUIRED IMPORTED_TARGET libpqxx)
 pkg_check_modules(PQ REQUIRED IMPORTED_TARGET libpq)  # connecting by a deadline
 pkg_check_modules(CURL REQUIRED IMPORTED_TARGET libcurl)  # built with OpenSSL
+pkg_check_modules(SODIUM REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(LDNS REQUIRED IMPORTED_TARGET ldns)
 pkg_check_modules(PROMETHEUS REQUIRED IMPORTED_TARGET prometheus-cpp-core)  # its server is not used
 find_library(MYSQLCPPCONN mysqlcppconn REQUIRED)  # comes without a .pc file
@@ -133,7 +134,7 @@ leasehold_floor(codec frontend/codec leasehold_base nlohmann_json::nlohmann_json
 leasehold_floor(domain frontend/domain leasehold_codec OpenSSL::Crypto)
 leasehold_floor(config frontend/config leasehold_domain yaml-cpp::yaml-cpp)
 leasehold_floor(store frontend/store leasehold_config leasehold_threads PkgConfig::SQLITE PkgConfig::PQXX PkgConfig::PQ
-    ${MYSQLCPPCONN} ${MARIADB})
+    PkgConfig::SODIUM ${MYSQLCPPCONN} ${MARIADB})
 leasehold_floor(cluster frontend/cluster leasehold_domain OpenSSL::Crypto)
 leasehold_floor(dns frontend/dns leasehold_store PkgConfig::LDNS OpenSSL::Crypto)
 leasehold_floor(events frontend/events leasehold_store OpenSSL::Crypto)

@@ -28,8 +28,8 @@ constexpr Duration kClockMax = seconds(2);
 constexpr std::int64_t kConnectionsFree = 20;
 /// Tables that frontends only read.
 constexpr std::string_view kReadOnly[] = {"schema_version", "schema_statement", "gossip_key",
-                                          "server_duid"};
-/// Tables that frontends write only for a feature that is off by default.
+                                          "server_duid", "audit_setting"};
+/// Tables without which frontends still serve.
 struct OptionalTable {
     std::string_view name, feature;
 };
@@ -47,7 +47,20 @@ constexpr OptionalTable kOptionalTables[] = {
     {"failover_member", "the repair after a failover"},
     {"pool_sample", "the web page's charts and events"},
     {"cluster_log", "the web page's charts and events"},
+    {"account", "accounts"},
+    {"credential", "tokens and sessions"},
+    {"audit_record", "the audit trail"},
+    {"audit_expired", "the audit trail"},
+    {"audit_setting", "the audit trail"},
 };
+
+/// Frontends only add to the audit trail, and delete its old records through a view.
+bool frontends_need(const RightProbe& probe, std::string_view table) {
+    if (probe.always) return true;
+    if (table == "audit_record") return probe.right == "INSERT";
+    if (table == "audit_expired") return probe.right == "DELETE";
+    return std::ranges::find(kReadOnly, table) == std::end(kReadOnly);
+}
 
 std::string text_or_number_in(const Cell& cell) {
     if (const auto* text = std::get_if<std::string>(&cell)) return *text;
@@ -101,6 +114,7 @@ class DatabaseCheck {
     void check_made(const std::string& what, std::string_view count_sql, std::string_view noun);
     void check_file();
     void check_repair();
+    void check_audit_trail();
 
     Session& session_;
     const CheckStatements& statements_;
@@ -215,10 +229,14 @@ void DatabaseCheck::check_rights(const SchemaShape& expected) {
     std::string missing;
     bool all_optional = true;
     std::string features;
-    for (const auto& [table, column] : expected.tables) {
+    auto tables = expected.tables;
+    if (expected.lines.contains("view audit_expired.recorded_at") &&
+        session_.dialect() != Dialect::Sqlite) {
+        tables.emplace_back("audit_expired", "recorded_at");
+    }
+    for (const auto& [table, column] : tables) {
         for (const RightProbe& probe : right_probes()) {
-            if (!probe.always && std::ranges::find(kReadOnly, table) != std::end(kReadOnly))
-                continue;
+            if (!frontends_need(probe, table)) continue;
             const auto done = session_.run_raw(filled(filled(probe.sql, '?', table), '!', column));
             if (done) continue;
             if (!is_denied()) {
@@ -288,6 +306,14 @@ void DatabaseCheck::check_repair() {
     }
 }
 
+void DatabaseCheck::check_audit_trail() {
+    if (session_.dialect() != Dialect::Postgres) return;
+    const auto may_alter = session_.run_raw(kMayAlterAuditTrail);
+    if (!may_alter || may_alter->rows.empty()) return;
+    lines_.push_back({"audit trail", true, "this user can alter it, or shorten its retention time",
+                      "let the owner run the REVOKE statements in docs/reference/grants.md", true});
+}
+
 std::vector<CheckLine> DatabaseCheck::run() {
     check_server();
     check_standbys();
@@ -295,6 +321,7 @@ std::vector<CheckLine> DatabaseCheck::run() {
     if (check_schema_version()) {
         check_shape();
         check_repair();
+        check_audit_trail();
         check_made("gossip key", statements_.gossip_keys, "key");
         check_made("server DUID", statements_.server_duids, "DUID");
     }

@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "admin/access/recorded_command.h"
+#include "admin/access/user_commands.h"
 #include "admin/check.h"
 #include "admin/config/config_commands.h"
 #include "admin/convert_commands.h"
@@ -132,6 +134,25 @@ constexpr std::array kCommands = {
         BackendWord::Optional},
     AdminCommand{"stats-recount", "Counts all leases again, and corrects the statistics.",
                  stats_recount},
+    AdminCommand{
+        "user add",
+        "Adds an account for the control API and the web page, and asks for its password:\n"
+        "user add BACKEND NAME --role ROLE [-i PASSWORD_FILE]",
+        user_add, false, 1, "--role"},
+    AdminCommand{"user password",
+                 "Sets an account's password, and ends its sessions:\n"
+                 "user password BACKEND NAME [-i PASSWORD_FILE]",
+                 user_password, false, 1},
+    AdminCommand{"user role", "Changes an account's role: user role BACKEND NAME --role ROLE",
+                 user_role, false, 1, "--role"},
+    AdminCommand{"user remove",
+                 "Deletes an account with its tokens and sessions: user remove BACKEND NAME",
+                 user_remove, false, 1},
+    AdminCommand{"user list", "Lists the accounts and their roles.", user_list},
+    AdminCommand{"audit retention",
+                 "Shows or sets how long the audit trail keeps its entries:\n"
+                 "audit retention BACKEND [DAYS]",
+                 audit_retention, false, 1},
 };
 
 }  // namespace
@@ -149,7 +170,7 @@ int run_admin_command(const AdminOptions& options, std::ostream& out, std::ostre
     if (command == nullptr) return refuse(error, {"invalid command: " + options.command});
     if (options.dry_run && !command->dry_run)
         return refuse(error, {options.command + " does not take --dry-run; nothing was done"});
-    return command->run(options, out, error);
+    return run_recorded(*command, options, out, error);
 }
 
 }  // namespace leasehold

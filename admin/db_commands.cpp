@@ -2,6 +2,7 @@
 
 #include <string>
 
+#include "admin/access/recorded_command.h"
 #include "admin/command/command.h"
 #include "admin/migrate/migrator.h"
 
@@ -35,6 +36,7 @@ int db_init(const AdminOptions& options, std::ostream& out, std::ostream& error)
                                         [&](const std::string& line) { out << line << std::endl; });
     if (!done) return refuse(error, done.error());
     out << "Schema version reported after initialization: " << text_of(*done) << "\n";
+    record_schema_change(options, "schema " + text_of(*done), error);
     return 0;
 }
 
@@ -56,6 +58,10 @@ int db_upgrade(const AdminOptions& options, std::ostream& out, std::ostream& err
                                       [&](const std::string& line) { out << line << std::endl; });
     if (!after) return refuse(error, after.error());
     out << "Schema version reported after upgrade: " << text_of(*after) << "\n";
+    if (after->version != before->version) {
+        record_schema_change(options, "from schema " + text_of(*before) + " to " + text_of(*after),
+                             error);
+    }
     return 0;
 }
 

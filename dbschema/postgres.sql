@@ -1,6 +1,38 @@
 -- The schema that all steps of migrations/ together make. Written by a test (dbschema/README.md
 -- tells how), never by hand.
 
+CREATE TABLE account (
+    name character varying(255) NOT NULL,
+    account_id bigint NOT NULL,
+    role_id smallint NOT NULL,
+    password_hash character varying(255) NOT NULL,
+    created_at bigint NOT NULL,
+    CONSTRAINT account_pkey PRIMARY KEY (name)
+);
+
+CREATE TABLE audit_record (
+    entry_id bigint NOT NULL,
+    part bigint NOT NULL,
+    recorded_at bigint NOT NULL,
+    user_name text NOT NULL,
+    authenticated_by text NOT NULL,
+    token_name text NOT NULL,
+    address text NOT NULL,
+    frontend text NOT NULL,
+    action_name text NOT NULL,
+    service text NOT NULL,
+    arguments text NOT NULL,
+    outcome text NOT NULL,
+    message text NOT NULL,
+    CONSTRAINT audit_record_pkey PRIMARY KEY (entry_id, part)
+);
+
+CREATE TABLE audit_setting (
+    id smallint NOT NULL,
+    retention_days bigint NOT NULL,
+    CONSTRAINT audit_setting_pkey PRIMARY KEY (id)
+);
+
 CREATE TABLE cluster_log (
     topic smallint NOT NULL,
     logged_at bigint NOT NULL,
@@ -60,6 +92,22 @@ CREATE TABLE configured_pool (
     configured_at bigint NOT NULL,
     CONSTRAINT configured_pool_row_check CHECK (((kind = ANY (ARRAY[4, 6, 7])) AND ((subnet_id >= 0) AND (subnet_id <= '4294967295'::bigint)) AND ((pool_id >= 0) AND (pool_id <= '4294967295'::bigint)) AND (length(first_address) = ANY (ARRAY[4, 16])) AND (length(last_address) = length(first_address)) AND ((prefix_length >= 0) AND (prefix_length <= 128)) AND (addresses >= 0))),
     CONSTRAINT configured_pool_pkey PRIMARY KEY (frontend, kind, subnet_id, first_address)
+);
+
+CREATE TABLE credential (
+    digest bytea NOT NULL,
+    kind smallint NOT NULL,
+    user_name text NOT NULL,
+    account_id bigint NOT NULL,
+    token_name character varying(255),
+    role_id smallint NOT NULL,
+    binding bytea NOT NULL,
+    address character varying(255) NOT NULL,
+    created_at bigint NOT NULL,
+    used_at bigint NOT NULL,
+    expires_at bigint NOT NULL,
+    idle_time bigint NOT NULL,
+    CONSTRAINT credential_pkey PRIMARY KEY (digest)
 );
 
 CREATE TABLE dns_record (
@@ -369,7 +417,11 @@ CREATE TABLE subscriber (
     CONSTRAINT subscriber_pkey PRIMARY KEY (subscriber_key)
 );
 
+CREATE INDEX audit_record_by_time ON leasehold.audit_record USING btree (recorded_at, entry_id);
+
 CREATE INDEX config_object_by_name ON leasehold.config_object USING btree (name, kind, family, revision);
+
+CREATE UNIQUE INDEX credential_by_account ON leasehold.credential USING btree (account_id, token_name);
 
 CREATE INDEX dns_record_by_name ON leasehold.dns_record USING btree (name, family, forward_state, since) WHERE (name <> '\x'::bytea);
 
@@ -402,6 +454,35 @@ CREATE INDEX pool_sample_by_end ON leasehold.pool_sample USING btree (kept_until
 CREATE INDEX reservation6_by_subnet ON leasehold.reservation_ipv6 USING btree (subnet_id, identifier, identifier_type) WHERE ((identifier_type)::text <> ''::text);
 
 CREATE INDEX reservation_by_subnet ON leasehold.reservation USING btree (subnet_id, identifier, identifier_type) WHERE ((identifier_type)::text <> ''::text);
+
+CREATE VIEW audit_expired AS
+ SELECT audit_record.recorded_at
+   FROM audit_record
+  WHERE audit_record.recorded_at < ((EXTRACT(epoch FROM statement_timestamp()) * 1000000::numeric)::bigint - '86400000000'::bigint * (( SELECT COALESCE(max(audit_setting.retention_days), 90::bigint) AS "coalesce"
+           FROM audit_setting)));
+
+CREATE VIEW audit_trail AS
+ SELECT e.entry_id,
+    to_timestamp((e.recorded_at::numeric / 1000000.0)::double precision) AS happened,
+    e.user_name,
+    e.authenticated_by,
+    e.token_name,
+    e.address,
+    e.frontend,
+    e.action_name,
+    e.service,
+    e.arguments,
+    COALESCE(r.outcome, e.outcome) AS outcome,
+    COALESCE(r.message, e.message) AS message,
+    ( SELECT GREATEST(max(c.part), 1::bigint) AS "greatest"
+           FROM audit_record c
+          WHERE c.entry_id = e.entry_id) AS occurrences,
+    ( SELECT to_timestamp((max(c.recorded_at)::numeric / 1000000.0)::double precision) AS to_timestamp
+           FROM audit_record c
+          WHERE c.entry_id = e.entry_id) AS last_happened
+   FROM audit_record e
+     LEFT JOIN audit_record r ON r.entry_id = e.entry_id AND r.part = 1
+  WHERE e.part = 0;
 
 CREATE VIEW dns_status AS
  SELECT named.family::integer AS family,

@@ -1,6 +1,38 @@
 -- The schema that all steps of migrations/ together make. Written by a test (dbschema/README.md
 -- tells how), never by hand.
 
+CREATE TABLE account (
+    name text NOT NULL,
+    account_id integer NOT NULL,
+    role_id integer NOT NULL,
+    password_hash text NOT NULL,
+    created_at integer NOT NULL,
+    PRIMARY KEY (name)
+) STRICT, WITHOUT ROWID;
+
+CREATE TABLE audit_record (
+    entry_id integer NOT NULL,
+    part integer NOT NULL,
+    recorded_at integer NOT NULL,
+    user_name text NOT NULL,
+    authenticated_by text NOT NULL,
+    token_name text NOT NULL,
+    address text NOT NULL,
+    frontend text NOT NULL,
+    action_name text NOT NULL,
+    service text NOT NULL,
+    arguments text NOT NULL,
+    outcome text NOT NULL,
+    message text NOT NULL,
+    PRIMARY KEY (entry_id, part)
+) STRICT, WITHOUT ROWID;
+
+CREATE TABLE audit_setting (
+    id integer NOT NULL,
+    retention_days integer NOT NULL,
+    PRIMARY KEY (id)
+) STRICT, WITHOUT ROWID;
+
 CREATE TABLE cluster_log (
     topic integer NOT NULL,
     logged_at integer NOT NULL,
@@ -63,6 +95,22 @@ CREATE TABLE configured_pool (
         kind IN (4, 6, 7) AND subnet_id BETWEEN 0 AND 4294967295 AND pool_id BETWEEN 0 AND 4294967295
         AND length(first_address) IN (4, 16) AND length(last_address) = length(first_address)
         AND prefix_length BETWEEN 0 AND 128 AND addresses >= 0)
+) STRICT, WITHOUT ROWID;
+
+CREATE TABLE credential (
+    digest blob NOT NULL,
+    kind integer NOT NULL,
+    user_name text NOT NULL,
+    account_id integer NOT NULL,
+    token_name text,
+    role_id integer NOT NULL,
+    binding blob NOT NULL,
+    address text NOT NULL,
+    created_at integer NOT NULL,
+    used_at integer NOT NULL,
+    expires_at integer NOT NULL,
+    idle_time integer NOT NULL,
+    PRIMARY KEY (digest)
 ) STRICT, WITHOUT ROWID;
 
 CREATE TABLE dns_record (
@@ -410,7 +458,11 @@ CREATE TABLE subscriber (
     CONSTRAINT subscriber_row_check CHECK (family IN (4, 6) AND kinds BETWEEN 0 AND 4294967295 AND dropped >= 0)
 ) STRICT, WITHOUT ROWID;
 
+CREATE INDEX audit_record_by_time ON audit_record (recorded_at, entry_id);
+
 CREATE INDEX config_object_by_name ON config_object (name, kind, family, revision);
+
+CREATE UNIQUE INDEX credential_by_account ON credential (account_id, token_name);
 
 CREATE INDEX dns_record_by_name ON dns_record (name, family, forward_state, since) WHERE name <> x'';
 
@@ -449,6 +501,23 @@ CREATE UNIQUE INDEX reservation_address_key ON reservation (address, subnet_id, 
 CREATE INDEX reservation_by_subnet ON reservation (subnet_id, identifier, identifier_type) WHERE identifier_type <> '';
 
 CREATE UNIQUE INDEX server_duid_key ON server_duid (duid);
+
+CREATE VIEW audit_expired AS
+SELECT recorded_at FROM audit_record
+ WHERE recorded_at < strftime('%s', 'now') * 1000000
+                     - 86400000000 * (SELECT COALESCE(MAX(retention_days), 90) FROM audit_setting);
+
+CREATE VIEW audit_trail AS
+SELECT e.entry_id,
+       strftime('%Y-%m-%d %H:%M:%f', e.recorded_at / 1000000.0, 'unixepoch') AS happened,
+       e.user_name, e.authenticated_by, e.token_name, e.address, e.frontend, e.action_name, e.service, e.arguments,
+       COALESCE(r.outcome, e.outcome) AS outcome,
+       COALESCE(r.message, e.message) AS message,
+       (SELECT max(MAX(c.part), 1) FROM audit_record c WHERE c.entry_id = e.entry_id) AS occurrences,
+       (SELECT strftime('%Y-%m-%d %H:%M:%f', MAX(c.recorded_at) / 1000000.0, 'unixepoch')
+          FROM audit_record c WHERE c.entry_id = e.entry_id) AS last_happened
+  FROM audit_record e LEFT JOIN audit_record r ON r.entry_id = e.entry_id AND r.part = 1
+ WHERE e.part = 0;
 
 CREATE VIEW dns_status AS
 SELECT family,

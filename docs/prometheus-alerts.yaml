@@ -79,3 +79,7 @@ groups:
         for: 15m
         labels: { severity: page }
         annotations: { summary: The database or a DNS server refuses DNS updates }
+      - alert: LeaseholdPasswordsGuessed
+        expr: sum by (job) (increase(leasehold_control_refusals_total{reason=~"password|slowed"}[10m])) > 100
+        labels: { severity: page }
+        annotations: { summary: The control API gets many wrong passwords }

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "admin/command/command.h"
+#include "base/text.h"
 #include "config/database_hosts.h"
 #include "config/database_tls.h"
 #include "config/document/secret_text.h"
@@ -30,6 +31,7 @@ LEASEHOLD_DB_PASSWORD_FILE names a file whose first line it is. For the source o
 --from-password without a value, LEASEHOLD_FROM_PASSWORD, LEASEHOLD_FROM_PASSWORD_FILE.)";
 
 constexpr char kConfigGroup[] = "Options of config";
+constexpr char kUserGroup[] = "Options of user";
 constexpr char kMoveGroup[] = "Options of convert and rehearse";
 
 /// How far the explanation of a command is set in.
@@ -110,8 +112,9 @@ void declare(CLI::App& app, Arguments& into) {
     app.add_flag("-v,--version,-V", into.version, "Print leasehold-admin's version and quit");
     app.add_option("-d,--directory", into.directory, "No effect: the steps are built in");
     app.add_option("-x,--extra", into.extra, "No effect: no client program is called")->expected(1);
-    app.add_option("-i,--input", into.input,
-                   "The file to read: lease-upload, import, duid-add, rehearse");
+    app.add_option(
+        "-i,--input", into.input,
+        "The file to read: lease-upload, import, duid-add, rehearse; for user, the new password");
     app.add_option("--duid", into.duid, "duid-add, rehearse: the DUID in hexadecimal");
     app.add_option("--schema", into.schema,
                    "kea-views: their schema (pgsql: kea) or database (mysql: NAME_kea)");
@@ -265,8 +268,18 @@ Result<void> take_source(const Arguments& arguments, const ReadFile& read_file,
     return {};
 }
 
-/// "import SOURCE", "config VERB" and "failover VERB" are commands of two words. Error: there is no
-/// such command, or a word too many.
+/// The second words of the commands that begin with `word`, separated by commas.
+std::string verbs_after(const std::string& word) {
+    std::vector<std::string_view> verbs;
+    for (const AdminCommand& command : admin_commands()) {
+        if (command.name.starts_with(word + " "))
+            verbs.push_back(command.name.substr(word.size() + 1));
+    }
+    return join(verbs, ", ");
+}
+
+/// Some commands have two words, such as "config diff". Error: there is no such command, or a word
+/// too many.
 Result<void> sort_words(Arguments& arguments) {
     const std::vector<std::string>& words = arguments.words;
     if (words.empty()) return fail("missing command");
@@ -275,11 +288,8 @@ Result<void> sort_words(Arguments& arguments) {
     if (arguments.command == "import") {
         if (words.size() < 2) return fail("import needs a source, such as: import kea-csv");
         arguments.command += " " + words[next++];
-    } else if (arguments.command == "config") {
-        if (words.size() < 2) return fail("config needs one of: import, export, diff, log, revert");
-        arguments.command += " " + words[next++];
-    } else if (arguments.command == "failover") {
-        if (words.size() < 2) return fail("failover needs one of: accept, acknowledge");
+    } else if (const std::string verbs = verbs_after(words[0]); !verbs.empty()) {
+        if (words.size() < 2) return fail(words[0] + " needs one of: " + verbs);
         arguments.command += " " + words[next++];
     }
     const AdminCommand* command = find_admin_command(arguments.command);
@@ -301,7 +311,9 @@ Result<void> take_config_options(const CLI::App& app, const Environment& environ
         std::string(find_admin_command(arguments.command)->config_options) + " ";
     for (const CLI::Option* option : app.get_options()) {
         const std::string& group = option->get_group();
-        if (option->count() == 0 || (group != kConfigGroup && group != kMoveGroup)) continue;
+        if (option->count() == 0 ||
+            (group != kConfigGroup && group != kMoveGroup && group != kUserGroup))
+            continue;
         if (taken.find(option->get_name() + " ") != std::string::npos) continue;
         return fail(arguments.command + " does not take " + option->get_name());
     }
@@ -309,8 +321,9 @@ Result<void> take_config_options(const CLI::App& app, const Environment& environ
     if (app.count("--tag") > 0) config.tag = arguments.tag;
     if (arguments.base >= 0) config.base = static_cast<std::uint64_t>(arguments.base);
     for (const char* variable : {"SUDO_USER", "LOGNAME", "USER"}) {
-        if (config.author.empty()) config.author = environment(variable).value_or("");
+        if (config.login.empty()) config.login = environment(variable).value_or("");
     }
+    if (config.author.empty()) config.author = config.login;
     return {};
 }
 
@@ -400,6 +413,8 @@ std::variant<AdminOptions, AdminAnswer> parse_admin_options(
     declare_source(app, into);
     declare_config(app, into);
     declare_move(app, into.move);
+    app.add_option("--role", into.of_config.role, "add, role: read-only, operator or admin")
+        ->group(kUserGroup);
     try {
         app.parse(std::vector<std::string>(arguments.rbegin(), arguments.rend()));
     } catch (const CLI::CallForHelp&) {

@@ -25,12 +25,14 @@ struct SourceOptions {
     std::string utc_offset;               ///< --from-utc-offset as typed; empty: not given
 };
 
-/// The arguments of the `config` commands.
+/// The arguments of the `config` and `user` commands.
 struct ConfigOptions {
-    std::vector<std::string> operands;  ///< the files and revisions after the backend
+    std::vector<std::string> operands;  ///< the files, revisions or names after the backend
     std::optional<std::string> tag;
     std::string comment;
     std::string author;  ///< --author, or the login name in the environment; empty: neither is set
+    std::string login;   ///< that login name, whatever --author says
+    std::string role;    ///< as typed
     std::optional<std::uint64_t> base;
     std::string format;        ///< "json" or "yaml"; empty: not given
     std::uint32_t count = 20;  ///< of revisions that `log` lists

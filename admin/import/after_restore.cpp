@@ -12,6 +12,7 @@
 #include "admin/migrate/migrator.h"
 #include "base/text.h"
 #include "domain/overlap.h"
+#include "store/access/account_store.h"
 #include "store/lease_table/lease_row.h"
 #include "store/lease_table/write_id.h"
 #include "store/leases/claim_statements.h"
@@ -252,6 +253,23 @@ Result<void> hold_pools(RestoredTable& table, const SubnetPlan& plan, bool dry_r
     return name_outside(table, plan, ranges_of(pools), out);
 }
 
+/// The backup has brought back every session, account and token that was removed after it.
+Result<void> end_restored_sessions(AccountStore& store, std::ostream& out) {
+    if (const auto ended = store.end_all_sessions(); !ended) {
+        // A missing grant is no reason to fail, since such a user's frontends store no sessions.
+        if (ended.error().kind != Error::Kind::Other)
+            return fail("the pools are held, but the web page's sessions have not ended: " +
+                        ended.error().message);
+        out << "WARNING: the web page's sessions in the backup remain valid: "
+            << printable(ended.error().message) << "\n";
+    }
+    if (const auto accounts = store.accounts(); accounts && !accounts->empty()) {
+        out << "WARNING: accounts, passwords and tokens are as in the backup. Repeat the changes "
+               "that were made since.\n";
+    }
+    return {};
+}
+
 Result<void> hold_all(const AdminOptions& options, const SubnetPlan& plan, std::ostream& out) {
     // All steps must use one server.
     const std::shared_ptr<SharedDatabase> shared = share_database(options.database);
@@ -274,9 +292,12 @@ Result<void> hold_all(const AdminOptions& options, const SubnetPlan& plan, std::
     // The search for leases outside the pools may pass over all rows of the other family.
     auto random = system_dice();
     if (!random) return tl::unexpected(random.error());
-    const auto store = open_leases(options.database, random->split(), seconds(120));
-    RestoredTable table(*store, **session, *random, options.dry_run);
-    return hold_pools(table, plan, options.dry_run, out);
+    const Stores stores = store_maker(options.database, random->split(),
+                                      {.deadline = seconds(120)})(SessionPurpose::commands());
+    RestoredTable table(*stores.leases, **session, *random, options.dry_run);
+    if (auto held = hold_pools(table, plan, options.dry_run, out); !held || options.dry_run)
+        return held;
+    return end_restored_sessions(*stores.accounts, out);
 }
 
 }  // namespace

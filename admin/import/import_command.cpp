@@ -1,5 +1,6 @@
 #include "admin/import/import_command.h"
 
+#include <filesystem>
 #include <fstream>
 #include <iterator>
 #include <optional>
@@ -67,6 +68,9 @@ Result<Random> system_dice() {
 }
 
 Result<std::string> read_whole_file(const std::string& path) {
+    std::error_code unknown;
+    if (std::filesystem::is_directory(path, unknown))
+        return fail(path + " is a folder: name the file in it");
     std::ifstream file(path, std::ios::binary);
     if (!file) return fail("cannot read the file " + path);
     return std::string(std::istreambuf_iterator<char>(file), {});

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "admin/access/recorded_command.h"
 #include "admin/command/command.h"
 #include "admin/kea_views/views.h"
 #include "admin/migrate/migrator.h"
@@ -70,6 +71,7 @@ int kea_views(const AdminOptions& options, std::ostream& out, std::ostream& erro
         }
     }
     if (options.dry_run) return 0;
+    record_schema_change(options, "views in " + place->name, error);
     out << "The " << (is_mysql ? "database " : "schema ") << place->name
         << " has read-only views with the names of Kea's tables. To let a user read them:\n"
         << place->fill(dialect.grants) << "\n";

@@ -82,7 +82,10 @@ constexpr CheckStatements kPostgresChecks = {
     .user = "SELECT quote_ident(current_user)",
     .grant =
         "GRANT USAGE ON SCHEMA leasehold TO ?; GRANT SELECT, INSERT, UPDATE, DELETE ON ALL "
-        "TABLES IN SCHEMA leasehold TO ?",
+        "TABLES IN SCHEMA leasehold TO ?; REVOKE UPDATE, DELETE ON leasehold.audit_record FROM ?; "
+        "REVOKE INSERT, UPDATE, DELETE ON leasehold.audit_setting, leasehold.schema_version, "
+        "leasehold.schema_statement, leasehold.gossip_key, leasehold.server_duid FROM ?; REVOKE "
+        "INSERT, UPDATE ON leasehold.audit_expired FROM ?",
     .last_error = "",
 };
 

@@ -41,6 +41,14 @@ const CheckStatements& check_statements(Dialect dialect);
 inline constexpr std::string_view kPublishedSubnets =
     "SELECT DISTINCT subnet_id, prefix FROM configured_pool";
 
+/// For PostgreSQL, whose default privileges give frontends all rights on the tables of an upgrade.
+/// It has a row if this user can alter the audit trail without being its owner.
+inline constexpr std::string_view kMayAlterAuditTrail = R"sql(
+    SELECT 1::bigint FROM pg_class
+     WHERE oid = 'audit_record'::regclass AND NOT pg_has_role(relowner, 'USAGE')
+       AND (has_table_privilege('audit_record', 'UPDATE, DELETE')
+            OR has_table_privilege('audit_setting', 'INSERT, UPDATE, DELETE')))sql";
+
 /// The rights of the runtime role on a table, by statements that touch no row.
 struct RightProbe {
     std::string_view right;

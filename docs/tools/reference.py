@@ -108,6 +108,8 @@ def grants() -> dict[str, str]:
     read_only = re.findall(r'"(\w+)"', initialiser("admin/check.cpp", "kReadOnly"))
     optional = re.findall(r'"(\w+)", "(.*)"', initialiser("admin/check.cpp", "kOptionalTables"))
     writing = "INSERT, UPDATE, DELETE ON leasehold"
+    # The template has the narrower rights on the audit trail.
+    tables, views = ([name for name in names if not name.startswith("audit_")] for names in (tables, views))
     return {"revoke-writing": "\n".join(f"REVOKE {writing}.{name} FROM leasehold_runtime;" for name in read_only),
             "grant-writing": "\n".join(f"GRANT {writing}.{name} TO leasehold_runtime;"
                                        for name in tables if name not in read_only),

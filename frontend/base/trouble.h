@@ -34,13 +34,14 @@ enum class TroublePart : std::uint8_t {
     Outbox,
     Dns,
     Pools,
+    Accounts,
+    Audit,
 };
 
 inline constexpr std::string_view kTroubleParts[] = {
-    "other",           "service",        "database", "sockets",
-    "packets",         "failover",       "split",    "revision",
-    "config-database", "hosts-database", "hook",     "scripts",
-    "events",          "outbox",         "dns",      "pools"};
+    "other",    "service",         "database",       "sockets", "packets", "failover", "split",
+    "revision", "config-database", "hosts-database", "hook",    "scripts", "events",   "outbox",
+    "dns",      "pools",           "accounts",       "audit"};
 
 inline std::string_view name_of(TroublePart part) {
     return kTroubleParts[static_cast<std::size_t>(part)];

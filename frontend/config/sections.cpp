@@ -101,6 +101,7 @@ class SectionCompiler {
         process.dns = std::move(dns);
         if (!process.config_control) process.config_control = parts_.back().process.config_control;
         add_sockets(process.control_sockets);
+        check_accounts(process);
         place_files(process.control_sockets);
         if (parts_.size() == 2) process.unused_loggers = parts_.back().process.loggers;
         Configs configs;
@@ -226,6 +227,15 @@ class SectionCompiler {
         for (const Part& part : parts_) {
             add_peer_sockets(part.dhcp, context_.read_file, part.config, sockets);
         }
+    }
+
+    void check_accounts(const ProcessSettings& process) const {
+        if (process.lease_database.type != DatabaseType::Memory ||
+            std::ranges::none_of(process.control_sockets, &ControlSocketConfig::accounts))
+            return;
+        parts_.front().dhcp.error("lease-database",
+                                  "leases that live in memory have no accounts: use an SQL "
+                                  "database, or remove 'accounts' from the control sockets");
     }
 
     /// Gives logs and unix sockets their full names.

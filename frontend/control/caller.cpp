@@ -89,6 +89,20 @@ void hide_program_arguments(Json& json, bool is_program = false) {
 
 }  // namespace
 
+std::string_view name_of(AuthMethod method) {
+    constexpr std::string_view kMethods[] = {"none",     "unix-socket", "certificate",
+                                             "password", "session",     "token"};
+    return kMethods[static_cast<std::size_t>(method)];
+}
+
+AuditEntry audit_entry_of(const Caller& caller, std::string_view action) {
+    return {.user = caller.user,
+            .authenticated_by = std::string(name_of(caller.method)),
+            .token = caller.token,
+            .address = caller.address,
+            .action = std::string(action)};
+}
+
 Json without_secrets(Json json) {
     hide(json, Within::Answer);
     hide_program_arguments(json);

@@ -6,14 +6,26 @@
 
 #include "control/envelope.h"
 #include "domain/settings/role.h"
+#include "store/access/audit_entry.h"
 
 namespace leasehold {
+
+/// How a caller has shown who it is.
+enum class AuthMethod : std::uint8_t { None, UnixSocket, Certificate, Password, Session, Token };
+std::string_view name_of(AuthMethod method);
 
 struct Caller {
     std::string name;  ///< for the log: "ops at 192.0.2.7"
     Role role = Role::Admin;
     bool is_restricted = false;  ///< the socket takes only the commands for HA partners
+    std::string user = {}, address = {};
+    AuthMethod method = AuthMethod::None;
+    std::int64_t account_id = 0;  ///< 0 unless the user is an account in the database
+    std::string token = {};       ///< its name
 };
+
+/// An entry of the audit trail that names the caller.
+AuditEntry audit_entry_of(const Caller& caller, std::string_view action);
 
 /// Replaces every password, secret and key with "*****", even one that is a list or a map. Also
 /// hides the passwords in the URLs of a user-context, and the arguments of programs.

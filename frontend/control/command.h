@@ -72,6 +72,13 @@ inline constexpr unsigned kPlaceholder = 4;
 inline constexpr unsigned kOnlyNamedFamilies = 8;
 /// Refused without config-control, and list-commands then omits it.
 inline constexpr unsigned kNeedsConfigControl = 16;
+/// About accounts. Below the role admin, callers may act only on their own, and a token may only
+/// read.
+inline constexpr unsigned kAboutAccounts = 32;
+/// Changes nothing, although its role or kAboutAccounts suggests that.
+inline constexpr unsigned kOnlyReads = 64;
+/// The request itself must carry the caller's password.
+inline constexpr unsigned kNeedsPassword = 128;
 
 inline bool has_config_control(const Configs& configs) {
     return (configs.v4 && configs.v4->follows_database) ||
@@ -83,8 +90,7 @@ struct CommandRow {
     std::string_view says;  ///< the description in the manual
     CommandAnswer (*run)(const CommandContext& context);
     CommandFamily family = CommandFamily::Any;
-    /// The lowest role that may send it. A command above ReadOnly changes something, so it is
-    /// logged with its arguments, its sender and its answer.
+    /// The lowest role that may send it.
     Role role = Role::ReadOnly;
     RunsOn thread = RunsOn::CommandThread;
     KnownArguments arguments = {};
@@ -99,6 +105,10 @@ struct CommandRow {
                                  const Config& config) = nullptr;
 
     bool has(unsigned flag) const { return (flags & flag) != 0; }
+    /// Such a command goes to the log and the audit trail, with its arguments, sender and answer.
+    bool writes() const {
+        return (role > Role::ReadOnly || has(kAboutAccounts)) && !has(kOnlyReads);
+    }
 };
 
 // The rows of each file of commands.
@@ -128,5 +138,7 @@ std::span<const CommandRow> dns_command_rows();
 std::span<const CommandRow> overview_command_rows();
 std::span<const CommandRow> pool_command_rows();
 std::span<const CommandRow> device_command_rows();
+std::span<const CommandRow> account_command_rows();
+std::span<const CommandRow> audit_command_rows();
 
 }  // namespace leasehold

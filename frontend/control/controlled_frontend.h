@@ -21,6 +21,7 @@
 #include "cluster/client_traces.h"
 #include "cluster/cluster_status.h"
 #include "config/document/tree.h"
+#include "control/audit_sink.h"
 #include "control/service_switch.h"
 #include "domain/config.h"
 #include "domain/configs.h"
@@ -75,6 +76,7 @@ struct FrontendStatus {
     /// For each family whose keeper here cannot use the database, the last error.
     std::map<Family, std::string> dns_errors = {};
     FailoverStatus failover = {};
+    DenialCounts denials = {};  ///< since the start
     /// What is wrong now. A trouble ends when its service no longer reports it.
     std::vector<Trouble> troubles = {};
 
@@ -114,6 +116,7 @@ class FrontendBasics {
     virtual WallTime host_time() const = 0;
     /// Logs a command that changes something.
     virtual void log_command(const std::string& text) const = 0;
+    virtual AuditSink& audit() const = 0;
 };
 
 class StatisticsTopic : public virtual FrontendBasics {
@@ -218,6 +221,10 @@ class StoreTopic {
     virtual std::string own_lines_error() { return ""; }
     /// As StatisticsTopic::lease_counts().
     virtual std::shared_ptr<const LeaseCounts> latest_counts() { return nullptr; }
+    /// Makes the next requests see a change of accounts or credentials.
+    virtual void forget_accounts() {}
+    /// Writes the entries of the audit trail that wait in this frontend.
+    virtual void write_audit(const Stores& /*stores*/) {}
 };
 
 /// Everything that a job on the store thread may use.

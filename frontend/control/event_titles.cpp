@@ -22,6 +22,7 @@ constexpr std::pair<std::string_view, std::string_view> kEventTitles[] = {
     {"LEASEHOLD_ANSWERS_AGAIN", "A frontend answers its clients again"},
     {"LEASEHOLD_TROUBLE", "A frontend has a trouble"},
     {"LEASEHOLD_TROUBLE_ENDED", "A frontend's trouble has ended"},
+    {"LEASEHOLD_CONTROL_REFUSED", "A frontend has refused a caller of its control socket"},
     {"LEASEHOLD_CLOCK_SET_BACK", "The database's clock was set back"},
     {"LEASEHOLD_CLUSTER_DIED", "A frontend is gone, and the others take its clients"},
     {"LEASEHOLD_CLUSTER_LEFT", "A frontend has left the cluster"},

@@ -11,9 +11,25 @@
 
 namespace leasehold {
 
-CommandStores::CommandStores(std::function<Configs()> configs, std::function<Stores()> stores,
+CommandStores::CommandStores(std::string frontend, std::function<Configs()> configs,
+                             const std::function<ControlStores()>& stores,
                              const SharedValue<LeaseCounts>& counts, const Log& log)
-    : configs_(std::move(configs)), counts_(counts), log_(log), thread_(std::move(stores)) {}
+    : configs_(std::move(configs)),
+      counts_(counts),
+      log_(log),
+      authenticator_([stores] { return stores().account_reads; },
+                     [stores] { return stores().session_writes; }),
+      audit_(
+          std::move(frontend),
+          [this](StoreThread::Job job) { return thread_.post(std::move(job)); }, log),
+      thread_([stores] { return stores().commands; }) {}
+
+bool CommandStores::stop(Duration patience) {
+    const MonotonicTime deadline = monotonic_now() + patience;
+    audit_.stop();
+    const bool has_stopped = thread_.stop(deadline - monotonic_now());
+    return authenticator_.stop(deadline - monotonic_now()) && has_stopped;
+}
 
 bool CommandStores::post(std::function<void(StoreAccess&)> job) {
     return thread_.post([this, run = std::move(job)](const Stores& stores) {

@@ -94,7 +94,7 @@ void explain_commands(Explanation& out) {
     for (const CommandRow& row : commands()) {
         if (!out.begin(row.name, "command")) continue;
         out.add("It ", std::string(row.says) + ".");
-        out.add("Lowest role: ", kRoleNames[static_cast<std::size_t>(row.role)]);
+        out.add("Lowest role: ", name_of(row.role));
         if (row.has(kNeedsConfigControl)) out.add("Needs: ", "config-control");
         const auto arguments = describe_arguments(row.name, row.arguments).value();
         if (!arguments.empty()) out.add("", "Arguments:");

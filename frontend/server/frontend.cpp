@@ -115,7 +115,8 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, MakeStores maker
              .interfaces = [this](bool look_again) { return interfaces(look_again); },
              .clear_hook_cache = [this](Family of) { return hooks_.broker(of).clear_cache(); },
              .revisions = [this] { return setup_.revisions; }},
-         .stores = maker_(SessionPurpose::commands())});
+         .stores = {maker_(SessionPurpose::commands()), maker_(SessionPurpose::queries()),
+                    maker_(SessionPurpose::commands())}});
     add_services();
 }
 

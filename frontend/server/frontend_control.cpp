@@ -61,10 +61,10 @@ std::vector<std::pair<std::string, std::uint64_t>> values_of(const Counters& cou
 
 }  // namespace
 
-FrontendControl::FrontendControl(ProgramVersion version, ConfigSource source,
+FrontendControl::FrontendControl(ProgramVersion version, ConfigSource source, std::string name,
                                  std::function<Configs()> configs, ClusterService& cluster,
                                  const Counters& counters, const Log& log, LoopActions actions,
-                                 std::function<Stores()> stores,
+                                 const std::function<ControlStores()>& stores,
                                  const SharedValue<LeaseCounts>& counts)
     : version_(std::move(version)),
       source_(std::move(source)),
@@ -77,8 +77,9 @@ FrontendControl::FrontendControl(ProgramVersion version, ConfigSource source,
       started_(monotonic_now()),
       configured_(started_),
       names_(own_address_of, log),
-      stores_(configs_, std::move(stores), counts, log),
-      server_(std::in_place, static_cast<ControlledFrontend&>(*this), log) {}
+      stores_(std::move(name), configs_, stores, counts, log),
+      server_(std::in_place, static_cast<ControlledFrontend&>(*this), stores_.authenticator(),
+              log) {}
 
 Result<std::shared_ptr<ControlServer::Opened>> FrontendControl::open(
     const ProcessSettings& process) {
@@ -105,6 +106,12 @@ DisabledBy FrontendControl::disabled_by() const {
     const std::vector<Family> served = configs_().families();
     const std::lock_guard lock(service_mutex_);
     return service_.origins(served, monotonic_now());
+}
+
+void FrontendControl::report(FrontendStatus& status) {
+    status.disabled_by = disabled_by();
+    stores_.authenticator().report(status);
+    stores_.audit().report(status);
 }
 
 bool FrontendControl::end_changes(Duration patience) {
@@ -171,6 +178,7 @@ void FrontendControl::open_named_sockets(MonotonicTime now) {
 
 void FrontendControl::tick(MonotonicTime now) {
     open_named_sockets(now);
+    stores_.audit().tick();
     if (now < next_sample_) return;
     next_sample_ = now + kSamplePeriod;
     with_history([](StatisticHistory&) {});

@@ -43,18 +43,20 @@ struct LoopActions {
 
 class FrontendControl final : public Service, private ControlledFrontend {
   public:
-    /// `configs` returns the configurations in use, and must be thread-safe. `open_store` opens the
-    /// session of the store thread. `counts` must outlive this object.
-    FrontendControl(ProgramVersion version, ConfigSource source, std::function<Configs()> configs,
-                    ClusterService& cluster, const Counters& counters, const Log& log,
-                    LoopActions actions, std::function<Stores()> stores,
+    /// `name` is this frontend's. `configs` and `stores` return those in use, and must be
+    /// thread-safe. `counts` must outlive this object.
+    FrontendControl(ProgramVersion version, ConfigSource source, std::string name,
+                    std::function<Configs()> configs, ClusterService& cluster,
+                    const Counters& counters, const Log& log, LoopActions actions,
+                    const std::function<ControlStores()>& stores,
                     const SharedValue<LeaseCounts>& counts);
     ~FrontendControl() override { end_work(); }
 
     // For the main loop, which calls serve() when the descriptor is readable.
     int descriptor() const { return calls_.descriptor(); }
     void serve() { calls_.serve(); }
-    /// Samples the counters periodically, and opens sockets whose names have been resolved.
+    /// Samples the counters periodically, writes the audit trail, and opens sockets whose names
+    /// have been resolved.
     void tick(MonotonicTime now);
     /// Has the config thread reload the file, after the changes that are queued there.
     void reload_soon();
@@ -65,7 +67,8 @@ class FrontendControl final : public Service, private ControlledFrontend {
 
     /// False while dhcp-disable is in effect for the family. Thread-safe.
     bool service_on(Family family) const;
-    void report(FrontendStatus& status) override { status.disabled_by = disabled_by(); }
+    void report(FrontendStatus& status) override;
+    void note_failovers(std::uint64_t count) { stores_.audit().note_failovers(count); }
     /// Refuses further commands that need the store.
     bool stop(Duration patience) override { return stores_.stop(patience); }
     /// For after the services have stopped. False: a change of the configuration is still waiting
@@ -118,6 +121,7 @@ class FrontendControl final : public Service, private ControlledFrontend {
     }
     bool wait_for_store(std::function<void(StoreAccess&)> job, Duration patience) override;
     void log_command(const std::string& text) const override;
+    AuditSink& audit() const override { return stores_.audit(); }
 
     const ProgramVersion version_;
     const ConfigSource source_;

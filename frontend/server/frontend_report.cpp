@@ -18,6 +18,7 @@ void Frontend::report(FrontendStatus& status) {
     status.queue_size = families_.configs().process->lane_size;
     status.queue_averages = workers_.queue_averages();
     services_.report(status);
+    control_->note_failovers(status.failover.failovers);
     hosts_.report(status.troubles, monotonic_now());
     status.impair(TroublePart::Pools, observer_.full_pools().trouble(monotonic_now()));
     report_answering(status);

@@ -54,6 +54,8 @@ std::size_t sessions_at_lease_server(const Configs& configs) {
         if (log != nullptr && log->type == LegalLogSettings::Type::Database)
             add(log->database, {{"legal log " + std::to_string(i)}});
     }
+    if (std::ranges::any_of(process.control_sockets, &ControlSocketConfig::has_users))
+        add(leases, {For::queries()});
     if (process.config_control)
         add(process.config_control->database, {For::commands(), For::queries()});
     return sessions.size();

@@ -16,6 +16,7 @@ constexpr auto kWaits =
     "this frontend waits for its database: start it anew with the new configuration";
 
 StartupControl::Target waiting_target(Configs configs, std::string name) {
+    const auto absent = [] { return absent_stores("this frontend waits for its database"); };
     return {[all = std::move(configs)] { return all; },
             LoopActions{[]() -> Result<void> { return fail(kWaits); },
                         [](const ConfigTree&) -> Result<void> { return fail(kWaits); },
@@ -23,7 +24,7 @@ StartupControl::Target waiting_target(Configs configs, std::string name) {
                             status.name = own;
                             status.has_database = false;
                         }},
-            absent_stores("this frontend waits for its database")};
+            {absent(), absent(), absent()}};
 }
 
 }  // namespace
@@ -31,10 +32,10 @@ StartupControl::Target waiting_target(Configs configs, std::string name) {
 StartupControl::StartupControl(ProgramVersion version, ConfigSource source, Configs configs,
                                std::string name, ClusterService& cluster, const Counters& counters,
                                const Log& log)
-    : target_(waiting_target(std::move(configs), std::move(name))),
+    : target_(waiting_target(std::move(configs), name)),
       control_(
-          std::move(version), std::move(source), [this] { return target_.current()->configs(); },
-          cluster, counters, log,
+          std::move(version), std::move(source), std::move(name),
+          [this] { return target_.current()->configs(); }, cluster, counters, log,
           LoopActions{
               [this] { return target_.current()->actions.reload(); },
               [this](ConfigTree tree) { return target_.current()->actions.use(std::move(tree)); },

@@ -19,7 +19,7 @@ class StartupControl {
     struct Target {
         std::function<Configs()> configs;
         LoopActions actions;
-        Stores stores;  ///< only the store thread uses them
+        ControlStores stores;
     };
 
     /// `name` is this frontend's. The referenced objects must outlive this one.

@@ -13,6 +13,17 @@ const Bytes& bytes_of(const Cell& cell);
 /// Text or bytes as a string; empty for NULL.
 std::string string_of(const Cell& cell);
 
+/// Converts each row of an answer.
+template <class Read>
+auto each_row(Read read) {
+    return [read](const Answer& answer) {
+        std::vector<std::invoke_result_t<Read, const Row&>> all;
+        all.reserve(answer.rows.size());
+        for (const Row& row : answer.rows) all.push_back(read(row));
+        return all;
+    };
+}
+
 /// Appends one value to each list.
 void add_row(std::span<Argument> lists, std::initializer_list<Scalar> row);
 

@@ -10,6 +10,8 @@
 
 namespace leasehold {
 
+class AccountStore;
+class AuditStore;
 class DnsStore;
 class DutyStore;
 class EventStore;
@@ -25,6 +27,8 @@ struct Stores {
     /// True if no event and no DNS request waits, and no lease has changed within kQuietAfter. One
     /// query answers this for all threads, until next_quiet_check().
     std::function<bool(MonotonicTime)> is_quiet = [](MonotonicTime) { return false; };
+    AccountStore* accounts = nullptr;  ///< a database in memory has none
+    AuditStore* audit = nullptr;       ///< likewise
 };
 
 inline constexpr Duration kQuietAfter = seconds(2);
@@ -46,7 +50,8 @@ struct SessionPurpose {
     static SessionPurpose housekeeping() { return {"housekeeping", false}; }
     static SessionPurpose registration() { return {"registration", false}; }
     static SessionPurpose commands() { return {"commands"}; }
-    /// Reads that must not wait for a command: lease queries, revisions, reserved addresses.
+    /// Reads that must not wait for a command: lease queries, revisions, reserved addresses,
+    /// accounts.
     static SessionPurpose queries() { return {"queries"}; }
     static SessionPurpose dns() { return {"dns"}; }
     /// Four subscribers share a session, and there are four sessions at most.

@@ -142,6 +142,10 @@ TEST_P(CheckPostgres, TellsTheRightsThatAUserLacks) {
         "REVOKE INSERT, UPDATE, DELETE ON leasehold.schema_version, leasehold.schema_statement, "
         "leasehold.gossip_key, leasehold.server_duid FROM lacking");
     EXPECT_EQ(run("check", lacking).exit_code, 0) << run("check", lacking);
+    expect_says(run("check", lacking).output, {"warning audit trail"});
+    change("REVOKE UPDATE, DELETE ON leasehold.audit_record FROM lacking");
+    change("REVOKE INSERT, UPDATE, DELETE ON leasehold.audit_setting FROM lacking");
+    expect_says(run("check", lacking).output, {"All of"});
     change("REVOKE INSERT ON leasehold.duty FROM lacking");
     const ProgramResult without_dns = run("check", lacking);
     EXPECT_EQ(without_dns.exit_code, 0) << without_dns;

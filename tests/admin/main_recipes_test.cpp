@@ -10,6 +10,7 @@
 #include <sstream>
 
 #include "admin/migrate/migrator.h"
+#include "store/access/audit_store.h"
 #include "store/dns/dns_store.h"
 #include "store/events/event_store.h"
 #include "store/hosts/sql_host_store.h"
@@ -136,13 +137,36 @@ constexpr const char* kViews[] = {
     "lease4",           "lease6",        "leases_expiring", "subnet_utilisation",
     "pool_utilisation", "frontend_pool", "frontend_status", "lease_history",
     "reservation4",     "reservation6",  "dns_status"};
-constexpr const char* kTables[] = {
-    "lease",          "frontend",         "configured_pool",   "lease_change",     "gossip_key",
-    "reservation",    "reservation_ipv6", "schema_version",    "schema_statement", "server_duid",
-    "lease_index",    "lease_count",      "lease_index_state", "lease_slot",       "duty",
-    "dns_record",     "dns_request",      "config_revision",   "config_object",    "config_use",
-    "subscriber",     "lease_event",      "pool_sample",       "cluster_log",      "failover_state",
-    "failover_member"};
+constexpr const char* kTables[] = {"lease",
+                                   "frontend",
+                                   "configured_pool",
+                                   "lease_change",
+                                   "gossip_key",
+                                   "reservation",
+                                   "reservation_ipv6",
+                                   "schema_version",
+                                   "schema_statement",
+                                   "server_duid",
+                                   "lease_index",
+                                   "lease_count",
+                                   "lease_index_state",
+                                   "lease_slot",
+                                   "duty",
+                                   "dns_record",
+                                   "dns_request",
+                                   "config_revision",
+                                   "config_object",
+                                   "config_use",
+                                   "subscriber",
+                                   "lease_event",
+                                   "pool_sample",
+                                   "cluster_log",
+                                   "failover_state",
+                                   "failover_member",
+                                   "account",
+                                   "credential",
+                                   "audit_record",
+                                   "audit_setting"};
 constexpr char kDelete[] = "DELETE FROM leasehold.lease";
 constexpr char kRead[] = "SELECT * FROM leasehold.lease4";
 constexpr char kReadFrontends[] = "SELECT * FROM leasehold.frontend_status";
@@ -152,9 +176,28 @@ constexpr char kBeat[] =
 constexpr char kDrop[] = "DROP TABLE leasehold.lease";
 constexpr char kLie[] = "UPDATE leasehold.schema_version SET version = 9";
 
+/// A frontend can add to the audit trail and expire old entries, but do nothing else to it.
+void expect_guarded_trail(const DatabaseConfig& database) {
+    const Stores stores = store_maker(database, Random(7))(SessionPurpose::commands());
+    const std::vector<AuditEntry> entries{{.id = 1, .user = "kim", .at = {1}},
+                                          {.id = 2, .user = "kim"}};
+    EXPECT_TRUE(stores.audit->add(entries));
+    EXPECT_TRUE(stores.audit->add(entries));
+    EXPECT_TRUE(stores.audit->expire());
+    EXPECT_EQ(stores.audit->entries({"kim"}).value().size(), 1U);
+    EXPECT_FALSE(stores.audit->set_retention_days(0));
+    const auto session = open_session(database).value();
+    EXPECT_FALSE(session->run_raw("DELETE FROM audit_record"));
+    EXPECT_FALSE(session->run_raw("UPDATE audit_record SET recorded_at = 1"));
+    EXPECT_FALSE(session->run_raw("DELETE FROM audit_trail"));
+    EXPECT_TRUE(session->run_raw("DELETE FROM audit_expired"));
+    EXPECT_EQ(stores.audit->entries({"kim"}).value().size(), 1U);
+}
+
 /// Everything that a frontend asks of its database.
 void expect_serves(const DatabaseConfig& database) {
     EXPECT_TRUE(ensure_schema(database, [](const std::string&) {}));
+    expect_guarded_trail(database);
     const auto registry = make_registry(database);
     ASSERT_TRUE(registry) << registry.error().message;
     FrontendRow own;

@@ -10,6 +10,7 @@
 #include "control/requests/command_table.h"
 #include "control/requests/requests.h"
 #include "events/backlog_watch.h"
+#include "store/access/audit_store.h"
 #include "tests/control/small_frontend.h"
 #include "tests/store/bed.h"
 
@@ -54,6 +55,25 @@ void add_reports(test::SmallFrontend& frontend, std::unique_ptr<test::Bed>& bed)
         "0, 0, '02:00:00:00:00:01', NULL, 'printer', 3, 600, 0, x'', x'', 'b')");
 }
 
+/// The same for the account kim, with a token, a session and an entry of the audit trail.
+void add_accounts(test::SmallFrontend& frontend, std::unique_ptr<test::Bed>& bed) {
+    add_reports(frontend, bed);
+    frontend.stores.accounts = frontend.report_tables.accounts;
+    frontend.stores.audit = frontend.report_tables.audit;
+    const DatabaseTime now{frontend.host_time().us};
+    const std::string created = std::to_string(now.us);
+    const std::string rest = ", 1, x'', '192.0.2.7', " + created + ", 0, 0x7fffffffffffffff, 0)";
+    bed->sql("INSERT INTO account VALUES ('kim', 1, 2, 'hash', " + created + ")");
+    bed->sql("INSERT INTO credential VALUES (x'01', 1, 'kim', 1, 'backup'" + rest +
+             ", (x'02', 2, 'kim', 1, NULL" + rest);
+    EXPECT_TRUE(frontend.stores.audit->add(std::vector<AuditEntry>{{.id = 1,
+                                                                    .user = "kim",
+                                                                    .action = "log-in",
+                                                                    .outcome = "done",
+                                                                    .at = now,
+                                                                    .last_at = now}}));
+}
+
 /// Returns the HTTP status, which is 200 for a unix socket, and the answer.
 HttpAnswer play(const Json& step, test::SmallFrontend& frontend, std::unique_ptr<test::Bed>& bed) {
     if (step.contains("hosts")) {
@@ -87,7 +107,13 @@ HttpAnswer play(const Json& step, test::SmallFrontend& frontend, std::unique_ptr
     if (step.contains("reports")) add_reports(frontend, bed);
     if (step.contains("pair")) frontend.join_pair();
     if (step.contains("waiting")) frontend.partner_dies(step["waiting"].get<std::size_t>());
+    if (step.contains("accounts")) add_accounts(frontend, bed);
     Caller by{"a test"};
+    if (step.contains("account")) {
+        by.user = step["account"].get<std::string>();
+        by.account_id = 1;
+        by.method = AuthMethod::Password;
+    }
     if (step.contains("role")) {
         const auto* const role = std::ranges::find(kRoleNames, step["role"].get<std::string>());
         EXPECT_NE(role, std::end(kRoleNames));
@@ -225,8 +251,10 @@ const Names kWithoutArguments = {
     "interface-redetect", "config-hash-get", "list-commands",     "network4-list",
     "network6-list",      "server-tag-get",  "status-get",        "subnet4-list",
     "subnet6-list",       "version-get",     "statistic-get-all", "statistic-global-get-all",
-    "features-get",       "option-list"};
-const Names kSeeksNothing = {"class-add",
+    "features-get",       "option-list",     "account-list"};
+const Names kSeeksNothing = {"account-add",
+                             "password-set",
+                             "class-add",
                              "config-apply",
                              "network4-add",
                              "network6-add",
@@ -320,7 +348,7 @@ TEST(CommandTable, TakesACommandFromWhoeverHasItsRole) {
             EXPECT_EQ(http->status, may ? 200U : 403U);
             EXPECT_EQ(unix->find("needs the role") == std::string::npos, may);
             // What may change something is logged with who did it; what was refused has not.
-            const std::size_t logged = may && row.role > Role::ReadOnly ? 2 : 0;
+            const std::size_t logged = may && row.writes() ? 2 : 0;
             ASSERT_EQ(frontend.logged.size(), logged);
             if (logged > 0) {
                 EXPECT_TRUE(frontend.logged[0].starts_with(std::string(row.name) +

@@ -15,7 +15,8 @@ unsigned admission_status(HttpMethod method, std::string_view target, bool is_re
     socket.clients = {{"ops", "1234"}};
     socket.restricted = is_restricted;
     const RequestHead head{method, target, {}, "", authorization, ""};
-    return admit_request(head, socket, Credentials(socket.clients), "dhcp1").refusal.status;
+    if (needs_caller(head, socket) && authorization.empty()) return 401;
+    return route_refusal(head, socket).value_or(HttpAnswer()).status;
 }
 
 TEST(Routes, NeedAPasswordExceptForHealthChecksAndPreflights) {
@@ -33,9 +34,9 @@ TEST(Routes, ShowNoMetricsOnARestrictedSocket) {
     EXPECT_EQ(admission_status(HttpMethod::Post, "/", true), 200U);
 }
 
-TEST(Routes, ServeThePageToUsersWithAStrictPolicy) {
-    EXPECT_EQ(admission_status(HttpMethod::Get, "/", false, ""), 401U);
-    EXPECT_EQ(admission_status(HttpMethod::Get, "/page/main.js", false, ""), 401U);
+TEST(Routes, ServeThePageToEverybodyWithAStrictPolicy) {
+    EXPECT_EQ(admission_status(HttpMethod::Get, "/", false, ""), 200U);
+    EXPECT_EQ(admission_status(HttpMethod::Get, "/page/main.js", false, ""), 200U);
     EXPECT_EQ(admission_status(HttpMethod::Get, "/", true), 403U);
     test::SmallFrontend frontend;
     const auto get = [&](const std::string& target) {
@@ -58,7 +59,7 @@ TEST(Routes, TrustThePageUnderAnotherNameOnlyOverTls) {
         socket.type = type;
         const RequestHead head{
             HttpMethod::Post, "/", {"alias.example:8443", origin, ""}, "", "", ""};
-        return admit_request(head, socket, Credentials({}), "dhcp1").refusal.status;
+        return has_trusted_origin(head, socket, "dhcp1") ? 200U : 403U;
     };
     EXPECT_EQ(status(ControlSocketConfig::Type::Https, "https://alias.example:8443"), 200U);
     EXPECT_EQ(status(ControlSocketConfig::Type::Https, "https://other.example:8443"), 403U);

@@ -18,6 +18,7 @@
 #include "store/memory/memory_lease_store.h"
 #include "store/revisions/history.h"
 #include "store/revisions/memory_config_store.h"
+#include "tests/control/kept_trail.h"
 #include "tests/dns/fake_lookup.h"
 #include "tests/support/borrowed.h"
 
@@ -199,6 +200,7 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
         configs_.process = std::make_shared<const ProcessSettings>(std::move(process));
     }
     void log_command(const std::string& text) const override { logged.push_back(text); }
+    AuditSink& audit() const override { return trail; }
     /// A pair of Kea's, of which this frontend is the primary "a". Each family has its own.
     void join_pair() {
         HaRelationship config;
@@ -284,6 +286,7 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
     /// If set, it receives the jobs for the store, which otherwise run at once.
     std::function<bool(std::function<void(LeaseStore&)>)> store_thread;
     mutable std::vector<std::string> logged;
+    mutable KeptTrail trail;
 
   private:
     static Configs with_each_config(Configs configs, const std::function<void(Config&)>& change) {

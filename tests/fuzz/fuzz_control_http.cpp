@@ -62,11 +62,11 @@ std::vector<int> statuses_for(ByteView stream, bool guarded, std::size_t piece_s
     test::SmallFrontend frontend;
     std::size_t memory_used = 0;
     RefusedCallers refused(log_without_output());
+    Authenticator authenticator([] { return Stores(); }, [] { return Stores(); });
     boost::asio::io_context io;
     boost::asio::thread_pool commands(1);
-    const auto terms = std::make_shared<const SocketContext>(
-        SocketContext{socket, Credentials(socket.clients), nullptr, frontend, "a", memory_used,
-                      refused, commands, commands});
+    const auto terms = std::make_shared<const SocketContext>(SocketContext{
+        socket, authenticator, nullptr, frontend, "a", memory_used, refused, commands, commands});
     const std::string sent = converse(io, stream, piece_size, [&](int descriptor) {
         auto connection = http_connection(io, descriptor, terms);
         connection->start();

@@ -13,6 +13,7 @@
 
 #include <string>
 
+#include "server/access/authenticator.h"
 #include "server/control/control_server.h"
 #include "tests/control/small_frontend.h"
 #include "tests/server/log_file.h"
@@ -109,7 +110,8 @@ struct ControlLab {
     test::ScratchFolder folder;
     test::SmallFrontend frontend;
     LogFile log;
-    ControlServer server{frontend, log.log()};
+    Authenticator authenticator{[] { return Stores(); }, [] { return Stores(); }};
+    ControlServer server{frontend, authenticator, log.log()};
 };
 
 }  // namespace leasehold

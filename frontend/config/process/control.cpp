@@ -134,6 +134,23 @@ bool fits_header(std::string_view value) {
     return std::ranges::none_of(value, [](char c) { return (c >= 0 && c < ' ') || c == 0x7f; });
 }
 
+void read_trusted_proxies(const Section& authentication, ControlSocketConfig& config) {
+    for (const Section::Item& item : authentication.texts("trusted-proxies")) {
+        const auto address = Ip::from_text(item.text);
+        const std::string_view length = !address ? "" : address->is_v4() ? "/32" : "/128";
+        if (lower_case(item.text).starts_with("::ffff:")) {
+            authentication.error("trusted-proxies", "write an IPv4 address without '::ffff:'");
+        } else if (const auto prefix = Prefix::from_text(item.text + std::string(length))) {
+            config.trusted_proxies.push_back(*prefix);
+        } else {
+            authentication.error("trusted-proxies",
+                                 "expected an address, or a prefix such as "
+                                 "192.0.2.0/24, got '" +
+                                     item.text + "'");
+        }
+    }
+}
+
 void read_authentication(const Section& socket, const ReadFile& read_file,
                          ControlSocketConfig& config) {
     const auto section = socket.map("authentication");
@@ -147,17 +164,23 @@ void read_authentication(const Section& socket, const ReadFile& read_file,
         config.clients.push_back(read_client(client, directory, read_file));
         const Role own = read_role(client, config.role);
         if (own > config.role) {
-            client.note("role", "counts as '" +
-                                    std::string(kRoleNames[static_cast<std::size_t>(config.role)]) +
+            client.note("role", "counts as '" + std::string(name_of(config.role)) +
                                     "', the role of its socket: the lower role applies");
         }
         config.clients.back().role = std::min(own, config.role);
     }
+    config.accounts = section->boolean("accounts").value_or(false);
+    if (const auto time = section->integer("session-lifetime"))
+        config.session_lifetime = seconds(*time);
+    if (const auto time = section->integer("session-idle-time"))
+        config.session_idle_time = seconds(*time);
+    read_trusted_proxies(*section, config);
     // Kea would admit everybody, which the author of an "authentication" section cannot intend.
-    if (config.clients.empty()) {
-        section->error("clients",
-                       "names nobody, which would let everybody in: name a client, or remove "
-                       "'authentication'");
+    if (!config.has_users()) {
+        section->error(
+            "clients",
+            "names nobody, which would let everybody in: name a client, set 'accounts', or remove "
+            "'authentication'");
     }
 }
 
@@ -250,7 +273,7 @@ void expect_roles(const Section& file, const Section& socket, ControlSocketConfi
     const auto section = socket.map("authentication");
     const auto clients = section ? section->list("clients") : std::vector<Section>();
     const auto has_role = [](const Section& client) { return client.has("role"); };
-    if (!clients.empty() && std::ranges::all_of(clients, has_role)) return;
+    if (config.has_users() && std::ranges::all_of(clients, has_role)) return;
     config.lacks_roles = true;
     socket.problems().warn(socket.origin(), socket.path(),
                            "the library rbac limits nobody here, so users without a 'role' may "
@@ -350,7 +373,7 @@ void compare_guards(const Section& entry, const ControlSocketConfig& peer,
                                       "another port here");
     }
     if (peer.type == Type::Https && peer.cert_required && !other.cert_required) warn("certificate");
-    if (!peer.clients.empty() && other.clients.empty()) warn("password");
+    if (peer.has_users() && !other.has_users()) warn("password");
 }
 
 }  // namespace

@@ -15,9 +15,6 @@ namespace {
 constexpr std::string_view kNoCommand =
     "commands are sent by POST, as curl's --data does, the web page is /, and pages for monitors "
     "are /healthz, /readyz and /metrics";
-constexpr std::string_view kOtherPage =
-    "a web page at another address may not send commands: for one of your own, name its origin "
-    "as Access-Control-Allow-Origin in the http-headers of this control socket";
 
 /// Prometheus expects this type, and other clients read it as plain text.
 HttpAnswer plain_text(unsigned status, std::string body) {
@@ -86,6 +83,10 @@ constexpr Route kRoutes[] = {
     {HttpMethod::Get, "/metrics/kea-exporter", RouteAccess::Users, RouteThread::Commands,
      kea_metrics},
     {HttpMethod::Preflight, "*", RouteAccess::Everybody, RouteThread::Connection, preflight},
+    {HttpMethod::Post, "/session/log-in", RouteAccess::Users, RouteThread::Connection, nullptr,
+     AccessPurpose::LogIn},
+    {HttpMethod::Post, "/session/log-out", RouteAccess::Users, RouteThread::Connection, nullptr,
+     AccessPurpose::LogOut},
     {HttpMethod::Post, "*", RouteAccess::UsersAndPartners, RouteThread::Commands, answer_http},
 };
 
@@ -110,8 +111,8 @@ const Route* find_route(HttpMethod method, std::string_view target) {
     return found == std::end(kRoutes) ? nullptr : &*found;
 }
 
-HttpAdmission admit_request(const RequestHead& head, const ControlSocketConfig& socket,
-                            const Credentials& credentials, std::string_view own_name) {
+bool has_trusted_origin(const RequestHead& head, const ControlSocketConfig& socket,
+                        std::string_view own_name) {
     const Route* route = find_route(head.method, head.target);
     // A link from Prometheus or an alert shows the page to the user, not to the linking site.
     const bool is_link =
@@ -120,26 +121,31 @@ HttpAdmission admit_request(const RequestHead& head, const ControlSocketConfig& 
     // Over TLS the browser has checked the certificate for the name that it uses, so that name
     // cannot belong to a DNS rebinding attack.
     const bool is_tls = socket.type == ControlSocketConfig::Type::Https;
-    if (!is_link && !is_page &&
-        !is_trusted_origin(head.browser, is_tls ? host_name_in(head.browser.host) : own_name,
-                           allowed_origins(socket))) {
-        return {.refusal = http_refusal(403, kOtherPage)};
-    }
-    if (route != nullptr && route->access == RouteAccess::Everybody) return {route};
-    auto user = credentials.admit(head.authorization);
-    // Browsers try without a password first, which is not worth a log line.
-    if (!user) {
-        return {.refusal = http_refusal(401), .had_wrong_password = !head.authorization.empty()};
-    }
-    if (route == nullptr) return {.refusal = http_refusal(400, kNoCommand)};
-    if (route->access != RouteAccess::UsersAndPartners && socket.restricted) {
-        return {.refusal = http_refusal(403)};
+    return is_link || is_page ||
+           is_trusted_origin(head.browser, is_tls ? host_name_in(head.browser.host) : own_name,
+                             allowed_origins(socket));
+}
+
+bool needs_caller(const RequestHead& head, const ControlSocketConfig& socket) {
+    const Route* route = find_route(head.method, head.target);
+    if (route == nullptr) return true;
+    // The page's files hold nothing of the cluster, and include the form for logging in.
+    if (route->access == RouteAccess::Page) return socket.restricted;
+    return route->access != RouteAccess::Everybody;
+}
+
+std::optional<HttpAnswer> route_refusal(const RequestHead& head,
+                                        const ControlSocketConfig& socket) {
+    const Route* route = find_route(head.method, head.target);
+    if (route == nullptr) return http_refusal(400, kNoCommand);
+    if (socket.restricted &&
+        (route->access == RouteAccess::Users || route->access == RouteAccess::Page)) {
+        return http_refusal(403);
     }
     if (head.method == HttpMethod::Post && !head.content_encoding.empty()) {
-        return {.refusal =
-                    http_refusal(400, "send the command uncompressed, without Content-Encoding")};
+        return http_refusal(400, "send the command uncompressed, without Content-Encoding");
     }
-    return {route, std::move(*user)};
+    return std::nullopt;
 }
 
 }  // namespace leasehold

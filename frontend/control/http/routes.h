@@ -6,7 +6,7 @@
 #include <optional>
 #include <string_view>
 
-#include "control/http/credentials.h"
+#include "control/access/access_attempt.h"
 #include "control/http/origin_check.h"
 #include "control/requests/requests.h"
 
@@ -21,7 +21,7 @@ enum class HttpMethod : std::uint8_t {
 
 enum class RouteAccess : std::uint8_t {
     Everybody,         ///< needs no password
-    Page,              ///< as Users, from any origin: the page's files hold nothing of the cluster
+    Page,              ///< everybody, from any origin, but not on a restricted socket
     Users,             ///< any role, but not on a restricted socket
     UsersAndPartners,  ///< any role, on any socket; the handler applies finer rules
 };
@@ -36,7 +36,8 @@ struct Route {
     std::string_view path;  ///< a final "*" matches any remainder
     RouteAccess access;
     RouteThread thread;
-    RequestHandler handler;
+    RequestHandler handler;  ///< nullptr for a log-in or log-out, which access_answer() answers
+    AccessPurpose purpose = AccessPurpose::Request;
 };
 
 /// The first route that matches, or nullptr. The query in `target` is ignored.
@@ -49,17 +50,17 @@ struct RequestHead {
     BrowserHeaders browser;
     std::string_view fetch_mode;  ///< Sec-Fetch-Mode
     std::string_view authorization, content_encoding;
+    std::string_view requested_with = {};          ///< X-Requested-With
+    std::string cookies = {}, forwarded_for = {};  ///< all such headers, joined
 };
 
-struct HttpAdmission {
-    const Route* route = nullptr;  ///< nullptr: send `refusal` and close the connection
-    Credentials::User user = {"", Role::ReadOnly};
-    HttpAnswer refusal = {};
-    bool had_wrong_password = false;
-};
+// A request passes these checks in this order, with the Gatekeeper's before the last.
 
-/// Finds the route, and checks the request's origin and password. `own_name` is this host's name.
-HttpAdmission admit_request(const RequestHead& head, const ControlSocketConfig& socket,
-                            const Credentials& credentials, std::string_view own_name);
+/// False if another site's page has sent the request. `own_name` is this host's name.
+bool has_trusted_origin(const RequestHead& head, const ControlSocketConfig& socket,
+                        std::string_view own_name);
+bool needs_caller(const RequestHead& head, const ControlSocketConfig& socket);
+/// The refusal of a request that has no route on this socket.
+std::optional<HttpAnswer> route_refusal(const RequestHead& head, const ControlSocketConfig& socket);
 
 }  // namespace leasehold

@@ -36,6 +36,7 @@ inline constexpr MetricRow kMetricRows[] = {
     {"leasehold_hook_restarts_total", MetricType::Counter, "", "Times that packet-hook ended, or could not be reached."},
     {"leasehold_gossip_received_total", MetricType::Counter, "", "Datagrams from other frontends."},
     {"leasehold_gossip_sent_total", MetricType::Counter, "", "Datagrams to other frontends."},
+    {"leasehold_control_refusals_total", MetricType::Counter, "reason", "Requests that a control socket refused. `password` counts wrong passwords, and `slowed` those that it did not check because of them."},
     {"leasehold_gossip_errors_total", MetricType::Counter, "reason", "Datagrams that were refused or not sent."},
     {"leasehold_dns_records_added_total", MetricType::Counter, "", "Forward and reverse records that this frontend added to DNS. Requests to kea-dhcp-ddns do not count."},
     {"leasehold_dns_records_removed_total", MetricType::Counter, "", "Forward and reverse records that this frontend removed from DNS."},

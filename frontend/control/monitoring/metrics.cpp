@@ -186,6 +186,13 @@ void add_revision(Exposition& page, const FrontendStatus& status) {
     page.add({}, static_cast<double>(status.revisions_refused));
 }
 
+void add_denials(Exposition& page, const DenialCounts& counts) {
+    page.begin("leasehold_control_refusals_total");
+    for (std::size_t i = 0; i < counts.size(); ++i) {
+        page.add({{"reason", std::string(kDenialNames[i])}}, static_cast<double>(counts[i]));
+    }
+}
+
 void add_failover(Exposition& page, const FailoverStatus& status) {
     const auto add = [&](MetricName name, std::uint64_t value) {
         page.begin(name);
@@ -254,6 +261,7 @@ std::string metrics_page(ControlledFrontend& frontend) {
     add_pools(page, pool_levels(frontend));
     const FrontendStatus status = frontend.status();
     add_revision(page, status);
+    add_denials(page, status.denials);
     add_failover(page, status.failover);
     EventsStatus events = status.events;
     // The outbox reports its faults only as troubles.

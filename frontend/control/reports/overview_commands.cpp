@@ -89,12 +89,18 @@ std::string_view type_keyword(DatabaseType type) {
 CommandAnswer features_get(const CommandContext& context) {
     const ProcessSettings& process = *context.served.process;
     const DatabaseConfig& database = process.lease_database;
-    Json json{{"caller", context.caller.name},
-              {"role", kRoleNames[static_cast<std::size_t>(context.caller.role)]},
-              {"version", context.frontend().version().own},
-              {"time", context.frontend().host_time().us / seconds(1).us},
-              {"lease-history", process.lease_history.enabled},
-              {"lease-database", {{"type", type_keyword(database.type)}, {"name", database.name}}}};
+    Json json{
+        {"caller", context.caller.name},
+        {"role", name_of(context.caller.role)},
+        {"user", context.caller.user},
+        {"authenticated-by", name_of(context.caller.method)},
+        {"has-account", context.caller.account_id != 0},
+        {"accounts", std::ranges::any_of(process.control_sockets, &ControlSocketConfig::accounts)},
+        {"audit-trail", database.type != DatabaseType::Memory},
+        {"version", context.frontend().version().own},
+        {"time", context.frontend().host_time().us / seconds(1).us},
+        {"lease-history", process.lease_history.enabled},
+        {"lease-database", {{"type", type_keyword(database.type)}, {"name", database.name}}}};
     if (database.type == DatabaseType::Postgres || database.type == DatabaseType::MySql) {
         json["lease-database"]["host"] = database.host;
     }

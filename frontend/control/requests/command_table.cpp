@@ -9,6 +9,7 @@
 #include "config/document/section.h"
 #include "control/host_arguments.h"
 #include "control/kept_secrets.h"
+#include "control/requests/command_audit.h"
 
 namespace leasehold {
 namespace {
@@ -56,6 +57,8 @@ std::vector<CommandRow> all_rows() {
         {"Reservations", reservation_command_rows()},
         {"Statistics", statistic_command_rows()},
         {"Statistics", sample_command_rows()},
+        {"Accounts and the audit trail", account_command_rows()},
+        {"Accounts and the audit trail", audit_command_rows()},
     };
     std::vector<CommandRow> rows;
     for (const auto& [topic, rows_of_file] : files) {
@@ -63,17 +66,6 @@ std::vector<CommandRow> all_rows() {
     }
     std::ranges::sort(rows, {}, &CommandRow::name);
     return rows;
-}
-
-std::string_view name_of(Role role) { return kRoleNames[static_cast<std::size_t>(role)]; }
-
-/// Truncated, because a bulk of leases would fill the log. The text is ASCII, so any cut is safe.
-std::string text_for_log(const Json& arguments) {
-    constexpr std::size_t kSizeMax = 2000;
-    if (arguments.is_null()) return "";
-    const std::string text =
-        " " + without_likely_secrets(arguments).dump(-1, ' ', true, Json::error_handler_t::replace);
-    return text.size() <= kSizeMax ? text : text.substr(0, kSizeMax) + "...";
 }
 
 Asked asked(const Command& command, const Configs& served) {
@@ -118,8 +110,7 @@ CommandAnswer check_and_run(const CommandRow& row, const Command& command, const
     if (std::string why = argument_fault(row.arguments, command.arguments); !why.empty()) {
         return failed(std::move(why));
     }
-    if (row.role > Role::ReadOnly && !keeps_secrets(row.name) &&
-        has_hidden_secrets(command.arguments)) {
+    if (row.writes() && !keeps_secrets(row.name) && has_hidden_secrets(command.arguments)) {
         return failed("a password is hidden by '*****': ask for it as an admin, who sees it");
     }
     const Configs served = frontend.configs();
@@ -141,6 +132,43 @@ CommandAnswer check_and_run(const CommandRow& row, const Command& command, const
                  uses_store ? nullptr : &frontend, uses_store ? access : nullptr, &row});
     note_ignored_arguments(row.arguments, command.arguments, answer);
     return answer;
+}
+
+/// The JSON library throws if a command misuses a value. Such a bug must not stop DHCP.
+CommandAnswer run_guarded(const CommandRow& row, const Command& command, const Caller& caller,
+                          ControlledFrontend& frontend, const StoreAccess* access) {
+    try {
+        CommandAnswer answer = check_and_run(row, command, caller, frontend, access);
+        // The only secret that a command about accounts shows is the caller's new token.
+        if (caller.role < Role::Admin && !row.has(kAboutAccounts))
+            answer.arguments = without_secrets(std::move(answer.arguments));
+        return answer;
+    } catch (const Json::exception& error) {
+        return failed("this is an error of Leasehold, please report it: " +
+                      std::string(error.what()));
+    } catch (const std::bad_alloc&) {
+        if (!row.writes()) throw;
+        return failed(
+            "this frontend had too little memory to finish the command, which may have taken "
+            "effect: check that, and raise the frontend's limit");
+    }
+}
+
+/// The rules of kAboutAccounts and kNeedsPassword. Empty if the caller meets them.
+std::string_view unmet_account_rule(const CommandRow& row, const Caller& caller,
+                                    const Json& arguments) {
+    if (row.has(kNeedsPassword) && caller.account_id != 0 &&
+        caller.method != AuthMethod::Password) {
+        return "needs your current password, by basic authentication";
+    }
+    if (!row.has(kAboutAccounts) || caller.role == Role::Admin) return "";
+    if (row.writes() && caller.method == AuthMethod::Token) {
+        return "needs a password, a session or a token with the role admin";
+    }
+    const auto named = arguments.find("account");
+    const bool is_own =
+        named == arguments.end() || (caller.account_id != 0 && *named == caller.user);
+    return is_own ? "" : "needs the role admin for another account than your own";
 }
 
 CommandAnswer not_supported(const std::string& name) {
@@ -172,9 +200,15 @@ const CommandRow* row_for(const Command& command, const Configs& served) {
     return variant;
 }
 
-std::optional<std::string> refusal(const CommandRow* row, const Caller& caller) {
+std::optional<std::string> refusal(const CommandRow* row, const Caller& caller,
+                                   const Json& arguments) {
     if (caller.is_restricted && (row == nullptr || !row->has(kForPartners))) return "";
-    if (row == nullptr || row->role <= caller.role) return std::nullopt;
+    if (row == nullptr) return std::nullopt;
+    if (row->role <= caller.role) {
+        const std::string_view rule = unmet_account_rule(*row, caller, arguments);
+        if (rule.empty()) return std::nullopt;
+        return "'" + std::string(row->name) + "' " + std::string(rule);
+    }
     return "'" + std::string(row->name) + "' needs the role " + std::string(name_of(row->role)) +
            ", and you have " + std::string(name_of(caller.role));
 }
@@ -186,26 +220,8 @@ std::optional<CommandAnswer> run_command(const Command& command, const Caller& c
         access == nullptr ? row_for(command, frontend.configs()) : find_command(command.name);
     if (row == nullptr) return not_supported(command.name);
     if (row->thread == RunsOn::StoreThread && access == nullptr) return std::nullopt;
-    CommandAnswer answer;
-    // The JSON library throws if a command misuses a value. Such a bug must not stop DHCP.
-    try {
-        answer = check_and_run(*row, command, caller, frontend, access);
-        if (caller.role < Role::Admin)
-            answer.arguments = without_secrets(std::move(answer.arguments));
-    } catch (const Json::exception& error) {
-        answer =
-            failed("this is an error of Leasehold, please report it: " + std::string(error.what()));
-    } catch (const std::bad_alloc&) {
-        if (row->role == Role::ReadOnly) throw;
-        answer = failed(
-            "this frontend had too little memory to finish the command, which may have taken "
-            "effect: check that, and raise the frontend's limit");
-    }
-    if (row->role > Role::ReadOnly) {
-        frontend.log_command(command.name + text_for_log(command.arguments) + " by " + caller.name +
-                             ": " + answer.text);
-    }
-    return answer;
+    const auto run = [&] { return run_guarded(*row, command, caller, frontend, access); };
+    return row->writes() ? run_recorded(*row, command, caller, frontend, run) : run();
 }
 
 }  // namespace leasehold

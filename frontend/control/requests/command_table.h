@@ -19,7 +19,8 @@ const CommandRow* find_command(std::string_view name);
 const CommandRow* row_for(const Command& command, const Configs& served);
 /// The reason why the caller may not send this command; on a restricted socket it is empty. Returns
 /// nothing if the caller may send it. `row` is nullptr for an unknown command.
-std::optional<std::string> refusal(const CommandRow* row, const Caller& caller);
+std::optional<std::string> refusal(const CommandRow* row, const Caller& caller,
+                                   const Json& arguments = {});
 /// Runs a command that the caller may send, and hides passwords from all but admins. Returns
 /// nothing if the command belongs on the store thread and `access` is nullptr.
 std::optional<CommandAnswer> run_command(const Command& command, const Caller& caller,

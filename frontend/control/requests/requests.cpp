@@ -8,6 +8,7 @@
 #include "config/document/text.h"
 #include "control/json_scan.h"
 #include "control/requests/answer_writer.h"
+#include "control/requests/command_audit.h"
 #include "control/requests/command_table.h"
 
 namespace leasehold {
@@ -121,8 +122,17 @@ std::optional<std::string> answer_services(Command& command, const Caller& calle
     return std::move(list).finish(access);
 }
 
+/// As refusal(), and records it in the audit trail.
+std::optional<std::string> recorded_refusal(const Command& command, const Caller& caller,
+                                            const FrontendBasics& frontend) {
+    const CommandRow* row = find_command(command.name);
+    auto why = refusal(row, caller, command.arguments);
+    if (why) record_denial(row, command, caller, frontend, *why);
+    return why;
+}
+
 /// Parses the body into `request.command`, or returns the refusal.
-std::optional<HttpAnswer> parse_unix(ControlRequest& request) {
+std::optional<HttpAnswer> parse_unix(ControlRequest& request, const FrontendBasics& frontend) {
     const auto refuse = [](std::string why) {
         return HttpAnswer{200, unix_refusal(std::move(why))};
     };
@@ -130,12 +140,12 @@ std::optional<HttpAnswer> parse_unix(ControlRequest& request) {
     if (auto why = past_limit(text, request.caller)) return refuse(std::move(*why));
     auto command = parse_json(text).and_then(read_command);
     if (!command) return refuse(malformed(command.error()));
-    if (auto why = refusal(find_command(command->name), request.caller)) return refuse(*why);
+    if (auto why = recorded_refusal(*command, request.caller, frontend)) return refuse(*why);
     request.command = std::move(*command);
     return std::nullopt;
 }
 
-std::optional<HttpAnswer> parse_http(ControlRequest& request) {
+std::optional<HttpAnswer> parse_http(ControlRequest& request, const FrontendBasics& frontend) {
     const std::string& text = request.body;
     if (const auto why = past_limit(text, request.caller)) return http_refusal(413, *why);
     auto message = parse_json(text);
@@ -143,7 +153,7 @@ std::optional<HttpAnswer> parse_http(ControlRequest& request) {
     auto command = read_command(std::move(*message));
     if (!command)
         return HttpAnswer{200, "[" + to_text(to_json(failed(malformed(command.error())))) + "]"};
-    if (const auto why = refusal(find_command(command->name), request.caller)) {
+    if (const auto why = recorded_refusal(*command, request.caller, frontend)) {
         return http_refusal(403, *why);
     }
     request.command = std::move(*command);
@@ -183,7 +193,8 @@ std::size_t request_size_max(const Caller& caller) {
 std::optional<HttpAnswer> answer_unix(ControlRequest& request, ControlledFrontend& frontend,
                                       StoreAccess* access) {
     if (moves_to_config_thread(request, frontend)) return wait_for_thread(request);
-    if (auto refused = request.command ? std::nullopt : parse_unix(request)) return refused;
+    if (auto refused = request.command ? std::nullopt : parse_unix(request, frontend))
+        return refused;
     if (moves_to_config_thread(request, frontend)) return wait_for_thread(request);
     auto answer = run_command(*request.command, request.caller, frontend, access);
     if (!answer) return wait_for_thread(request);
@@ -196,7 +207,8 @@ std::optional<HttpAnswer> answer_unix(ControlRequest& request, ControlledFronten
 std::optional<HttpAnswer> answer_http(ControlRequest& request, ControlledFrontend& frontend,
                                       StoreAccess* access) {
     if (moves_to_config_thread(request, frontend)) return wait_for_thread(request);
-    if (auto refused = request.command ? std::nullopt : parse_http(request)) return refused;
+    if (auto refused = request.command ? std::nullopt : parse_http(request, frontend))
+        return refused;
     if (moves_to_config_thread(request, frontend)) return wait_for_thread(request);
     auto answers = answer_services(*request.command, request.caller, frontend, access);
     if (!answers) return wait_for_thread(request);
@@ -216,6 +228,8 @@ HttpAnswer http_refusal(unsigned status, std::string_view why) {
                 return "Forbidden";
             case 413:
                 return "Payload Too Large";
+            case 429:
+                return "Too Many Requests";
             case 503:
                 return "Service Unavailable";
             default:

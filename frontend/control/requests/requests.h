@@ -7,6 +7,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "control/caller.h"
 #include "control/controlled_frontend.h"
@@ -33,6 +34,8 @@ struct HttpAnswer {
     std::string_view type = "application/json";
     /// Further headers, which replace those of the same name in the socket's http-headers.
     std::span<const ResponseHeader> headers = {};
+    /// Headers of this one answer, such as cookies. They replace none.
+    std::vector<std::pair<std::string, std::string>> added_headers = {};
     bool operator==(const HttpAnswer& other) const {
         return status == other.status && body == other.body && type == other.type;
     }

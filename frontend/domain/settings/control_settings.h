@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/ip.h"
+#include "base/time.h"
 #include "domain/settings/role.h"
 
 namespace leasehold {
@@ -30,13 +31,19 @@ struct ControlSocketConfig {
     bool cert_required = true;                                 ///< clients must show a certificate
     std::vector<std::pair<std::string, std::string>> headers;  ///< added to every answer
     std::string realm;
-    std::vector<ControlClient> clients;  ///< empty: no password is needed
+    std::vector<ControlClient> clients;
+    bool accounts = false;  ///< it also admits the accounts in the lease database
+    Duration session_lifetime = seconds(43'200), session_idle_time = seconds(1800);
+    std::vector<Prefix> trusted_proxies = {};  ///< their X-Forwarded-For names the caller
     bool restricted = false;  ///< restrict-commands: accept only the commands of high availability
     /// The configuration loads the library rbac, but a user of this socket has no `role`.
     bool lacks_roles = false;
     /// The DNS name in this server's own `url`. Once it is resolved, it replaces `address`.
     std::string host = {};
     bool operator==(const ControlSocketConfig&) const = default;
+
+    /// False: it asks nobody for a password.
+    bool has_users() const { return accounts || !clients.empty(); }
 };
 
 }  // namespace leasehold

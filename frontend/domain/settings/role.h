@@ -13,4 +13,6 @@ enum class Role : std::uint8_t {
 };
 inline constexpr std::string_view kRoleNames[] = {"read-only", "operator", "admin"};
 
+constexpr std::string_view name_of(Role role) { return kRoleNames[static_cast<std::size_t>(role)]; }
+
 }  // namespace leasehold

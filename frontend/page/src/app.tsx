@@ -1,15 +1,21 @@
 // The frame of the page: its navigation, the search box, and the view that the link names.
 
 import type { FunctionComponent } from "preact";
-import { useEffect, useErrorBoundary, useRef, useState } from "preact/hooks";
-import { FeaturesContext } from "./api/session";
+import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { type Farewell, onSessionEnd } from "./api/client";
+import { FeaturesContext, may, useFeatures } from "./api/session";
 import { lacksDatabase, loadStatus } from "./api/status";
-import type { Cluster } from "./api/types";
+import type { Cluster, Features } from "./api/types";
 import { refreshAll, useQuery } from "./api/use_query";
 import { link, type Route, useRoute } from "./lib/route";
 import { Empty, Heading, Notice, Problem, Text, Time } from "./ui/basics";
 import { Toast } from "./ui/toast";
+import { leave, UserBar } from "./ui/user_bar";
+import { AccountsView, AccountView } from "./views/accounts";
+import { AuditView } from "./views/audit";
 import { DeviceView } from "./views/device";
+import { LogInView } from "./views/log_in";
+import { MyAccountView } from "./views/my_account";
 import { OptionsView } from "./views/options";
 import { OverviewView } from "./views/overview";
 import { PoolsView } from "./views/pools";
@@ -41,7 +47,29 @@ const VIEWS = new Map<string, [section: string, view: FunctionComponent<Route>]>
   ["reservation", ["reservations", ReservationFormView]],
   ["options", ["options", OptionsView]],
   ["revisions", ["revisions", RevisionsView]],
+  ["my-account", ["my-account", MyAccountView]],
+  ["accounts", ["accounts", forAdmins(AccountsView)]],
+  ["account", ["accounts", forAdmins(AccountView)]],
+  ["audit", ["audit", forAdmins(AuditView)]],
 ]);
+
+/** Keeps a view from polling in vain, which would add refusals to the audit trail. */
+function forAdmins(View: FunctionComponent<Route>): FunctionComponent<Route> {
+  return (route) => {
+    const features = useFeatures();
+    if (may(features, "admin") && features["audit-trail"]) return <View {...route} />;
+    return (
+      <>
+        <Heading title="Not available" />
+        <Empty>
+          {features["audit-trail"]
+            ? `This view needs the role admin, and you have ${features.role}.`
+            : "This frontend keeps its leases in memory, so it has no accounts and no audit trail."}
+        </Empty>
+      </>
+    );
+  };
+}
 
 function NoView() {
   return (
@@ -118,7 +146,39 @@ function Outage({ cluster }: { cluster: Cluster }) {
   );
 }
 
-export function App() {
+function Header({
+  route,
+  features,
+  onSkip,
+}: {
+  route: Route;
+  features?: Features;
+  onSkip: () => void;
+}) {
+  const section = VIEWS.get(route.path)?.[0];
+  return (
+    <header>
+      <button type="button" class="skip" onClick={onSkip}>
+        Skip to the content
+      </button>
+      <UserBar features={features} section={section} />
+      <a class="brand" href={link("")}>
+        <img src="page/icon.svg" alt="" width="26" height="26" />
+        Leasehold
+      </a>
+      <nav class="sections" aria-label="Sections">
+        {[...SECTIONS].map(([path, title]) => (
+          <a key={path} href={link(path)} aria-current={path === section ? "page" : undefined}>
+            {title}
+          </a>
+        ))}
+      </nav>
+      <SearchBox route={route} />
+    </header>
+  );
+}
+
+function Frame() {
   const route = useRoute();
   const main = useRef<HTMLElement>(null);
   const { data: features, error } = useQuery("status", 3, loadStatus);
@@ -140,27 +200,10 @@ export function App() {
     main.current?.focus();
     window.scrollTo(0, 0);
   }, [route.path]);
-  const section = VIEWS.get(route.path)?.[0];
   const isForm = ["subnet/edit", "reservation", "options", "device"].includes(route.path);
   return (
     <>
-      <header>
-        <button type="button" class="skip" onClick={() => main.current?.focus()}>
-          Skip to the content
-        </button>
-        <a class="brand" href={link("")}>
-          <img src="page/icon.svg" alt="" width="26" height="26" />
-          Leasehold
-        </a>
-        <nav aria-label="Sections">
-          {[...SECTIONS].map(([path, title]) => (
-            <a key={path} href={link(path)} aria-current={path === section ? "page" : undefined}>
-              {title}
-            </a>
-          ))}
-        </nav>
-        <SearchBox route={route} />
-      </header>
+      <Header route={route} features={features} onSkip={() => main.current?.focus()} />
       <main ref={main} tabIndex={-1} class={error && features ? "stale" : undefined}>
         {error?.failure === "gone" && (
           <Notice tone="bad">
@@ -173,10 +216,19 @@ export function App() {
             . Other frontends may still serve clients, and each has this page.
           </Notice>
         )}
-        {error && error.failure !== "gone" && <Problem error={error} />}
+        {error && error.failure !== "gone" && (
+          <>
+            <Problem error={error} />
+            <div class="actions">
+              <button type="button" onClick={leave}>
+                Log in as another user
+              </button>
+            </div>
+          </>
+        )}
         {features && !error && route.path !== "" && <Outage cluster={features.cluster} />}
         {features && (
-          <FeaturesContext.Provider value={features}>
+          <FeaturesContext.Provider key={features.user} value={features}>
             <Guarded key={isForm ? place : route.path} route={route} />
           </FeaturesContext.Provider>
         )}
@@ -190,4 +242,12 @@ export function App() {
       <Toast />
     </>
   );
+}
+
+/** The log-in form replaces the frame, which stops all queries and drops their data. */
+export function App() {
+  const [farewell, setFarewell] = useState<Farewell>();
+  useLayoutEffect(() => onSessionEnd(setFarewell), []);
+  if (!farewell) return <Frame />;
+  return <LogInView farewell={farewell} onDone={() => setFarewell(undefined)} />;
 }

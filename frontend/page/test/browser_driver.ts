@@ -22,12 +22,12 @@ interface Request {
   tab: number;
   at: Step[];
   value: string;
-  settings: { width: number; dark: boolean; user: string; password: string };
+  settings: { width: number; dark: boolean };
 }
 
 interface Tab {
   page: Page;
-  /** Errors of scripts, violations of the page's policy, and requests to other origins. */
+  /** Errors of scripts, violations of the page's policy, password boxes, and foreign requests. */
   problems: string[];
   sizes: Promise<number>[];
 }
@@ -36,11 +36,8 @@ const [executablePath, patienceS] = process.argv.slice(2);
 const browser = await chromium.launch({ executablePath, args: ["--disable-gpu"] });
 const tabs: Tab[] = [];
 
-async function openTab(origin: string, { user, password }: Request["settings"]): Promise<number> {
-  const context = await browser.newContext({
-    httpCredentials: { username: user, password },
-    viewport: { width: 1280, height: 800 },
-  });
+async function openTab(origin: string): Promise<number> {
+  const context = await browser.newContext({ viewport: { width: 1280, height: 800 } });
   context.setDefaultTimeout(1000 * Number(patienceS));
   const page = await context.newPage();
   const tab: Tab = { page, problems: [], sizes: [] };
@@ -55,6 +52,11 @@ async function openTab(origin: string, { user, password }: Request["settings"]):
   });
   page.on("request", (request) => {
     if (new URL(request.url()).origin !== origin) tab.problems.push(`asked ${request.url()}`);
+  });
+  page.on("response", (response) => {
+    if (/basic/i.test(response.headers()["www-authenticate"] ?? "")) {
+      tab.problems.push(`${response.url()} opens the browser's password box`);
+    }
   });
   page.on("requestfinished", (request) => {
     tab.sizes.push(
@@ -96,7 +98,7 @@ async function download(page: Page, button: Locator): Promise<string> {
 }
 
 async function perform({ action, tab: index, at, value, settings }: Request): Promise<unknown> {
-  if (action === "open") return openTab(value, settings);
+  if (action === "open") return openTab(new URL(value).origin);
   const tab = tabs[index];
   if (!tab) throw new Error(`there is no tab ${index}`);
   const { page } = tab;
@@ -105,6 +107,9 @@ async function perform({ action, tab: index, at, value, settings }: Request): Pr
     go: async () => void (await page.goto(value)),
     click: () => element.click(),
     fill: () => element.fill(value),
+    choose: () => element.selectOption({ label: value }),
+    value: () => element.inputValue(),
+    reload: async () => void (await page.reload()),
     press: () => page.keyboard.press(value),
     type: () => page.keyboard.type(value),
     see: () => element.first().waitFor(),
@@ -118,6 +123,8 @@ async function perform({ action, tab: index, at, value, settings }: Request): Pr
       await page.setViewportSize({ width: settings.width, height: 800 });
       await page.emulateMedia({ colorScheme: settings.dark ? "dark" : "light" });
     },
+    cookies: async () =>
+      (await page.context().cookies()).map((one) => `${one.name}=${one.value}`).join("; "),
     problems: () => tab.problems.splice(0),
     transferred: async () =>
       (await Promise.all(tab.sizes.splice(0))).reduce((sum, size) => sum + size, 0),

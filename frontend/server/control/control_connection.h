@@ -16,7 +16,7 @@
 #include <boost/asio/thread_pool.hpp>
 
 #include "base/log_limiter.h"
-#include "control/http/credentials.h"
+#include "server/access/authenticator.h"
 #include "server/control/control_memory.h"
 #include "server/control/control_server.h"
 #include "server/runtime/clock.h"
@@ -63,7 +63,7 @@ class RefusedCallers {
 /// connections whose settings have changed.
 struct SocketContext {
     ControlSocketConfig socket;
-    Credentials credentials;
+    Authenticator& authenticator;
     std::shared_ptr<boost::asio::ssl::context> tls;  ///< nullptr without HTTPS
     ControlledFrontend& frontend;
     std::string own_name;                ///< of this host
@@ -82,6 +82,8 @@ class ControlConnection : public std::enable_shared_from_this<ControlConnection>
     virtual void start() = 0;
     /// Whether a request is being answered. At the connection limit, idle connections close first.
     bool answering() const { return answering_; }
+    /// Whether a request waits for the check of its caller.
+    virtual bool is_being_checked() const { return false; }
     /// Closes the connection after any pending answer, because its socket is gone or has changed.
     void expire() {
         expired_ = true;
@@ -116,10 +118,6 @@ class ControlConnection : public std::enable_shared_from_this<ControlConnection>
     void release_piece() { (void)share_.hold(has_rest() ? kPieceRoom : 0); }
     /// Refuses the command for now, because too many wait or memory is short.
     virtual void refuse_for_now(const std::string& why) = 0;
-    /// `sender` names the caller in the log.
-    Caller caller(std::string sender, Role role) const {
-        return {std::move(sender), role, context_->socket.restricted};
-    }
 
     /// Closes the socket, which fails all pending operations.
     virtual void shut() = 0;

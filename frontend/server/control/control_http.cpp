@@ -20,8 +20,10 @@
 #include <boost/beast/http/string_body.hpp>
 #include <boost/beast/http/write.hpp>
 
+#include "base/text.h"
 #include "control/http/routes.h"
 #include "control/service/ha_status.h"
+#include "server/control/control_admission.h"
 #include "server/control/control_connection.h"
 
 namespace leasehold {
@@ -44,6 +46,8 @@ constexpr std::string_view kChunkLineTooLong =
 constexpr std::string_view kLastChunk = "0\r\n\r\n";
 constexpr std::size_t kReadSize = 16384;
 constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
+/// The pauses between two looks at an admission that waits for the database or a hash.
+constexpr Duration kFirstAdmissionPause = milliseconds(1), kAdmissionPauseMax = milliseconds(20);
 
 std::string_view view(boost::beast::string_view text) { return {text.data(), text.size()}; }
 
@@ -54,7 +58,9 @@ class HttpConnection : public ControlConnection {
     template <class... Tls>
     HttpConnection(asio::io_context& io, Tcp::socket socket,
                    std::shared_ptr<const SocketContext> context, Tls&... tls)
-        : ControlConnection(io, std::move(context)), stream_(std::move(socket), tls...) {}
+        : ControlConnection(io, std::move(context)),
+          stream_(std::move(socket), tls...),
+          admission_timer_(io) {}
 
     void start() override {
         close_after(kReceiveMax);
@@ -67,6 +73,7 @@ class HttpConnection : public ControlConnection {
             read_header();
         }
     }
+    bool is_being_checked() const override { return admission_ && admission_->is_open(); }
 
   private:
     static constexpr bool kTls = std::is_same_v<Stream, TlsStream>;
@@ -123,30 +130,65 @@ class HttpConnection : public ControlConnection {
         check_header();
     }
 
+    std::string joined_headers(const char* name, const char* separator) const {
+        std::vector<std::string_view> values;
+        const auto [first, end] = parser_->get().equal_range(name);
+        for (auto field = first; field != end; ++field) values.push_back(view(field->value()));
+        return join(values, separator);
+    }
+
     /// Admits or refuses the request before reading its body, which a stranger may have made large.
     void check_header() {
         const auto& header = parser_->get();
-        const RequestHead head{method(),
-                               view(header.target()),
-                               {view(header[http::field::host]), view(header[http::field::origin]),
-                                view(header["Sec-Fetch-Site"])},
-                               view(header["Sec-Fetch-Mode"]),
-                               view(header[http::field::authorization]),
-                               view(header[http::field::content_encoding])};
-        HttpAdmission admission =
-            admit_request(head, context_->socket, context_->credentials, context_->own_name);
-        if (admission.had_wrong_password) {
-            context_->refused.had_wrong_password(address(), context_->socket);
+        head_ = {method(),
+                 view(header.target()),
+                 {view(header[http::field::host]), view(header[http::field::origin]),
+                  view(header["Sec-Fetch-Site"])},
+                 view(header["Sec-Fetch-Mode"]),
+                 view(header[http::field::authorization]),
+                 view(header[http::field::content_encoding]),
+                 view(header["X-Requested-With"]),
+                 joined_headers("Cookie", ";"),
+                 joined_headers("X-Forwarded-For", ",")};
+        admit(head_.method == HttpMethod::Post ? &HttpConnection::begin_body
+                                               : &HttpConnection::run_handler);
+    }
+
+    /// Calls `then` if the request is admitted, and otherwise answers it.
+    void admit(void (HttpConnection::*then)()) {
+        close_after(kReceiveMax);
+        admission_.emplace(head_, *context_, address(), certificate_subject());
+        await_admission(then, kFirstAdmissionPause);
+    }
+
+    void await_admission(void (HttpConnection::*then)(), Duration pause) {
+        if (admission_->decide()) {
+            if (const auto& answer = admission_->answer()) return write(*answer, false);
+            return (this->*then)();
         }
-        if (admission.route == nullptr) return write(std::move(admission.refusal), false);
-        route_ = admission.route;
-        user_ = std::move(admission.user);
-        head.method == HttpMethod::Post ? begin_body() : run_handler();
+        admission_timer_.expires_after(to_chrono(pause));
+        admission_timer_.async_wait(
+            [this, then, pause, self = shared_from_this()](const error_code&) {
+                if (socket().is_open())
+                    await_admission(then, std::min(pause + pause, kAdmissionPauseMax));
+            });
+    }
+
+    /// Empty unless the client has shown a certificate, which the handshake has then verified.
+    std::string certificate_subject() {
+        std::array<char, 256> subject{};
+        if constexpr (kTls) {
+            if (const X509* shown = SSL_get0_peer_certificate(stream_.native_handle())) {
+                X509_NAME_oneline(X509_get_subject_name(shown), subject.data(),
+                                  static_cast<int>(subject.size()));
+            }
+        }
+        return subject.data();
     }
 
     void begin_body() {
         const std::uint64_t size = parser_->content_length().value_or(0);
-        body_left_ = request_size_max(caller("", user_.role));
+        body_left_ = request_size_max(admission_->caller());
         if (size > body_left_) return refuse(413, kRequestTooLarge);
         parser_->body_limit(body_left_);
         // The parser allocates the whole Content-Length at once.
@@ -195,17 +237,20 @@ class HttpConnection : public ControlConnection {
             if (!share_.hold(size)) return refuse(503, kNoRoom);
             close_after(time_for(size) - (monotonic_now() - body_begun_));
         }
-        parser_->is_done() ? run_handler() : read_more(&HttpConnection::read_body);
+        if (!parser_->is_done()) return read_more(&HttpConnection::read_body);
+        // The user may have been removed while a slow body arrived.
+        monotonic_now() > body_begun_ + seconds(1) ? admit(&HttpConnection::run_handler)
+                                                   : run_handler();
     }
 
     void run_handler() {
-        ControlRequest request{caller(sender(), user_.role),
-                               std::exchange(parser_->get().body(), {}),
+        const Route& route = *find_route(head_.method, head_.target);
+        ControlRequest request{admission_->caller(), std::exchange(parser_->get().body(), {}),
                                std::string(view(parser_->get().target()))};
-        if (route_->thread == RouteThread::Commands) {
-            return answer(route_->handler, std::move(request));
+        if (route.thread == RouteThread::Commands) {
+            return answer(route.handler, std::move(request));
         }
-        send_answer(route_->handler(request, context_->frontend, nullptr).value());
+        send_answer(route.handler(request, context_->frontend, nullptr).value());
     }
     void send_answer(HttpAnswer answer) override {
         write(std::move(answer), parser_->get().keep_alive());
@@ -214,9 +259,6 @@ class HttpConnection : public ControlConnection {
     std::string address() {
         error_code gone;
         return stream_.lowest_layer().remote_endpoint(gone).address().to_string();
-    }
-    std::string sender() {
-        return user_.name.empty() ? address() : user_.name + " at " + address();
     }
 
     void refuse_malformed(const error_code& error) {
@@ -273,9 +315,9 @@ class HttpConnection : public ControlConnection {
         response.set(http::field::date, http_date(wall_now()));  // RFC 9110 §6.6.1
         response.set(http::field::content_type,
                      boost::beast::string_view(answer.type.data(), answer.type.size()));
-        if (answer.status == 401) {
-            response.set(http::field::www_authenticate,
-                         "Basic realm=\"" + quoted(context_->socket.realm) + "\"");
+        for (const auto& [name, value] : answer.added_headers) response.insert(name, value);
+        if (response.count(http::field::cache_control) == 0) {
+            response.set(http::field::cache_control, "no-store");
         }
         response.keep_alive(stays_open_);
         if (!has_rest()) response.content_length(answer.body.size());
@@ -311,16 +353,6 @@ class HttpConnection : public ControlConnection {
         read_header();
     }
 
-    /// Escapes the text for a quoted-string (RFC 9110 §5.6.4).
-    static std::string quoted(const std::string& text) {
-        std::string escaped;
-        for (const char c : text) {
-            if (c == '"' || c == '\\') escaped += '\\';
-            escaped += c;
-        }
-        return escaped;
-    }
-
     void end_connection() {
         close_after(kLingerMax);
         if constexpr (kTls) {
@@ -348,8 +380,9 @@ class HttpConnection : public ControlConnection {
     }
 
     Stream stream_;
-    const Route* route_ = nullptr;  ///< of the current request
-    Credentials::User user_;
+    asio::steady_timer admission_timer_;
+    RequestHead head_{};  ///< of the current request; it points into parser_
+    std::optional<HttpAdmission> admission_;
     boost::beast::flat_buffer buffer_;
     std::optional<http::request_parser<http::string_body>> parser_;
     std::size_t body_left_ = 0;  ///< octets until the limit

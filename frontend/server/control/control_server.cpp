@@ -99,8 +99,11 @@ struct ControlServer::Opened {
 
 class ControlServer::Loop {
   public:
-    Loop(ControlledFrontend& frontend, const Log& log)
-        : frontend_(frontend), log_(log), thread_("connections", [this] { run(); }) {}
+    Loop(ControlledFrontend& frontend, Authenticator& authenticator, const Log& log)
+        : frontend_(frontend),
+          authenticator_(authenticator),
+          log_(log),
+          thread_("connections", [this] { run(); }) {}
     ~Loop();
 
     Result<std::shared_ptr<Opened>> open(const std::vector<ControlSocketConfig>& endpoints);
@@ -116,6 +119,7 @@ class ControlServer::Loop {
     void make_room();
 
     ControlledFrontend& frontend_;
+    Authenticator& authenticator_;
     const Log& log_;
     const std::string own_name_ = name_of_this_host();
     std::size_t memory_used_ = 0;   ///< before io_, whose handlers may keep connections alive
@@ -180,10 +184,9 @@ Result<std::shared_ptr<ControlServer::Opened>> ControlServer::Loop::open(
         auto listener = find_or_open(endpoint, endpoints);
         if (!listener) return tl::unexpected(listener.error());
         opened->endpoints.push_back(
-            {std::move(*listener),
-             std::make_shared<const SocketContext>(SocketContext{
-                 endpoint, Credentials(endpoint.clients, endpoint.role), std::move(tls), frontend_,
-                 own_name_, memory_used_, refused_, commands_, changes_})});
+            {std::move(*listener), std::make_shared<const SocketContext>(SocketContext{
+                                       endpoint, authenticator_, std::move(tls), frontend_,
+                                       own_name_, memory_used_, refused_, commands_, changes_})});
     }
     return opened;
 }
@@ -280,23 +283,29 @@ void ControlServer::Loop::make_room() {
     for (const TrackedConnection& known : connections_) ++counts[known.from];
     const auto largest =
         std::ranges::max_element(counts, {}, [](const auto& count) { return count.second; });
-    auto oldest = std::ranges::find_if(connections_, [&](const TrackedConnection& known) {
+    const auto is_idle = [&](const TrackedConnection& known) {
         return known.from == largest->first && !known.lock()->answering();
+    };
+    // Behind a proxy, a log-in has the same address as a flood of wrong passwords.
+    auto oldest = std::ranges::find_if(connections_, [&](const TrackedConnection& known) {
+        return is_idle(known) && !known.lock()->is_being_checked();
     });
+    if (oldest == connections_.end()) oldest = std::ranges::find_if(connections_, is_idle);
     if (oldest == connections_.end()) oldest = connections_.begin();
     if (const auto connection = oldest->lock()) connection->close();
     connections_.erase(oldest);
 }
 
-ControlServer::ControlServer(ControlledFrontend& frontend, const Log& log)
-    : frontend_(frontend), log_(log) {}
+ControlServer::ControlServer(ControlledFrontend& frontend, Authenticator& authenticator,
+                             const Log& log)
+    : frontend_(frontend), authenticator_(authenticator), log_(log) {}
 ControlServer::~ControlServer() = default;
 
 Result<std::shared_ptr<ControlServer::Opened>> ControlServer::open(
     const std::vector<ControlSocketConfig>& endpoints) {
     if (loop_ == nullptr) {
         try {
-            loop_ = std::make_unique<Loop>(frontend_, log_);
+            loop_ = std::make_unique<Loop>(frontend_, authenticator_, log_);
         } catch (const std::runtime_error& problem) {
             return fail(std::string("cannot take commands: no thread or descriptor is left: ") +
                         problem.what());

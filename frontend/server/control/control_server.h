@@ -14,13 +14,15 @@
 
 namespace leasehold {
 
+class Authenticator;
+
 class ControlServer {
   public:
     /// Sockets that are open, but do not accept connections yet.
     struct Opened;
 
-    /// The server's threads call `frontend`, which must outlive it.
-    ControlServer(ControlledFrontend& frontend, const Log& log);
+    /// The server's threads call `frontend` and `authenticator`, which must outlive it.
+    ControlServer(ControlledFrontend& frontend, Authenticator& authenticator, const Log& log);
     /// Waits briefly for answers that are still being sent.
     ~ControlServer();
 
@@ -34,6 +36,7 @@ class ControlServer {
   private:
     class Loop;
     ControlledFrontend& frontend_;
+    Authenticator& authenticator_;
     const Log& log_;
     std::unique_ptr<Loop> loop_;
 };

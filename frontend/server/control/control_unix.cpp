@@ -50,18 +50,21 @@ class UnixConnection : public ControlConnection {
                 if (!has_memory_for([&] { request_ += piece; })) return refuse_for_now(kNoMemory);
                 state_ = scan_.add(piece);
                 if (state_ == JsonScan::State::Open && !ended) return read();
-                answer(answer_unix,
-                       {caller(sender(), context_->socket.role), std::exchange(request_, {})});
+                answer(answer_unix, {sender(), std::exchange(request_, {})});
             });
     }
 
     void refuse_for_now(const std::string& why) override { send_answer({503, unix_refusal(why)}); }
 
-    std::string sender() {
+    Caller sender() {
         ucred peer{};
         socklen_t size = sizeof peer;
         getsockopt(socket_.native_handle(), SOL_SOCKET, SO_PEERCRED, &peer, &size);
-        return "user " + std::to_string(peer.uid) + " of this host";
+        const std::string uid = std::to_string(peer.uid);
+        return {.name = "user " + uid + " of this host",
+                .role = context_->socket.role,
+                .user = "uid " + uid,
+                .method = AuthMethod::UnixSocket};
     }
 
     void send_answer(HttpAnswer answer) override {
@@ -105,7 +108,7 @@ class UnixConnection : public ControlConnection {
 
     asio::local::stream_protocol::socket socket_;
     std::array<char, 16384> piece_{};
-    const std::size_t size_max_ = request_size_max(caller("", context_->socket.role));
+    const std::size_t size_max_ = request_size_max({"", context_->socket.role});
     JsonScan scan_;
     JsonScan::State state_ = JsonScan::State::Open;
     std::string request_, answer_;

@@ -93,6 +93,7 @@ inline constexpr LogRow kLogRows[] = {
     {"HA_STATE_MACHINE_CONTINUED", "", "The command ha-continue has ended a pause."},
     {"HA_STATE_MACHINE_PAUSED", "", "This server stays in its state until ha-continue."},
     {"HA_STATE_TRANSITION", "", "This server has changed its high-availability state."},
+    {"LEASEHOLD_ACCESS", "", "A user has logged in or out, or a control socket has refused a request. Equal refusals get one line an hour.", "The command audit-log has their number."},
     {"LEASEHOLD_ANSWERS_AGAIN", "", "The frontend answers its clients again."},
     {"LEASEHOLD_CLASS_LIMIT", "", "A client gets no new lease, because its class or subnet has reached its limit.", "Raise the limit if it is too low."},
     {"LEASEHOLD_CLOCK_SET_BACK", "", "The database's clock was set back, so leases may have ended early, and their addresses gone to others.", "Give the database's host a time service that does not jump."},

@@ -4,6 +4,7 @@
 #include <map>
 #include <mutex>
 
+#include "store/access/audited_session.h"
 #include "store/events/known_subscribers.h"
 #include "store/memory/memory_frontend_registry.h"
 #include "store/memory/memory_lease_store.h"
@@ -62,6 +63,7 @@ Result<std::unique_ptr<Session>> open_session(const DatabaseConfig& database,
     if (auto connected = (*session)->connect(); !connected) {
         return fail(connected.error().message);
     }
+    if (AuditScope::is_open()) return audited_session(std::move(*session), database);
     return session;
 }
 
@@ -72,6 +74,9 @@ Result<SessionHandle> session_for(const DatabaseConfig& database, const SessionP
                        ? std::make_unique<SqliteSession>(queued_sqlite(database.name))
                        : make_session(named);
     if (!session) return tl::unexpected(session.error());
+    if (purpose.name == SessionPurpose::commands().name) {
+        session = audited_session(std::move(*session), database);
+    }
     return shared->share(named,
                          std::make_shared<SharedSession>(std::move(*session), purpose.is_shared));
 }

@@ -1,5 +1,7 @@
 #include "store/open/sql_stores.h"
 
+#include "store/access/account_store.h"
+#include "store/access/audit_store.h"
 #include "store/cells.h"
 #include "store/dns/sql_dns_store.h"
 #include "store/duties/sql_duty_store.h"
@@ -29,6 +31,8 @@ struct SqlStores {
     SqlDnsStore dns{database, random};
     SqlEventStore events{database, options.subscribers.get()};
     SqlReportStore reports{database};
+    AccountStore accounts{database};
+    AuditStore audit{database};
     SqlLeaseStore leases{database, gate.get(), events, random, options};
 };
 
@@ -72,7 +76,9 @@ Stores sql_stores(SessionHandle session, Random random, StoreOptions options,
             &all->reports,
             all->gate.get(),
             std::bind_front(&QuietCheck::is_quiet, std::move(quiet), std::ref(all->ungated),
-                            all->options.repair.get())};
+                            all->options.repair.get()),
+            &all->accounts,
+            &all->audit};
 }
 
 Stores absent_stores(std::string why) {

@@ -26,17 +26,6 @@ void append_row(std::vector<Argument>& lists, const std::array<Scalar, kColumns>
     for (std::size_t i = 0; i < kColumns; ++i) lists[i].values.push_back(row[i]);
 }
 
-/// Converts each row of an answer.
-template <class Read>
-auto each_row(Read read) {
-    return [read](const Answer& answer) {
-        std::vector<std::invoke_result_t<Read, const Row&>> all;
-        all.reserve(answer.rows.size());
-        for (const Row& row : answer.rows) all.push_back(read(row));
-        return all;
-    };
-}
-
 void ignore_answer(const Answer& /*answer*/) {}
 
 /// Relay options are stored as hexadecimal text, in which an id follows its length. Leasehold

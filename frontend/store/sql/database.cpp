@@ -56,6 +56,10 @@ Result<Answer> Database::run(const Statement& statement, std::span<const Argumen
     return call([&] { return session_->run(statement, arguments); });
 }
 
+Result<void> Database::write(const std::vector<BoundStatement>& steps) {
+    return call([&] { return session_->run_together(steps); }).map([](const Answer&) {});
+}
+
 Result<void> Database::connect() {
     SharedSession& shared = *shared_;
     if (session_->connected() && !shared.must_reconnect) return {};

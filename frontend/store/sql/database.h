@@ -92,6 +92,8 @@ class Database {
 
     /// Runs one statement as one call.
     Result<Answer> run(const Statement& statement, std::span<const Argument> arguments);
+    /// Runs the steps as one transaction, in one call.
+    Result<void> write(const std::vector<BoundStatement>& steps);
 
   private:
     Result<void> take_turn();

@@ -146,21 +146,43 @@ std::vector<std::string> mysql_columns(const std::string& table) {
 TEST(Dialects, AreTwinsInEveryTable) {
     const Initialised sqlite(DatabaseType::Sqlite);
     const Initialised postgres(DatabaseType::Postgres);
-    for (
-        const char* table :
-        {"lease",          "frontend",    "gossip_key",        "server_duid",    "configured_pool",
-         "lease_change",   "reservation", "reservation_ipv6",  "schema_version", "schema_statement",
-         "lease_index",    "lease_count", "lease_index_state", "lease_slot",     "duty",
-         "dns_record",     "dns_request", "subscriber",        "lease_event",    "config_revision",
-         "config_object",  "config_use",  "pool_sample",       "cluster_log",    "failover_state",
-         "failover_member"}) {
+    for (const char* table : {"lease",
+                              "frontend",
+                              "gossip_key",
+                              "server_duid",
+                              "configured_pool",
+                              "lease_change",
+                              "reservation",
+                              "reservation_ipv6",
+                              "schema_version",
+                              "schema_statement",
+                              "lease_index",
+                              "lease_count",
+                              "lease_index_state",
+                              "lease_slot",
+                              "duty",
+                              "dns_record",
+                              "dns_request",
+                              "subscriber",
+                              "lease_event",
+                              "config_revision",
+                              "config_object",
+                              "config_use",
+                              "pool_sample",
+                              "cluster_log",
+                              "failover_state",
+                              "failover_member",
+                              "account",
+                              "credential",
+                              "audit_record",
+                              "audit_setting"}) {
         const auto columns = columns_of(postgres.database, table);
         EXPECT_FALSE(columns.empty());
         EXPECT_EQ(columns, columns_of(sqlite.database, table));
         EXPECT_EQ(names(columns), mysql_columns(table));
     }
-    for (const char* view :
-         {"lease4", "frontend_status", "lease_history", "reservation4", "reservation6"}) {
+    for (const char* view : {"lease4", "frontend_status", "lease_history", "reservation4",
+                             "reservation6", "audit_trail"}) {
         EXPECT_EQ(names(columns_of(postgres.database, view)),
                   names(columns_of(sqlite.database, view)));
     }
@@ -215,7 +237,13 @@ TEST(DbschemaReadme, ExplainsEveryColumn) {
                               "config_revision",
                               "config_object",
                               "config_use",
-                              "dns_status"}) {
+                              "dns_status",
+                              "account",
+                              "credential",
+                              "audit_record",
+                              "audit_setting",
+                              "audit_trail",
+                              "audit_expired"}) {
         EXPECT_NE(page.find("`" + std::string(table) + "`"), std::string::npos) << table;
         for (const std::string& column : names(columns_of(sqlite.database, table)))
             EXPECT_NE(page.find("`" + column + "`"), std::string::npos) << table << "." << column;

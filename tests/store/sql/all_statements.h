@@ -1,6 +1,8 @@
 #pragma once
 // Every statement about our schema. MySqlLint.NoStatementIsMissingInTheList keeps it complete.
 
+#include "store/access/account_statements.h"
+#include "store/access/audit_statements.h"
 #include "store/dns/dns_statements.h"
 #include "store/duties/duty_statements.h"
 #include "store/events/event_statements.h"
@@ -22,7 +24,12 @@ namespace leasehold::statements {
 inline std::span<const Statement* const> all() {
     // clang-format off
     static constexpr const Statement* kAll[] = {
-        &kQuiet, &kDutyHolders,
+        &kAccounts, &kAccountsNamed, &kAccountAdd, &kAccountUpdate, &kAccountDelete,
+        &kCredentialsValid, &kCredentialsOf, &kCredentialAdd, &kCredentialsUsed,
+        &kCredentialsDelete, &kCredentialsWipe, &kCredentialsExpire, &kAllSessionsDelete,
+        &kAuditAdd, &kAuditEntries, &kAuditExpired, &kAuditExpire, &kAuditRetention,
+        &kAuditRetentionSet,
+        &kAuditFloor, &kQuiet, &kDutyHolders,
         &kDnsAt, &kDnsNamed, &kDnsNewest, &kDnsList, &kDnsPending, &kDnsBacklog, &kDnsPut,
         &kDnsErase, &kDnsRequestAdd, &kDnsRequests, &kDnsRequestDone, &kDutyRead, &kDutyCreate,
         &kDutyTake, &kDutyRelease, &kDutyFence, &kSubscribers, &kSubscribe, &kUnsubscribe,

@@ -133,6 +133,8 @@ tests:
       - {{ series: 'leasehold_troubles{{job="split",part="split"}}', values: 0x20 1x80 }}
       - {{ series: 'leasehold_failover_refusing{{job="split"}}', values: 0x20 1x80 }}
       - {{ series: 'leasehold_failover_unprotected{{job="denied"}}', values: 1x100 }}
+      - {{ series: 'leasehold_control_refusals_total{{job="serves",reason="password"}}', values: 0+4x100 }}
+      - {{ series: 'leasehold_control_refusals_total{{job="denied",reason="slowed"}}', values: 0+60x100 }}
     promql_expr_test:
       - expr: count by (alertname, job) (ALERTS{{alertstate="firing"}})
         eval_time: 5m
@@ -144,6 +146,7 @@ tests:
           - {{ labels: '{{alertname="LeaseholdClusterSplit",job="split"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdOldPrimaryRefused",job="split"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdFailoverUnprotected",job="denied"}}', value: 1 }}
+          - {{ labels: '{{alertname="LeaseholdPasswordsGuessed",job="denied"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdEventsDelayed",job="lags"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdEventsDropped",job="refused"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdDnsUpdatesDelayed",job="lags"}}', value: 1 }}

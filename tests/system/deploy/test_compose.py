@@ -51,8 +51,8 @@ def page_shows_lease(composition: Composition, address: str) -> None:
     search = f'{{"command": "device-search", "arguments": {{"text": "{address}"}}}}'
     until(lambda: "1 result found" in run(*curl, "--user", f"admin:{password}", "--data", search, check=False), 60,
           "a frontend to find the lease for the page", pause=1)
-    expect("<title>Leasehold" in run(*curl, "--user", f"admin:{password}"), "there is no page")
-    expect("Unauthorized" in run(*curl, "--user", "admin:"), "the page needs no password")
+    expect("<title>Leasehold" in run(*curl), "there is no page")
+    expect("Unauthorized" in run(*curl, "--user", "admin:", "--data", search), "a command needs no password")
 
 
 def ended_well(composition, killed):

@@ -33,7 +33,8 @@ def test_the_demo_stays_up_with_its_web_page(database):
         demo = Process("the demo", ["env", "--default-signal=INT", sys.executable, DEMO, "--db", database, "--stay"],
                        f"{folder}/demo.log", death_signal="TERM")
         url, password = demo.wait_for(r"(?s)(http://127\S+).*password is (\S+)\n", 3 * PATIENCE).groups()
-        expect("<title>Leasehold</title>" in run("curl", "--silent", "--user", f"read-only:{password}", url), "no page")
+        expect("<title>Leasehold</title>" in run("curl", "--silent", url), "no page")
+        run("curl", "--silent", "--fail", "--user", f"read-only:{password}", "--data", '{"command": "version-get"}', url)
         expect(demo.stop(signal.SIGINT) == 0, f"the demo did not end well: {demo.output()}")
 
 

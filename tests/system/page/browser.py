@@ -30,9 +30,9 @@ class Browser:
             raise LabError(f"the browser could not do {request}: {answer['error']}")
         return answer.get("result")
 
-    def open(self, origin: str, user: str = "", password: str = "") -> "Tab":
-        """A new tab, with its own connections and cache."""
-        return Tab(self, self.call(action="open", value=origin, settings={"user": user, "password": password}), origin=origin)
+    def open(self, origin: str) -> "Tab":
+        """A new tab, with its own connections, cookies and cache."""
+        return Tab(self, self.call(action="open", value=origin), origin=origin)
 
     def clean_up(self) -> None:
         if self.process.returncode is not None:
@@ -84,6 +84,9 @@ class Element:
     def fill(self, text: str) -> None:
         self.do("fill", text)
 
+    def choose(self, option: str) -> None:
+        self.do("choose", option)
+
     def text(self) -> str:
         return self.do("text")
 
@@ -104,6 +107,16 @@ class Tab(Element):
 
     def go(self, view: str = "") -> "Tab":
         self.do("go", f"{self.origin}/#/{view}")
+        return self
+
+    def offer_password(self, user: str, password: str) -> None:
+        self.field("User name").fill(user)
+        self.field("Password").fill(password)
+        self.press("Log in")
+
+    def log_in(self, user: str, password: str) -> "Tab":
+        self.offer_password(user, password)
+        self.role("button", "Log out").do("see")
         return self
 
     def is_at(self, heading: str) -> None:
@@ -127,8 +140,12 @@ class Tab(Element):
         review.shows(*shown)
         if reason:
             review.field("Reason (optional)").fill(reason)
-        review.press("Apply")
-        review.do("miss")
+        self.confirm("Apply")
+
+    def confirm(self, button: str) -> None:
+        """Presses a button of the dialog, which must then close."""
+        self.role("dialog").press(button)
+        self.role("dialog").do("miss")
 
     def had_no_problems(self) -> None:
         problems = self.do("problems")

@@ -5,6 +5,7 @@ import contextlib
 import csv
 import io
 import os
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -32,7 +33,7 @@ def campus_and_browser(database: str, settings: dict[str, Any], frontends: int =
 
 
 def open_page(campus: Campus, browser: Browser, user: str = "admin", frontend: int = 0) -> Tab:
-    return browser.open(campus.url(campus.frontends[frontend]), user, USERS[user]).go()
+    return browser.open(campus.url(campus.frontends[frontend])).go().log_in(user, USERS[user])
 
 
 def finds_why_a_laptop_has_no_address(campus: Campus, page: Tab) -> None:
@@ -157,9 +158,12 @@ def refuses_a_read_only_user(campus: Campus, page: Tab) -> None:
     page.field("Comment").fill("mine")
     page.press("Review change")
     page.role("alert").shows("You may not do this.", "needs the role admin")
-    page.go(f"device?hw-address={campus.named('desk-1').mac}")
-    page.press("Watch live")
-    page.role("alert").shows("needs the role operator")
+    for link, heading in (("pools", "Pools"), ("subnet?type=V4&id=22", "10.22.0.0/24"), ("reservations", "Reservations"),
+                          ("options", "Global options"), (f"device?hw-address={campus.named('desk-1').mac}", "desk-1")):
+        page.go(link).is_at(heading)
+        offers = page.do("evaluate", "[...document.querySelectorAll('a, button:not(th *)')].map(one => one.innerText)")
+        changes = [one for one in offers if re.match(r"(Add|Edit|Enlarge|Reserve|Release|Watch|Accounts|Audit)\b", one)]
+        expect(not changes, f"{heading} offers a read-only user {changes}")
 
 
 @case("postgres", soak=("mariadb", "sqlite"))
@@ -246,7 +250,7 @@ def cannot_be_framed(campus: Campus, browser: Browser) -> None:
     """Another address of the same frontend is another origin. Its /healthz has no policy of its own."""
     frontend = campus.frontends[0]
     frontend.host.ip("address add 198.51.100.99/24 dev eth0")
-    other = browser.open("http://198.51.100.99:8000", "admin", USERS["admin"])
+    other = browser.open("http://198.51.100.99:8000")
     other.do("go", f"{other.origin}/healthz")
     other.do("evaluate", "new Promise(onload => document.body.append(Object.assign(document.createElement('iframe'), "
                          f"{{src: '{campus.url(frontend)}/', onload}})))")
@@ -267,7 +271,10 @@ def views_of(campus: Campus) -> dict[str, tuple[str, str]]:
         "options": ("options", "Global options"), "revisions": ("revisions", "Revisions")}
 
 
-def looks_right(page: Tab, name: str, looks: dict[str, tuple[int, bool]]) -> list[str]:
+def looks_right(page: Tab, name: str) -> list[str]:
+    looks = {"light": (1280, False), "dark": (1280, True), "phone": (390, False)}
+    if not os.environ.get("PAGE_SCREENSHOTS"):
+        looks = {"light": (1280, False), "dark phone": (390, True)}
     faults = []
     for look, (width, dark) in looks.items():
         page.do("look", width=width, dark=dark)
@@ -281,9 +288,6 @@ def looks_right(page: Tab, name: str, looks: dict[str, tuple[int, bool]]) -> lis
 
 @case("sqlite")
 def test_every_view_is_accessible_in_light_and_dark_and_on_a_phone(database):
-    looks = {"light": (1280, False), "dark": (1280, True), "phone": (390, False)}
-    if not os.environ.get("PAGE_SCREENSHOTS"):
-        looks = {"light": (1280, False), "dark phone": (390, True)}
     with campus_and_browser(database, ALL_FEATURES) as (campus, browser):
         campus.invent_last_week()
         campus.add(WORKSHOP, "dana-laptop")
@@ -298,7 +302,7 @@ def test_every_view_is_accessible_in_light_and_dark_and_on_a_phone(database):
             tab_to(page, name)
             page.do("press", "Enter")
         page.role("dialog").shows("hostname: printer-1")
-        faults = looks_right(page, "review", looks)
+        faults = looks_right(page, "review")
         page.do("type", "by the stairs\n")
         page.card("Reservations").shows("printer-1")
         page.press("Close")
@@ -309,7 +313,7 @@ def test_every_view_is_accessible_in_light_and_dark_and_on_a_phone(database):
         page.row("Guest Wi-Fi").shows("in about")
         for name, (link, heading) in views_of(campus).items():
             page.go(link).is_at(heading)
-            faults += looks_right(page, name, looks)
+            faults += looks_right(page, name)
         expect(not faults, "\n".join(faults))
         page.had_no_problems()
 

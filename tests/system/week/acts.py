@@ -26,6 +26,8 @@ def command(story: Story, name: str, arguments: dict[str, Any],
     answer = story.site.ask(frontend, name, arguments, family, COMMAND_SECONDS) or {"result": 1, "text": "no answer"}
     story.tell(f"{name} at {frontend.name}: {answer.get('text', '')[:120]}")
     expect(answer["result"] == 0 or not story.needs_success, f"{name} fails without a fault: {answer}")
+    if answer["result"] == 0 and "ip-address" in arguments and frontend.program == LEASEHOLD:
+        story.confirmed.append((frontend.process, name, arguments["ip-address"]))
     return frontend.name, answer.get("arguments", {}) if answer["result"] == 0 else None
 
 

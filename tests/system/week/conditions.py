@@ -14,5 +14,6 @@ ORPHAN_OUTSIDE_POOLS = Condition("reference/dns.md", "if they have a DHCID and a
 LIMIT_EXCEEDED = Condition("reference/client-limits.md", "A live lease is never refused")
 RENEWAL_WAITS = Condition("reference/hooks.md", "A DHCPv4 client that renews may wait until its lease ends")
 LATE_ALARM = Condition("understand/high-availability.md", "have waited for over 60 s")
+ENTRIES_IN_MEMORY = Condition("operate/audit-trail.md", "Entries that exist only in a frontend's memory are lost when it ends")
 
 ALL = [value for value in list(globals().values()) if isinstance(value, Condition)]

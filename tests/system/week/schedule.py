@@ -10,6 +10,7 @@ from lab.claims import expect
 from lab.process import LabError
 from lab.programs import BIN
 from week import acts, faults, moved_site
+from week.accounts import Accounts
 from week.site import Site
 from week.story import Story, Violation
 
@@ -83,6 +84,7 @@ def play_week(database: str, seed: int, seconds: float, first: Sequence[Sequence
             for family in (4, 6):
                 moved_site.import_from_dhcpd(story, family)
             story.settle()
+            accounts = Accounts(story)
             later = itertools.takewhile(lambda _: time.time() < story.began + seconds, episodes(seed))
             for number, names in enumerate(itertools.chain(first, later)):
                 story.random.seed(f"{seed} {number}")
@@ -94,6 +96,7 @@ def play_week(database: str, seed: int, seconds: float, first: Sequence[Sequence
                     play_faults(story, names)
                 story.settle()
                 moved_site.check_pool_lifetimes(story)
+                accounts.check(was_restored=names == ["restore"])
             for frontend in site.frontends:
                 acts.stop(story, frontend)
         except (LabError, subprocess.TimeoutExpired) as error:

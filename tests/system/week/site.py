@@ -6,6 +6,7 @@ import socket
 import sys
 from typing import Any
 
+from access.site import SOCKET
 from events.proxy import serve_proxy
 from events.site import EventsLab
 from lab.dns.devices import network
@@ -119,7 +120,7 @@ class Site(EventsLab):
 
     def own_settings(self, number: int) -> Settings:
         """A frontend's file. Each reload changes the settings of the subscriber and the hook."""
-        settings = self.settings(all_zones_of(self.dns))
+        settings = self.with_socket(self.settings(all_zones_of(self.dns)), number)
         for family in (4, 6):
             section = settings[f"Dhcp{family}"]
             for shared in (f"subnet{family}", "renew-timer", "rebind-timer"):
@@ -134,7 +135,8 @@ class Site(EventsLab):
         if self.has_new_keywords:
             settings["Dhcp4"]["additional-class-lifetimes"] = settings["Dhcp6"]["additional-class-lifetimes"] = True
             settings["Dhcp6"]["event-subscribers"][0]["proxy"] = f"http://{SERVER_NETWORK[80]}:3128"
-        return self.with_socket(settings, number)
+            settings["Dhcp4"]["control-sockets"] = [settings["Dhcp4"].pop("control-socket"), SOCKET]
+        return settings
 
     def admin(self, command: str, *more: str) -> str:
         return str(self.database.admin(command, *more, program=os.path.join(self.programs, "leasehold-admin")))

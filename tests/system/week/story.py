@@ -5,7 +5,7 @@ import time
 from collections.abc import Iterator
 
 from lab.frontend import Frontend
-from lab.process import BrokenPromise, LabError
+from lab.process import BrokenPromise, LabError, Process
 from week import conditions
 from week.audit import Audit, Difference
 from week.crowd import Crowd
@@ -55,6 +55,7 @@ class Story:
         self.database_is_sound = True
         self.needs_success = False  # of the operator's commands
         self.all_ok_since = self.sound_since = self.hooks_work_since = self.looked = 0.0
+        self.confirmed: list[tuple[Process, str, str]] = []  # lease commands and their addresses, for the audit trail
         self.pool_generation, self.next_subnet = 0, 10
 
     def tell(self, text: str) -> None:

@@ -1,4 +1,4 @@
-// Sends commands to the frontend that served the page. The browser adds the user's password.
+// Sends commands to the frontend that served the page. The browser adds the session's cookies.
 
 import type { Family, Json } from "./types";
 
@@ -6,6 +6,7 @@ import type { Family, Json } from "./types";
 const PARALLEL_MAX = 2;
 const READ_TIMEOUT_MS = 15_000;
 export const WRITE_TIMEOUT_MS = 120_000;
+const PASSWORD_KEPT_MS = 12 * 3600 * 1000;
 
 export interface Command {
   command: string;
@@ -52,43 +53,149 @@ async function inTurn<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-async function post(command: Command, timeoutMs: number): Promise<[number, unknown]> {
-  const service = command.family && [`dhcp${command.family}`];
+interface Request {
+  /** Relative to the page, which a proxy may serve below a prefix. */
+  path?: string;
+  command?: Command;
+  authorization?: string;
+}
+
+export interface Reply {
+  status: number;
+  retryAfterS: number;
+  body: Partial<Answer<unknown>> & { "only-this-frontend"?: boolean };
+}
+
+export async function post(
+  { path = "", command, authorization }: Request,
+  timeoutMs = READ_TIMEOUT_MS,
+): Promise<Reply> {
+  const service = command?.family && [`dhcp${command.family}`];
   try {
     // A relative URL would inherit a password from the address bar, which fetch() refuses.
-    const response = await fetch(location.origin + location.pathname, {
+    const response = await fetch(new URL(path, location.origin + location.pathname), {
       method: "POST",
-      headers: { "Content-Type": "application/json" },
-      body: JSON.stringify({ command: command.command, service, arguments: command.arguments }),
+      headers: {
+        "Content-Type": "application/json",
+        // Other sites cannot send this header, so the session counts only with it. With the plain
+        // value, the session overrides a password that the browser adds by itself.
+        "X-Requested-With": authorization ? "leasehold-password" : "leasehold",
+        ...(authorization && { Authorization: authorization }),
+      },
+      body:
+        command &&
+        JSON.stringify({ command: command.command, service, arguments: command.arguments }),
       signal: AbortSignal.timeout(timeoutMs),
     });
-    return [response.status, await response.json()];
+    const body = await response.json();
+    return {
+      status: response.status,
+      retryAfterS: Number(response.headers.get("Retry-After")),
+      body: (Array.isArray(body) ? body[0] : body) ?? {},
+    };
   } catch {
     throw new CommandError("gone", "The frontend does not answer.");
   }
 }
 
+/** What the log-in form says about the session before it. */
+export interface Farewell {
+  tone: "good" | "warn";
+  text: string;
+}
+
+/** Explains a 401 by how far the session had come. */
+const REFUSALS = {
+  unknown: "",
+  opened: "The password was right, but the session was refused. Does this browser keep cookies?",
+  used: "Your session has ended. Log in again.",
+};
+
+interface PageSession {
+  state: keyof typeof REFUSALS | "ended";
+  /** Stands in for a session that the other frontends behind a balancer do not know. */
+  password?: { authorization: string; untilMs: number };
+}
+
+/** Each log-in makes a new object, so that late answers cannot affect the next user. */
+let session: PageSession = { state: "unknown" };
+let replacement: Promise<unknown> = Promise.resolve();
+let onEnd: ((farewell: Farewell) => void) | undefined;
+
+export function onSessionEnd(listener: (farewell: Farewell) => void): void {
+  onEnd = listener;
+}
+
+/** `authorization` is sent with every command, and kept only in memory. */
+export function sessionBegins(authorization?: string): void {
+  session = { state: "opened" };
+  if (!authorization) return;
+  session.password = { authorization, untilMs: Date.now() + PASSWORD_KEPT_MS };
+  // A hidden page sends no command that would notice the time.
+  window.setTimeout(expirePassword, PASSWORD_KEPT_MS + 1000);
+}
+
+function expirePassword(): void {
+  if (Date.now() < (session.password?.untilMs ?? Infinity)) return;
+  sessionEnds({ tone: "warn", text: REFUSALS.used });
+}
+
+export function keepsPassword(): boolean {
+  return session.password !== undefined;
+}
+
+/** No command is sent until the next session begins. */
+export function sessionEnds(farewell: Farewell): void {
+  session.state = "ended";
+  session.password = undefined;
+  onEnd?.(farewell);
+}
+
+/** Holds back all commands while `work` changes the session's cookies. */
+export function replaceSession(work: () => Promise<void>): Promise<void> {
+  const done = replacement.then(work);
+  replacement = done.catch(() => {});
+  return done;
+}
+
+async function postInSession(command: Command, timeoutMs: number, own = session): Promise<Reply> {
+  const awaited = replacement;
+  await awaited;
+  expirePassword();
+  const authorization = own.password?.authorization;
+  const reply = own.state !== "ended" && (await post({ command, authorization }, timeoutMs));
+  if (!reply || own.state === "ended") throw new CommandError("failed", REFUSALS.used);
+  if (reply.status === 200) own.state = "used";
+  if (reply.status !== 401) return reply;
+  // A change of the password has overtaken the command.
+  if (awaited !== replacement) return postInSession(command, timeoutMs, own);
+  sessionEnds({ tone: "warn", text: REFUSALS[own.state] });
+  return reply;
+}
+
 /** Throws a CommandError unless the result is 0 (done) or 3 (nothing found). */
 export async function send<T>(command: Command, timeoutMs = READ_TIMEOUT_MS): Promise<Answer<T>> {
-  return answerOf(await inTurn(() => post(command, timeoutMs)));
+  const own = session;
+  return answerOf(await inTurn(() => postInSession(command, timeoutMs, own)));
 }
 
 /** Skips the queue, where commands may be waiting for a database that hangs. */
 export async function askAtOnce<T>(command: string): Promise<T> {
-  return answerOf<T>(await post({ command }, READ_TIMEOUT_MS)).arguments;
+  return answerOf<T>(await postInSession({ command }, READ_TIMEOUT_MS)).arguments;
 }
 
-function answerOf<T>([status, body]: [number, unknown]): Answer<T> {
-  const answer = (Array.isArray(body) ? body[0] : body) as Partial<Answer<T>> | null;
-  const text = answer?.text ?? "";
-  if (status === 401) {
-    throw new CommandError("forbidden", "Your password is no longer accepted. Reload the page.");
+/** The text of a failure, without the reason phrase of HTTP before it. */
+export function reasonOf({ status, body: { text = "" } }: Reply): string {
+  return (status === 200 ? text : text.replace(/^([A-Z][a-z]+ ?)+: /, "")) || `HTTP ${status}`;
+}
+
+export function answerOf<T>(reply: Reply): Answer<T> {
+  const { result, text = "", arguments: args } = reply.body;
+  if (reply.status === 403) throw new CommandError("forbidden", reasonOf(reply));
+  if (result !== 0 && result !== 3) {
+    throw new CommandError(result === 4 ? "conflict" : "failed", reasonOf(reply));
   }
-  if (status === 403) throw new CommandError("forbidden", text.replace(/^Forbidden: /, ""));
-  if (answer?.result !== 0 && answer?.result !== 3) {
-    throw new CommandError(answer?.result === 4 ? "conflict" : "failed", text || `HTTP ${status}`);
-  }
-  return { result: answer.result, text, arguments: answer.arguments ?? ({} as T) };
+  return { result, text, arguments: (args ?? {}) as T };
 }
 
 /** Returns the arguments of the answer. */

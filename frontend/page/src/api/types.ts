@@ -23,9 +23,18 @@ export interface ServiceFeatures {
   "store-extended-info": boolean;
 }
 
+/** Each may do all that those before it may. */
+export const ROLES = ["read-only", "operator", "admin"] as const;
+export type Role = (typeof ROLES)[number];
+
 export interface Features {
   caller: string;
-  role: "read-only" | "operator" | "admin";
+  user: string;
+  role: Role;
+  "authenticated-by": "none" | "certificate" | "password" | "session" | "token";
+  "has-account": boolean;
+  accounts: boolean;
+  "audit-trail": boolean;
   version: string;
   time: number;
   "lease-history": boolean;
@@ -214,4 +223,43 @@ export interface Revision {
   time: number;
   author: string;
   comment: string;
+}
+
+export interface Account {
+  name: string;
+  role: Role;
+  "has-password": boolean;
+  created: number;
+}
+
+export interface Token {
+  name: string;
+  role: Role;
+  created: number;
+  expires: number | null;
+  "last-used": number | null;
+}
+
+export interface Session {
+  address: string;
+  created: number;
+  expires: number;
+  "last-used": number;
+}
+
+export interface AuditEntry {
+  id: string;
+  time: number;
+  user: string;
+  "authenticated-by": string;
+  token: string;
+  address: string;
+  frontend: string;
+  action: string;
+  service: string;
+  arguments: string;
+  outcome: "done" | "failed" | "refused" | "unfinished";
+  text: string;
+  count: number;
+  "last-time": number;
 }

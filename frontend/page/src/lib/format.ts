@@ -44,6 +44,12 @@ export function isoTime(time: number): string {
   return new Date(time * 1000).toISOString().replace(".000", "");
 }
 
+/** YYYY-MM-DDThh:mm:ss in the browser's time zone, or "" for a time beyond the calendar. */
+export function localTime(time: number): string {
+  const offsetS = new Date(time * 1000).getTimezoneOffset() * 60;
+  return new Date((time - offsetS) * 1000).toJSON()?.slice(0, -5) ?? "";
+}
+
 export function sentence(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1) + (/[.?]$/.test(text) ? "" : ".");
 }

@@ -167,6 +167,11 @@ export function FamilyChoice({ path, family }: { path: string; family: Family })
   );
 }
 
+/** Hides what the user's role may not do. */
+export function Only({ for: role, children }: Parent & { for: "operator" | "admin" }) {
+  return <>{may(useFeatures(), role) && children}</>;
+}
+
 /** Tells a user before they fill in a form that their role may not send it. */
 export function RoleNotice({ needs }: { needs: "operator" | "admin" }) {
   const features = useFeatures();

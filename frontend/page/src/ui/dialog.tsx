@@ -66,3 +66,22 @@ export function ConfirmDialog({ title, confirm, action, onClose, children }: Pro
     </dialog>
   );
 }
+
+interface ButtonProps {
+  text: string;
+  kind?: "primary" | "danger";
+  children: (close: () => void) => ComponentChildren;
+}
+
+/** A button that opens a dialog. What was typed there is forgotten when it closes. */
+export function DialogButton({ text, kind, children }: ButtonProps) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <button type="button" class={kind} onClick={() => setOpen(true)}>
+        {text}
+      </button>
+      {isOpen && children(() => setOpen(false))}
+    </>
+  );
+}

@@ -81,15 +81,21 @@ export function ChangeForm({ propose, remove, cancel, children }: FormProps) {
   );
 }
 
-interface FieldProps {
+export interface Bound {
   /** The value's path in the configuration, by which errors find their field. */
   name: string;
-  label: string;
   value: string;
   onValue: (value: string) => void;
+}
+
+interface FieldProps extends Bound {
+  label: string;
   hint?: string;
   example?: string;
   readOnly?: boolean;
+  required?: boolean;
+  autocomplete?: "username";
+  isTime?: boolean;
   /** The id of a datalist. */
   suggestions?: string;
 }
@@ -102,6 +108,9 @@ export function Field({
   hint,
   example,
   readOnly,
+  required,
+  autocomplete,
+  isTime,
   suggestions,
 }: FieldProps) {
   const id = useId();
@@ -111,11 +120,13 @@ export function Field({
       <label for={id}>{label}</label>
       <input
         id={id}
-        type="text"
+        {...(isTime ? { type: "datetime-local" } : { type: "text" })}
         name={name}
         value={value}
         placeholder={example && `e.g. ${example}`}
         readOnly={readOnly}
+        required={required}
+        autocomplete={autocomplete}
         list={suggestions}
         dir="auto"
         spellcheck={false}
@@ -133,6 +144,32 @@ export function Field({
   );
 }
 
+interface SelectProps extends Bound {
+  label: string;
+  options: (readonly [value: string, text: string])[];
+}
+
+export function SelectField({ name, label, value, onValue, options }: SelectProps) {
+  const id = useId();
+  return (
+    <div class="field">
+      <label for={id}>{label}</label>
+      <select
+        id={id}
+        name={name}
+        value={value}
+        onChange={(event) => onValue(event.currentTarget.value)}
+      >
+        {options.map(([each, text]) => (
+          <option key={each} value={each}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
+}
+
 /** Keeps a form's texts. The second result gives a Field the props for one of them. */
 export function useTexts<Name extends string>(initial: Record<Name, string>) {
   const [texts, setTexts] = useState(initial);
@@ -141,7 +178,7 @@ export function useTexts<Name extends string>(initial: Record<Name, string>) {
     value: texts[name],
     onValue: (value: string) => setTexts((old) => ({ ...old, [name]: value })),
   });
-  return [texts, bind] as const;
+  return [texts, bind, setTexts] as const;
 }
 
 interface RowsProps<Row> {

@@ -5,7 +5,7 @@ import type { LogLine } from "../api/types";
 import { clientOf, deviceLink, identifierOf } from "../lib/devices";
 import { sentence } from "../lib/format";
 import { link } from "../lib/route";
-import { Text, Time } from "./basics";
+import { Only, Text, Time } from "./basics";
 import { NameLink } from "./lease_table";
 import { type Column, Table } from "./table";
 
@@ -38,7 +38,9 @@ export function Reason({ line }: { line: LogLine }) {
         <a href={link("subnet", { prefix: subnet })}>Show the {isUnselected ? "subnet" : "pool"}</a>
       )}
       {isUnselected && !subnet && (
-        <a href={link("subnet/edit", { family: familyOfLine(line) })}>Add a subnet</a>
+        <Only for="admin">
+          <a href={link("subnet/edit", { family: familyOfLine(line) })}>Add a subnet</a>
+        </Only>
       )}
     </>
   );

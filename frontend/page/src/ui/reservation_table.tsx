@@ -52,6 +52,7 @@ const COLUMNS: Column<Reservation>[] = [
   {
     title: "Actions",
     kind: "actions",
+    needs: "operator",
     cell: (host) => (
       <a
         class="button"

@@ -3,6 +3,7 @@
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
 import { asCommandError } from "../api/client";
+import { may, useFeatures } from "../api/session";
 import { type CsvColumns, saveCsv, toCsv } from "../lib/csv";
 import { sentence } from "../lib/format";
 import { Empty } from "./basics";
@@ -14,6 +15,8 @@ export interface Column<Row> {
   /** Makes the column sortable. */
   order?: (row: Row) => string | number;
   kind?: "number" | "actions";
+  /** Hides the column from lower roles. */
+  needs?: "operator" | "admin";
 }
 
 interface TableProps<Row> {
@@ -24,7 +27,9 @@ interface TableProps<Row> {
   empty: ComponentChildren;
 }
 
-export function Table<Row>({ columns, rows, keyOf, empty }: TableProps<Row>) {
+export function Table<Row>({ columns: all, rows, keyOf, empty }: TableProps<Row>) {
+  const features = useFeatures();
+  const columns = all.filter(({ needs }) => !needs || may(features, needs));
   const [sort, setSort] = useState({ title: "", sign: 1 });
   if (rows.length === 0) return <Empty>{empty}</Empty>;
   const order = columns.find(({ title }) => title === sort.title)?.order;
@@ -119,10 +124,12 @@ export function CsvButton<Row>({ name, columns, rows }: CsvProps<Row>) {
 export function Pager({
   first,
   next,
+  nextText = "Next page",
   children,
 }: {
   first?: string;
   next?: string;
+  nextText?: string;
   children?: ComponentChildren;
 }) {
   if (!first && !next) return null;
@@ -130,7 +137,7 @@ export function Pager({
     <div class="pager">
       <span class="muted">{children}</span>
       {first && <a href={first}>First page</a>}
-      {next && <a href={next}>Next page</a>}
+      {next && <a href={next}>{nextText}</a>}
     </div>
   );
 }

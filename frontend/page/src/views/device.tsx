@@ -8,7 +8,7 @@ import { useQuery } from "../api/use_query";
 import { identifierOf, identifiersIn, reservedAddresses, stateOf } from "../lib/devices";
 import { addressOf, octetsAsText } from "../lib/format";
 import { link, type Route } from "../lib/route";
-import { Badge, Card, Heading, Loaded, Notice, Text, Time } from "../ui/basics";
+import { Badge, Card, Heading, Loaded, Notice, Only, Text, Time } from "../ui/basics";
 import { ConfirmDialog } from "../ui/dialog";
 import { LEASE_COLUMNS } from "../ui/lease_table";
 import { familyOfLine, latestOfEachClient, Reason } from "../ui/refusals";
@@ -78,18 +78,22 @@ function Leases({ found }: { found: Found }) {
         {reserved.includes(addressOf(lease)) ? (
           <Badge tone="plain">reserved</Badge>
         ) : (
-          <a class="button" href={reserveLink(lease)} aria-label={`Reserve ${addressOf(lease)}`}>
-            Reserve
-          </a>
+          <Only for="operator">
+            <a class="button" href={reserveLink(lease)} aria-label={`Reserve ${addressOf(lease)}`}>
+              Reserve
+            </a>
+          </Only>
         )}
         {isActive(lease) && (
-          <button
-            type="button"
-            aria-label={`Release ${addressOf(lease)}`}
-            onClick={() => setReleasing(lease)}
-          >
-            Release
-          </button>
+          <Only for="operator">
+            <button
+              type="button"
+              aria-label={`Release ${addressOf(lease)}`}
+              onClick={() => setReleasing(lease)}
+            >
+              Release
+            </button>
+          </Only>
         )}
       </>
     ),
@@ -201,15 +205,17 @@ function Device({ asked, found }: { asked: Identifiers; found: Found }) {
       <Card
         title="Reservations"
         actions={
-          <a
-            href={link("reservation", {
-              family: type === "duid" ? 6 : undefined,
-              ...asked,
-              hostname: name,
-            })}
-          >
-            Add a reservation
-          </a>
+          <Only for="operator">
+            <a
+              href={link("reservation", {
+                family: type === "duid" ? 6 : undefined,
+                ...asked,
+                hostname: name,
+              })}
+            >
+              Add a reservation
+            </a>
+          </Only>
         }
       >
         <ReservationTable hosts={reservations} empty="Nothing is reserved for this device." />

@@ -6,7 +6,7 @@ import type { Family, OptionData } from "../api/types";
 import { useQuery } from "../api/use_query";
 import { FieldError } from "../lib/field_errors";
 import { link, type Route } from "../lib/route";
-import { Card, FamilyChoice, Heading, Loaded, Notice, RoleNotice, Text } from "../ui/basics";
+import { Card, FamilyChoice, Heading, Loaded, Notice, Only, RoleNotice, Text } from "../ui/basics";
 import { ChangeForm, expectUnchanged, Field, useTexts } from "../ui/form";
 import { type OptionList, optionName } from "../ui/option_rows";
 import type { Proposal } from "../ui/review";
@@ -129,6 +129,7 @@ function OptionTable({
   const edit: Column<OptionData> = {
     title: "Actions",
     kind: "actions",
+    needs: "admin",
     cell: (option) =>
       variantsOf(option, list, family).length > 1 ? (
         <span class="muted">several values: edit by command</span>
@@ -205,9 +206,11 @@ export function OptionsView({ params }: Route) {
       >
         <FamilyChoice path="options" family={family} />
         {isEditable && (
-          <a class="button primary" href={link("options", { family, add: 1 })}>
-            Add option
-          </a>
+          <Only for="admin">
+            <a class="button primary" href={link("options", { family, add: 1 })}>
+              Add option
+            </a>
+          </Only>
         )}
       </Heading>
       {!isEditable && (

@@ -7,7 +7,7 @@ import { useQuery } from "../api/use_query";
 import type { CsvColumns } from "../lib/csv";
 import { counted, number } from "../lib/format";
 import { link, numberIn, type Route } from "../lib/route";
-import { Card, Heading, Loaded, Notice } from "../ui/basics";
+import { Card, Heading, Loaded, Notice, Only } from "../ui/basics";
 import { PoolTable } from "../ui/pool_table";
 import { allPages, CsvButton, Pager } from "../ui/table";
 
@@ -79,9 +79,11 @@ export function PoolsView({ params }: Route) {
             : "\u00a0"
         }
       >
-        <a class="button primary" href={link("subnet/edit")}>
-          Add subnet
-        </a>
+        <Only for="admin">
+          <a class="button primary" href={link("subnet/edit")}>
+            Add subnet
+          </a>
+        </Only>
       </Heading>
       <Card title="Subnets, the fullest first" actions={actions}>
         <Loaded query={list}>

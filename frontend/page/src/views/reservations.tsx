@@ -5,7 +5,7 @@ import { useFamily } from "../api/session";
 import type { Family, Json, Reservation } from "../api/types";
 import { useQuery } from "../api/use_query";
 import { link, numberIn, type Route } from "../lib/route";
-import { Card, FamilyChoice, Heading, Loaded } from "../ui/basics";
+import { Card, FamilyChoice, Heading, Loaded, Only } from "../ui/basics";
 import { RESERVATION_CSV, ReservationTable } from "../ui/reservation_table";
 import { allPages, CsvButton, Pager } from "../ui/table";
 
@@ -73,9 +73,11 @@ export function ReservationsView({ params }: Route) {
         about="To reserve the address that a device has now, find it with the search box."
       >
         <FamilyChoice path="reservations" family={family} />
-        <a class="button primary" href={link("reservation", { family, subnet })}>
-          Add reservation
-        </a>
+        <Only for="operator">
+          <a class="button primary" href={link("reservation", { family, subnet })}>
+            Add reservation
+          </a>
+        </Only>
       </Heading>
       <Card
         title={subnet === undefined ? `IPv${family}` : `IPv${family}, subnet ${subnet}`}

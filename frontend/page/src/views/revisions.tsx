@@ -119,6 +119,7 @@ function Revisions({ params }: { params: URLSearchParams }) {
     {
       title: "Actions",
       kind: "actions",
+      needs: "admin",
       cell: ({ revision }) =>
         revision === newest ? (
           <button

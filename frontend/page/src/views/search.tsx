@@ -6,7 +6,7 @@ import type { Found, Log } from "../api/types";
 import { useQuery } from "../api/use_query";
 import { deviceLink, LEASE_CSV } from "../lib/devices";
 import { link, type Route } from "../lib/route";
-import { Card, Empty, Heading, Loaded, Notice, Text, Time } from "../ui/basics";
+import { Card, Empty, Heading, Loaded, Notice, Only, Text, Time } from "../ui/basics";
 import { LEASE_COLUMNS } from "../ui/lease_table";
 import { latestOfEachClient, RefusalTable } from "../ui/refusals";
 import { ReservationTable } from "../ui/reservation_table";
@@ -60,9 +60,11 @@ function NothingFound({ found }: { found: Found }) {
     return (
       <Empty>
         Nobody has this address.{" "}
-        <a href={link("reservation", { family, address: found["ip-address"] })}>
-          Reserve it for a device.
-        </a>
+        <Only for="operator">
+          <a href={link("reservation", { family, address: found["ip-address"] })}>
+            Reserve it for a device.
+          </a>
+        </Only>
       </Empty>
     );
   }

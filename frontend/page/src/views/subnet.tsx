@@ -7,7 +7,7 @@ import { useQuery } from "../api/use_query";
 import { LEASE_CSV } from "../lib/devices";
 import { now, number, percent, TYPE_NAMES } from "../lib/format";
 import { link, numberIn, type Route } from "../lib/route";
-import { Card, Choice, Empty, Heading, Loaded, Notice, Text, Tile } from "../ui/basics";
+import { Card, Choice, Empty, Heading, Loaded, Notice, Only, Text, Tile } from "../ui/basics";
 import { UsageChart } from "../ui/chart";
 import { LEASE_COLUMNS } from "../ui/lease_table";
 import {
@@ -168,14 +168,18 @@ function Details({
             ])}
           />
         )}
-        <a class="button primary" href={edit}>
-          Edit subnet
-        </a>
+        <Only for="admin">
+          <a class="button primary" href={edit}>
+            Edit subnet
+          </a>
+        </Only>
       </Heading>
       {isFull(pool) && (
         <Notice tone="warn">
           The pools are full, so new clients get no lease here.{" "}
-          <a href={edit}>Enlarge a pool, or add one.</a>
+          <Only for="admin">
+            <a href={edit}>Enlarge a pool, or add one.</a>
+          </Only>
         </Notice>
       )}
       <Tiles pool={pool} history={history.data} />

@@ -5,7 +5,7 @@ import { asCommandError, ask, type CommandError } from "../api/client";
 import type { Identifiers, Log } from "../api/types";
 import { refreshAll, useQuery } from "../api/use_query";
 import { duration, now } from "../lib/format";
-import { Badge, Card, Empty, Loaded, Problem, Text } from "../ui/basics";
+import { Badge, Card, Empty, Loaded, Only, Problem, Text } from "../ui/basics";
 import { OnlyOwnLines } from "./events";
 
 const WATCH_S = 300;
@@ -34,14 +34,16 @@ export function Trace({ clients }: { clients: Identifiers }) {
   const actions = (
     <>
       {isLive && <Badge tone="good">live for {duration(until - now())}</Badge>}
-      <button type="button" onClick={toggle}>
-        {isLive ? "Stop watching" : "Watch live"}
-      </button>
+      <Only for="operator">
+        <button type="button" onClick={toggle}>
+          {isLive ? "Stop watching" : "Watch live"}
+        </button>
+      </Only>
     </>
   );
   const silence = isLive
     ? "Waiting for the device to ask. Reconnect it to its network. If nothing appears then, its messages reach no frontend: check its relay."
-    : "Watch live to see each message of this device, and what the frontends decide about it.";
+    : "Operators can watch live to see each message of this device, and what the frontends decide about it.";
   return (
     <Card title="Trace" actions={actions}>
       {error && <Problem error={error} />}

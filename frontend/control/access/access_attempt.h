@@ -1,0 +1,48 @@
+#pragma once
+// One HTTP request's attempt to get in, and its result. Plain values.
+
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "control/audit_sink.h"
+#include "control/caller.h"
+#include "domain/settings/control_settings.h"
+
+namespace leasehold {
+
+struct HashJob;
+struct IssuedCookies;
+
+/// How long a browser stays known after its first log-in.
+inline constexpr Duration kBrowserKnownFor = seconds(365L * 86'400);
+
+enum class AccessPurpose : std::uint8_t { Request, LogIn, LogOut };
+
+struct AccessVerdict {
+    /// After a denial it has the user only if that exists, because people type passwords there too.
+    Caller caller;
+    std::optional<Denial> denial = std::nullopt;
+    Duration retry_after = {};
+    /// The secrets of the cookies that a log-in sets. A known browser keeps its own.
+    std::string session = {}, browser = {};
+    bool is_only_here = false;  ///< the session is not in the database
+};
+
+struct AccessAttempt {
+    const ControlSocketConfig* socket = nullptr;  ///< outlives the attempt
+    AccessPurpose purpose = AccessPurpose::Request;
+    Ip address = {};
+    std::string certificate = {};            ///< the subject of a verified client certificate
+    std::string authorization = {};          ///< the header's value
+    std::string session = {}, browser = {};  ///< the cookies
+    bool is_from_page = false;
+    MonotonicTime began = {};
+
+    // The Gatekeeper's progress.
+    std::shared_ptr<HashJob> hash_job = nullptr;
+    std::shared_ptr<const IssuedCookies> issued = nullptr;
+    std::optional<AccessVerdict> verdict = std::nullopt;  ///< waits for a write or a delay
+};
+
+}  // namespace leasehold

@@ -1,0 +1,43 @@
+#pragma once
+// Decides who has sent an HTTP request: a user of the file or an account, by password, token or
+// session. It never blocks. Its three parts queue the slow work, which server/access does on other
+// threads. Not thread-safe; the caller supplies the time.
+
+#include "control/access/access_attempt.h"
+#include "control/access/credential_book.h"
+#include "control/access/password_checks.h"
+
+namespace leasehold {
+
+class Gatekeeper {
+  public:
+    /// Returns nothing if the attempt must wait; then call it again soon. It decides within 8 s.
+    std::optional<AccessVerdict> check(AccessAttempt& attempt, MonotonicTime now);
+
+    AccountCache& cache() { return cache_; }
+    CredentialBook& book() { return book_; }
+    PasswordChecks& passwords() { return passwords_; }
+
+  private:
+    using Pending = std::optional<AccessVerdict>;
+
+    Pending identify(AccessAttempt& attempt, MonotonicTime now);
+    Pending by_token(const AccessAttempt& attempt, const std::string& secret, MonotonicTime now);
+    Pending by_session(const AccessAttempt& attempt, MonotonicTime now);
+    Pending by_password(AccessAttempt& attempt, const std::string& user,
+                        const std::string& password, MonotonicTime now);
+    Pending by_account(AccessAttempt& attempt, const Guesser& guesser, const std::string& password,
+                       MonotonicTime now);
+    /// Admits a user whose password was right, and issues the cookies of a log-in. For a user of
+    /// the file, `user` has the id 0, and the password in place of its hash.
+    AccessVerdict welcome(AccessAttempt& attempt, const Account& user, MonotonicTime now);
+    Pending log_out(const AccessAttempt& attempt, MonotonicTime now);
+    /// Returns the attempt's verdict once its write or its delay has ended.
+    Pending release(const AccessAttempt& attempt, MonotonicTime now) const;
+
+    AccountCache cache_;
+    CredentialBook book_{cache_};
+    PasswordChecks passwords_;
+};
+
+}  // namespace leasehold

@@ -1,0 +1,73 @@
+#include "control/access/guess_limiter.h"
+
+#include <algorithm>
+
+namespace leasehold {
+namespace {
+
+/// The failure with this number costs 1 s, and each further one twice as much.
+constexpr int kSlowedPairFailure = 5, kSlowedUserFailure = 10, kSlowedSourceFailure = 20;
+constexpr int kGuessDoublingsMax = 6;
+/// From this failure of a user on, all its unfamiliar sources share one guess a second.
+constexpr int kCappedUserFailure = 100;
+constexpr Duration kFailuresKept = seconds(900);
+constexpr std::size_t kGuessesKept = 3;
+/// Not for longer, because a hash also fails if memory is short.
+constexpr Duration kFailedHashKept = seconds(10);
+
+}  // namespace
+
+Guesser GuessLimiter::guesser_at(const std::string& user, const Ip& address) {
+    if (familiar_.find({user, address}) != nullptr)
+        return {user, address.text(), /*is_familiar=*/true};
+    return {user, to_hex(address.bytes().first(address.is_v4() ? 4 : 8))};
+}
+
+int GuessLimiter::Tally::add(MonotonicTime now) {
+    if (now > last + kFailuresKept) failures = 0;
+    last = now;
+    return failures = std::min(failures + 1, kCappedUserFailure);
+}
+
+Duration GuessLimiter::wait_of(const Guesser& guesser, MonotonicTime now) {
+    Duration wait;
+    for (Tables* tables : {&real_, &invented_}) {
+        const Pair* pair = tables->pairs.find(guesser);
+        if (pair != nullptr) wait = std::max(wait, pair->waits_until - now);
+        const Tally* user = tables->users.find(guesser.user);
+        if (user != nullptr && user->failures >= kCappedUserFailure && !guesser.is_familiar) {
+            wait = std::max(wait, user->last + seconds(1) - now);
+        }
+    }
+    return wait;
+}
+
+bool GuessLimiter::has_just_failed(const Guesser& guesser, const Bytes& guess, MonotonicTime now) {
+    const Pair* pair = real_.pairs.find(guesser);
+    return pair != nullptr && std::ranges::any_of(pair->latest, [&](const Guess& earlier) {
+               return earlier.digest == guess && now < earlier.at + kFailedHashKept;
+           });
+}
+
+void GuessLimiter::count_failure(const Guesser& guesser, const Bytes& guess, bool is_real_user,
+                                 MonotonicTime now) {
+    Tables& tables = is_real_user ? real_ : invented_;
+    Pair& pair = tables.pairs[guesser];
+    const auto repeated = std::ranges::find(pair.latest, guess, &Guess::digest);
+    if (repeated != pair.latest.end()) {
+        repeated->at = now;
+        return;
+    }
+    if (pair.latest.size() == kGuessesKept) pair.latest.erase(pair.latest.begin());
+    pair.latest.push_back({guess, now});
+
+    int doublings = pair.tally.add(now) - kSlowedPairFailure;
+    if (!guesser.is_familiar) {
+        doublings = std::max({doublings, tables.users[guesser.user].add(now) - kSlowedUserFailure,
+                              sources_[guesser.source].add(now) - kSlowedSourceFailure});
+    }
+    if (doublings < 0) return;
+    pair.waits_until = now + seconds(std::int64_t{1} << std::min(doublings, kGuessDoublingsMax));
+}
+
+}  // namespace leasehold

@@ -1,0 +1,160 @@
+#include "store/access/account_store.h"
+
+#include <algorithm>
+
+#include "store/access/account_statements.h"
+#include "store/access/hashing.h"
+#include "store/cells.h"
+#include "store/sql/database.h"
+
+namespace leasehold {
+namespace {
+
+/// A role of a later release gives the fewest rights.
+Role role_in(const Cell& cell) {
+    const std::int64_t number = number_of(cell);
+    return number >= 0 && number < std::ssize(kRoleNames) ? static_cast<Role>(number)
+                                                          : Role::ReadOnly;
+}
+
+Account account_in(const Row& row) {
+    return {string_of(row.at(0)), number_of(row.at(1)), role_in(row.at(2)), string_of(row.at(3)),
+            DatabaseTime{number_of(row.at(4))}};
+}
+
+Credential credential_in(const Row& row) {
+    const DatabaseTime expires{number_of(row.at(9))}, created{number_of(row.at(10))};
+    return {.digest = bytes_of(row.at(0)),
+            .kind = static_cast<CredentialKind>(number_of(row.at(1))),
+            .user = string_of(row.at(2)),
+            .account_id = number_of(row.at(3)),
+            .token_name = string_of(row.at(4)),
+            .role = role_in(row.at(5)),
+            .binding = bytes_of(row.at(6)),
+            .address = string_of(row.at(7)),
+            .lifetime = expires == DatabaseTime::never() ? Duration{} : expires - created,
+            .idle_time = {number_of(row.at(8))},
+            .created_at = created,
+            .used_at = {number_of(row.at(11))},
+            .read_at = {number_of(row.at(12))}};
+}
+
+BoundStatement adding_credential(const Credential& added) {
+    return {&statements::kCredentialAdd,
+            scalars_of({added.digest, static_cast<std::int64_t>(added.kind), added.user,
+                        added.account_id, added.token_name, static_cast<std::int64_t>(added.role),
+                        added.binding, added.address, added.idle_time.us, added.lifetime.us})};
+}
+
+BoundStatement ending_sessions(const Account& account) {
+    return {&statements::kCredentialsWipe,
+            scalars_of({account.id, static_cast<std::int64_t>(CredentialKind::Session)})};
+}
+
+template <class Value>
+std::vector<Argument> one_list(std::span<const Value> values) {
+    return {Argument::list(std::vector<Scalar>(values.begin(), values.end()))};
+}
+
+}  // namespace
+
+Result<std::vector<Account>> AccountStore::accounts() {
+    return database_.run(statements::kAccounts, {}).map(each_row(account_in));
+}
+
+Result<std::vector<Account>> AccountStore::accounts_named(std::span<const std::string> names) {
+    return database_.run(statements::kAccountsNamed, one_list(names)).map(each_row(account_in));
+}
+
+Result<std::optional<Account>> AccountStore::find(const std::string& name) {
+    const auto found = accounts_named({&name, 1});
+    if (!found) return tl::unexpected(found.error());
+    return found->empty() ? std::nullopt : std::optional(found->front());
+}
+
+Result<bool> AccountStore::add_account(const std::string& name, Role role,
+                                       const std::string& password_hash) {
+    const auto all = accounts();
+    if (!all) return tl::unexpected(all.error());
+    if (all->size() >= kAccountsMax) {
+        return fail("there are " + std::to_string(kAccountsMax) + " accounts already: delete one");
+    }
+    const std::int64_t id = random_row_id();
+    const auto values = scalars_of({name, id, static_cast<std::int64_t>(role), password_hash});
+    // After a lost connection the insert is repeated, so only the id tells whose row it is.
+    return database_.write({{&statements::kAccountAdd, values}})
+        .and_then([&] { return find(name); })
+        .map([&](const std::optional<Account>& stored) { return stored && stored->id == id; });
+}
+
+Result<void> AccountStore::update(const Account& account, std::optional<Role> role,
+                                  const std::string& password_hash) {
+    const std::int64_t role_id = role ? static_cast<std::int64_t>(*role) : -1;
+    std::vector<BoundStatement> steps{
+        {&statements::kAccountUpdate,
+         scalars_of({account.name, account.id, role_id, password_hash})}};
+    if (!password_hash.empty()) steps.push_back(ending_sessions(account));
+    return database_.write(steps);
+}
+
+Result<void> AccountStore::remove(const Account& account) {
+    return database_.write(
+        {{&statements::kAccountDelete, scalars_of({account.name, account.id})},
+         {&statements::kCredentialsWipe, scalars_of({account.id, std::int64_t{0}})}});
+}
+
+Result<std::vector<Credential>> AccountStore::valid_credentials(std::span<const Bytes> digests) {
+    return database_.run(statements::kCredentialsValid, one_list(digests))
+        .map(each_row(credential_in));
+}
+
+Result<std::vector<Credential>> AccountStore::credentials_of(const Account& account,
+                                                             CredentialKind kind) {
+    const auto values = scalars_of({account.name, account.id, static_cast<std::int64_t>(kind)});
+    return database_.run(statements::kCredentialsOf, values).map(each_row(credential_in));
+}
+
+Result<bool> AccountStore::add_token(const Credential& token) {
+    const Account owner{token.user, token.account_id};
+    const auto before = credentials_of(owner, token.kind);
+    if (!before) return tl::unexpected(before.error());
+    if (before->size() >= kCredentialsMax) {
+        return fail("the account has " + std::to_string(kCredentialsMax) +
+                    " tokens already: delete one");
+    }
+    return database_.write({adding_credential(token)})
+        .and_then([&] { return credentials_of(owner, token.kind); })
+        .map([&](const std::vector<Credential>& after) {
+            return std::ranges::count(after, token.digest, &Credential::digest) > 0;
+        });
+}
+
+Result<void> AccountStore::add_cookie(const Credential& cookie) {
+    const auto before = credentials_of({cookie.user, cookie.account_id}, cookie.kind);
+    if (!before) return tl::unexpected(before.error());
+    std::vector<Bytes> oldest;
+    while (before->size() - oldest.size() >= kCredentialsMax) {
+        oldest.push_back(before->at(oldest.size()).digest);
+    }
+    return database_.write({{&statements::kCredentialsExpire, {}},
+                            {&statements::kCredentialsDelete, one_list<Bytes>(oldest)},
+                            adding_credential(cookie)});
+}
+
+Result<void> AccountStore::mark_used(std::span<const Bytes> digests) {
+    return database_.write({{&statements::kCredentialsUsed, one_list(digests)}});
+}
+
+Result<void> AccountStore::revoke(std::span<const Bytes> digests) {
+    return database_.write({{&statements::kCredentialsDelete, one_list(digests)}});
+}
+
+Result<void> AccountStore::end_sessions(const Account& account) {
+    return database_.write({ending_sessions(account)});
+}
+
+Result<void> AccountStore::end_all_sessions() {
+    return database_.write({{&statements::kAllSessionsDelete, {}}});
+}
+
+}  // namespace leasehold

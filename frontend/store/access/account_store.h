@@ -1,0 +1,47 @@
+#pragma once
+// The tables `account` and `credential` of the lease database. Belongs to one thread.
+
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "store/access/account.h"
+
+namespace leasehold {
+
+class Database;
+
+class AccountStore {
+  public:
+    /// `database` must outlive this object.
+    explicit AccountStore(Database& database) : database_(database) {}
+
+    Result<std::vector<Account>> accounts();
+    Result<std::vector<Account>> accounts_named(std::span<const std::string> names);
+    Result<std::optional<Account>> find(const std::string& name);
+    /// False: the name is taken. Fails beyond kAccountsMax.
+    Result<bool> add_account(const std::string& name, Role role, const std::string& password_hash);
+    /// An empty hash keeps the password. A new one ends the account's sessions.
+    Result<void> update(const Account& account, std::optional<Role> role,
+                        const std::string& password_hash);
+    /// Also deletes its credentials.
+    Result<void> remove(const Account& account);
+
+    /// Those that exist and have not expired.
+    Result<std::vector<Credential>> valid_credentials(std::span<const Bytes> digests);
+    /// Oldest first. It includes expired tokens, but no expired sessions.
+    Result<std::vector<Credential>> credentials_of(const Account& account, CredentialKind kind);
+    /// False: the account has a token of that name. Fails beyond kCredentialsMax.
+    Result<bool> add_token(const Credential& token);
+    /// Adds a session or a browser. Beyond kCredentialsMax it replaces the user's oldest one.
+    Result<void> add_cookie(const Credential& cookie);
+    Result<void> mark_used(std::span<const Bytes> digests);
+    Result<void> revoke(std::span<const Bytes> digests);
+    Result<void> end_sessions(const Account& account);
+    Result<void> end_all_sessions();
+
+  private:
+    Database& database_;
+};
+
+}  // namespace leasehold

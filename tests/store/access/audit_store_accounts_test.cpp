@@ -1,0 +1,143 @@
+// Accounts, credentials and the audit trail, on every SQL database.
+#include <gtest/gtest.h>
+
+#include "store/access/account_statements.h"
+#include "store/access/account_store.h"
+#include "store/access/audit_store.h"
+#include "store/access/audited_session.h"
+#include "store/cells.h"
+#include "store/reports/report_store.h"
+#include "tests/store/contract.h"
+
+namespace leasehold::test {
+namespace {
+
+class AccessContract : public Contract {
+  protected:
+    AccountStore& accounts() { return *store_.all.accounts; }
+    AuditStore& trail() { return *store_.all.audit; }
+    std::int64_t rows_in(const std::string& table) {
+        return number_of(bed_->sql("SELECT COUNT(*) FROM " + table).rows.at(0).at(0));
+    }
+    std::vector<std::int64_t> entry_ids(const AuditQuery& query) {
+        std::vector<std::int64_t> ids;
+        std::ranges::transform(trail().entries(query).value(), std::back_inserter(ids),
+                               &AuditEntry::id);
+        return ids;
+    }
+};
+
+using EntryIds = std::vector<std::int64_t>;
+
+TEST_P(AccessContract, KeepsAnAccountWithItsCredentials) {
+    EXPECT_EQ(accounts().add_account("kim", Role::Admin, "hash"), true);
+    EXPECT_EQ(accounts().add_account("kim", Role::ReadOnly, "other"), false);
+    const Account kim = accounts().accounts().value().at(0);
+    Credential token{{1}, CredentialKind::Token, "kim", kim.id, "backup", Role::Operator};
+    EXPECT_EQ(accounts().add_token(token), true);
+    token.digest = {2};
+    EXPECT_EQ(accounts().add_token(token), false);
+    Credential session{{3}, CredentialKind::Session, "kim", kim.id};
+    session.lifetime = session.idle_time = seconds(3600);
+    ASSERT_TRUE(accounts().add_cookie(session));
+    const std::vector<Bytes> digests{{1}, {2}, {3}};
+    ASSERT_TRUE(accounts().mark_used(digests));
+    ASSERT_TRUE(accounts().mark_used({}));
+    EXPECT_TRUE(accounts().valid_credentials({}).value().empty());
+    EXPECT_TRUE(accounts().accounts_named({}).value().empty());
+    EXPECT_EQ(accounts().credentials_of(kim, session.kind).value().at(0).lifetime, seconds(3600));
+
+    ASSERT_TRUE(accounts().update(kim, Role::Operator, ""));
+    EXPECT_EQ(accounts().find("kim").value()->password_hash, "hash");
+    EXPECT_EQ(accounts().valid_credentials(digests).value().size(), 2U);
+    ASSERT_TRUE(accounts().update(kim, std::nullopt, "new"));
+    EXPECT_EQ(accounts().find("kim").value()->role, Role::Operator);
+    EXPECT_EQ(rows_in("credential"), 1);
+    EXPECT_GT(accounts().valid_credentials(digests).value().at(0).used_at.us, 0);
+    ASSERT_TRUE(accounts().remove(kim));
+    EXPECT_EQ(rows_in("credential") + rows_in("account"), 0);
+}
+
+TEST_P(AccessContract, BoundsTheSessionsOfAUser) {
+    for (std::uint8_t i = 0; i <= kCredentialsMax; ++i) {
+        ASSERT_TRUE(accounts().add_cookie({{i}, CredentialKind::Session, "ops"}));
+    }
+    EXPECT_EQ(rows_in("credential"), 100);
+    EXPECT_TRUE(accounts().valid_credentials(std::vector<Bytes>{{0}}).value().empty());
+    ASSERT_TRUE(accounts().end_all_sessions());
+    EXPECT_EQ(rows_in("credential"), 0);
+}
+
+TEST_P(AccessContract, FiltersAndCountsEntriesAndNeverChangesThem) {
+    std::vector<AuditEntry> entries{
+        {.id = 1,
+         .user = "Kim",
+         .action = "lease4-del",
+         .arguments = "50% 🙂",
+         .outcome = "done",
+         .at = {7}},
+        storable_entry(
+            {.id = 2, .user = std::string("\0\xff'", 3), .outcome = "refused", .at = {7}})};
+    ASSERT_TRUE(trail().add(entries));
+    entries[0].user = entries[0].outcome = "rewritten";
+    entries[0].count = 5;
+    ASSERT_TRUE(trail().add(entries));
+    EXPECT_EQ(entry_ids({}), (EntryIds{2, 1}));
+    EXPECT_EQ(entry_ids({"kim", "lease", "done", "% 🙂"}), EntryIds{1});
+    EXPECT_EQ(entry_ids({.in_arguments = "_"}), EntryIds{});
+    EXPECT_EQ(entry_ids({.before = {7}, .before_id = 2}), EntryIds{1});
+    EXPECT_EQ(trail().time_back({8}, 1), DatabaseTime{7});
+    EXPECT_EQ(entry_ids({.since = {8}}), EntryIds{});
+    EXPECT_EQ(trail().entries({"kim"}).value().at(0).count, 5);
+    EXPECT_EQ(
+        rows_in("audit_trail WHERE user_name = 'Kim' AND outcome = 'done' AND occurrences = 5 "
+                "AND happened < '1970-01-03' AND last_happened > '2020-01-01'"),
+        1);
+}
+
+TEST_P(AccessContract, ExpiresOnlyWhatIsPastTheRetentionTime) {
+    const auto days_old = [&](std::int64_t days) {
+        const DatabaseTime at = store_.all.reports->now().value() - seconds(days * 86'400);
+        return AuditEntry{.id = days, .at = at, .last_at = at};
+    };
+    ASSERT_TRUE(trail().add(std::vector{days_old(91), days_old(89), days_old(1)}));
+    EXPECT_EQ(trail().retention_days(), 90);
+    EXPECT_EQ(trail().expire(), false);
+    EXPECT_EQ(entry_ids({}), (EntryIds{1, 89}));
+    ASSERT_TRUE(trail().set_retention_days(400));
+    ASSERT_TRUE(trail().set_retention_days(2));
+    EXPECT_EQ(trail().expire(), false);
+    EXPECT_EQ(rows_in("audit_record"), 2);
+}
+
+TEST_P(AccessContract, CommitsAChangeAndItsEntryTogether) {
+    const DatabaseConfig database;
+    const auto session = audited_session(bed_->session(), database);
+    const auto values = scalars_of({std::string_view("kim"), 1L, 0L, std::string_view("")});
+    const AuditScope scope({.id = 1}, database);
+    ASSERT_TRUE(session->run(statements::kAccounts, {}));
+    ASSERT_TRUE(session->begin());
+    ASSERT_TRUE(session->run(statements::kAccountAdd, values));
+    session->rollback();
+    EXPECT_EQ(rows_in("account") + rows_in("audit_record"), 0);
+    ASSERT_TRUE(session->run(statements::kAccountAdd, values));
+    EXPECT_EQ(rows_in("account"), 1);
+    EXPECT_EQ(entry_ids({.outcome = "unfinished"}), EntryIds{1});
+}
+
+TEST_P(AccessContract, CommitsAChangeWhoseEntryIsRejected) {
+    const DatabaseConfig database;
+    const Stores audited =
+        sql_stores(audited_session(bed_->session(), database), Random(1), patient_options());
+    bed_->sql("ALTER TABLE audit_record RENAME TO hidden");
+    const AuditScope scope({.id = 1}, database);
+    EXPECT_EQ(audited.accounts->add_account("kim", Role::Admin, ""), true);
+    bed_->sql("ALTER TABLE hidden RENAME TO audit_record");
+}
+
+INSTANTIATE_TEST_SUITE_P(, AccessContract,
+                         ::testing::Values(BedKind::Sqlite, BedKind::Postgres, BedKind::MariaDb),
+                         bed_name);
+
+}  // namespace
+}  // namespace leasehold::test

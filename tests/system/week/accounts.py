@@ -1,0 +1,57 @@
+"""Accounts and the audit trail in the bad week."""
+from access.site import PASSWORD, Caller
+from lab.claims import expect
+from lab.process import PATIENCE, until
+from week import conditions
+from week.story import Story
+
+
+class Accounts:
+    """An admin who stays logged in through all episodes, and replaces a token after each."""
+    def __init__(self, story: Story) -> None:
+        self.story, site = story, story.site
+        site.admin("user add", "kim", "--role=admin", "-i", site.write("password", PASSWORD))
+        self.page = Caller(site.router)
+        self.revoked: list[Caller] = []
+        self.log_in()
+        self.script = self.new_script()
+
+    def log_in(self) -> None:
+        until(lambda: self.page.log_in(self.story.site.frontends[0], "kim") == 200, PATIENCE, "the admin's log-in", pause=0.5)
+
+    def new_script(self) -> Caller:
+        site = self.story.site
+        token = self.page.ask(site.frontends[-1], "token-add", {"name": "script"})["token"]
+        site.database.wait_for_standby()
+        return Caller(site.router, f"Bearer {token}")
+
+    def expect_everywhere(self, caller: Caller, status: int, what: str) -> None:
+        for frontend in self.story.site.frontends:
+            found = until(lambda: {caller.status(frontend)} - {503}, PATIENCE, f"{frontend.name} to check {what}", pause=0.5)
+            expect(found == {status}, f"{frontend.name} answers {what} with {found}")
+
+    def check(self, was_restored: bool) -> None:
+        self.expect_everywhere(self.page, 401 if was_restored else 200, "the session")
+        self.expect_everywhere(self.script, 200, "the token")
+        for script in self.revoked[-2:]:
+            self.expect_everywhere(script, 401, "a revoked token")
+        if was_restored:
+            self.log_in()
+        self.check_trail()
+        self.page.ask(self.story.site.frontends[0], "token-del", {"name": "script"})
+        self.revoked.append(self.script)
+        self.script = self.new_script()
+
+    def check_trail(self) -> None:
+        story = self.story
+
+        def is_recorded(command: str, address: str) -> bool:
+            query = {"action": command, "contains": f'"{address}"', "outcome": "done"}
+            return len(self.script.ask(story.site.frontends[1], "audit-log", query)["entries"]) == 1
+
+        for process, command, address in story.confirmed:
+            if process.alive:
+                until(lambda: is_recorded(command, address), PATIENCE, f"one entry for {command} of {address}", pause=0.5)
+            elif not is_recorded(command, address):
+                story.ledger.excused[conditions.ENTRIES_IN_MEMORY].add(address)
+        story.confirmed.clear()
