@@ -134,7 +134,7 @@ tests:
       - {{ series: 'leasehold_failover_refusing{{job="split"}}', values: 0x20 1x80 }}
       - {{ series: 'leasehold_failover_unprotected{{job="denied"}}', values: 1x100 }}
       - {{ series: 'leasehold_control_refusals_total{{job="serves",reason="password"}}', values: 0+4x100 }}
-      - {{ series: 'leasehold_control_refusals_total{{job="denied",reason="slowed"}}', values: 0+60x100 }}
+      - {{ series: 'leasehold_control_refusals_total{{job="denied",reason="slowed"}}', values: 0x20 0+60x80 }}
     promql_expr_test:
       - expr: count by (alertname, job) (ALERTS{{alertstate="firing"}})
         eval_time: 5m
