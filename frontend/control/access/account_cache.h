@@ -21,7 +21,7 @@ inline constexpr Duration kAccountWaitMax = seconds(2);
 /// The name of an account, or the digest of a credential.
 using AccountKey = std::variant<std::string, Bytes>;
 
-/// What the database has under a key. A credential comes with its account.
+/// The database's rows for one key. A credential comes with its account.
 struct AccountRecord {
     std::optional<Account> account = {};
     std::optional<Credential> credential = {};

@@ -35,7 +35,7 @@ enum class CredentialKind : std::uint8_t {
     Browser = 3,  ///< admits nobody, but marks a browser in which the user has logged in before
 };
 
-/// What is stored of a random secret that a user holds.
+/// The row of a token or a cookie. Only its user has the secret itself.
 struct Credential {
     Bytes digest;  ///< of the secret
     CredentialKind kind = CredentialKind::Token;
@@ -43,7 +43,7 @@ struct Credential {
     std::int64_t account_id = 0;  ///< 0: a user of the configuration file
     std::string token_name = {};
     Role role = Role::ReadOnly;  ///< the highest role that it gives
-    /// Of a cookie: the digest of its secret and the password or password hash. So a new password
+    /// The digest of a cookie's secret and its user's password or password hash. So a new password
     /// ends it, and a row that was written by SQL admits no user of the file.
     Bytes binding = {};
     std::string address = {};  ///< from which it was created

@@ -1,4 +1,4 @@
-// What floods, outages and failovers do to the entries that wait for the database.
+// The queue of audit entries in floods, outages and failovers.
 #include "control/access/audit_queue.h"
 
 #include <gtest/gtest.h>

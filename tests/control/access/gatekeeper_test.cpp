@@ -1,4 +1,4 @@
-// Who gets in by password, token and session, on two frontends, with and without the database.
+// Admission by password, token and session, on two frontends, with and without the database.
 #include <gtest/gtest.h>
 
 #include "tests/control/access/gate_lab.h"
