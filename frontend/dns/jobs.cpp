@@ -1,5 +1,6 @@
 #include "dns/jobs.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace leasehold {
@@ -39,9 +40,10 @@ bool is_below_apex(const DnsJob& job) {
 
 }  // namespace
 
-bool DnsJobs::has_room(const DnsZone& zone) const {
+std::size_t DnsJobs::room(const DnsZone& zone) const {
     const auto lane = lanes_.find(zone.servers.front().text());
-    return lane == lanes_.end() || lane->second.waiting.size() < kWaitingMax;
+    if (lane == lanes_.end()) return kWaitingMax;
+    return kWaitingMax - std::min(kWaitingMax, lane->second.waiting.size());
 }
 
 void DnsJobs::add(DnsJob job) {

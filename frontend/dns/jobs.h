@@ -52,8 +52,9 @@ class DnsJobs {
         return addresses_.contains(record.id.address) ||
                (is_pending(record.forward) && names_.contains(record.name));
     }
-    /// Each server has its own limit, so that a slow one takes no room from the others.
-    bool has_room(const DnsZone& zone) const;
+    /// How many more jobs the zone's first server may get. Each server has its own limit, so that a
+    /// slow one takes no room from the others.
+    std::size_t room(const DnsZone& zone) const;
 
     /// Reserves the job's name and address. It is sent by the next send_waiting().
     void add(DnsJob job);

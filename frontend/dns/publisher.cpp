@@ -141,31 +141,43 @@ Result<void> DnsPublisher::scan(const KeeperContext& context) {
 }
 
 std::vector<DnsRecord> DnsPublisher::take_candidates(const KeeperContext& context,
-                                                     std::size_t under_way) {
-    // A record waits while a server that it needs is working at its limit.
-    const auto must_wait = [&](const DnsRecord& record) {
-        if (context.zones == nullptr) return !jobs_.has_room(zone_for(context.config.dhcp_ddns));
-        const DnsZone* zone = place_of(record, is_pending(record.forward), *context.zones).zone;
-        return zone != nullptr && !jobs_.has_room(*zone);
+                                                     const std::vector<DnsJob>& finished) {
+    const DnsZone kea = zone_for(context.config.dhcp_ddns);
+    const auto zone_of = [&](const DnsRecord& record, bool forward) {
+        return context.zones == nullptr ? &kea : place_of(record, forward, *context.zones).zone;
     };
+    // The PTRs that follow finished jobs start first. A candidate that then found no room would
+    // lose its place in the queue.
+    TurnRoom room(jobs_);
+    for (const DnsJob& job : finished) {
+        backlog_share_.count_outcome(job.zone);
+        const bool pointer_follows = !job.reverse && is_pending(job.record.reverse);
+        if (pointer_follows) room.reserve(zone_of(job.record, /*forward=*/false));
+    }
     std::vector<DnsRecord> taken;
-    const bool is_full = under_way >= kRunningMax;
-    for (std::deque<DnsRecord>* queue : {&urgent_, &backlog_}) {
-        std::erase_if(*queue, [&](const DnsRecord& record) {
-            if (is_full || taken.size() == kCandidatesMax || must_wait(record)) return false;
+    if (jobs_.running() + finished.size() >= kRunningMax) return taken;
+    const auto take_from = [&](std::deque<DnsRecord>& queue, const auto& reserve) {
+        std::erase_if(queue, [&](const DnsRecord& record) {
+            if (taken.size() == kCandidatesMax) return false;
+            // A busy record is queued again when the job that is in its way ends.
+            if (!jobs_.is_busy(record)) {
+                if (!reserve(zone_of(record, is_pending(record.forward)))) return false;
+                taken.push_back(record);
+            }
             queued_.erase(record.id);
-            // Otherwise it is queued again when the job that is in its way ends.
-            if (!jobs_.is_busy(record)) taken.push_back(record);
             return true;
         });
-    }
+    };
+    const auto reserve_room = [&](const DnsZone* zone) { return room.reserve(zone); };
+    take_from(backlog_, [&](const DnsZone* zone) { return backlog_share_.reserve(zone, room); });
+    take_from(urgent_, reserve_room);
+    take_from(backlog_, reserve_room);
     return taken;
 }
 
 Result<void> DnsPublisher::turn(const std::vector<DnsJob>& finished, const KeeperContext& context,
                                 bool may_have_dhcpd_names) {
-    const std::vector<DnsRecord> candidates =
-        take_candidates(context, jobs_.running() + finished.size());
+    const std::vector<DnsRecord> candidates = take_candidates(context, finished);
     std::vector<const DnsRecord*> all;
     all.reserve(finished.size() + candidates.size());
     for (const DnsJob& job : finished) all.push_back(&job.record);
@@ -365,7 +377,7 @@ bool DnsPublisher::prepare_request(DnsJob& job, const KeeperContext& context) {
 
 bool DnsPublisher::may_send(const DnsJob& job, WorkingSet& set, const KeeperContext& context) {
     if (health_.is_open(job.zone, context.now)) {
-        if (jobs_.has_room(job.zone)) return true;
+        if (jobs_.room(job.zone) > 0) return true;
         enqueue(job.record, true);
         return false;
     }

@@ -11,6 +11,7 @@
 #include "dns/jobs.h"
 #include "dns/keeper_context.h"
 #include "dns/sent_updates.h"
+#include "dns/server_shares.h"
 #include "dns/working_set.h"
 
 namespace leasehold {
@@ -53,7 +54,8 @@ class DnsPublisher {
                       bool may_have_dhcpd_names);
     void queue_trials();
     /// Takes from the queues the records for which a job could start now.
-    std::vector<DnsRecord> take_candidates(const KeeperContext& context, std::size_t under_way);
+    std::vector<DnsRecord> take_candidates(const KeeperContext& context,
+                                           const std::vector<DnsJob>& finished);
     void note_outcome(const DnsJob& job, WorkingSet& set, const KeeperContext& context);
     void note_conflict(DnsRecord& record, WorkingSet& set, const KeeperContext& context);
     void note_alias(const DnsJob& job, DnsRecord& record, WorkingSet& set,
@@ -72,6 +74,7 @@ class DnsPublisher {
     SentUpdates sent_;
     std::deque<DnsRecord> urgent_, backlog_;
     std::map<DnsRecordId, bool> queued_;  ///< true: in urgent_
+    BacklogShare backlog_share_;
     /// For each failing zone, the record with which its servers are tried next. Records and zones
     /// take turns, so that one that always fails cannot keep the others out.
     std::map<std::string, DnsRecord> trials_;

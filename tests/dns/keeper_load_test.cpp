@@ -30,6 +30,15 @@ class KeeperLoad : public KeeperBed, public testing::Test {
         EXPECT_LT(store.rows_read, 2 * rows_per_client * clients);
     }
 
+    static std::string name_of(unsigned i) { return "pc" + std::to_string(i) + ".example.org"; }
+
+    void delay_datagrams(Duration extra) {
+        network.after = [after = network.after, extra](Duration delay,
+                                                       std::function<void()> action) {
+            after(delay + extra, std::move(action));
+        };
+    }
+
     WatchedStore& store = frontends[0].store;
 };
 
@@ -80,13 +89,10 @@ TEST_F(KeeperLoad, ASilentServerCostsNoDutyOnASlowDatabase) {
 TEST_F(KeeperLoad, ChangedLeasesGoBeforeTheUpdatesThatAFailoverRepeats) {
     epoch = 1;
     constexpr unsigned kLeases = 4000;
-    const auto name_of = [](unsigned i) { return "pc" + std::to_string(i) + ".example.org"; };
     std::vector<Lease> leases;
     for (unsigned i = 1; i <= kLeases; ++i) leases.push_back(give(address(i), i, name_of(i)));
     run(seconds(10));
-    network.after = [after = network.after](Duration delay, std::function<void()> action) {
-        after(delay + milliseconds(20), std::move(action));
-    };
+    delay_datagrams(milliseconds(20));
     ++epoch;
     run(seconds(4));
 
@@ -98,6 +104,53 @@ TEST_F(KeeperLoad, ChangedLeasesGoBeforeTheUpdatesThatAFailoverRepeats) {
     EXPECT_GT(database.dns().list(Family::V4, DnsRows::Pending, {}, 1000).value().size(), 500U);
     run(seconds(15));
     EXPECT_EQ(server.names.size(), 2 * (kLeases + 1 - 10));
+}
+
+TEST_F(KeeperLoad, AnOrphanIsRemovedWhileNewLeasesOverloadTheServer) {
+    give(address(1), 1, "orphan.example.org");
+    run(seconds(30));
+    ASSERT_EQ(resolve("orphan.example.org"), address(1).text());
+    delay_datagrams(milliseconds(100));
+    database.clear();
+
+    // The server takes the names of about 80 leases each second.
+    unsigned last = 1;
+    for (unsigned second = 0; second < 30; ++second) {
+        for (const unsigned until = 500 + 100 * second; last < until;) {
+            ++last;
+            give(address(last), last, name_of(last));
+        }
+        run();
+    }
+    EXPECT_EQ(resolve("orphan.example.org"), "");
+    EXPECT_EQ(pointer(address(1)), "");
+    EXPECT_GT(database.dns().list(Family::V4, DnsRows::Pending, {}, 1000).value().size(), 500U);
+}
+
+TEST_F(KeeperLoad, ASlowServerGetsNamesInTheirOrder) {
+    constexpr unsigned kClients = 1500, kOldest = 600;
+    run(seconds(3));
+    delay_datagrams(milliseconds(100));
+    for (unsigned i = 1; i <= kClients; ++i) give(address(i), i, name_of(i));
+    run(seconds(12));
+    for (unsigned i = 1; i <= kOldest; ++i) ASSERT_EQ(resolve(name_of(i)), address(i).text());
+    EXPECT_EQ(resolve(name_of(kClients)), "");
+    store.rows_read = network.messages = 0;
+    run(seconds(2));
+    EXPECT_LT(store.rows_read, 8 * network.messages);
+}
+
+TEST_F(KeeperLoad, OneServersOutcomesGiveTheBacklogNoShareOfAnother) {
+    const DnsZone fast{"fast.org", {{kServer}}}, slow{"slow.org", {{kOtherServer}}};
+    const DnsEvents no_events;
+    TargetHealth health(no_events);
+    const DnsJobs jobs(frontends[0].sender, health);
+    TurnRoom room(jobs);
+    BacklogShare share;
+    for (unsigned i = 0; i < 20; ++i) share.count_outcome(fast);
+    EXPECT_FALSE(share.reserve(&slow, room));
+    EXPECT_TRUE(share.reserve(&fast, room));
+    EXPECT_FALSE(share.reserve(&fast, room));
 }
 
 TEST_F(KeeperLoad, KeepsTheLimitOnKeysWithManyServers) {

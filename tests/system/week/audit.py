@@ -185,6 +185,11 @@ class Audit:
                 *((address_of(record), f"P9: no lease explains {record}") for record in found - allowed
                   if not self.is_excused_orphan(record))]
 
+    def dns_status(self, lease: str) -> list[list[str]]:
+        """Shows whether the keeper is late with a record, or does not know of it."""
+        rows = self.site.rows("address, hostname, forward_status, reverse_status, last_attempt, reason", "dns_status")
+        return [row for row in rows if row[0] == lease]
+
     def is_excused_orphan(self, record: tuple[str, str, str]) -> bool:
         name = re.search(r"\bpc(\d+)", " ".join(record))
         owner = self.crowd.identities[int(name[1])] if name else None

@@ -169,6 +169,7 @@ class Story:
             if time.time() > deadline and audits >= AUDITS_MIN:
                 first = sorted(lasting)[:DIFFERENCES_SHOWN]
                 texts = "; ".join(text for _, text in first)
+                self.tell(f"dns_status has {self.audit.dns_status(first[0][0])}")
                 raise Violation(f"{len(lasting)} differences have lasted {AGREEMENT_SECONDS} s: {texts}", first[0][0])
             self.pass_time(1)
             lasting &= self.audit.differences()
