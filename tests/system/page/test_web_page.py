@@ -187,6 +187,8 @@ def test_an_operator_does_a_days_work_while_a_frontend_dies(database):
         page.card("Recent events").shows("A frontend is gone", "The configuration has changed")
         campus.frontends[2].start()
         doomed.lacks("This frontend does not answer.")
+        # Without its database, the frontend will accept only the sessions that it has seen since its restart.
+        doomed.lacks("This frontend cannot check accounts and sessions now")
         if database != "sqlite":
             campus.lab.database.stop()
             page.card("State of the cluster").shows("Clients are not served", "Check the database")
