@@ -54,6 +54,15 @@ def read_table(site: Site) -> dict[str, Row]:
             for address, length, client, state, ends, name, subnet, wants_dns in rows}
 
 
+def repair_state(status: dict, since: float) -> str:
+    """The state of the failover in cluster-status. Empty if that is an earlier one, which a frontend shows until it
+    notices the next."""
+    if not (failover := status.get("failover")):
+        return ""
+    noticed = datetime.datetime.fromisoformat(failover["time"] + "Z").timestamp()
+    return failover["state"] if noticed >= int(since) else ""
+
+
 class Subscriber:
     """Replays the webhook's events as docs/reference/events.md says: it skips the ids that it knows."""
     def __init__(self, ledger: Ledger) -> None:
@@ -68,11 +77,8 @@ class Subscriber:
     def await_repair(self, frontends: set[str], lag_began: float) -> None:
         self.late, self.repaired_at = dict.fromkeys(frontends, (lag_began, time.time())), math.inf
 
-    def note_failover(self, failover: dict) -> None:
-        """Takes `failover` of cluster-status, which may still describe an earlier one."""
-        noticed = datetime.datetime.fromisoformat(failover["time"] + "Z").timestamp()
-        if failover["state"] == "repaired" and all(noticed >= int(last) for _, last in self.late.values()):
-            self.repaired_at = min(self.repaired_at, time.time())
+    def note_repaired(self) -> None:
+        self.repaired_at = min(self.repaired_at, time.time())
 
     def read_all_again(self, site: Site) -> None:
         self.read_all_at, self.ended = time.time(), {}

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from lab.frontend import Frontend
 from lab.process import BrokenPromise, LabError, Process
 from week import conditions
-from week.audit import Audit, Difference
+from week.audit import Audit, Difference, repair_state
 from week.crowd import Crowd
 from week.ledger import Condition, Ledger
 from week.site import Site
@@ -54,7 +54,7 @@ class Story:
         self.may_have_full_pools = False  # after-restore holds them
         self.database_is_sound = True
         self.needs_success = False  # of the operator's commands
-        self.all_ok_since = self.sound_since = self.hooks_work_since = self.looked = 0.0
+        self.all_ok_since = self.sound_since = self.hooks_work_since = self.looked = self.primary_lost_at = 0.0
         self.confirmed: list[tuple[Process, str, str]] = []  # lease commands and their addresses, for the audit trail
         self.pool_generation, self.next_subnet = 0, 10
 
@@ -91,10 +91,11 @@ class Story:
                 self.health[frontend.name] = health
             if health == "OK" and lasting:
                 raise Violation(f"{frontend.name} says OK after {ALARM_SECONDS} s of this: {lasting[0]}")
-            if failover := status.get("failover"):
-                self.audit.subscriber.note_failover(failover)
-                if failover["state"] == "incomplete":
-                    self.unreported = None
+            repair = repair_state(status, self.primary_lost_at)
+            if repair == "repaired":
+                self.audit.subscriber.note_repaired()
+            elif repair == "incomplete":
+                self.unreported = None
             reason = status.get("health-reason", "")
             self.reported_lost_events |= "without their events" in reason
             if "pools are full" in reason and not self.may_have_full_pools:
@@ -136,7 +137,7 @@ class Story:
     def wait_for_health(self) -> None:
         deadline = time.time() + RECOVERY_SECONDS
         while ill := {name: status for name, status in self.look().items() if status.get("health") != "OK"}:
-            states = {status.get("failover", {}).get("state") for status in ill.values()}
+            states = {repair_state(status, self.primary_lost_at) for status in ill.values()}
             if states == {"incomplete"} and self.may_be_incomplete:
                 self.tell("the operator acknowledges the incomplete repair")
                 self.site.admin("failover acknowledge")

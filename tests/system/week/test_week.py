@@ -8,7 +8,7 @@ from lab.claims import expect
 from lab.process import text_of
 from lab.programs import ROOT
 from week import conditions
-from week.audit import ASSIGNED, Names, Row, Subscriber
+from week.audit import ASSIGNED, Names, Row, Subscriber, repair_state
 from week.ledger import Ledger
 from week.schedule import play_week
 
@@ -94,6 +94,13 @@ def test_a_wrong_name_counts_once_it_has_outlasted_a_renewal() -> None:
 
 
 @case()
+def test_the_state_of_an_earlier_failover_does_not_count() -> None:
+    status = {"failover": {"state": "incomplete", "time": "1970-01-01 00:01:00"}}
+    found = [repair_state(status, since=60.9), repair_state(status, since=61), repair_state({}, since=0)]
+    expect(found == ["incomplete", "", ""], f"the states are {found}")
+
+
+@case()
 def test_a_renewal_may_follow_an_end_only_until_the_late_frontend_has_repeated_that_end() -> None:
     ledger, now = Ledger(), time.time()
     subscriber = Subscriber(ledger)
@@ -106,12 +113,10 @@ def test_a_renewal_may_follow_an_end_only_until_the_late_frontend_has_repeated_t
             subscriber.replay({"kind": kind, "time": utc(offset), "frontend": frontend, "lease": {"ip-address": lease}})
 
     subscriber.await_repair({"late"}, now - 10)
-    subscriber.note_failover({"state": "repaired", "time": utc(-100)[:19]})
-    subscriber.note_failover({"state": "incomplete", "time": utc(60)[:19]})
     end_and_renew("excused", "late", -5, 100)
     end_and_renew("by another frontend", "punctual", -5, 100)
     end_and_renew("before the lag", "late", -15, 100)
-    subscriber.note_failover({"state": "repaired", "time": utc(60)[:19]})
+    subscriber.note_repaired()
     end_and_renew("before the repair", "late", -5, -1)
     end_and_renew("after the repair", "late", -5, 100)
     found = [lease for lease, _ in ledger.violations]
