@@ -1,6 +1,7 @@
 #include "control/access/audit_queue.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace leasehold {
 namespace {
