@@ -27,6 +27,18 @@ int print_plan(const AdminOptions& options, MigrationKind kind, std::ostream& ou
     return 0;
 }
 
+/// An upgrade that fails may have committed some of its steps.
+void record_failed_upgrade(const AdminOptions& options, const SchemaVersion& before,
+                           const Error& why, std::ostream& error) {
+    constexpr int kFirstSchemaWithTrail = 18;
+    if (before.version >= kSchemaVersion || why.kind == Error::Kind::Away) return;
+    const auto reached = read_schema_version(options.database);
+    if (!reached || reached->version < kFirstSchemaWithTrail) return;
+    record_schema_change(
+        options, "from schema " + text_of(before) + " to " + text_of(*reached) + ": " + why.message,
+        error, audit_outcome::kFailed);
+}
+
 }  // namespace
 
 int db_init(const AdminOptions& options, std::ostream& out, std::ostream& error) {
@@ -56,7 +68,11 @@ int db_upgrade(const AdminOptions& options, std::ostream& out, std::ostream& err
     out << "Schema version reported before upgrade: " << text_of(*before) << std::endl;
     const auto after = upgrade_schema(options.database,
                                       [&](const std::string& line) { out << line << std::endl; });
-    if (!after) return refuse(error, after.error());
+    if (!after) {
+        const int exit_code = refuse(error, after.error());
+        record_failed_upgrade(options, *before, after.error(), error);
+        return exit_code;
+    }
     out << "Schema version reported after upgrade: " << text_of(*after) << "\n";
     if (after->version != before->version) {
         record_schema_change(options, "from schema " + text_of(*before) + " to " + text_of(*after),

@@ -82,10 +82,10 @@ int run_recorded(const AdminCommand& command, const AdminOptions& options, std::
     return exit_code;
 }
 
-void record_schema_change(const AdminOptions& options, const std::string& text,
-                          std::ostream& error) {
+void record_schema_change(const AdminOptions& options, const std::string& text, std::ostream& error,
+                          std::string_view outcome) {
     AuditEntry entry = admin_entry(options);
-    entry.outcome = audit_outcome::kDone;
+    entry.outcome = outcome;
     entry.text = text;
     write_admin_entry(entry, options, error);
 }

@@ -2,6 +2,7 @@
 // Records the changes of leasehold-admin in the audit trail of the database that they change.
 
 #include "admin/command/command.h"
+#include "domain/events/audit_entry.h"
 
 namespace leasehold {
 
@@ -10,8 +11,8 @@ namespace leasehold {
 int run_recorded(const AdminCommand& command, const AdminOptions& options, std::ostream& out,
                  std::ostream& error);
 
-/// For a change of the schema that has succeeded. Such statements cannot carry their entry.
-void record_schema_change(const AdminOptions& options, const std::string& text,
-                          std::ostream& error);
+/// Records a change of the schema afterwards, because such statements cannot carry their entry.
+void record_schema_change(const AdminOptions& options, const std::string& text, std::ostream& error,
+                          std::string_view outcome = audit_outcome::kDone);
 
 }  // namespace leasehold

@@ -2,6 +2,8 @@
 
 #include <filesystem>
 
+#include "admin/migrate/embedded_migrations.h"
+#include "admin/migrate/migrator.h"
 #include "admin/migrate/sql_split.h"
 #include "admin/migrate/step.h"
 #include "store/open/session_factory.h"
@@ -77,6 +79,20 @@ INSTANTIATE_TEST_SUITE_P(On, ProgramTest,
                          kind_of_database);
 
 // What a command would run is what it runs: the printed statements, run by hand, are the schema.
+TEST_P(ProgramTest, RecordsAnUpgradeThatFailsHalfway) {
+    {
+        const auto session = database_.session();
+        auto steps = steps_for(session->dialect(), embedded_migrations(), kSchemaSteps);
+        std::erase_if(steps, [](const Step& step) { return step.version > 18; });
+        const Progress quiet = [](const std::string&) {};
+        ASSERT_TRUE(Migration(*session, steps, quiet).run(MigrationKind::Initialise));
+    }
+    database_.run("DROP TABLE credential");
+    expect_refused(run("db-upgrade", database_.config()), {"credential"});
+    EXPECT_EQ(database_.value("SELECT outcome FROM audit_trail WHERE action_name = 'db-upgrade'"),
+              "failed");
+}
+
 TEST_P(ProgramTest, PrintsTheSqlOfADryRunAndChangesNothing) {
     const auto dry = [&](const std::string& word) {
         const ProgramResult result = run(word, database_.config(), {"--dry-run"});

@@ -3,18 +3,31 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "control/subnet_rights.h"
+#include "domain/settings/process_settings.h"
 
 namespace leasehold {
 namespace {
 
 bool covers_any_subnet(const SubnetLimit& limit, const Configs& served) {
+    const Caller holder{.name = "", .limits = {limit}};
     return std::ranges::any_of(served.families(), [&](Family family) {
         const Config& config = *served.of(family);
-        return std::ranges::any_of(config.subnets, [&](const Subnet& subnet) {
-            const SharedNetwork* network = config.network_of(subnet);
-            return limit.covers(subnet.prefix, network == nullptr ? "" : network->name);
-        });
+        return std::ranges::any_of(
+            config.subnets, [&](const Subnet& subnet) { return may_use(holder, config, subnet); });
     });
+}
+
+/// The entries of the limit that match no subnet.
+std::vector<std::string> idle_entries(const SubnetLimit& limit, const Configs& served) {
+    std::vector<std::string> idle;
+    for (const Prefix& prefix : limit.prefixes) {
+        if (!covers_any_subnet({{prefix}}, served)) idle.push_back(prefix.text());
+    }
+    for (const std::string& network : limit.networks) {
+        if (!covers_any_subnet({{}, {network}}, served)) idle.push_back("'" + network + "'");
+    }
+    return idle;
 }
 
 }  // namespace
@@ -64,17 +77,22 @@ std::optional<SubnetLimit> AccountCall::limit(Role of_user) {
     return take(subnet_limit_of(texts("subnets"), texts("shared-networks")));
 }
 
-std::string AccountCall::remark_on(const std::optional<SubnetLimit>& limit) const {
-    if (!limit) return "";
-    std::vector<std::string> idle;
-    for (const Prefix& prefix : limit->prefixes) {
-        if (!covers_any_subnet({{prefix}}, context_.served)) idle.push_back(prefix.text());
+CommandAnswer AccountCall::with_warnings(CommandAnswer answer,
+                                         const std::optional<SubnetLimit>& limit) const {
+    if (answer.result != CommandResult::Done) return answer;
+    const auto warn = [&](const std::string& text) {
+        answer.text += " " + text;
+        answer.arguments["warnings"].push_back(text);
+    };
+    const auto idle = idle_entries(limit.value_or(SubnetLimit()), context_.served);
+    if (!idle.empty()) warn("This frontend has no subnet in " + join(idle, ", ") + ".");
+    const auto& sockets = context_.served.process->control_sockets;
+    if (std::ranges::none_of(sockets, &ControlSocketConfig::accounts)) {
+        warn(
+            "This frontend admits no accounts or tokens: set 'accounts' in the authentication of a "
+            "control socket.");
     }
-    for (const std::string& network : limit->networks) {
-        if (!covers_any_subnet({{}, {network}}, context_.served))
-            idle.push_back("'" + network + "'");
-    }
-    return idle.empty() ? "" : " This frontend has no subnet in " + join(idle, ", ") + ".";
+    return answer;
 }
 
 Account AccountCall::account(const std::string& named) {

@@ -26,8 +26,10 @@ class AccountCall : public Arguments {
     std::string password_hash(const std::string& account);
     /// Reads `subnets` and `shared-networks`, for a user with this role.
     std::optional<SubnetLimit> limit(Role of_user);
-    /// A sentence that names the entries of the limit that match no subnet here, or nothing.
-    std::string remark_on(const std::optional<SubnetLimit>& limit) const;
+    /// Adds to a success why the account or token, or its limit, would have no effect here. Each
+    /// warning is a sentence of the text, and an item of `warnings`.
+    CommandAnswer with_warnings(CommandAnswer answer,
+                                const std::optional<SubnetLimit>& limit) const;
 
     Account account(const std::string& named);
     Account own_account(const std::string& advice);

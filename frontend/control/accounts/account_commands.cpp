@@ -58,7 +58,7 @@ CommandAnswer account_add(const CommandContext& context) {
     const std::string text = hash.empty()
                                  ? "Account added. It has no password, and can only use tokens."
                                  : "Account added.";
-    return call.changed({}, {}, text + call.remark_on(limit));
+    return call.with_warnings(call.changed({}, {}, text), limit);
 }
 
 CommandAnswer account_update(const CommandContext& context) {
@@ -77,7 +77,7 @@ CommandAnswer account_update(const CommandContext& context) {
     std::string text = "Account updated.";
     if (!change.password_hash.empty()) text += " Its sessions have ended, and its tokens remain.";
     if (change.role == Role::Admin && account.limit) text += " An admin may use all subnets.";
-    return call.update(account, change, text + call.remark_on(change.limit));
+    return call.with_warnings(call.update(account, change, text), change.limit);
 }
 
 CommandAnswer account_del(const CommandContext& context) {
@@ -126,7 +126,7 @@ CommandAnswer token_add(const CommandContext& context) {
     const std::string text = call.has("lifetime")
                                  ? "Token added. It is shown only now."
                                  : "Token added. It never expires, and is shown only now.";
-    return {CommandResult::Done, text + call.remark_on(token.limit), {{"token", secret}}};
+    return call.with_warnings({CommandResult::Done, text, {{"token", secret}}}, token.limit);
 }
 
 CommandAnswer token_del(const CommandContext& context) {

@@ -343,12 +343,23 @@ CommandAnswer add_host(const CommandContext& context) {
             nullptr};
 }
 
+/// The reservations in the writable table that the search finds, and that the caller may see.
+Result<std::vector<HostRows>> visible_rows(const HostCommand& command, const HostSearch& search) {
+    const Family family = command.config.family;
+    auto found = command.table->find(family, search);
+    if (!found || !command.caller.is_limited()) return found;
+    std::erase_if(*found, [&](const HostRows& rows) {
+        return !may_see_host(command.caller, command.config, host_to_json(rows, family));
+    });
+    return found;
+}
+
 /// As wanted_host(), for a reservation that may repeat the hidden passwords of the stored one.
 Result<WantedHost> updated_host(const HostCommand& command, const Json& reservation) {
     const Family family = command.config.family;
     auto host = wanted_host(reservation, command.served, family);
     if (!host || !has_hidden_secrets(reservation)) return host;
-    const auto stored = command.table->find(family, {host->host.subnet_id, host->host.identifier});
+    const auto stored = visible_rows(command, {host->host.subnet_id, host->host.identifier});
     if (!stored) return tl::unexpected(stored.error());
     return with_stored_secrets(reservation,
                                stored->empty() ? Json() : host_to_json(stored->front(), family))
@@ -370,11 +381,12 @@ CommandAnswer update_host(const CommandContext& context) {
     const auto not_found = [&] {
         return failed("Host not updated (not found)." + remark_on_file(command, own));
     };
-    if (is_dry) {
-        const auto before = command.table->find(command.config.family, own);
+    if (is_dry || context.caller.is_limited()) {
+        const auto before = visible_rows(command, own);
         if (!before) return failed(before.error().message);
         if (before->empty()) return not_found();
-        return dry_run(command, *before, &host->rows, remark_on_addresses(command, *host));
+        if (is_dry)
+            return dry_run(command, *before, &host->rows, remark_on_addresses(command, *host));
     }
     const auto done = command.table->replace(command.config.family, host->rows, host->is_shared);
     if (!done) return not_written(command, *host, true, done.error());
@@ -390,13 +402,8 @@ CommandAnswer delete_host(const CommandContext& context) {
     HostSearch search = one_host(arguments, command.config.family);
     if (arguments.wrong()) return *arguments.wrong();
     search.limit = kHostsMax;  // several clients may share an address
-    auto found = command.table->find(command.config.family, search);
+    const auto found = visible_rows(command, search);
     if (!found) return failed(found.error().message);
-    std::erase_if(*found, [&](const HostRows& rows) {
-        return context.caller.is_limited() &&
-               !may_see_host(context.caller, command.config,
-                             host_to_json(rows, command.config.family));
-    });
     if (is_dry && !found->empty()) return dry_run(command, *found, nullptr, "");
     bool deleted = false;
     for (const HostRows& rows : *found) {

@@ -1,7 +1,6 @@
 #include "server/access/authenticator.h"
 
-#include <map>
-
+#include "server/access/remembering_resolver.h"
 #include "server/runtime/clock.h"
 
 namespace leasehold {
@@ -17,23 +16,6 @@ constexpr Duration kNoAccessWork = LoopThread::kWaitMax;
 /// A missing grant lasts, and each try replaces a session that other work shares.
 Duration pause_after(const Error& error) {
     return error.kind == Error::Kind::Other ? seconds(10) : milliseconds(500);
-}
-
-/// For the requests of one log-in, which a slow resolver would otherwise delay one by one. A lookup
-/// runs on a thread of its own, and may outlast its request.
-HttpClient::Resolve remembering_resolver() {
-    struct Memory {
-        std::mutex mutex;
-        std::map<std::string, HostAddresses> addresses;
-    };
-    return [memory = std::make_shared<Memory>()](const std::string& name) -> Result<HostAddresses> {
-        const std::lock_guard lock(memory->mutex);
-        if (const auto known = memory->addresses.find(name); known != memory->addresses.end())
-            return known->second;
-        auto found = look_up_name(name);
-        if (found) memory->addresses.emplace(name, *found);
-        return found;
-    };
 }
 
 }  // namespace
@@ -132,7 +114,7 @@ Duration Authenticator::sign_on(Lock& lock) {
 
 ProviderHttp Authenticator::http_to(const SignOnSettings& settings) {
     return std::bind_front(&Authenticator::ask_provider, this, std::cref(settings),
-                           remembering_resolver());
+                           remembering_resolver(look_up_name));
 }
 
 Result<ProviderReply> Authenticator::ask_provider(const SignOnSettings& settings,

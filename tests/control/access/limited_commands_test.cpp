@@ -332,6 +332,21 @@ TEST_F(LimitedCallers, SeeNothingThatAReusedSubnetIdHasInherited) {
     }
 }
 
+TEST_F(LimitedCallers, ReplaceNoReservationThatAReusedSubnetIdHasInherited) {
+    Sites sites(*bed, {kOtherSubnet});
+    sites.frontend.file =
+        "Dhcp4: {shared-networks: [{name: site1, subnet4: [{id: 2, subnet: 10.1.0.0/24}]}]}";
+    ASSERT_TRUE(sites.frontend.reload());
+    Json values = arguments_about(kOtherSubnet, Family::V4, "database");
+    values["reservation"]["ip-address"] = "10.1.0.9";
+    for (const bool is_dry : {true, false}) {
+        values["dry-run"] = is_dry;
+        const auto request = request_of(*find_command("reservation-update"), Family::V4, values);
+        EXPECT_EQ(sites.send(request, limited_to_site1())["text"], "Host not updated (not found).");
+        EXPECT_EQ(sites.send(request, {})["result"], 0);
+    }
+}
+
 TEST_F(LimitedCallers, KeepTheirLeasesWhenTheirSubnetGetsANewId) {
     Sites sites(*bed, {kOwnSubnet});
     sites.frontend.file =

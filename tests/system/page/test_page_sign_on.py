@@ -58,6 +58,9 @@ def test_a_help_desk_signs_on_and_sees_only_its_branch() -> None:
         dana = browser.open(url).go()
         sign_on(dana, "dana")
         faults += works_in_the_branch(dana)
+        # An old link from the provider leaves her session alone.
+        dana.do("go", f"{url}/?code=old&state=old")
+        dana.is_at("Pools")
         dana.press("Log out")
         dana.role("button", "Log in with Example ID").do("see")
 

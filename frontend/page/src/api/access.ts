@@ -106,8 +106,8 @@ export async function change<T>(command: string, args: Json): Promise<Answer<T>>
   return answer;
 }
 
-/** Confirms a change, unless the answer warns that a limit names no subnet. */
-export function outcomeOf({ text }: Answer<unknown>, done: string): [string, "good" | "warn"] {
-  const warning = /This frontend has no subnet.*/.exec(text);
-  return warning ? [`${done} ${warning[0]}`, "warn"] : [done, "good"];
+/** Confirms a change, with the warnings of its answer. */
+export function outcomeOf(answer: Answer<unknown>, done: string): [string, "good" | "warn"] {
+  const { warnings } = (answer.arguments ?? {}) as { warnings?: string[] };
+  return warnings ? [[done, ...warnings].join(" "), "warn"] : [done, "good"];
 }
