@@ -36,6 +36,21 @@ bool touches_other_subnet(const Caller& caller, const Config& config, const Subn
     });
 }
 
+/// `subnet` is the one that the stored prefix names, or nullptr if there is none with that id.
+bool may_see_prefix(const Caller& caller, const Config& config, const Subnet* subnet,
+                    const Ip& address) {
+    const IpRange place{address, address};
+    if (subnet == nullptr) {
+        const auto heir = std::ranges::find_if(
+            config.subnets, [&](const Subnet& one) { return is_in_prefix_pools(one, place); });
+        return heir != config.subnets.end() && !touches_other_subnet(caller, config, *heir, place);
+    }
+    // A reserved prefix may lie outside all pools.
+    return may_use(caller, config, *subnet) &&
+           (is_in_prefix_pools(*subnet, place) ||
+            !touches_other_subnet(caller, config, *subnet, place));
+}
+
 }  // namespace
 
 bool may_use(const Caller& caller, const Config& config, const Subnet& subnet) {
@@ -57,13 +72,9 @@ bool may_see(const Caller& caller, const Configs& served, LeaseKind kind, std::u
     const auto& config = served.of(kind == LeaseKind::V4 ? Family::V4 : Family::V6);
     if (config == nullptr) return false;
     const Subnet* subnet = config->subnet(subnet_id);
-    if (kind != LeaseKind::Pd && (subnet == nullptr || !subnet->prefix.contains(address)))
-        subnet = config->subnet_of(address);
-    if (subnet == nullptr || !may_use(caller, *config, *subnet)) return false;
-    if (kind != LeaseKind::Pd) return true;
-    // A reserved prefix may lie outside all pools.
-    return is_in_prefix_pools(*subnet, {address, address}) ||
-           !touches_other_subnet(caller, *config, *subnet, {address, address});
+    if (kind == LeaseKind::Pd) return may_see_prefix(caller, *config, subnet, address);
+    if (subnet == nullptr || !subnet->prefix.contains(address)) subnet = config->subnet_of(address);
+    return subnet != nullptr && may_use(caller, *config, *subnet);
 }
 
 bool may_take(const Caller& caller, const Config& config, const Subnet& subnet, const Ip& address) {

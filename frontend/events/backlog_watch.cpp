@@ -101,8 +101,9 @@ Result<std::vector<Subscription>> BacklogWatch::subscribe(EventStore& store,
                                     : row.named_at - before->named_at > before->kept_for;
         if (!had_lapsed) continue;
         notes_(DeliveryNote::Lost, text_of(row.id),
-               ": its subscription had lapsed. Leases that changed meanwhile have no events, "
-               "so let the receiver read all leases again");
+               std::string(": its subscription had lapsed. Leases that changed meanwhile have no "
+                           "events, so let the receiver read all leases again") +
+                   (has_audit_kind(row.kinds) ? ", and the audit trail with audit-log" : ""));
     }
     return renewed;
 }

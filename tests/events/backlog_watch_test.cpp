@@ -87,6 +87,17 @@ TEST_F(Watching, GivesAFrontendTimeToReturnAfterAnOutageAndReportsTheGap) {
     run_for(seconds(100), own, other);
     EXPECT_EQ(said(DeliveryNote::Removed), "");
     EXPECT_NE(said(DeliveryNote::Lost).find("had lapsed"), std::string::npos);
+    EXPECT_EQ(said(DeliveryNote::Lost).find("audit-log"), std::string::npos);
+}
+
+TEST_F(Watching, SaysHowToFillAGapInTheAuditTrail) {
+    SubscriberSettings settings;
+    settings.kinds = bit_of(LeaseEventKind::Audit);
+    own.configure({subscriber("siem", settings)});
+    run_for(seconds(1), own);
+    now = now + seconds(90'000);
+    run_for(seconds(100), own);
+    EXPECT_NE(said(DeliveryNote::Lost).find("audit-log"), std::string::npos);
 }
 
 }  // namespace

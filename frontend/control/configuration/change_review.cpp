@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "config/document/section.h"
+#include "control/subnet_rights.h"
 #include "store/revisions/config_store.h"
 
 namespace leasehold {
@@ -122,12 +123,22 @@ Result<void> ReviewFindings::protect_leases() const {
     return fail("Nothing was changed, because of 'protect-leases'. Leave it out to go on");
 }
 
+void ReviewFindings::hide_other_subnets(const CommandContext& context) {
+    const auto is_other = [&](const LostLeases& group) {
+        return !may_use_id(context.caller, context.config, group.subnet_id);
+    };
+    has_hidden_leases = std::erase_if(impact.lost, is_other) > 0;
+}
+
 void ReviewFindings::add_to(CommandAnswer& answer) const {
     if (!leases_error.empty()) {
         add_sentence(answer, "Warning: the leases could not be checked: " + leases_error);
     }
     if (!hosts_error.empty()) {
         add_sentence(answer, "Warning: a hosts database could not be checked: " + hosts_error);
+    }
+    if (has_hidden_leases) {
+        add_sentence(answer, "Warning: the change takes the address of a lease in another subnet.");
     }
     if (!impact.lost.empty()) add_lost_leases_to(answer, impact);
     for (std::size_t i = 0; i < std::min(left_behind.size(), kFindingsListedMax); ++i) {

@@ -29,9 +29,13 @@ struct ReviewFindings {
     std::vector<LeftBehind> left_behind = {};
     /// Why the leases or the hosts databases could not be read. Empty if they could.
     std::string leases_error = {}, hosts_error = {};
+    bool has_hidden_leases = false;
 
     /// Fails unless the change is known to take no lease.
     Result<void> protect_leases() const;
+    /// Leaves out the details of leases in subnets that the caller may not use. Call it after
+    /// protect_leases().
+    void hide_other_subnets(const CommandContext& context);
     /// Adds sentences that begin with "Warning:", and the arguments `lost-leases` and
     /// `left-behind`. It adds nothing if there are no findings.
     void add_to(CommandAnswer& answer) const;
@@ -54,6 +58,9 @@ class ChangeReview {
     bool is_used_subnet_id(Family family, std::uint32_t id);
 
     bool protects_leases() const { return protects_leases_; }
+    void hide_other_subnets(const CommandContext& context) {
+        findings_.hide_other_subnets(context);
+    }
     /// The answer with the findings, unless it is an error that has another cause.
     CommandAnswer added_to(CommandAnswer answer) const;
 

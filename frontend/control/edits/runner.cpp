@@ -203,9 +203,11 @@ CommandAnswer run_change(const CommandContext& context, bool in_database, const 
     request.dry_run = arguments.flag("dry-run", false);
     ChangeReview review(context.frontend(), request.dry_run, arguments.flag(kProtectLeases, false));
     if (arguments.wrong()) return *arguments.wrong();
-    return review.added_to(in_database
+    CommandAnswer answer = in_database
                                ? change_database(context, std::move(request), change, review)
-                               : change_memory(context, request, change, review));
+                               : change_memory(context, request, change, review);
+    review.hide_other_subnets(context);
+    return review.added_to(std::move(answer));
 }
 
 std::optional<CommandAnswer> without_database(const CommandContext& context, bool follows) {

@@ -29,20 +29,27 @@ Json without_account_secrets(Json arguments) {
     return arguments;
 }
 
-/// Truncated, because a bulk of leases would fill the log. The text is ASCII, so any cut is safe.
-std::string recorded_arguments(const CommandRow& row, const Json& arguments) {
+struct RecordedArguments {
+    std::string for_trail;  ///< in UTF-8, so that a search finds any letter
+    std::string for_log;    ///< in ASCII, so that any cut is safe
+};
+
+/// Truncated, because a bulk of leases would fill the log.
+RecordedArguments recorded_arguments(const CommandRow& row, const Json& arguments) {
     constexpr std::size_t kSizeMax = 2000;
-    if (arguments.is_null()) return "";
+    if (arguments.is_null()) return {};
     const Json masked = row.has(kAboutAccounts) ? without_account_secrets(arguments)
                                                 : without_likely_secrets(arguments);
     const std::string text = masked.dump(-1, ' ', true, Json::error_handler_t::replace);
-    return text.size() <= kSizeMax ? text : text.substr(0, kSizeMax) + "...";
+    return {storable_entry({.arguments = to_text(masked)}).arguments,
+            text.size() <= kSizeMax ? text : text.substr(0, kSizeMax) + "..."};
 }
 
-AuditEntry command_entry(const CommandRow& row, const Command& command, const Caller& caller) {
+AuditEntry command_entry(const CommandRow& row, const Command& command, const Caller& caller,
+                         const RecordedArguments& arguments) {
     AuditEntry entry = audit_entry_of(caller, row.name);
     entry.service = join(command.services, ",");
-    entry.arguments = recorded_arguments(row, command.arguments);
+    entry.arguments = arguments.for_trail;
     return entry;
 }
 
@@ -58,7 +65,6 @@ class OpenEntry {
         (void)has_memory_for([this] { sink_.finish(std::move(entry_)); });
     }
 
-    const std::string& arguments() const { return entry_.arguments; }
     AuditScope scope() const { return {entry_, process_->lease_database}; }
     void set_result(const CommandAnswer& answer) {
         const bool is_done =
@@ -98,11 +104,13 @@ class RecordedList final : public LongList {
 CommandAnswer run_recorded(const CommandRow& row, const Command& command, const Caller& caller,
                            const FrontendBasics& frontend,
                            const std::function<CommandAnswer()>& run) {
-    auto entry = std::make_unique<OpenEntry>(command_entry(row, command, caller), frontend);
+    const RecordedArguments arguments = recorded_arguments(row, command.arguments);
+    auto entry =
+        std::make_unique<OpenEntry>(command_entry(row, command, caller, arguments), frontend);
     const AuditScope scope = entry->scope();
     CommandAnswer answer = run();
-    frontend.log_command(command.name + (entry->arguments().empty() ? "" : " ") +
-                         entry->arguments() + " by " + caller.name + ": " + answer.text);
+    frontend.log_command(command.name + (arguments.for_log.empty() ? "" : " ") + arguments.for_log +
+                         " by " + caller.name + ": " + answer.text);
     if (answer.list == nullptr) {
         entry->set_result(answer);
     } else {
@@ -113,8 +121,9 @@ CommandAnswer run_recorded(const CommandRow& row, const Command& command, const 
 
 void record_denial(const CommandRow* row, const Command& command, const Caller& caller,
                    const FrontendBasics& frontend, const std::string& why) {
-    AuditEntry entry =
-        row == nullptr ? audit_entry_of(caller, "request") : command_entry(*row, command, caller);
+    AuditEntry entry = row == nullptr ? audit_entry_of(caller, "request")
+                                      : command_entry(*row, command, caller,
+                                                      recorded_arguments(*row, command.arguments));
     entry.text = why.empty() ? "this socket takes only the commands of high availability" : why;
     frontend.audit().deny(Denial::Rights, std::move(entry));
 }

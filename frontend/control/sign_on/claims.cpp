@@ -11,6 +11,8 @@ namespace leasehold {
 namespace {
 
 constexpr std::size_t kShownClaimMax = 200;
+/// The size of MySQL's column for a session's limit.
+constexpr std::size_t kSessionLimitSizeMax = 65'535;
 
 /// Some providers have URLs as the names of claims, so the whole path is tried as a name first.
 const Json* find_claim(const Json& claims, const std::string& path) {
@@ -128,6 +130,11 @@ Result<SignedOnUser> user_of_claims(const Json& claims, const SignOnSettings& se
     user.groups = claimed_groups(claims, settings);
     for (const SignOnGroup& group : settings.groups) {
         if (std::ranges::count(user.groups, group.name) > 0) add_group_rights(group, user);
+    }
+    if (stored_text_of(user.limit).size() > kSessionLimitSizeMax) {
+        return fail("the groups of '" + user.name +
+                    "' have too many subnets and shared networks for one session: use fewer, "
+                    "larger prefixes");
     }
     return user;
 }

@@ -115,6 +115,26 @@ Result<void> add_user_info(const HttpUrl& url, const std::string& access_token,
     return {};
 }
 
+/// As add_user_info(), but the subject stands in for a missing name if the provider refuses
+/// UserInfo, as AD FS does. Any other failure may pass, and must not give a user a second name.
+Result<void> complete_claims(const SignOnSettings& settings, const HttpUrl& url,
+                             const std::string& access_token, const ProviderHttp& http,
+                             Json& claims) {
+    bool is_refused = false;
+    const ProviderHttp watched = [&](const ProviderRequest& request) {
+        auto reply = http(request);
+        is_refused = reply && (reply->status == 401 || reply->status == 403);
+        return reply;
+    };
+    const auto added = add_user_info(url, access_token, watched, claims);
+    const bool has_groups = has_groups_claim(claims, settings);
+    if (added || (is_refused && has_groups && settings.user_claim.empty())) return {};
+    const std::string& missing = has_groups ? settings.user_claim : settings.groups_claim;
+    return fail("the ID token has no " + (missing.empty() ? "name" : "claim '" + missing + "'") +
+                    ", and " + added.error().message,
+                added.error().kind);
+}
+
 }  // namespace
 
 FlowSecrets::FlowSecrets(const std::string& cookie)
@@ -205,14 +225,9 @@ Result<SignedOnUser> redeem_code(const SignOnSettings& settings, const ProviderF
     if (const auto checked = check_id_claims(*claims, settings, grant.secrets.nonce, now); !checked)
         return tl::unexpected(checked.error());
     if (provider.user_info_url && needs_user_info(*claims, settings)) {
-        const auto added = add_user_info(*provider.user_info_url,
-                                         claim_text(*tokens, "access_token"), http, *claims);
-        // AD FS refuses UserInfo, and the subject can stand in for a missing name.
-        if (!added && !has_groups_claim(*claims, settings)) {
-            return fail("the ID token has no claim '" + settings.groups_claim + "', and " +
-                            added.error().message,
-                        added.error().kind);
-        }
+        const auto completed = complete_claims(settings, *provider.user_info_url,
+                                               claim_text(*tokens, "access_token"), http, *claims);
+        if (!completed) return tl::unexpected(completed.error());
     }
     return user_of_claims(*claims, settings);
 }

@@ -38,11 +38,12 @@ CommandAnswer run_reviewed(const CommandContext& context, HostWrite write) {
         write({dry_arguments, context.caller, context.served, context.asked, context.config,
                context.frontend_or_null, context.store_or_null, context.row});
     if (answer.result != CommandResult::Done) return answer;
-    const ReviewFindings findings = review_addresses(
+    ReviewFindings findings = review_addresses(
         context.store(), {change_of_hosts(context.config, answer.arguments.at("changes"))});
     const auto accepted = protects_leases ? findings.protect_leases() : Result<void>();
     if (accepted && !is_dry) return write(context);
     if (!accepted) answer = failed(accepted.error().message);
+    findings.hide_other_subnets(context);
     findings.add_to(answer);
     return answer;
 }

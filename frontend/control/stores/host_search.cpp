@@ -35,8 +35,9 @@ void add_stored_hosts(const Config& config, const std::vector<HostRows>& stored,
     std::ranges::move(found, std::back_inserter(hosts));
 }
 
-bool may_see_host(const Caller& caller, const Config& config, const Json& host) {
+bool may_see_host(const Caller& caller, const Configs& served, Family family, const Json& host) {
     if (!caller.is_limited()) return true;
+    const Config& config = *served.of(family);
     const Subnet* subnet = config.subnet(host.value("subnet-id", 0U));
     if (subnet == nullptr || !may_use(caller, config, *subnet)) return false;
     const auto is_elsewhere = [&](const Json& text) {
@@ -44,9 +45,13 @@ bool may_see_host(const Caller& caller, const Config& config, const Json& host) 
             Ip::from_text(text.is_string() ? text.get<std::string>() : "").value_or(Ip());
         return !address.is_unspecified() && !subnet->prefix.contains(address);
     };
-    const Json addresses =
-        host.value(config.family == Family::V4 ? "ip-address" : "ip-addresses", Json());
-    return std::ranges::none_of(addresses, is_elsewhere);
+    const auto is_visible_prefix = [&](const Json& text) {
+        const auto prefix = Prefix::from_text(text.is_string() ? text.get<std::string>() : "");
+        return prefix && may_see(caller, served, LeaseKind::Pd, subnet->id, prefix->address);
+    };
+    const Json addresses = host.value(family == Family::V4 ? "ip-address" : "ip-addresses", Json());
+    return std::ranges::none_of(addresses, is_elsewhere) &&
+           std::ranges::all_of(host.value("prefixes", Json()), is_visible_prefix);
 }
 
 Result<std::vector<Json>> find_hosts(const HostCommand& command, const HostSearch& search,
@@ -60,7 +65,7 @@ Result<std::vector<Json>> find_hosts(const HostCommand& command, const HostSearc
         add_stored_hosts(command.config, *stored, hosts);
     }
     std::erase_if(hosts, [&](const Json& host) {
-        return !may_see_host(command.caller, command.config, host);
+        return !may_see_host(command.caller, command.served, command.config.family, host);
     });
     return hosts;
 }

@@ -28,7 +28,7 @@ void add_stored_hosts(const Config& config, const std::vector<HostRows>& stored,
                       std::vector<Json>& hosts);
 /// Whether the caller may see this reservation. A deleted subnet may have left it behind under an
 /// id that another subnet has now.
-bool may_see_host(const Caller& caller, const Config& config, const Json& host);
+bool may_see_host(const Caller& caller, const Configs& served, Family family, const Json& host);
 /// A limited caller finds only the reservations of its subnets.
 Result<std::vector<Json>> find_hosts(const HostCommand& command, const HostSearch& search,
                                      HostTarget target);

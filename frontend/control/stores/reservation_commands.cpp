@@ -118,7 +118,7 @@ struct HostWalk {
             from = stored->next;
             if (page.empty()) ++source;
             std::erase_if(page, [&](const Json& host) {
-                return !may_see_host(caller, *served.of(family), host);
+                return !may_see_host(caller, served, family, host);
             });
         }
         return page;
@@ -349,7 +349,7 @@ Result<std::vector<HostRows>> visible_rows(const HostCommand& command, const Hos
     auto found = command.table->find(family, search);
     if (!found || !command.caller.is_limited()) return found;
     std::erase_if(*found, [&](const HostRows& rows) {
-        return !may_see_host(command.caller, command.config, host_to_json(rows, family));
+        return !may_see_host(command.caller, command.served, family, host_to_json(rows, family));
     });
     return found;
 }

@@ -1,6 +1,7 @@
 // The rights of callers with an account, and what their commands leave in the audit trail.
 #include <gtest/gtest.h>
 
+#include "control/accounts/account_call.h"
 #include "control/requests/command_table.h"
 #include "tests/control/access/gate_lab.h"
 #include "tests/control/small_frontend.h"
@@ -96,6 +97,27 @@ TEST_F(AccountCommands, LimitATokenWithinItsAccount) {
     bed->sql("UPDATE account SET role_id = 2");
     pass(kAccountAgeMax);
     EXPECT_EQ(with_password("kim", kPassword).caller.role, Role::Operator);
+}
+
+TEST_F(AccountCommands, RepeatOnlyRestrictionsAfterAFailover) {
+    const SubnetLimit shop{{}, {"shop"}};
+    const auto repeated = [&](const AccountChange& change) {
+        EXPECT_TRUE(store().update(kim(), {Role::Operator, "", true, shop}));
+        bed->sql("UPDATE account SET role_set_at = 0, limit_set_at = 0");
+        const AccountChange part = repeatable_part(change, kim());
+        EXPECT_TRUE(store().repeat({.changed = {{"kim", kim().id, part, {1}}}}));
+        return std::pair(kim().role, kim().limit.value_or(SubnetLimit()));
+    };
+    EXPECT_EQ(repeated({Role::Admin}), std::pair(Role::Operator, shop));
+    EXPECT_EQ(repeated({Role::ReadOnly, "", true}), std::pair(Role::ReadOnly, shop));
+    const SubnetLimit office{{}, {"office"}};
+    EXPECT_EQ(repeated({.sets_limit = true, .limit = office}), std::pair(Role::Operator, office));
+}
+
+TEST_F(AccountCommands, RecordArgumentsSoThatASearchFindsAnyLetter) {
+    ASSERT_EQ(result_of("token-add", {{"name", "a"}, {"shared-networks", {"Zürich"}}}), 0);
+    EXPECT_NE(frontend.trail.take().at(0).arguments.find("Zürich"), std::string::npos);
+    EXPECT_NE(frontend.logged.back().find("Z\\u00fcrich"), std::string::npos);
 }
 
 TEST_F(AccountCommands, SearchALongTrailInPieces) {

@@ -68,6 +68,17 @@ TEST_F(SignOn, GivesTheHighestRoleInTheSubnetsOfItsGroups) {
     EXPECT_EQ(user_in({"noc", "north"}).limit, std::nullopt);
 }
 
+TEST_F(SignOn, RefusesAUserWhoseLimitsTogetherFitNoSession) {
+    for (int i = 0; i < 150; ++i) {
+        for (const std::size_t group : {1U, 2U}) {
+            settings.groups.at(group).limit->networks.push_back(
+                std::string(250, 'n') + std::to_string(group) + std::to_string(i));
+        }
+    }
+    EXPECT_EQ(user_in("north").role, Role::Operator);
+    EXPECT_FALSE(user_of_claims({{"sub", "1"}, {"groups", {"north", "south"}}}, settings));
+}
+
 TEST_F(SignOn, FindsNestedClaimsAndThoseWithDotsInTheirNames) {
     const Json claims = Json::parse(R"({"sub": "1", "email": "kim\n@example.org",
         "realm_access": {"roles": ["noc"]}, "https://example.org/groups": ["staff"]})");

@@ -347,6 +347,52 @@ TEST_F(LimitedCallers, ReplaceNoReservationThatAReusedSubnetIdHasInherited) {
     }
 }
 
+TEST_F(LimitedCallers, SeeAStoredPrefixOnlyIfItIsInNoOtherSubnetsPool) {
+    Sites sites(*bed, {});
+    for (const char* prefix : {"3fff:1::", "3fff:2::"}) {
+        const std::string duid = std::string("00:03:00:01:0") + prefix[5];
+        const Json host{
+            {"subnet-id", kOwnSubnet}, {"duid", duid}, {"prefixes", {prefix + std::string("/56")}}};
+        const Json lease{{"subnet-id", kOwnSubnet}, {"type", "IA_PD"}, {"ip-address", prefix},
+                         {"prefix-len", 56},        {"duid", duid},    {"iaid", 1}};
+        const Json stored{{"reservation", host}, {"operation-target", "database"}};
+        ASSERT_EQ(sites.send({"reservation-add", Family::V6, stored}, {})["result"], 0);
+        ASSERT_EQ(sites.send({"lease6-add", Family::V6, lease}, {})["result"], 0);
+    }
+    const auto expect_only_own = [&](const SiteRequest& request) {
+        const std::string answer = sites.send(request, limited_to_site1()).dump();
+        EXPECT_NE(answer.find("3fff:1::"), std::string::npos) << answer;
+        EXPECT_EQ(answer.find("3fff:2::"), std::string::npos) << answer;
+    };
+    expect_only_own({"reservation-get-all", Family::V6, {{"subnet-id", kOwnSubnet}}});
+    expect_only_own({"lease6-get-all", Family::V6});
+    std::string& file = sites.frontend.file;
+    file.insert(file.rfind("id: 1") + 4, "1");
+    ASSERT_TRUE(sites.frontend.reload());
+    expect_only_own({"lease6-get-all", Family::V6});
+}
+
+TEST_F(LimitedCallers, LearnNoDetailsOfALeaseThatTheirReservationTakesFromAnotherSubnet) {
+    Sites sites(*bed, {});
+    std::string& file = sites.frontend.file;
+    file.replace(file.find("10.2.0.0/24"), std::string_view("10.2.0.0/24").size(), "10.0.0.0/8");
+    ASSERT_TRUE(sites.frontend.reload());
+    const Json lease{{"ip-address", "10.1.0.9"},
+                     {"subnet-id", kOtherSubnet},
+                     {"hw-address", "02:00:00:00:00:07"}};
+    ASSERT_EQ(sites.send({"lease4-add", Family::V4, lease}, {})["result"], 0);
+    for (const char* target : {"memory", "database"}) {
+        Json values = arguments_about(kOwnSubnet, Family::V4, target);
+        values.update({{"dry-run", true}, {"protect-leases", true}});
+        const auto request = request_of(*find_command("reservation-add"), Family::V4, values);
+        EXPECT_TRUE(sites.send(request, {})["arguments"].contains("lost-leases")) << target;
+        const Json answer = sites.send(request, limited_to_site1());
+        EXPECT_EQ(answer["result"], 1);
+        EXPECT_TRUE(answer.value("text", "").ends_with("a lease in another subnet.")) << answer;
+        EXPECT_FALSE(answer["arguments"].contains("lost-leases")) << answer;
+    }
+}
+
 TEST_F(LimitedCallers, KeepTheirLeasesWhenTheirSubnetGetsANewId) {
     Sites sites(*bed, {kOwnSubnet});
     sites.frontend.file =

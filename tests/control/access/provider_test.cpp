@@ -72,17 +72,23 @@ TEST_F(ProviderRequests, TakeFromUserInfoOnlyWhatTheIdTokenLacks) {
     EXPECT_EQ(user.role, Role::Admin);
 }
 
-TEST_F(ProviderRequests, NeedNoUserInfoIfTheIdTokenHasTheGroups) {
+TEST_F(ProviderRequests, NameAUserByItsSubjectOnlyIfUserInfoIsRefused) {
+    const auto error = [&] {
+        const auto user = sign_on();
+        return user ? "none" : user.error().message;
+    };
     for (const ProviderReply& useless :
-         {ProviderReply{401, ""}, ProviderReply{200, R"({"sub": "18", "email": "lee@example"})"}}) {
+         {ProviderReply{503, ""}, ProviderReply{200, R"({"sub": "18", "email": "lee@example"})"}}) {
         user_info = useless;
-        claims["groups"] = {"noc"};
-        EXPECT_EQ(sign_on().value().name, "17");
-        claims.erase("groups");
-        const auto refused = sign_on();
-        ASSERT_FALSE(refused);
-        EXPECT_TRUE(refused.error().message.starts_with("the ID token has no claim 'groups'"));
+        EXPECT_TRUE(error().starts_with("the ID token has no name, and")) << error();
     }
+    user_info = {401, ""};
+    EXPECT_EQ(sign_on().value().name, "17");
+    settings.user_claim = "email";
+    EXPECT_TRUE(error().starts_with("the ID token has no claim 'email', and")) << error();
+    settings.user_claim.clear();
+    claims.erase("groups");
+    EXPECT_TRUE(error().starts_with("the ID token has no claim 'groups', and")) << error();
 }
 
 TEST_F(ProviderRequests, FindTheMetadataAtTheConfiguredUrl) {
