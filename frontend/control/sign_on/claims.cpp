@@ -16,11 +16,12 @@ constexpr std::size_t kSessionLimitSizeMax = 65'535;
 
 /// Some providers have URLs as the names of claims, so the whole path is tried as a name first.
 const Json* find_claim(const Json& claims, const std::string& path) {
-    if (const auto whole = claims.find(path); whole != claims.end()) return &*whole;
+    if (const auto whole = claims.find(path); whole != claims.end() && !whole->is_null())
+        return &*whole;
     const Json* inner = &claims;
     for (const std::string_view key : split(path, '.')) {
         const auto found = inner->find(std::string(key));
-        if (found == inner->end()) return nullptr;
+        if (found == inner->end() || found->is_null()) return nullptr;
         inner = &*found;
     }
     return inner;
@@ -111,6 +112,26 @@ bool has_groups_claim(const Json& claims, const SignOnSettings& settings) {
 
 bool needs_user_info(const Json& claims, const SignOnSettings& settings) {
     return claimed_name(claims, settings).empty() || !has_groups_claim(claims, settings);
+}
+
+void add_missing_claims(const Json& user_info, const SignOnSettings& settings, Json& claims) {
+    // Groups may be the keys of a map, which must not grow.
+    const Json* groups = find_claim(claims, settings.groups_claim);
+    std::vector<std::pair<const Json*, Json*>> maps{{&user_info, &claims}};
+    while (!maps.empty()) {
+        const auto [from, to] = maps.back();
+        maps.pop_back();
+        for (const auto& [key, value] : from->items()) {
+            // A name with dots would hide the nested claim of that path.
+            if (!to->contains(key) && find_claim(*to, key) != nullptr) continue;
+            Json& own = (*to)[key];
+            if (own.is_null()) {
+                own = value;
+            } else if (own.is_object() && value.is_object() && &own != groups) {
+                maps.emplace_back(&value, &own);
+            }
+        }
+    }
 }
 
 Result<SignedOnUser> user_of_claims(const Json& claims, const SignOnSettings& settings) {

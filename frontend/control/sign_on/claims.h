@@ -27,6 +27,8 @@ Result<void> check_id_claims(const Json& claims, const SignOnSettings& settings,
 bool has_groups_claim(const Json& claims, const SignOnSettings& settings);
 /// True if the ID token's claims lack the name or the groups, which UserInfo may have.
 bool needs_user_info(const Json& claims, const SignOnSettings& settings);
+/// Copies what `claims` lacks or has as null, also within nested maps. Both must be maps.
+void add_missing_claims(const Json& user_info, const SignOnSettings& settings, Json& claims);
 /// A user gets the highest role of its groups, in all subnets of the groups with that role.
 Result<SignedOnUser> user_of_claims(const Json& claims, const SignOnSettings& settings);
 

@@ -97,26 +97,26 @@ ProviderRequest token_request(const SignOnSettings& settings, const ProviderFact
 }
 
 /// Adds the claims that only UserInfo has (OpenID Connect Core 1.0 §5.3).
-Result<void> add_user_info(const HttpUrl& url, const std::string& access_token,
-                           const ProviderHttp& http, Json& claims) {
+Result<void> add_user_info(const SignOnSettings& settings, const HttpUrl& url,
+                           const std::string& access_token, const ProviderHttp& http,
+                           Json& claims) {
     // It goes into a header.
     if (access_token.empty() ||
         !std::ranges::all_of(access_token, [](char c) { return c > ' ' && c < 0x7f; })) {
         return fail("the provider has sent no usable access token");
     }
-    auto info =
+    const auto info =
         ask_provider(http, {url, {{"Authorization", "Bearer " + access_token}}}, "UserInfo");
     if (!info) return tl::unexpected(info.error());
     if (claim_text(*info, "sub") != claim_text(claims, "sub")) {
         return fail("the provider's UserInfo is about another user than its ID token");
     }
-    info->update(claims);
-    claims = std::move(*info);
+    add_missing_claims(*info, settings, claims);
     return {};
 }
 
 /// As add_user_info(), but the subject stands in for a missing name if the provider refuses
-/// UserInfo, as AD FS does. Any other failure may pass, and must not give a user a second name.
+/// UserInfo, as AD FS does. Any other failure may be temporary, and must not rename the user.
 Result<void> complete_claims(const SignOnSettings& settings, const HttpUrl& url,
                              const std::string& access_token, const ProviderHttp& http,
                              Json& claims) {
@@ -126,7 +126,7 @@ Result<void> complete_claims(const SignOnSettings& settings, const HttpUrl& url,
         is_refused = reply && (reply->status == 401 || reply->status == 403);
         return reply;
     };
-    const auto added = add_user_info(url, access_token, watched, claims);
+    const auto added = add_user_info(settings, url, access_token, watched, claims);
     const bool has_groups = has_groups_claim(claims, settings);
     if (added || (is_refused && has_groups && settings.user_claim.empty())) return {};
     const std::string& missing = has_groups ? settings.user_claim : settings.groups_claim;

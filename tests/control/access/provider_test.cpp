@@ -72,6 +72,19 @@ TEST_F(ProviderRequests, TakeFromUserInfoOnlyWhatTheIdTokenLacks) {
     EXPECT_EQ(user.role, Role::Admin);
 }
 
+TEST_F(ProviderRequests, CompleteNestedAndNullClaimsButNotTheGroupsOfTheIdToken) {
+    settings.groups_claim = "site.groups";
+    user_info.body = R"({"sub": "17", "site": {"groups": {"noc": {}}}})";
+    for (const char* lacking : {"null", R"({"tenant": "a"})", R"({"groups": null})"}) {
+        claims["site"] = Json::parse(lacking);
+        EXPECT_EQ(sign_on().value().role, Role::Admin) << lacking;
+    }
+    claims["site"] = Json::parse(R"({"groups": {"guests": {}}})");
+    EXPECT_EQ(sign_on().value().role, std::nullopt);
+    user_info.body = R"({"sub": "17", "site.groups": ["noc"]})";
+    EXPECT_EQ(sign_on().value().role, std::nullopt);
+}
+
 TEST_F(ProviderRequests, NameAUserByItsSubjectOnlyIfUserInfoIsRefused) {
     const auto error = [&] {
         const auto user = sign_on();
