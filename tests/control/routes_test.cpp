@@ -76,6 +76,23 @@ TEST(Routes, KeepTheParsedCommandForTheStoreThread) {
     EXPECT_NE(answer.find("0 IPv4 lease(s) found."), std::string::npos) << answer;
 }
 
+TEST(Routes, TakeAMissingServiceFromThePath) {
+    test::SmallFrontend frontend;
+    frontend.file = "Dhcp4: {}\nDhcp6: {}";
+    ASSERT_TRUE(frontend.reload());
+    const auto sections = [&](const char* path, const Json& services) {
+        const Json command{{"command", "config-get"}, {"service", services}};
+        ControlRequest request{{"ops"}, command.dump(), path};
+        const Json answer = Json::parse(answer_http(request, frontend, nullptr).value().body);
+        const Json& shown = answer.at(0).at("arguments");
+        return std::pair(shown.contains("Dhcp4"), shown.contains("Dhcp6"));
+    };
+    EXPECT_EQ(sections("/service/dhcp4", Json::array()), std::pair(true, false));
+    EXPECT_EQ(sections("/service/dhcp6/?a", Json::array()), std::pair(false, true));
+    EXPECT_EQ(sections("/service/dhcp6", Json::array({"dhcp4"})), std::pair(true, false));
+    EXPECT_EQ(sections("/service/kea", Json::array()), std::pair(true, true));
+}
+
 TEST(Routes, LetALargeCommandWaitAsText) {
     test::SmallFrontend frontend;
     ControlRequest request{{"ops"}, R"({"command": "lease4-get-all"})" + std::string(5000, ' ')};

@@ -77,18 +77,24 @@ Gatekeeper::Pending Gatekeeper::identify(AccessAttempt& attempt, MonotonicTime n
         return logs_in ? denied_for(attempt, Denial::Anonymous) : by_session(attempt, now);
     }
     const auto [user, password] = basic_credentials(attempt.authorization);
-    if (attempt.socket->accounts && !logs_in && !is_user_of_file(attempt, user)) {
+    if (!logs_in && !is_user_of_file(attempt, user)) {
         if (const auto token = after_scheme(attempt.authorization, "bearer ")) {
             return by_token(attempt, *token, now);
         }
         // Kea's tools can send only basic authentication.
-        if (password.starts_with(kTokenPrefix)) return by_token(attempt, password, now);
+        if (attempt.socket->accounts && password.starts_with(kTokenPrefix))
+            return by_token(attempt, password, now);
     }
     return by_password(attempt, user, password, now);
 }
 
 Gatekeeper::Pending Gatekeeper::by_token(const AccessAttempt& attempt, const std::string& secret,
                                          MonotonicTime now) {
+    if (!attempt.socket->accounts) {
+        AccessVerdict verdict = denied_for(attempt, Denial::Token);
+        verdict.detail = "this socket takes no tokens: set 'accounts' in its authentication";
+        return verdict;
+    }
     const AccountLookup found = book_.find(secret, CredentialKind::Token, attempt.began, now);
     if (found.state != LookupState::Known) return undecided(attempt, found);
     if (!found.account) return denied_for(attempt, Denial::Token);

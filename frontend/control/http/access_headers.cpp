@@ -123,7 +123,7 @@ class OriginCookies {
 /// RFC 9110 §15.5.2 requires a challenge, but "Basic" would open the browser's password box.
 std::string challenge_for(const AccessAttempt& attempt, Denial why) {
     const bool sent_bearer = lower_case(attempt.authorization).starts_with("bearer ");
-    const bool is_bad_bearer = why == Denial::Token && sent_bearer;
+    const bool is_bad_bearer = why == Denial::Token && sent_bearer && attempt.socket->accounts;
     std::string text = attempt.is_from_page || is_bad_bearer ? "Bearer realm=\"" : "Basic realm=\"";
     for (const char c : attempt.socket->realm) {
         if (c == '"' || c == '\\') text += '\\';  // RFC 9110 §5.6.4

@@ -145,6 +145,15 @@ std::optional<HttpAnswer> parse_unix(ControlRequest& request, const FrontendBasi
     return std::nullopt;
 }
 
+/// Since Kea 3.1.8, kea-shell can send a path but no `service`.
+std::vector<std::string> services_in_path(std::string_view target) {
+    std::string_view path = target.substr(0, target.find('?'));
+    if (path.ends_with('/')) path.remove_suffix(1);
+    if (path == "/service/dhcp4") return {"dhcp4"};
+    if (path == "/service/dhcp6") return {"dhcp6"};
+    return {};
+}
+
 std::optional<HttpAnswer> parse_http(ControlRequest& request, const FrontendBasics& frontend) {
     const std::string& text = request.body;
     if (const auto why = past_limit(text, request.caller)) return http_refusal(413, *why);
@@ -153,6 +162,7 @@ std::optional<HttpAnswer> parse_http(ControlRequest& request, const FrontendBasi
     auto command = read_command(std::move(*message));
     if (!command)
         return HttpAnswer{200, "[" + to_text(to_json(failed(malformed(command.error())))) + "]"};
+    if (command->services.empty()) command->services = services_in_path(request.target);
     if (const auto why = recorded_refusal(*command, request.caller, frontend)) {
         return http_refusal(403, *why);
     }

@@ -196,7 +196,9 @@ class HttpConnection : public ControlConnection {
         if (!share_.hold(size)) return refuse(503, kNoRoom);
         body_begun_ = monotonic_now();
         close_after(time_for(size));
-        if (parser_->get()[http::field::expect] != "100-continue") return read_body();
+        // RFC 9110 §10.1.1
+        if (lower_case(view(parser_->get()[http::field::expect])) != "100-continue")
+            return read_body();
         asio::async_write(stream_, asio::buffer(kContinue),
                           [this, self = shared_from_this()](const error_code& error, std::size_t) {
                               error ? close() : read_body();

@@ -43,7 +43,9 @@ TEST_F(GateLab, AdmitsNoAccountWithoutTheKeywordOrAPassword) {
     socket.accounts = false;
     EXPECT_TRUE(with_password("kim", kPassword).denial);
     EXPECT_TRUE(denial_of_session(east, session));
-    EXPECT_TRUE(ask(east, {.authorization = "Bearer " + new_token(Role::Admin)}).denial);
+    const AccessVerdict script = ask(east, {.authorization = "Bearer " + new_token(Role::Admin)});
+    EXPECT_EQ(script.denial, Denial::Token);
+    EXPECT_NE(script.detail.find("'accounts'"), std::string::npos);
 }
 
 TEST_F(GateLab, FollowsAChangedRoleAndARemoval) {

@@ -74,7 +74,7 @@ TEST(ControlHttp, SaysWhatItWantsInPlaceOfACommand) {
 TEST(ControlHttp, TellsAClientThatAsksToGoOn) {
     const HttpLab lab;
     ControlCaller caller = lab.call();
-    caller.say("POST / HTTP/1.1\r\nExpect: 100-continue\r\nContent-Length: 27\r\n\r\n");
+    caller.say("POST / HTTP/1.1\r\nExpect: 100-Continue\r\nContent-Length: 27\r\n\r\n");
     EXPECT_EQ(caller.hear("\r\n\r\n"), "HTTP/1.1 100 Continue\r\n\r\n");
     EXPECT_TRUE(caller.say(kAsk).hear("]").ends_with("[" + kTold + "]"));
 }
