@@ -133,7 +133,9 @@ int user_list(const AdminOptions& options, std::ostream& out, std::ostream& erro
     for (const Account& account : *accounts) {
         out << printable(account.name) << "\t" << name_of(account.role)
             << (account.password_hash.empty() ? "\tonly tokens" : "");
-        if (account.limit) {
+        if (account.limit == SubnetLimit()) {
+            out << "\tno subnets";
+        } else if (account.limit) {
             const std::string lines = stored_text_of(account.limit);
             out << "\tonly " << printable(join(split(trimmed(lines), '\n'), ", "));
         }

@@ -78,7 +78,6 @@ INSTANTIATE_TEST_SUITE_P(On, ProgramTest,
                                          DatabaseType::MySql),
                          kind_of_database);
 
-// What a command would run is what it runs: the printed statements, run by hand, are the schema.
 TEST_P(ProgramTest, RecordsAnUpgradeThatFailsHalfway) {
     {
         const auto session = database_.session();
@@ -93,6 +92,7 @@ TEST_P(ProgramTest, RecordsAnUpgradeThatFailsHalfway) {
               "failed");
 }
 
+// Running the printed statements by hand must create the same schema.
 TEST_P(ProgramTest, PrintsTheSqlOfADryRunAndChangesNothing) {
     const auto dry = [&](const std::string& word) {
         const ProgramResult result = run(word, database_.config(), {"--dry-run"});

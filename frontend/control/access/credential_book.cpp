@@ -86,7 +86,7 @@ std::shared_ptr<const IssuedCookies> CredentialBook::issue(std::vector<Credentia
 
 bool CredentialBook::end_session(const std::string& secret, bool is_verified, MonotonicTime now) {
     const Bytes digest = secret_digest({secret});
-    if (is_verified) revocations_.add({.ended = {digest}}, now);
+    revocations_.add_log_out(digest, is_verified, now);
     remembered_.erase(digest);
     // A session whose insert is still queued would come back after its deletion.
     std::erase_if(issued_, [&](const auto& issued) {

@@ -49,6 +49,7 @@ class CredentialBook {
     void note_change(const Revocations& made, MonotonicTime now);
     /// Repeats the latest revocations if this number of failovers is new.
     void note_failovers(std::uint64_t count, MonotonicTime now);
+    bool has_revocations_to_repeat() const { return !repeated_.empty(); }
 
     /// After an error the writer goes on without rows, to notice when the cause is gone.
     bool has_work() const {

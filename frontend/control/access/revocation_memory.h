@@ -21,8 +21,14 @@ class RevocationMemory {
         keep(made.removed, removed_, now);
         keep(made.ended, ended_, now);
     }
+    /// Unverified cookies may be invented, so they have a limit of their own.
+    void add_log_out(const Bytes& digest, bool is_verified, MonotonicTime now) {
+        keep<Bytes>({digest}, is_verified ? ended_ : unverified_, now);
+    }
     Revocations latest(MonotonicTime now) const {
-        return {latest_of(changed_, now), latest_of(removed_, now), latest_of(ended_, now)};
+        Revocations all{latest_of(changed_, now), latest_of(removed_, now), latest_of(ended_, now)};
+        for (Bytes& digest : latest_of(unverified_, now)) all.ended.push_back(std::move(digest));
+        return all;
     }
 
   private:
@@ -45,7 +51,7 @@ class RevocationMemory {
 
     Dated<DatedAccountChange> changed_;
     Dated<Account> removed_;
-    Dated<Bytes> ended_;
+    Dated<Bytes> ended_, unverified_;
 };
 
 }  // namespace leasehold

@@ -32,12 +32,6 @@ std::vector<std::string> idle_entries(const SubnetLimit& limit, const Configs& s
 
 }  // namespace
 
-AccountChange repeatable_part(AccountChange change, const Account& before) {
-    if (change.role >= before.role) change.role.reset();
-    change.sets_limit = change.limit.has_value();
-    return change;
-}
-
 AccountCall::AccountCall(const CommandContext& context)
     : Arguments(context.arguments), context_(context) {
     if (context.store().stores.accounts == nullptr)
@@ -134,9 +128,8 @@ std::vector<Credential> AccountCall::credentials(const Account& of, CredentialKi
 CommandAnswer AccountCall::update(const Account& account, const AccountChange& change,
                                   std::string success) {
     if (wrong()) return *wrong();
-    auto made = store().update(account, change);
+    const auto made = store().update(account, change);
     if (!made) return changed(tl::unexpected(made.error()), {}, "");
-    made->change = repeatable_part(change, account);
     return changed({}, {.changed = {*made}}, std::move(success));
 }
 

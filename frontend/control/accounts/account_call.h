@@ -50,10 +50,6 @@ class AccountCall : public Arguments {
     const CommandContext& context_;
 };
 
-/// The part of a change that is safe to repeat after a failover. A repeated gain of rights could
-/// combine with the loss of another frontend's restriction, and give rights that never existed.
-AccountChange repeatable_part(AccountChange change, const Account& before);
-
 inline constexpr auto kNoAccounts =
     "leases that live in memory have no accounts: use an SQL lease-database";
 

@@ -34,7 +34,9 @@ AuditQuery audit_query_in(Arguments& arguments) {
         }
         return text;
     };
-    AuditQuery query{filter("user"), filter("action"), filter("outcome"), filter("contains")};
+    // The trail shortens a long name, so the filter must do the same.
+    const std::string user = storable_entry({.user = arguments.text("user", "")}).user;
+    AuditQuery query{user, filter("action"), filter("outcome"), filter("contains")};
     constexpr std::string_view kOutcomes[] = {"", audit_outcome::kDone, audit_outcome::kFailed,
                                               audit_outcome::kRefused, audit_outcome::kUnfinished};
     if (std::ranges::count(kOutcomes, query.outcome) == 0) {

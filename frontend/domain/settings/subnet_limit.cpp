@@ -35,6 +35,20 @@ void SubnetLimit::add(const SubnetLimit& other) {
     add_missing(networks, other.networks);
 }
 
+SubnetLimit SubnetLimit::intersection(const SubnetLimit& other) const {
+    SubnetLimit common;
+    for (const Prefix& prefix : prefixes) {
+        if (other.has_within(prefix)) common.prefixes.push_back(prefix);
+    }
+    for (const Prefix& prefix : other.prefixes) {
+        if (has_within(prefix) && !common.has_within(prefix)) common.prefixes.push_back(prefix);
+    }
+    for (const std::string& name : networks) {
+        if (std::ranges::count(other.networks, name) > 0) common.networks.push_back(name);
+    }
+    return common;
+}
+
 Result<SubnetLimit> subnet_limit_of(std::span<const std::string> prefixes,
                                     std::span<const std::string> networks) {
     const std::size_t count = prefixes.size() + networks.size();

@@ -26,6 +26,9 @@ struct SubnetLimit {
     bool covers(const Prefix& subnet, std::string_view network) const;
     /// Also covers all that `other` does.
     void add(const SubnetLimit& other);
+    /// The prefixes and shared networks that both limits cover. It may cover nothing. A prefix
+    /// never matches a shared network, since the network's subnets can change.
+    SubnetLimit intersection(const SubnetLimit& other) const;
 };
 
 /// Reads the lists `subnets` and `shared-networks`, which must not both be empty.

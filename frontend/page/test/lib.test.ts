@@ -6,6 +6,7 @@ import { toCsv } from "../src/lib/csv";
 import { fieldErrors, GENERAL } from "../src/lib/field_errors";
 import { addressOrder, octetsAsText, percent, visible, withComment } from "../src/lib/format";
 import { objectDiff } from "../src/lib/object_diff";
+import { limitIn, textsOf } from "../src/lib/subnet_limit";
 
 const cell = (text: string) => toCsv({ name: () => text }, [0]).slice("name\r\n".length, -2);
 
@@ -87,4 +88,10 @@ test("a new comment keeps the rest of the user-context", () => {
   assert.deepEqual(withComment({ "user-context": { comment: "old", rack: 7 } }, "new"), {
     "user-context": { comment: "new", rack: 7 },
   });
+});
+
+test("a form tells a limit without entries from no limit", () => {
+  assert.equal(limitIn(textsOf()), undefined);
+  assert.equal(textsOf({ subnets: [], "shared-networks": [] }).subnets, "none");
+  assert.equal(textsOf({ subnets: [], "shared-networks": ["shop"] }).subnets, "");
 });

@@ -169,7 +169,10 @@ void Authenticator::report(FrontendStatus& status) {
         }
     };
     add(gatekeeper_.cache().error(), "it cannot read accounts, tokens and sessions");
-    add(gatekeeper_.book().error(), "it cannot store sessions and the use of tokens");
+    add(gatekeeper_.book().error(),
+        gatekeeper_.book().has_revocations_to_repeat()
+            ? "it cannot repeat its revocations after the failover, so removed rights may be back"
+            : "it cannot store sessions and the use of tokens");
     if (std::string why = gatekeeper_.sign_ons().trouble(); !why.empty())
         add(Error{std::move(why)}, "it cannot use the provider of single sign-on");
     if (!thread_error_.empty()) add(Error{thread_error_}, "it cannot check accounts");

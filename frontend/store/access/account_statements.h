@@ -9,6 +9,7 @@ namespace leasehold::statements {
 
 inline constexpr Fragment kAccountFragments[] = {
     number("token", CredentialKind::Token), number("session", CredentialKind::Session),
+    number("admin", Role::Admin), number("operator", Role::Operator),
     {"account", "name, account_id, role_id, password_hash, subnet_limit, created_at"},
     {"credential", R"(digest, kind, user_name, account_id, token_name, role_id, binding, address,
         idle_time, expires_at, created_at, used_at, subnet_limit)"},
@@ -25,6 +26,12 @@ inline constexpr Statement kAccountsNamed = {
     {"accounts_named", kReads, "names:text[]", kAccountFragments},
     R"(SELECT @account FROM account WHERE name IN ($names*))"};
 
+inline constexpr Statement kAccountLock = {
+    {"account_lock", kWrites, "name:text id:bigint", kAccountFragments},
+    R"(SELECT @account FROM account WHERE name = $name AND account_id = $id FOR UPDATE)",
+    R"(SELECT @account FROM account WHERE name = $name AND account_id = $id)",
+    R"(SELECT @account FROM account WHERE name = $name AND account_id = $id FOR UPDATE)"};
+
 inline constexpr Statement kAccountAdd = {
     {"account_add", kWrites, "name:text id:bigint role:smallint hash:text subnets:text",
      kAccountFragments},
@@ -37,9 +44,12 @@ inline constexpr Statement kAccountRoleSet = {
     R"(UPDATE account SET role_id = $role, role_set_at = $at
        WHERE name = $name AND account_id = $id AND COALESCE(role_set_at, 0) < $bound)"};
 
+/// A limit implies a demotion from admin, which a failover may have lost.
 inline constexpr Statement kAccountLimitSet = {
-    {"account_limit_set", kWrites, "name:text id:bigint at:bigint bound:bigint subnets:text"},
-    R"(UPDATE account SET subnet_limit = NULLIF($subnets, ''), limit_set_at = $at
+    {"account_limit_set", kWrites, "name:text id:bigint at:bigint bound:bigint subnets:text",
+     kAccountFragments},
+    R"(UPDATE account SET subnet_limit = NULLIF($subnets, ''), limit_set_at = $at,
+           role_id = CASE WHEN role_id = @admin AND $subnets <> '' THEN @operator ELSE role_id END
        WHERE name = $name AND account_id = $id AND COALESCE(limit_set_at, 0) < $bound)"};
 
 inline constexpr Statement kAccountPasswordSet = {
@@ -61,11 +71,13 @@ inline constexpr Statement kCredentialsOf = {
        WHERE account_id = $id AND user_name = $user AND kind = $kind AND (kind = @token OR @valid)
        ORDER BY created_at, digest)"};
 
+/// It compares the lengths too, because MySQL's `=` ignores trailing spaces.
 inline constexpr Statement kSignedOnSessions = {
     {"signed_on_sessions", kReads, "user:text", kAccountFragments},
     R"(SELECT @credential, @now FROM credential
        WHERE account_id IN (SELECT named.account_id FROM credential named
-                            WHERE named.account_id < 0 AND named.user_name = $user) AND @valid
+                            WHERE named.account_id < 0 AND named.user_name = $user
+                              AND LENGTH(named.user_name) = LENGTH($user)) AND @valid
        ORDER BY created_at, digest)"};
 
 inline constexpr Statement kCredentialAdd = {

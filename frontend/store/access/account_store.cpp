@@ -77,9 +77,38 @@ void add_change(const DatedAccountChange& made, DatabaseTime bound, std::deque<s
     if (!change.password_hash.empty()) add(statements::kAccountPasswordSet, change.password_hash);
 }
 
-void add_removal(const Account& account, std::vector<BoundStatement>& steps) {
-    steps.push_back({&statements::kAccountDelete, scalars_of({account.name, account.id})});
-    steps.push_back({&statements::kCredentialsWipe, scalars_of({account.id, std::int64_t{0}})});
+/// Reduces a change to the rights that `stored` has. A repeated gain of rights could combine with
+/// the loss of another frontend's restriction, and give rights that never existed.
+AccountChange within_rights_of(const Account& stored, AccountChange change) {
+    if (change.role == Role::Admin) change.sets_limit = true;
+    if (change.role) change.role = std::min(*change.role, stored.role);
+    if (!stored.limit) return change;
+    // The role admin would remove the limit.
+    if (change.role == Role::Admin) change.role = Role::Operator;
+    change.limit = change.limit ? change.limit->intersection(*stored.limit) : stored.limit;
+    return change;
+}
+
+/// Repeats those of the changes that were made to this account, in one transaction. It locks the
+/// row first, because other frontends repeat their changes at the same time.
+SessionResult<void> repeat_changes(Session& session, const Account& account,
+                                   std::span<const DatedAccountChange> changes) {
+    const BoundStatement lock{&statements::kAccountLock, scalars_of({account.name, account.id})};
+    const auto locked = session.begin_with({&lock, 1});
+    if (!locked || locked->rows.empty()) {
+        session.rollback();
+        return locked.map([](const Answer&) {});
+    }
+    const Account stored = account_in(locked->rows.front());
+    std::deque<DatedAccountChange> reduced;
+    std::deque<std::string> texts;
+    std::vector<BoundStatement> steps;
+    for (const DatedAccountChange& made : changes) {
+        if (made.id != stored.id) continue;
+        reduced.push_back({made.name, made.id, within_rights_of(stored, made.change), made.at});
+        add_change(reduced.back(), made.at, texts, steps);
+    }
+    return session.commit_with(steps);
 }
 
 template <class Value>
@@ -135,19 +164,29 @@ Result<DatedAccountChange> AccountStore::update(const Account& account,
 }
 
 Result<void> AccountStore::remove(const Account& account) {
-    std::vector<BoundStatement> steps;
-    add_removal(account, steps);
-    return database_.write(steps);
+    return database_.write(
+        {{&statements::kAccountDelete, scalars_of({account.name, account.id})},
+         {&statements::kCredentialsWipe, scalars_of({account.id, std::int64_t{0}})}});
 }
 
 Result<void> AccountStore::repeat(const Revocations& revocations) {
-    std::vector<BoundStatement> steps{
-        {&statements::kCredentialsDelete, one_list<Bytes>(revocations.ended)}};
-    std::deque<std::string> texts;
-    for (const DatedAccountChange& made : revocations.changed)
-        add_change(made, made.at, texts, steps);
-    for (const Account& account : revocations.removed) add_removal(account, steps);
-    return database_.write(steps);
+    const auto stored = accounts();
+    if (!stored) return tl::unexpected(stored.error());
+    // Each account has its own transaction, so that a locked row blocks no other revocation.
+    Result<void> all = revoke(revocations.ended);
+    for (const Account& account : *stored) {
+        if (!all && all.error().kind != Error::Kind::Busy) break;
+        Result<void> done;
+        if (std::ranges::count(revocations.removed, account.id, &Account::id) > 0) {
+            done = remove(account);
+        } else if (std::ranges::count(revocations.changed, account.id, &DatedAccountChange::id) >
+                   0) {
+            done = database_.call(
+                [&] { return repeat_changes(database_.session(), account, revocations.changed); });
+        }
+        if (!done) all = std::move(done);
+    }
+    return all;
 }
 
 Result<std::vector<Credential>> AccountStore::valid_credentials(std::span<const Bytes> digests) {

@@ -26,7 +26,8 @@ class AccountStore {
     Result<DatedAccountChange> update(const Account& account, const AccountChange& change);
     /// Also deletes its credentials.
     Result<void> remove(const Account& account);
-    /// Makes these changes again, except to a value that has been changed since.
+    /// Makes these changes again, except to a value that has been changed since. It never
+    /// raises a role or widens a limit.
     Result<void> repeat(const Revocations& revocations);
 
     /// Those that exist and have not expired.

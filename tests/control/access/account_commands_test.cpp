@@ -1,13 +1,20 @@
 // The rights of callers with an account, and what their commands leave in the audit trail.
 #include <gtest/gtest.h>
 
-#include "control/accounts/account_call.h"
 #include "control/requests/command_table.h"
+#include "store/access/audit_store.h"
 #include "tests/control/access/gate_lab.h"
 #include "tests/control/small_frontend.h"
 
 namespace leasehold::test {
 namespace {
+
+class FrontendWithRevocations : public SmallFrontend {
+  public:
+    void note_account_change(const Revocations& made) override { revocations.add(made, now); }
+
+    RevocationMemory revocations;
+};
 
 class AccountCommands : public GateLab {
   public:
@@ -23,7 +30,29 @@ class AccountCommands : public GateLab {
         return command(name, arguments).at("result").get<int>();
     }
 
-    SmallFrontend frontend;
+    /// The account `on_standby`, after a failover has lost these updates and they were repeated.
+    Account after_losing(std::initializer_list<const char*> updates) {
+        bed->sql("DELETE FROM account WHERE name = 'lee'");
+        EXPECT_EQ(result_of("account-add", on_standby), 0);
+        bed->sql("CREATE TABLE standby AS SELECT * FROM account");
+        for (const char* update : updates) {
+            Json arguments = Json::parse(update);
+            arguments["name"] = "lee";
+            EXPECT_EQ(result_of("account-update", arguments), 0);
+        }
+        bed->sql("REPLACE INTO account SELECT * FROM standby");
+        bed->sql("DROP TABLE standby");
+        Revocations lost = frontend.revocations.latest(frontend.now);
+        // SQLite's clock may give two updates the same time.
+        std::int64_t order = 0;
+        for (DatedAccountChange& made : lost.changed) made.at = {++order};
+        EXPECT_TRUE(store().repeat(lost));
+        return store().find("lee").value().value();
+    }
+
+    Json on_standby = Json::parse(R"({"name": "lee", "role": "operator",
+        "subnets": ["10.1.0.0/16", "2001:db8::/48"], "shared-networks": ["shop"]})");
+    FrontendWithRevocations frontend;
     Caller caller = with_password("kim", kPassword).caller;
 };
 
@@ -99,19 +128,43 @@ TEST_F(AccountCommands, LimitATokenWithinItsAccount) {
     EXPECT_EQ(with_password("kim", kPassword).caller.role, Role::Operator);
 }
 
-TEST_F(AccountCommands, RepeatOnlyRestrictionsAfterAFailover) {
-    const SubnetLimit shop{{}, {"shop"}};
-    const auto repeated = [&](const AccountChange& change) {
-        EXPECT_TRUE(store().update(kim(), {Role::Operator, "", true, shop}));
-        bed->sql("UPDATE account SET role_set_at = 0, limit_set_at = 0");
-        const AccountChange part = repeatable_part(change, kim());
-        EXPECT_TRUE(store().repeat({.changed = {{"kim", kim().id, part, {1}}}}));
-        return std::pair(kim().role, kim().limit.value_or(SubnetLimit()));
-    };
-    EXPECT_EQ(repeated({Role::Admin}), std::pair(Role::Operator, shop));
-    EXPECT_EQ(repeated({Role::ReadOnly, "", true}), std::pair(Role::ReadOnly, shop));
-    const SubnetLimit office{{}, {"office"}};
-    EXPECT_EQ(repeated({.sets_limit = true, .limit = office}), std::pair(Role::Operator, office));
+TEST_F(AccountCommands, RepeatNoRoleThatTheStandbyLacks) {
+    EXPECT_EQ(after_losing({R"({"role": "read-only"})"}).role, Role::ReadOnly);
+    EXPECT_EQ(after_losing({R"({"role": "read-only"})", R"({"role": "admin"})"}).role,
+              Role::Operator);
+    on_standby["role"] = "read-only";
+    EXPECT_EQ(after_losing({R"({"role": "admin"})", R"({"role": "operator"})"}).role,
+              Role::ReadOnly);
+}
+
+TEST_F(AccountCommands, RepeatNoSubnetThatTheStandbyLacks) {
+    constexpr auto kUnchanged = "subnet 10.1.0.0/16\nsubnet 2001:db8::/48\nshared-network shop\n";
+    const std::pair<const char*, const char*> cases[] = {
+        {R"({"role": "admin"})", kUnchanged},
+        {R"({"all-subnets": true})", kUnchanged},
+        {R"({"subnets": ["10.0.0.0/8", "::/0"], "shared-networks": ["shop", "lab"]})", kUnchanged},
+        {R"({"subnets": ["10.1.2.0/24", "10.2.0.0/16"]})", "subnet 10.1.2.0/24\n"},
+        {R"({"subnets": ["2001:db8::/48"]})", "subnet 2001:db8::/48\n"},
+        {R"({"shared-networks": ["lab"]})", "\n"}};
+    for (const auto& [lost, limit] : cases)
+        EXPECT_EQ(stored_text_of(after_losing({lost}).limit), limit) << lost;
+}
+
+TEST_F(AccountCommands, RepeatNoRestrictionThatWasLiftedAgain) {
+    on_standby = {{"name", "lee"}, {"role", "admin"}};
+    const Account lee = after_losing(
+        {R"({"role": "operator", "shared-networks": ["lab"]})", R"({"role": "admin"})"});
+    EXPECT_EQ(lee.role, Role::Admin);
+    EXPECT_EQ(lee.limit, std::nullopt);
+}
+
+TEST_F(AccountCommands, FindTheEntriesOfAUserWithAVeryLongName) {
+    frontend.stores.audit = stores.audit;
+    const std::string name(300, 'k');
+    const AuditEntry entry = storable_entry({.id = 1, .user = name});
+    ASSERT_TRUE(stores.audit->add({&entry, 1}));
+    EXPECT_EQ(result_of("audit-log", {{"user", name}}), 0);
+    EXPECT_EQ(result_of("audit-log", {{"user", entry.user}}), 0);
 }
 
 TEST_F(AccountCommands, RecordArgumentsSoThatASearchFindsAnyLetter) {

@@ -97,11 +97,23 @@ TEST_P(AccessContract, RepeatsAChangeUnlessALaterOneWasMade) {
     EXPECT_EQ(rows_in("credential") + rows_in("account"), 0);
 }
 
+TEST_P(AccessContract, DemotesAnAdminWhoseLimitIsRepeated) {
+    EXPECT_EQ(accounts().add_account("kim", Role::Admin, "hash"), true);
+    const auto kim = [&] { return accounts().accounts().value().at(0); };
+    const AccountChange to_shop{.sets_limit = true, .limit = SubnetLimit{{}, {"shop"}}};
+    ASSERT_TRUE(accounts().repeat({.changed = {{"kim", kim().id, to_shop, {2}}}}));
+    EXPECT_EQ(kim().role, Role::Operator);
+    // Another frontend may still repeat the earlier demotion.
+    ASSERT_TRUE(accounts().repeat({.changed = {{"kim", kim().id, {Role::ReadOnly}, {1}}}}));
+    EXPECT_EQ(kim().role, Role::ReadOnly);
+}
+
 TEST_P(AccessContract, FindsTheSessionsOfASignedOnUserWhoHasChangedNames) {
     ASSERT_TRUE(accounts().add_cookie({{1}, CredentialKind::Session, "old", -7}));
     ASSERT_TRUE(accounts().add_cookie({{2}, CredentialKind::Session, "kim", -7}));
     ASSERT_TRUE(accounts().add_cookie({{3}, CredentialKind::Session, "lee", -8}));
     ASSERT_TRUE(accounts().add_cookie({{4}, CredentialKind::Session, "kim", 0}));
+    ASSERT_TRUE(accounts().add_cookie({{5}, CredentialKind::Session, "kim ", -9}));
     EXPECT_EQ(accounts().signed_on_sessions("kim").value().size(), 2U);
 }
 

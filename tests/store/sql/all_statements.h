@@ -24,7 +24,7 @@ namespace leasehold::statements {
 inline std::span<const Statement* const> all() {
     // clang-format off
     static constexpr const Statement* kAll[] = {
-        &kAccounts, &kAccountsNamed, &kAccountAdd, &kAccountDelete,
+        &kAccounts, &kAccountsNamed, &kAccountLock, &kAccountAdd, &kAccountDelete,
         &kAccountRoleSet, &kAccountLimitSet, &kAccountPasswordSet, &kSignedOnSessions,
         &kCredentialsValid, &kCredentialsOf, &kCredentialAdd, &kCredentialsUsed,
         &kCredentialsDelete, &kCredentialsWipe, &kCredentialsExpire, &kAllSessionsDelete,

@@ -58,9 +58,10 @@ class Site:
 
 
 @contextlib.contextmanager
-def holding(lab: Lab, statement: str) -> Iterator[str]:
-    """Keeps the statement's locks in an open transaction. Yields the id of that session."""
-    server = lab.database
+def holding(lab: Lab, statement: str, on_primary: bool = False) -> Iterator[str]:
+    """Keeps the statement's locks in an open transaction. Yields the id of that session. `on_primary` is for a lab with a
+    pair of servers."""
+    server = lab.database.primary if on_primary else lab.database
     if lab.database_kind == "sqlite":
         with contextlib.closing(sqlite3.connect(server.file, timeout=PATIENCE)) as connection:
             connection.execute("BEGIN IMMEDIATE")

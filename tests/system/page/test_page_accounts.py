@@ -274,7 +274,7 @@ def test_a_user_of_the_file_logs_in_while_the_database_is_away(database: str) ->
         page.lacks("My account")
         expect(page.do("evaluate", "localStorage.length + sessionStorage.length") == 0, "the page stores something")
         page.press("Log out")
-        page.shows("logged out.")
+        page.shows("logged out")
         page.log_in("rescue", FILE_PASSWORD)
         page.do("evaluate", "{ const real = Date.now; Date.now = () => real() + 12 * 3600 * 1000; 0 }")
         page.shows("Your session has ended.")

@@ -52,7 +52,7 @@ export function logOut(): Promise<void> {
     if (!isPartial && reply.status !== 401) answerOf(reply);
     sessionEnds(
       isPartial
-        ? { tone: "warn", text: `This browser is logged out. ${sentence(reasonOf(reply))}` }
+        ? { tone: "warn", text: sentence(reasonOf(reply)) }
         : { tone: "good", text: "You have logged out." },
     );
   });

@@ -11,6 +11,10 @@ const itemsIn = (text: string, separator: RegExp) =>
     .filter(Boolean);
 
 export function textsOf(limit: SubnetLimit = {}): LimitTexts {
+  // A failover can leave a limit without entries, but empty fields mean all subnets.
+  if (limit.subnets?.length === 0 && !limit["shared-networks"]?.length) {
+    return { subnets: "none", networks: "" };
+  }
   return {
     subnets: (limit.subnets ?? []).join(", "),
     networks: (limit["shared-networks"] ?? []).join(", "),
