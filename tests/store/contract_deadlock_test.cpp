@@ -3,8 +3,8 @@
 
 #include <thread>
 
+#include "tests/store/blocked_session.h"
 #include "tests/store/contract.h"
-#include "tests/support/mariadb_install.h"
 
 namespace leasehold::test {
 namespace {
@@ -16,23 +16,6 @@ class Deadlock : public SqlContract {
             GetParam() == BedKind::Postgres ? "'\\x" + hex + "'::bytea" : "x'" + hex + "'";
         return "UPDATE lease SET hostname = " + hostname + " WHERE address = " + at;
     }
-    /// Until a session waits for a row; in PostgreSQL, where the store waits for 50 ms at most, it
-    /// may be seen too late, which is no harm. InnoDB's table of transactions is a copy, which
-    /// is not renewed for those who ask all the time; its counter is not.
-    void wait_until_somebody_waits(Session& by) const {
-        const bool postgres = GetParam() == BedKind::Postgres;
-        const std::string question =
-            postgres
-                ? "SELECT count(*) FROM pg_locks WHERE NOT granted"
-                : "SELECT CAST(VARIABLE_VALUE AS SIGNED) FROM " + mariadb_table("GLOBAL_STATUS") +
-                      " WHERE VARIABLE_NAME = 'INNODB_ROW_LOCK_CURRENT_WAITS'";
-        const auto end = std::chrono::steady_clock::now() + std::chrono::seconds(2);
-        while (std::chrono::steady_clock::now() < end) {
-            const auto waiting = by.run_raw(question);
-            ASSERT_TRUE(waiting) << waiting.error().message;
-            if (std::get<std::int64_t>(waiting->rows.at(0).at(0)) > 0) return;
-        }
-    }
     /// Renews two leases on a new store, while another session locks them in the opposite order.
     std::vector<Outcome> commit_in_deadlock() {
         store_ = bed_->store();
@@ -43,7 +26,7 @@ class Deadlock : public SqlContract {
         // Sorted by address: it has the first row, and waits for the second.
         std::jthread writer(
             [&] { outcomes = commit({claim(1, address(1)), claim(2, address(2))}); });
-        wait_until_somebody_waits(*observer);
+        wait_for_blocked_session(*observer, GetParam());
         // The store may have written this row by itself already, so leave its values.
         if (other->run_raw(touch("0a000001", "hostname"))) {
             EXPECT_TRUE(other->commit());

@@ -59,10 +59,9 @@ constexpr ResponseHeader kPageHeaders[] = {
     {"Cache-Control", "no-cache"},
 };
 
-std::string_view path_of(std::string_view target) { return target.substr(0, target.find('?')); }
-
 std::optional<HttpAnswer> page_file(ControlRequest& request, ControlledFrontend&, StoreAccess*) {
-    const auto file = std::ranges::find(page_files(), path_of(request.target), &PageFile::path);
+    const auto file =
+        std::ranges::find(page_files(), path_of_target(request.target), &PageFile::path);
     if (file == page_files().end()) return http_refusal(400, kNoCommand);
     return HttpAnswer{200, std::string(file->content), file->type, kPageHeaders};
 }
@@ -106,7 +105,7 @@ std::vector<std::string> allowed_origins(const ControlSocketConfig& socket) {
 }  // namespace
 
 const Route* find_route(HttpMethod method, std::string_view target) {
-    const std::string_view path = path_of(target);
+    const std::string_view path = path_of_target(target);
     const auto found = std::ranges::find_if(kRoutes, [&](const Route& route) {
         if (route.method != method) return false;
         if (!route.path.ends_with('*')) return path == route.path;

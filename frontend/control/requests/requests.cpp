@@ -147,7 +147,7 @@ std::optional<HttpAnswer> parse_unix(ControlRequest& request, const FrontendBasi
 
 /// Since Kea 3.1.8, kea-shell can send a path but no `service`.
 std::vector<std::string> services_in_path(std::string_view target) {
-    std::string_view path = target.substr(0, target.find('?'));
+    std::string_view path = path_of_target(target);
     if (path.ends_with('/')) path.remove_suffix(1);
     if (path == "/service/dhcp4") return {"dhcp4"};
     if (path == "/service/dhcp6") return {"dhcp6"};
@@ -193,6 +193,10 @@ bool moves_to_config_thread(ControlRequest& request, const FrontendBasics& front
 }
 
 }  // namespace
+
+std::string_view path_of_target(std::string_view target) {
+    return target.substr(0, target.find('?'));
+}
 
 std::size_t request_size_max(const Caller& caller) {
     const bool configures = std::ranges::any_of(

@@ -54,6 +54,9 @@ struct ControlRequest {
     bool needs_config_thread = false;
 };
 
+/// An HTTP request's target without its query.
+std::string_view path_of_target(std::string_view target);
+
 /// First called with `access` as nullptr. If it returns nothing, it is called again on the store
 /// thread or the config thread. It returns only the start of a long list, and sets
 /// StoreAccess::rest for the remainder.

@@ -41,7 +41,9 @@ bool HttpAdmission::decide() {
 }
 
 void HttpAdmission::record() const {
-    if (verdict_.denial == Denial::Password) {
+    // A socket without accounts takes only passwords, so there a token counts as a wrong one.
+    if (verdict_.denial == Denial::Password ||
+        (verdict_.denial == Denial::Token && !context_.socket.accounts)) {
         context_.refused.had_wrong_password(verdict_.caller.address, context_.socket);
     }
     auto entry = audit_entry_for(attempt_, verdict_);

@@ -79,6 +79,15 @@ TEST(ControlHttp, TellsAClientThatAsksToGoOn) {
     EXPECT_TRUE(caller.say(kAsk).hear("]").ends_with("[" + kTold + "]"));
 }
 
+TEST(ControlHttp, TreatsATokenAsAWrongPasswordWithoutAccounts) {
+    ControlSocketConfig socket = http_socket(free_port());
+    socket.clients = {{"admin", "1234"}};
+    const HttpLab lab(socket);
+    const std::string refused = lab.call().say(post(kAsk, "Authorization: Bearer 1234\r\n")).hear();
+    EXPECT_NE(refused.find("WWW-Authenticate: Basic realm=\"\"\r\n"), std::string::npos) << refused;
+    EXPECT_NE(lab.log.text().find("LEASEHOLD_CONTROL_REFUSED 127.0.0.1 "), std::string::npos);
+}
+
 TEST(ControlHttp, AsksWhoItIsBeforeItListens) {
     ControlSocketConfig socket = http_socket(free_port());
     socket.clients = {{"admin", "1234"}};

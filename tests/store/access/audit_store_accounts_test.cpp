@@ -1,6 +1,8 @@
 // Accounts, credentials and the audit trail, on every SQL database.
 #include <gtest/gtest.h>
 
+#include <future>
+
 #include "store/access/account_statements.h"
 #include "store/access/account_store.h"
 #include "store/access/audit_store.h"
@@ -8,6 +10,7 @@
 #include "store/cells.h"
 #include "store/events/event_store.h"
 #include "store/reports/report_store.h"
+#include "tests/store/blocked_session.h"
 #include "tests/store/contract.h"
 
 namespace leasehold::test {
@@ -107,6 +110,39 @@ TEST_P(AccessContract, DemotesAnAdminWhoseLimitIsRepeated) {
     ASSERT_TRUE(accounts().repeat({.changed = {{"kim", kim().id, {Role::ReadOnly}, {1}}}}));
     EXPECT_EQ(kim().role, Role::ReadOnly);
 }
+
+TEST_P(AccessContract, KeepsTheLimitOfAnAdminWhosePromotionIsRepeated) {
+    const SubnetLimit shop{{}, {"shop"}};
+    EXPECT_EQ(accounts().add_account("kim", Role::Admin, "hash", shop), true);
+    const auto kim = [&] { return accounts().accounts().value().at(0); };
+    ASSERT_TRUE(accounts().repeat({.changed = {{"kim", kim().id, {Role::Admin}, {1}}}}));
+    EXPECT_EQ(kim().role, Role::Operator);
+    EXPECT_EQ(kim().limit, shop);
+}
+
+class AccountRace : public AccessContract {};
+
+TEST_P(AccountRace, ARepeatKeepsAConcurrentDemotion) {
+    EXPECT_EQ(accounts().add_account("kim", Role::Admin, "hash"), true);
+    const Account kim = accounts().accounts().value().at(0);
+    const auto other = bed_->session(), observer = bed_->session();
+    const auto read_only = static_cast<std::int64_t>(Role::ReadOnly);
+    ASSERT_TRUE(other->begin());
+    ASSERT_TRUE(
+        other->run(statements::kAccountRoleSet, scalars_of({kim.name, kim.id, 1L, 1L, read_only})));
+    auto repeat = std::async(std::launch::async, [&] {
+        return accounts().repeat({.changed = {{kim.name, kim.id, {Role::Operator}, {2}}}});
+    });
+    wait_for_blocked_session(*observer, GetParam());
+    ASSERT_TRUE(other->commit());
+    // If the machine stalls, the lock lasts, and the store rightly gives up.
+    const Result<void> done = repeat.get();
+    EXPECT_TRUE(done || done.error().kind == Error::Kind::Busy);
+    EXPECT_EQ(accounts().accounts().value().at(0).role, Role::ReadOnly);
+}
+
+INSTANTIATE_TEST_SUITE_P(, AccountRace, ::testing::Values(BedKind::Postgres, BedKind::MariaDb),
+                         bed_name);
 
 TEST_P(AccessContract, FindsTheSessionsOfASignedOnUserWhoHasChangedNames) {
     ASSERT_TRUE(accounts().add_cookie({{1}, CredentialKind::Session, "old", -7}));

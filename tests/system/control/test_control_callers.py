@@ -3,6 +3,7 @@ import json
 import os
 import re
 import sys
+from typing import Any
 
 from lab import Lab, kea_install
 from lab.cases import case
@@ -33,6 +34,24 @@ def controlled(lab):
     return settings
 
 
+def kea_shell(lab: Lab, address: str, lines: str) -> list[Any]:
+    """The answer to each line, which has the form "OPTIONS COMMAND|ARGUMENTS"."""
+    path = os.path.join(lab.directory, "commands")
+    with open(path, "w", encoding="utf-8") as file:
+        file.write(lines + "\n")
+    said = lab.router.run(sys.executable, SHELL, kea_install.program("kea-shell"), address, path)
+    return [json.loads(line)[0] for line in said.splitlines()]
+
+
+@case("sqlite")
+def test_kea_shell_names_a_family_by_its_path(database: str) -> None:
+    with Lab(database) as lab:
+        frontend = lab.frontend({**controlled(lab), "Dhcp6": {}}).start()
+        answers = kea_shell(lab, frontend.address, "--path service/dhcp4 config-get\n--path service/dhcp6 config-get")
+        families = [answer["arguments"].keys() & {"Dhcp4", "Dhcp6"} for answer in answers]
+        expect(families == [{"Dhcp4"}, {"Dhcp6"}], f"config-get shows {families}")
+
+
 @case("sqlite")
 def test_kea_shell_sends_every_command(database):
     with Lab(database) as lab:
@@ -40,11 +59,7 @@ def test_kea_shell_sends_every_command(database):
         commands = ask(lab.router, f"http://{frontend.address}:8000/", "list-commands")["arguments"]
         names = [name for name in commands if name not in LEFT_OUT]
         listed = "\n".join(f"{'' if '6' in name else '--service dhcp4 '}{name}|{ARGUMENTS.get(name, '')}" for name in names)
-        path = os.path.join(lab.directory, "commands")
-        with open(path, "w", encoding="utf-8") as file:
-            file.write(listed + "\n")
-        said = lab.router.run(sys.executable, SHELL, kea_install.program("kea-shell"), frontend.address, path)
-        answers = dict(zip(names, (json.loads(line)[0] for line in said.splitlines()), strict=True))
+        answers = dict(zip(names, kea_shell(lab, frontend.address, listed), strict=True))
         for name, answer in answers.items():
             # Without what they need many commands say so.
             known = not re.search("not supported|error of Leasehold", answer.get("text", ""))
