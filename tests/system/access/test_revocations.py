@@ -58,7 +58,7 @@ def test_a_locked_account_blocks_no_other_revocation_and_health_says_so(database
         lab.database.fall_behind()
         lab.kim.ask(frontend, "account-update", {"name": "demoted", "role": "operator"})
         lab.kim.ask(frontend, "account-del", {"name": "fired"})
-        frontend.process.send(signal.SIGSTOP)
+        frontend.process.freeze()
         lab.database.fail_over()
 
         def admins() -> set[str]:

@@ -61,7 +61,7 @@ def test_a_revision_that_a_failover_loses_is_written_again(_: str) -> None:
 def test_a_restore_is_followed_and_a_revision_that_stays_lost_impairs_the_cluster(database: str) -> None:
     def go_back(revision: int, server_id: int) -> None:
         """With another server_id this is a failover. The frontend sees only the end result."""
-        frontend.process.send(signal.SIGSTOP)
+        frontend.process.freeze()
         for table in ("config_object", "config_revision"):
             lab.database.sql(f"DELETE FROM leasehold.{table} WHERE revision > {revision}")
         lab.database.sql(f"SET GLOBAL server_id = {server_id}")

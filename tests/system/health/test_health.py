@@ -164,7 +164,7 @@ def test_a_throttled_frontend_reports_that_messages_wait_in_its_socket(database:
         frontend, relay, clients = start(lab), RelaySocket(lab, 4), iter(range(1, 60000))
 
         def is_reported_after_a_pause() -> bool:
-            frontend.process.send(signal.SIGSTOP)
+            frontend.process.freeze()
             relay.socket.sendto(discover(next(clients), relay.address), (frontend.address, relay.port))
             time.sleep(2.1)
             frontend.process.send(signal.SIGCONT)

@@ -57,13 +57,18 @@ def text_of(path):
         return ""
 
 
-def runs(pid):
-    """Whether there is such a process, and not only what it leaves for its parent."""
+def state_of(pid: int) -> str:
+    """The state of a process or thread, as a letter of proc(5). It is X, dead, if there is none."""
     try:
         with open(f"/proc/{pid}/stat", encoding="ascii", errors="replace") as line:
-            return line.read().rpartition(") ")[2][:1] not in ("Z", "X")
+            return line.read().rpartition(") ")[2][:1]
     except (FileNotFoundError, ProcessLookupError):
-        return False
+        return "X"
+
+
+def runs(pid):
+    """Whether the process exists and is not a zombie."""
+    return state_of(pid) not in ("Z", "X")
 
 
 class Process:
@@ -116,6 +121,12 @@ class Process:
     def send(self, number):
         if self.alive:
             os.kill(self.pid, number)
+
+    def freeze(self) -> None:
+        """Sends SIGSTOP and waits for its effect. On a busy machine, threads keep working for a while after kill()."""
+        self.send(signal.SIGSTOP)
+        until(lambda: all(state_of(int(thread)) in ("T", "Z", "X") for thread in os.listdir(f"/proc/{self.pid}/task")),
+              PATIENCE, f"all threads of {self.name} to stop")
 
     def wait(self, seconds=PATIENCE):
         """The exit code; negative for a signal. LabError when it does not end in time."""

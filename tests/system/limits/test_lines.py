@@ -42,7 +42,7 @@ class Race:
     def send(self, kind: bytes, numbers: set[int]) -> None:
         """The frontends are paused meanwhile, so that they all start on the same lines at once."""
         for frontend in self.lab.frontends:
-            frontend.process.send(signal.SIGSTOP)
+            frontend.process.freeze()
         try:
             for place, (relay, frontend) in enumerate(zip(self.relays, self.lab.frontends)):
                 relay.send(frontend.address,
