@@ -18,7 +18,7 @@ class SiteWithSignOn(Site):
 
     def own_settings(self, number: int) -> Settings:
         settings = super().own_settings(number)
-        if self.has_new_keywords:
+        if self.is_upgraded:
             section = settings["Dhcp4"]
             section["event-subscribers"].append({**section["event-subscribers"][0], "name": "trail", "events": ["audit"]})
             section["control-sockets"][-1] = self.provider.socket(branch=str(network(4, LASTING_SUBNET)))

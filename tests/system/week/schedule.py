@@ -50,7 +50,7 @@ def play_rolling_upgrade(story: Story) -> None:
             story.pass_time(story.random.uniform(2, 6))
         story.wait_for_service()
         acts.upgrade(story, frontend)
-    story.site.has_new_keywords = True
+    story.site.is_upgraded = True
     acts.reload_all(story)
 
 

@@ -67,7 +67,7 @@ class Site(EventsLab):
         self.programs = programs
         self.disks: dict[str, SmallDisk] = {}
         self.reloads = 0
-        self.has_new_keywords = programs == BIN  # the last release lacks them
+        self.is_upgraded = programs == BIN  # no frontend runs the last release, which lacks some keywords and alarms
 
     def host(self, name: str, number: int) -> Namespace:
         host = super().host(name, number)
@@ -132,7 +132,7 @@ class Site(EventsLab):
                                        "secret-file": self.secret_file(), "max-batch": self.batch_max()}],
                 "packet-hook": {"program": sys.executable, "arguments": ["-I", "-S", "-c", HOOK, self.hook_fault],
                                 "on-failure": "drop", "timeout": 3000 + self.reloads}})
-        if self.has_new_keywords:
+        if self.is_upgraded:
             settings["Dhcp4"]["additional-class-lifetimes"] = settings["Dhcp6"]["additional-class-lifetimes"] = True
             settings["Dhcp6"]["event-subscribers"][0]["proxy"] = f"http://{SERVER_NETWORK[80]}:3128"
             settings["Dhcp4"]["control-sockets"] = [settings["Dhcp4"].pop("control-socket"), SOCKET]

@@ -120,9 +120,9 @@ class Story:
             self.ledger.excused[conditions.RENEWAL_WAITS].add(f"client {client}")
 
     def check_unserved_clients(self, is_all_ok: bool) -> None:
-        """If clients go unserved, health must say so."""
+        """If clients go unserved, health must say so. The last release is exempt, because it has no alarm for overload."""
         now = time.time()
-        if not is_all_ok or now - self.looked > LOOKS_APART_MAX:
+        if not is_all_ok or not self.site.is_upgraded or now - self.looked > LOOKS_APART_MAX:
             self.all_ok_since = now
         self.looked = now
         if now - self.all_ok_since > ALARM_SECONDS and (unserved := self.crowd.unserved(ALARM_SECONDS))[2:]:

@@ -2,6 +2,7 @@
 import datetime
 import os
 import time
+from unittest import mock
 
 from lab.cases import case
 from lab.claims import expect
@@ -11,6 +12,7 @@ from week import conditions
 from week.audit import ASSIGNED, Names, Row, Subscriber, repair_state
 from week.ledger import Ledger
 from week.schedule import play_week
+from week.story import ALARM_SECONDS, Story, Violation
 
 
 def setting(name: str, default: str) -> str:
@@ -35,6 +37,22 @@ def test_the_manual_has_every_condition_that_is_excused() -> None:
     for condition in conditions.ALL:
         page = " ".join(text_of(os.path.join(ROOT, "docs", condition.page)).split())
         expect(condition.words in page, f"docs/{condition.page} does not say: {condition.words}")
+
+
+@case()
+def test_health_must_report_unserved_clients_only_after_the_upgrade() -> None:
+    def is_blamed(is_upgraded: bool) -> bool:
+        story = mock.Mock(looked=1000, all_ok_since=999 - ALARM_SECONDS)
+        story.site.is_upgraded, story.crowd.unserved.return_value = is_upgraded, [1, 2, 3]
+        try:
+            with mock.patch("time.time", return_value=1000):
+                Story.check_unserved_clients(story, is_all_ok=True)
+        except Violation:
+            return True
+        return False
+
+    expect(is_blamed(is_upgraded=True), "upgraded frontends may say OK while clients go unserved")
+    expect(not is_blamed(is_upgraded=False), "the last release is blamed for an alarm that it lacks")
 
 
 @case()
