@@ -7,6 +7,7 @@ import pathlib
 import tempfile
 
 from lab.claims import expect
+from lab.process import PATIENCE
 from lab.programs import LEASEHOLD
 
 SUPPRESSIONS = pathlib.Path(__file__).with_name("false_races.txt")
@@ -21,6 +22,11 @@ def sanitized():
     with open(LEASEHOLD, "rb") as program:
         symbols = program.read(DYNAMIC_SYMBOLS_END)
     return b"__asan_init" in symbols or b"__tsan_init" in symbols
+
+
+def patience_for_large_input() -> int:
+    """How many seconds to wait for a program that parses many megabytes. A sanitizer slows that down the most."""
+    return PATIENCE * (5 if sanitized() else 1)
 
 
 def expect_little_memory(is_little, complaint):

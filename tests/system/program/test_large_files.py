@@ -7,9 +7,8 @@ import tempfile
 
 from lab.cases import case
 from lab.claims import expect
-from lab.process import PATIENCE
 from lab.programs import LEASEHOLD, LEASEHOLD_ADMIN
-from lab.sanitizers import expect_little_memory
+from lab.sanitizers import expect_little_memory, patience_for_large_input
 
 
 def peak_of_children() -> int:
@@ -18,7 +17,7 @@ def peak_of_children() -> int:
 
 
 def run(*words):
-    return subprocess.run(words, capture_output=True, text=True, timeout=PATIENCE, check=False)
+    return subprocess.run(words, capture_output=True, text=True, timeout=patience_for_large_input(), check=False)
 
 
 @case()

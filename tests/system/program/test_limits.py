@@ -23,7 +23,7 @@ from lab.cases import Skip, case
 from lab.claims import expect
 from lab.process import LabError
 from lab.programs import LEASEHOLD, LEASEHOLD_ADMIN
-from lab.sanitizers import expect_little_memory, sanitized
+from lab.sanitizers import expect_little_memory, patience_for_large_input, sanitized
 
 KIB, MIB = 1 << 10, 1 << 20
 # A sanitizer reserves terabytes of addresses, and makes the programs up to twenty times slower.
@@ -187,7 +187,7 @@ def controlled(database: str) -> Iterator[tuple[Any, str]]:
 def connect(where: str | int) -> socket.socket:
     """To the path of a unix socket, or to a port."""
     connection = socket.socket(socket.AF_UNIX if isinstance(where, str) else socket.AF_INET)
-    connection.settimeout(PATIENCE * (5 if sanitized() else 1))
+    connection.settimeout(patience_for_large_input())
     connection.connect(where if isinstance(where, str) else ("127.0.0.1", where))
     return connection
 
@@ -430,7 +430,7 @@ def test_lease4_write_replaces_only_a_lease_file_in_the_data_folder(database: st
         expect(sorted(os.listdir(folder)) == before, "a refused command has left a file")
 
 
-@case("sqlite")
+@case("sqlite", seconds=600)
 def test_config_set_takes_what_config_get_shows_of_10000_subnets(database: str) -> None:
     with controlled(database) as (frontend, path):
         settings = ask(path, "config-get")["arguments"]
@@ -442,7 +442,7 @@ def test_config_set_takes_what_config_get_shows_of_10000_subnets(database: str) 
         frontend.stop()
         del settings["hash"], frontend.prefix[-len(LITTLE_MEMORY):]
         frontend.configure(settings)
-        frontend.start()
+        frontend.launch().serves(patience_for_large_input())
         shown = ask(path, "config-get")["arguments"]
         request = command("config-set", shown)
         expect(len(request) > 8 * MIB, f"only {len(request)} octets")
