@@ -114,7 +114,8 @@ def test_process_1_reaps_what_scripts_leave_behind_and_keeps_their_statuses(data
         settings = lab.subscribed()
         settings["Dhcp4"]["hooks-libraries"] = [{"library": "libdhcp_run_script.so", "parameters": {"name": script}}]
         frontend = lab.frontend(settings)
-        frontend.prefix = ["unshare", "--pid", "--fork", "--kill-child"]
+        # LeakSanitizer looks up the threads in /proc, so that must be the namespace's own.
+        frontend.prefix = ["unshare", "--pid", "--fork", "--mount-proc", "--kill-child"]
         first, = children_of(wait_for_both(frontend.launch()).process.pid)
         lab.devices().lease(*(device(4, number, "pc") for number in range(1, 21)))
         until(lambda: text_of(marks).count("\n") >= 20, PATIENCE, "the background jobs")
