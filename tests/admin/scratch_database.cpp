@@ -74,8 +74,9 @@ std::string ScratchDatabase::value(const std::string& sql) const {
 }
 
 void ScratchDatabase::clear() const {
+    // Autovacuum, or a session whose client has just gone, may still hold a lock.
     if (config_.type == DatabaseType::Postgres)
-        run("DROP SCHEMA IF EXISTS leasehold CASCADE");
+        run("SET lock_timeout = '60s'; DROP SCHEMA IF EXISTS leasehold CASCADE");
     else if (config_.type == DatabaseType::MySql)
         for (const char* verb : {"DROP", "CREATE"})
             test::PrivateMariaDb::server().run("", std::string(verb) + " DATABASE " + config_.name);
