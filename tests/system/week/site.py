@@ -10,7 +10,7 @@ from access.site import SOCKET
 from events.proxy import serve_proxy
 from events.site import EventsLab
 from lab.dns.devices import network
-from lab.dns.servers import all_zones_of
+from lab.dns.servers import Bind, all_zones_of
 from lab.dns.site import Settings
 from lab.frontend import Frontend
 from lab.lab import SERVER_NETWORK, Lab
@@ -71,11 +71,13 @@ class Site(EventsLab):
 
     def host(self, name: str, number: int) -> Namespace:
         host = super().host(name, number)
-        if name.startswith("db"):
-            host.directory = os.path.join(self.directory, f"{name}-disk")
-            os.mkdir(host.directory)
-            self.disks[name] = self.own(SmallDisk(host.directory, DISK_MEGABYTES, 0))
-            os.chmod(host.directory, 0o755)
+        return self.with_disk_in_memory(host) if name.startswith("db") else host
+
+    def with_disk_in_memory(self, host: Namespace) -> Namespace:
+        host.directory = os.path.join(self.directory, f"{host.name}-disk")
+        os.mkdir(host.directory)
+        self.disks[host.name] = self.own(SmallDisk(host.directory, DISK_MEGABYTES, 0))
+        os.chmod(host.directory, 0o755)
         return host
 
     def make_database(self) -> Any:
@@ -85,7 +87,8 @@ class Site(EventsLab):
         if self.programs != BIN:
             self.database.empty()
             self.admin("db-init")
-        self.dns = self.dns_server().start()
+        # BIND syncs its journal for each update. On a busy disk it takes too few of them for the audit's time limit.
+        self.dns = self.own(Bind(self.with_disk_in_memory(Lab.host(self, "dns1", 53)), str(SERVER_NETWORK[53]))).start()
         self.receiver_host = Lab.host(self, "receiver", 80)
         self.start_receiver()
         self.proxied = serve_proxy(self, self.receiver_host, 3128, 8080, str(SERVER_NETWORK[80]))
