@@ -106,6 +106,27 @@ TEST_F(KeeperLoad, ChangedLeasesGoBeforeTheUpdatesThatAFailoverRepeats) {
     EXPECT_EQ(server.names.size(), 2 * (kLeases + 1 - 10));
 }
 
+TEST_F(KeeperLoad, AfterAFailoverANewNameWaitsOnlyForTheEarlierNamesOfItsAddress) {
+    constexpr unsigned kLeases = 4000, kEarlierNames = 5, kWaitOfOneUpdate = 300;
+    epoch = 1;
+    for (unsigned i = 2; i <= kLeases; ++i) give(address(i), i, name_of(i));
+    for (unsigned i = 1; i <= kEarlierNames; ++i) {
+        give(address(1), 1, name_of(kLeases + i));
+        run(seconds(3));
+    }
+    delay_datagrams(milliseconds(50));
+    ++epoch;
+    run(seconds(4));
+
+    give(address(1), 1, name_of(1));
+    const auto added_before = events[DnsEvent::Added];
+    for (unsigned step = 0; step < 600 && pointer(address(1)) != name_of(1); ++step) {
+        run(milliseconds(100));
+    }
+    EXPECT_EQ(pointer(address(1)), name_of(1));
+    EXPECT_LT(events[DnsEvent::Added] - added_before, 2 * (kEarlierNames + 1) * kWaitOfOneUpdate);
+}
+
 TEST_F(KeeperLoad, AnOrphanIsRemovedWhileNewLeasesOverloadTheServer) {
     give(address(1), 1, "orphan.example.org");
     run(seconds(30));
