@@ -48,8 +48,8 @@ def stores(options: Options) -> Iterator[Step]:
                {**everything, "LEASEHOLD_RACE_ROUNDS": str(options.race_rounds)})
     yield Step(f"checkpoints beside writers for {options.checkpoint_seconds} s", gtest(BIN / "store_tests", "SqliteCheckpoint.*"),
                600 + options.checkpoint_seconds, {"LEASEHOLD_CHECKPOINT_SECONDS": str(options.checkpoint_seconds)})
-    yield Step("an upgrade killed at every moment", gtest(BIN / "admin_tests", "*KilledUpgrade*"),
-               environment={**everything, "LEASEHOLD_KILL_STRIDE": "1"})
+    yield Step("an upgrade killed at every moment", gtest(BIN / "admin_tests", "*KilledUpgrade*"), 3 * HOUR,
+               {**everything, "LEASEHOLD_KILL_STRIDE": "1"})
 
 
 def sanitized_system(preset: str, *names: str) -> Iterator[Step]:
