@@ -7,6 +7,7 @@ from lab import Lab
 from lab.cases import case
 from lab.claims import expect
 from lab.conversation4 import Conversation4
+from lab.differential import ONE_THREAD
 from lab.process import text_of
 from lab.programs import ROOT
 from scripts.recording import exchange
@@ -33,7 +34,7 @@ def test_the_manuals_expression_keeps_an_old_flex_id(database: str) -> None:
     expect(recipe, "upgrading.md has no such expression")
     with Lab(database) as lab:
         settings = lab.configuration()
-        settings["Dhcp4"].update({"host-reservation-identifiers": ["flex-id"], "hooks-libraries": [
+        settings["Dhcp4"].update({**ONE_THREAD, "host-reservation-identifiers": ["flex-id"], "hooks-libraries": [
             library("flex_id", {"identifier-expression": " ".join(recipe[1].split())})]})
         settings["Dhcp4"]["subnet4"][0]["reservations"] = [
             {"flex-id": b"type=001, len=004: 65:74:68:31".hex(), "ip-address": "192.0.2.5"}]

@@ -74,7 +74,8 @@ def edit_global(frontends: list[Frontend], load: Traffic) -> None:
 
     revision = play(frontends, family, lambda frontend: [edit(family, "config-set", with_lifetime(frontend, 9000))])
     expect(revision == before + 1, f"one edit made the revisions {before + 1} to {revision}")
-    load.hears_all_frontends(lambda one: one.lifetime == 9000)
+    # Every client may have renewed already, and a reused lease has only the rest of its lifetime.
+    load.hears_all_frontends(lambda one: 8700 < one.lifetime <= 9000)
 
     # A copy from before somebody else's new subnet must not delete that subnet.
     wait_for_revision(frontends, apply(frontends[1], [edit(family, "subnet#-add", {f"subnet{family}": [subnet(family, 8)]})]))
