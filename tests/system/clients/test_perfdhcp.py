@@ -20,6 +20,6 @@ def test_two_thousand_new_clients_each_stand_once_in_the_database(database):
 
 
 # This rate needs a machine with time to spare.
-@case("postgres", "mariadb", suite="soak")
+@case("postgres", "mariadb", suite="rates")
 def test_of_500_new_clients_a_second_99_in_100_get_a_lease_at_once(database):
     print(new_clients(database, CLIENTS, RATE, answered_min=0.99))
