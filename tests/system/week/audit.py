@@ -9,7 +9,7 @@ import math
 import re
 import time
 
-from lab.dns.records import address_type, reverse_name
+from lab.dns.records import Record, address_type, reverse_name
 from lab.frontend import Frontend
 from lab.programs import LEASEHOLD
 from week import conditions
@@ -28,6 +28,10 @@ def address_of(record: tuple[str, str, str]) -> str:
         return data
     labels = name.split(".")[-3::-1]
     return ".".join(labels) if len(labels) == 4 else str(ipaddress.IPv6Address(int("".join(labels), 16)))
+
+
+def names_with_only_dhcid(zones: set[Record]) -> set[str]:
+    return {one.name for one in zones if one.type == "DHCID"} - {one.name for one in zones if one.type in ("A", "AAAA", "PTR")}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -147,6 +151,7 @@ class Audit:
         self.reservations: dict[str, int] = {}  # the addresses of the confirmed ones, with their families
         self.subnets: dict[tuple[int, int], bool] = {}  # whether each one exists after the confirmed revisions
         self.deleted_before_loss: set[tuple[int, int]] = set()  # subnets, whose lost leases leave their names behind
+        self.half_removed_at_loss: set[str] = set()  # names whose keeper may have died between its two updates
 
     def differences(self) -> set[Difference]:
         """Reports what is certainly wrong to the ledger, and returns what may only be late."""
@@ -191,10 +196,21 @@ class Audit:
                 records = {(row.name, address_type(lease), lease), (reverse_name(lease), "PTR", row.name)}
                 allowed |= records
                 wanted.update(dict.fromkeys(records if row.ends > time.time() else (), lease))
-        found = {(one.name, one.type, one.data) for one in self.site.dns.records() if one.type != "DHCID"}
+        zones = self.site.dns.records()
+        found = {(one.name, one.type, one.data) for one in zones if one.type != "DHCID"}
         return [*((wanted[record], f"P9: the zones lack {record}") for record in wanted.keys() - found),
                 *((address_of(record), f"P9: no lease explains {record}") for record in found - allowed
-                  if not self.is_excused_orphan(record))]
+                  if not self.is_excused_orphan(record)),
+                *self.of_dhcids(zones, {record[0]: wanted[record] for record in wanted.keys() & found})]
+
+    def of_dhcids(self, zones: set[Record], leases: dict[str, str]) -> list[Difference]:
+        """`leases` are by name. A DHCID that is left behind keeps other clients from its name (RFC 4703 §5.5)."""
+        guarded, left = {one.name for one in zones if one.type == "DHCID"}, names_with_only_dhcid(zones)
+        self.half_removed_at_loss &= left
+        for name in self.half_removed_at_loss:
+            self.ledger.excused[conditions.UNSEEN_ORPHAN].add(name)
+        return [*((leases[name], f"P9: {name} has no DHCID") for name in leases.keys() - guarded),
+                *(("", f"P9: a DHCID is left at {name}") for name in left - self.half_removed_at_loss)]
 
     def dns_status(self, lease: str) -> list[list[str]]:
         """Shows whether the keeper is late with a record, or does not know of it."""
@@ -253,6 +269,9 @@ class Audit:
         return [*((lease, f"device-list lacks {lease}") for lease in live - listed),
                 *((lease, f"device-list still has {lease}") for lease in listed - set(assigned)),
                 *(("", f"{one['server']} counts as another server") for one in servers)]
+
+    def excuse_half_removed_names(self) -> None:
+        self.half_removed_at_loss = names_with_only_dhcid(self.site.dns.records())
 
     def forget_what_was_lost(self, events: Condition) -> None:
         """After a documented loss of leases."""

@@ -1,5 +1,5 @@
 """The clients of the bad week, behind a relay that sends to all frontends. They come, renew, change their names, decline,
-release, vanish and return. They miss some answers, and often ask for the leases of others."""
+release, restart, vanish and return. They miss some answers, and often ask for the leases of others."""
 import collections
 import contextlib
 import dataclasses
@@ -10,10 +10,11 @@ import socket
 import threading
 import time
 
+from lab.conversation6 import SERVER_DUID_OCTETS
 from lab.dns.servers import DOMAIN
 from lab.dns.site import addresses_of
 from lab.relay_sockets import SO_RCVBUFFORCE
-from week.conditions import NOT_SWITCHED
+from week.conditions import NOT_SWITCHED, UNKNOWN_LEASE
 from week.ledger import Ledger
 from week.messages import Answer, Identity, Message, decode4, decode6, encode4, encode6
 from week.site import BRIEF_SUBNET, LASTING_SUBNET, LINE_LIMIT, Site
@@ -25,6 +26,8 @@ LINES = 6
 MISSED_ANSWERS = 0.02
 RETRY_SECONDS_MAX = 4
 RELEASE_TRIES = 3
+# After an answer, a client gives up no lease for this long.
+PAUSE_SECONDS_MIN = 1
 
 
 @dataclasses.dataclass
@@ -49,6 +52,7 @@ class Crowd:
         self.clients: dict[int, Client] = {}
         self.identities: dict[int, Identity] = {}  # of all that ever came
         self.numbers, self.transactions = itertools.count(1), itertools.count(1)
+        self.answered: dict[int, tuple[float, float]] = {}  # by transaction: when it was first sent, and first answered
         self.latest: dict[tuple[int, int], collections.deque[tuple[str, ...]]] = collections.defaultdict(
             lambda: collections.deque(maxlen=30))
         self.closed: set[tuple[int, int]] = set()  # the families and subnets whose clients need not be served
@@ -152,8 +156,14 @@ class Crowd:
         kind = client.message.kind if client.message else ""
         if kind in ("RELEASE", "DECLINE") and (client.identity.family == 4 or client.tries >= RELEASE_TRIES):
             self.go_away(client)
-        elif kind in ("SOLICIT", "RELEASE", "DECLINE") or (kind == "RENEW" and client.leases) or (kind and client.tries < 4):
+        elif kind == "REBIND" and any(self.ledger.may_be_unknown(lease, client.identity.number) for lease in client.leases):
+            self.ledger.excused[UNKNOWN_LEASE].update(client.leases)
+            client.wants_renewal = True
+            self.begin(client, "RENEW", tuple(client.leases))
+        elif kind in ("SOLICIT", "RELEASE", "DECLINE") or (kind and (client.leases or client.tries < 4)):
             self.send(client)
+        elif client.leases and client.wants_since:  # the reply has left them all out
+            self.begin(client, "RENEW", tuple(client.leases))
         elif client.leases and now < client.rests_until:
             client.due = client.rests_until
         elif client.leases:
@@ -165,12 +175,15 @@ class Crowd:
     def act(self, client: Client) -> None:
         """The next step of a client that has its leases."""
         is_brief = client.identity.subnet == BRIEF_SUBNET
-        weights = {"renew": 12 if is_brief else 4, "rename": 2, "pause": 3, "leave": 2, "vanish": is_brief, "decline": 0.1}
+        weights = {"renew": 11 if is_brief else 3, "restart": 1, "rename": 2, "pause": 3, "leave": 2, "vanish": is_brief,
+                   "decline": 0.1}
         step, leases = self.random.choices(list(weights), list(weights.values()))[0], tuple(client.leases)
         if step == "rename":
             self.rename(client.identity.number)
         elif step == "renew":
             self.begin(client, "RENEW", leases)
+        elif step == "restart":
+            self.begin(client, "REBIND", leases)
         elif step == "vanish":
             self.replace(client)
         else:
@@ -187,7 +200,7 @@ class Crowd:
     def begin(self, client: Client, kind: str, leases: tuple[str, ...]) -> None:
         client.message = Message(kind, next(self.transactions), leases, client.name, client.server_id)
         client.first_sent, client.tries = time.time(), 0
-        if kind in ("SOLICIT", "RENEW") and not client.wants_since:
+        if kind in ("SOLICIT", "RENEW", "REBIND") and not client.wants_since:
             client.wants_since, client.wants_renewal = client.first_sent, kind == "RENEW"
         self.send(client)
 
@@ -204,6 +217,13 @@ class Crowd:
         client.tries += 1
 
     def hear(self, answer: Answer, frontend: str) -> None:
+        if self.identities[answer.client].family == 6 and answer.server_id != SERVER_DUID_OCTETS:
+            self.ledger.judge("", f"{frontend} answers client {answer.client} with the DUID '{answer.server_id.hex()}', "
+                                  f"not with {SERVER_DUID_OCTETS.hex()}", None)
+        if answer.transaction in self.answered:
+            sent, heard = self.answered[answer.transaction]
+            for lease, lifetime in answer.lifetimes.items():
+                self.ledger.acknowledged_again(lease, answer.client, sent + lifetime, frontend, heard + PAUSE_SECONDS_MIN)
         client = self.clients.get(answer.client)
         if not (client and client.message and client.message.transaction == answer.transaction):
             return
@@ -220,16 +240,21 @@ class Crowd:
     def bind(self, client: Client, answer: Answer, frontend: str) -> None:
         identity, now = client.identity, time.time()
         served = frontend, identity.family, identity.subnet
+        self.answered[answer.transaction] = client.first_sent, now
+        # RFC 8415 §18.2.10.1: a lease that a Reply leaves out stays as it is.
+        kept = {lease: end for lease, end in client.leases.items() if identity.family == 6 and lease not in answer.ended}
         for lease in client.leases.keys() - answer.lifetimes.keys():
-            self.ledger.refused(lease, identity.number, frontend, NOT_SWITCHED if served in self.not_switched else None)
+            self.ledger.refused(lease, identity.number, frontend, NOT_SWITCHED if served in self.not_switched else None,
+                                is_kept=lease in kept)
         # RFC 2131 §4.4.1: a lease counts from the first request.
-        client.leases = {lease: client.first_sent + lifetime for lease, lifetime in answer.lifetimes.items()}
-        for lease, end in client.leases.items():
+        given = {lease: client.first_sent + lifetime for lease, lifetime in answer.lifetimes.items()}
+        client.leases = kept | given
+        for lease, end in given.items():
             self.ledger.acknowledged(lease, identity.number, end, frontend)
-        client.message, client.server_id, client.due = None, answer.server_id, now + 1
-        if client.leases:
+        client.message, client.server_id, client.due = None, answer.server_id, now + PAUSE_SECONDS_MIN
+        if given:
             self.not_switched.discard(served)
-            self.latest[identity.family, identity.subnet].append(tuple(client.leases))
+            self.latest[identity.family, identity.subnet].append(tuple(given))
             client.wants_since = None
             client.due = now + (self.random.uniform(3, 10) if identity.subnet == BRIEF_SUBNET else self.random.uniform(2, 60))
 

@@ -30,6 +30,9 @@ class Belief:
     may_be_shared: Condition | None = None
     only_with: int | None = None  # the one client that it may be shared with
 
+    def why_shared(self, rival: int) -> Condition | None:
+        return self.may_be_shared if self.only_with in (None, rival) else None
+
 
 class Ledger:
     """Thread-safe."""
@@ -61,15 +64,26 @@ class Ledger:
             for other in believers.values():
                 if other.ends > now:
                     self.judge(lease, f"P1: {lease} is given to client {client} while client {other.client} has it",
-                               other.may_be_shared if other.only_with in (None, client) else None)
+                               other.why_shared(client))
             risk = next((condition for applies, condition in self.at_risk if applies(lease)), None)
             believers[client] = Belief(client, own.began if own and own.ends > now else now, now, ends, by, risk)
             self.acknowledgements += 1
 
-    def refused(self, lease: str, client: int, by: str, excuse: Condition | None = None) -> None:
+    def acknowledged_again(self, lease: str, client: int, ends: float, by: str, kept_until: float) -> None:
+        """In an answer that the client could have taken instead of the first. A frozen frontend may have decided it long
+        ago, so a rival counts only if it came before `kept_until`, when the client could first have given the lease up."""
         with self.lock:
-            self.note(lease, f"{by} refuses it to client {client}")
-            own = self.beliefs[lease].pop(client, None)
+            for other in self.beliefs[lease].values():
+                if other.client != client and other.began < kept_until and min(ends, other.ends) > time.time():
+                    self.note(lease, f"{by} gives it to client {client} in a later answer")
+                    self.judge(lease, f"P1: a later answer gives {lease} to client {client} while client {other.client} has it",
+                               other.why_shared(client))
+
+    def refused(self, lease: str, client: int, by: str, excuse: Condition | None = None, is_kept: bool = False) -> None:
+        """With `is_kept`, the answer has neither renewed nor ended the lease, so the client goes on believing in it."""
+        with self.lock:
+            self.note(lease, f"{by} {'leaves it out of a reply' if is_kept else 'refuses it'} to client {client}")
+            own = self.beliefs[lease].get(client) if is_kept else self.beliefs[lease].pop(client, None)
             if own and own.ends > time.time() + LATE_SECONDS:
                 self.judge(lease, f"P3: {by} refuses to renew {lease} of client {client}", excuse or self.why_lost(lease, own))
 
@@ -78,6 +92,11 @@ class Ledger:
         taken = (condition for address, (heir, condition) in self.reserved.items()
                  if (lease == address) != (belief.client == heir) and "/" not in lease)
         return belief.may_be_lost or next(taken, None)
+
+    def may_be_unknown(self, lease: str, client: int) -> bool:
+        with self.lock:
+            own = self.beliefs[lease].get(client)
+            return bool(own and self.why_lost(lease, own))
 
     def given_up(self, lease: str, client: int, how: str) -> None:
         with self.lock:

@@ -11,7 +11,7 @@ from lab.dns.devices import ENCODED, FQDN4, FQDN6, SERVER_UPDATES, SUBNET_SELECT
 from lab.dns.records import wire_name
 from lab.packets import bootrequest, packed
 
-TYPES4 = {"SOLICIT": 1, "REQUEST": 3, "RENEW": 3, "DECLINE": 4, "RELEASE": 7}
+TYPES4 = {"SOLICIT": 1, "REQUEST": 3, "RENEW": 3, "REBIND": 3, "DECLINE": 4, "RELEASE": 7}
 KINDS4 = {2: "offer", 5: "ack", 6: "nak"}
 LEASE_TIME, RELAY_INFORMATION, CIRCUIT_ID = 51, 82, 1
 ELAPSED_TIME, INTERFACE_ID = 8, 18
@@ -38,7 +38,8 @@ class Identity:
 
 @dataclasses.dataclass(frozen=True)
 class Message:
-    """`kind` has DHCPv6's name in both families. A prefix among the `leases` has its length."""
+    """`kind` has DHCPv6's name in both families. A client that has restarted sends REBIND (RFC 8415 §18.2.12), which in
+    DHCPv4 stands for INIT-REBOOT (RFC 2131 §4.3.2). A prefix among the `leases` has its length."""
     kind: str
     transaction: int
     leases: tuple[str, ...]
@@ -53,6 +54,7 @@ class Answer:
     transaction: int
     lifetimes: dict[str, int]  # without the leases that it ends
     server_id: bytes = b""
+    ended: tuple[str, ...] = ()  # in DHCPv6, by a lifetime of 0
 
 
 def encode4(client: Identity, message: Message, waited: float, relay: str) -> bytes:
@@ -61,7 +63,7 @@ def encode4(client: Identity, message: Message, waited: float, relay: str) -> by
                (FQDN4, bytes([SERVER_UPDATES | ENCODED, 0, 0]) + wire_name(f"{message.name}."))]
     if message.leases and not names_own:
         options.append((dhcp.REQUESTED, packed(message.leases[0])))
-    if message.kind not in ("SOLICIT", "RENEW"):
+    if message.kind not in ("SOLICIT", "RENEW", "REBIND"):
         options.append((dhcp.SERVER_ID, message.server_id))
     if client.line:
         options.append((RELAY_INFORMATION, bytes([CIRCUIT_ID, len(client.line)]) + client.line.encode()))
@@ -73,7 +75,7 @@ def encode6(client: Identity, message: Message, waited: float) -> bytes:
     inner = (bytes([TYPES[message.kind]]) + message.transaction.to_bytes(3, "big") + option(CLIENT_ID, client.duid) +
              option(ELAPSED_TIME, struct.pack("!H", min(int(waited * 100), 0xffff))) +
              option(FQDN6, bytes([SERVER_UPDATES]) + wire_name(f"{message.name}.")))
-    if message.kind != "SOLICIT":
+    if message.kind not in ("SOLICIT", "REBIND"):
         inner += option(SERVER_ID, SERVER_DUID_OCTETS)
     for code in (IA_NA, IA_PD):
         named = b"".join(leased(one, 0, 0) for one in message.leases if ("/" in one) == (code == IA_PD))
@@ -96,4 +98,5 @@ def decode6(wire: bytes) -> Answer:
     leases = [read_lease(kind, value) for (association, wanted), kind in LEASE_KINDS.items()
               for code, value in options_of(options.get(association, b"")[12:]) if code == wanted]
     return Answer("offer" if inner[0] == TYPES["ADVERTISE"] else "ack", int.from_bytes(options[CLIENT_ID][-4:], "big"),
-                  int.from_bytes(inner[1:4], "big"), {lease: valid for lease, _, valid, _ in leases if valid})
+                  int.from_bytes(inner[1:4], "big"), {lease: valid for lease, _, valid, _ in leases if valid},
+                  options.get(SERVER_ID, b""), tuple(lease for lease, _, valid, _ in leases if not valid))

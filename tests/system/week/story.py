@@ -142,6 +142,8 @@ class Story:
                 self.tell("the operator acknowledges the incomplete repair")
                 self.site.admin("failover acknowledge")
                 self.audit.forget_what_was_lost(conditions.NO_EVENTS_OF_LOSS)
+                if self.killed:
+                    self.audit.excuse_half_removed_names()
                 self.may_be_incomplete = False
             if time.time() > deadline:
                 reasons = {name: status.get("health-reason", "no answer") for name, status in ill.items()}
@@ -170,8 +172,9 @@ class Story:
             if time.time() > deadline and audits >= AUDITS_MIN:
                 first = sorted(lasting)[:DIFFERENCES_SHOWN]
                 texts = "; ".join(text for _, text in first)
-                self.tell(f"dns_status has {self.audit.dns_status(first[0][0])}")
-                raise Violation(f"{len(lasting)} differences have lasted {AGREEMENT_SECONDS} s: {texts}", first[0][0])
+                if lease := first[0][0]:
+                    self.tell(f"for {lease}, dns_status has {self.audit.dns_status(lease)}")
+                raise Violation(f"{len(lasting)} differences have lasted {AGREEMENT_SECONDS} s: {texts}", lease)
             self.pass_time(1)
             lasting &= self.audit.differences()
             audits += 1
@@ -204,4 +207,5 @@ class Story:
     def short_timeline(self, lease: str = "") -> str:
         with self.ledger.lock:
             lines = [*self.timeline[-TIMELINE_LINES:], *self.ledger.history[lease], *self.ledger.history[f"events of {lease}"]]
-        return "\n".join(f"{when - self.began:7.1f} s  {text}" for when, text in sorted(lines))
+        return "\n".join(f"{time.strftime('%T', time.localtime(when))} {when - self.began:7.1f} s  {text}"
+                         for when, text in sorted(lines))

@@ -6,10 +6,11 @@ from unittest import mock
 
 from lab.cases import case
 from lab.claims import expect
+from lab.dns.records import Record, reverse_name
 from lab.process import text_of
 from lab.programs import ROOT
 from week import conditions
-from week.audit import ASSIGNED, Names, Row, Subscriber, repair_state
+from week.audit import ASSIGNED, Audit, Names, Row, Subscriber, repair_state
 from week.ledger import Ledger
 from week.schedule import play_week
 from week.story import ALARM_SECONDS, Story, Violation
@@ -109,6 +110,23 @@ def test_a_wrong_name_counts_once_it_has_outlasted_a_renewal() -> None:
     table["corrected"] = Row(1, ASSIGNED, now + 3600, "new", 1, True)
     names.compare({(lease, 1): ("new", now - 1 if lease == "not renewed" else now + 600) for lease in table}, table)
     expect([lease for lease, _ in ledger.violations] == ["ignored"], f"the violations are {ledger.violations}")
+
+
+@case()
+def test_a_dhcid_must_come_and_go_with_its_name() -> None:
+    site, zones = mock.Mock(), {Record("half removed", "DHCID", "x", 60)}
+    site.dns.records.return_value = zones
+    audit = Audit(site, Ledger(), mock.Mock())
+    audit.added_before_loss.add("192.0.2.3")
+    audit.excuse_half_removed_names()
+    names = {"192.0.2.1": "guarded", "192.0.2.2": "bare", "192.0.2.3": "excused orphan"}
+    for lease, name in names.items():
+        zones |= {Record(name, "A", lease, 60), Record(reverse_name(lease), "PTR", name, 60)}
+    zones |= {Record(name, "DHCID", "x", 60) for name in ("guarded", reverse_name("192.0.2.1"), "excused orphan", "ended")}
+    table = {lease: Row(1, ASSIGNED, time.time() + 3600, names[lease], 1, True) for lease in ("192.0.2.1", "192.0.2.2")}
+    found = sorted(text for _, text in audit.of_zones(table))
+    expect(found == ["P9: 2.2.0.192.in-addr.arpa has no DHCID", "P9: a DHCID is left at ended", "P9: bare has no DHCID"],
+           f"the differences are {found}")
 
 
 @case()
