@@ -61,6 +61,16 @@ printer,lan,0,192.0.2.20,,${A},,0,Büro – 2€\n,lan,0,192.0.2.21,,${B},,0,hal
     ",",
     "\t",
   ),
+  Markdown: CLEAN.replaceAll(",", " | ").replace(A, "`$&`").replace(B, "**`$&`**"),
+  "cells padded with NUL": CLEAN.replace(/printer|hall/g, "$&\0"),
+  "PowerShell's table with full cells": `IPAddress  ClientId          Name    Type Description
+---------  --------          ----    ---- -----------
+192.0.2.20 ${A} printer Both Büro – 2€
+192.0.2.21 ${B}         Both hall`,
+  "NetBox's interfaces": `Name,MAC Address,IP Addresses,Device,Description
+${BODY.replace(/^./gm, "eth0,$&")}`,
+  "Infoblox's host addresses": `header-hostaddress,mac_address,address*,parent*,comment
+${BODY.replace(/^./gm, "hostaddress,$&")}`,
   "a pfSense backup": `<?xml version="1.0"?><pfsense><dhcpd><lan>
 <staticmap><mac>${A}</mac><cid></cid><ipaddr>192.0.2.20</ipaddr><hostname>printer</hostname>
 <descr><![CDATA[B&#xFC;ro – 2€]]></descr></staticmap>
@@ -127,6 +137,78 @@ test("what is left out or moved gets a note", () => {
     entries.map(({ reservation }) => reservation.comment),
     ["Kim's PC: old"],
   );
+});
+
+const FIRST = { "hw-address": A, "ip-address": "192.0.2.20" };
+
+test("leases and disabled reservations are left out, however many come first", () => {
+  for (const [heading, kept, other] of [
+    ["Expiration du bail", "Réservation (inactive)", "04/03/2026 09:00:00"],
+    ["", "Reserved", "Dynamic"],
+    ["disabled", "False", "True"],
+    ["ignore", "0", "1"],
+    ["use_fixedip", "WAHR", "FALSCH"],
+  ]) {
+    const others = `${B},192.0.2.21,${other}\n`.repeat(60);
+    const text = `MAC,IP,${heading}\n${others}${A},192.0.2.20,${kept}`;
+    assert.deepEqual(reservationsIn(text), [FIRST], heading);
+    assert.equal(read(text).notes.length, 60);
+  }
+});
+
+test("RouterOS's printed table has flags and empty cells", () => {
+  const text = `Flags: X - disabled, D - dynamic
+ #   ADDRESS     MAC-ADDRESS       HOST-NAME SERVER
+ 0   192.0.2.20  ${A}           lan
+ 1 D 192.0.2.21  ${B} phone     lan
+ 2 X 192.0.2.22  ${B} old       lan`;
+  assert.deepEqual(reservationsIn(text), [FIRST]);
+});
+
+test("RouterOS's export yields only its enabled leases", () => {
+  const text = String.raw`/ip dhcp-server lease
+add address=192.0.2.20 client-id=1:${A} comment="B\C3\BCro \"address=2\"" mac-address=\
+    ${A} server=lan
+add address=192.0.2.21 disabled=yes mac-address=${B}
+/ip dhcp-server lease add block-access=yes mac-address=${B}
+/ip arp
+add address=192.0.2.22 mac-address=${B}`;
+  assert.deepEqual(reservationsIn(text), [{ ...FIRST, comment: 'Büro "address=2"' }]);
+  assert.deepEqual(
+    read(text).notes.map(({ row }) => row),
+    [4, 5],
+  );
+});
+
+test("an IPv6 address with its link's length is no prefix", () => {
+  assert.deepEqual(
+    reservationsIn(`DUID,IP\n${DUID},2001:db8::5/64 2001:db8::6/128 2001:db8:1::/64`),
+    [{ duid: DUID, "ip-addresses": ["2001:db8::5", "2001:db8::6"], prefixes: ["2001:db8:1::/64"] }],
+  );
+});
+
+test("doubtful cells get a note", () => {
+  const noteOn = (text: string) => read(text).notes[0]?.text ?? "";
+  assert.match(noteOn(CLEAN.replace(A, "00:00:00:00:00:00")), /placeholder/);
+  assert.match(noteOn(CLEAN.replace(A, "FF-FF-FF-FF-FF-FF")), /placeholder/);
+  assert.match(noteOn(CLEAN.replace("printer", "prin...")), /not a valid host name/);
+  assert.match(noteOn(`MAC,IP,BMC MAC\n${A},192.0.2.20,${B}`), /column C is left out/);
+  assert.match(noteOn(CLEAN.replace("hall", "a, b")), /more cells/);
+  assert.match(noteOn(CLEAN.replaceAll("\n", ",\n").replace("hall", "a, b")), /more cells/);
+});
+
+test("a gateway is not taken for the device's address", () => {
+  assert.match(read(`MAC,Gateway\n${A},192.0.2.1`).errors[0]?.text ?? "", /address is missing/);
+});
+
+test("pfSense's entities become letters", () => {
+  const [, row] = rowsIn("<dhcpd><staticmap><descr>&Eacute;&uuml;&amp;uuml;</descr></staticmap>");
+  assert.equal(row?.cells.at(-1), "Éü&uuml;");
+});
+
+test("a file that is not one table is refused with advice", () => {
+  assert.throws(() => read(`dhcp-host=${A},192.0.2.20`), /leasehold-admin convert/);
+  assert.throws(() => read("header-network,address*\nheader-fixedaddress,ip_address*"), /Row 2/);
 });
 
 test("a workbook is refused with advice", () => {

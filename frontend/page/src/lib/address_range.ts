@@ -19,7 +19,8 @@ function canonical6(text: string): string | undefined {
   }
 }
 
-function addressIn(text: string, family: Family): bigint | undefined {
+/** People add leading zeros so that a column sorts well. They never mean octal. */
+export function addressIn(text: string, family: Family): bigint | undefined {
   if (family === 4) {
     const octets = text.split(".").map(Number);
     if (!/^\d+(\.\d+){3}$/.test(text) || octets.some((octet) => octet > 255)) return undefined;

@@ -1,19 +1,16 @@
 // The value of a keyword as the text of its field, and back.
 
 import type { Keyword } from "../api/settings";
+import { listCell, listIn } from "./csv";
 import { FieldError } from "./field_errors";
 import { lifetimeIn, lifetimeText } from "./lifetime";
 
 export const takesUnits = ({ name }: Keyword) => /-(lifetime|timer|period)$/.test(name);
 
-export const listIn = (text: string) =>
-  text
-    .split(",")
-    .map((item) => item.trim())
-    .filter(Boolean);
+export { listIn };
 
 export function keywordText(keyword: Keyword, value: unknown): string {
-  const text = Array.isArray(value) ? value.join(", ") : `${value ?? ""}`;
+  const text = Array.isArray(value) ? listCell(value) : `${value ?? ""}`;
   return takesUnits(keyword) && /^\d+$/.test(text) ? lifetimeText(Number(text)) : text;
 }
 

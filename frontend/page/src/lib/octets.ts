@@ -2,6 +2,7 @@
 //
 //   sub-options = *(code length value)      RFC 2132 §8.4; code and length have one octet each
 
+import { addressIn } from "./address_range";
 import { FieldError } from "./field_errors";
 
 export const OCTET_TYPES = {
@@ -44,10 +45,7 @@ function numberAsHex(text: string, bits: number): string | undefined {
     .padStart(bits / 4, "0");
 }
 
-export function isAddress(text: string): boolean {
-  const parts = text.split(".");
-  return parts.length === 4 && parts.every((part) => numberAsHex(part, 8));
-}
+export const isAddress = (text: string) => addressIn(text, 4) !== undefined;
 
 /** A wrong value is reported at `field`. */
 export function valueAsHex(type: OctetType, text: string, field: string): string {

@@ -1,28 +1,37 @@
 // Reads addresses and identifiers as people write them in a spreadsheet's cells.
 
-/** Removes padding, invisible characters, and the two ways to mark a number as text. */
+import { addressIn, addressText, prefixIn } from "../address_range";
+
+/** Removes padding, invisible characters, Markdown, and the two ways to mark a number as text. */
 export function plain(cell: string): string {
   return cell
     .normalize("NFKC")
-    .replace(/\p{Cf}/gu, "")
+    .replace(/[\p{Cf}\0]/gu, "")
     .replace(/[\p{Pd}\u2212]/gu, "-")
     .trim()
+    .replace(/^(\*\*|)(`?)([^`*]+)\2\1$/, "$3")
     .replace(/^="(.*)"$|^'([^']*)$/, "$1$2");
 }
 
-function addressIn(word: string): string | undefined {
-  const v4 = /^(\d{1,3}(?:\.\d{1,3}){3})(?:\/\d\d?)?$/.exec(word)?.[1];
-  // People add leading zeros so that a column sorts well. They never mean octal.
-  const parts = v4?.split(".").map(Number);
-  if (parts) return parts.every((part) => part < 256) ? parts.join(".") : undefined;
+function addressOrPrefixIn(word: string): string | undefined {
+  const v4 = addressIn(word.replace(/\/\d\d?$/, ""), 4);
+  if (v4 !== undefined) return addressText(v4, 4);
   const v6 = word.replace(/^\[(.*)\]$/, "$1").toLowerCase();
-  const isWhole = v6.includes("::") || (v6.split(":").length === 8 && /\w{3}/.test(v6));
-  return isWhole && /^[\da-f:.]+(\/\d+)?$/.test(v6) ? v6 : undefined;
+  // Eight pairs of digits are a hardware address.
+  if (!/::|:\w{3}|\w{3}:/.test(v6)) return undefined;
+  return (prefixIn(v6, 6) ?? addressIn(v6, 6)) === undefined ? undefined : v6;
+}
+
+/** Inventories write an interface's address as 2001:db8::5/64, which is no prefix to delegate. */
+export function withoutLinkLength(text: string): string {
+  const [address = "", length] = text.split("/");
+  const isHost = Number(length) >= 64 && prefixIn(text, 6)?.first !== addressIn(address, 6);
+  return isHost || length === "128" ? address : text;
 }
 
 /** The addresses and prefixes in a cell, or undefined if it has anything else. */
 export function addressesIn(cell: string): string[] | undefined {
-  const addresses = (plain(cell).match(/[^\s,;]+/g) ?? []).map(addressIn);
+  const addresses = (plain(cell).match(/[^\s,;]+/g) ?? []).map(addressOrPrefixIn);
   return addresses.every((one) => one !== undefined) ? addresses : undefined;
 }
 
@@ -59,4 +68,7 @@ export function isIdentifier(cell: string): boolean {
   return (octetsIn(cell)?.length ?? 0) >= 6 && !isAddress(cell) && !isTime;
 }
 
-export const isHostname = (text: string) => /^[\w.-]{1,253}$/.test(text);
+export const isValue = (cell: string) => isAddress(cell) || isIdentifier(cell);
+
+/** Consoles end a name with dots when they have cut it short. */
+export const isHostname = (text: string) => /^[\w.-]{1,253}$/.test(text) && !text.includes("..");

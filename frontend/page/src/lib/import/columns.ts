@@ -1,6 +1,14 @@
 // Finds a table's header, and guesses what each column means from its heading and its cells.
 
-import { isAddress, isDestroyed, isHostname, isIdentifier, octetsIn, plain } from "./cells";
+import {
+  isAddress,
+  isDestroyed,
+  isHostname,
+  isIdentifier,
+  isValue,
+  octetsIn,
+  plain,
+} from "./cells";
 import type { Row } from "./rows";
 
 export const MEANINGS = {
@@ -19,6 +27,8 @@ export const MEANINGS = {
   "identifier-type": "Type of the identifier",
   family: "Family (IPv4 or IPv6)",
   state: "Lease or reservation",
+  enabled: "Enabled (yes or no)",
+  disabled: "Disabled (yes or no)",
 };
 export type Meaning = keyof typeof MEANINGS;
 
@@ -45,6 +55,7 @@ export interface Sheet {
 
 const COLUMNS_MAX = 100;
 const SAMPLES_MAX = 50;
+const INTERFACE = /^(eth|en[ops]|wlan|bond|\w*ethernet)\d/i;
 
 /** Patterns for headings in lower case, without accents and punctuation. The first match wins. */
 const HEADINGS: [Meaning, RegExp][] = [
@@ -52,6 +63,8 @@ const HEADINGS: [Meaning, RegExp][] = [
   ["identifier-type", /^identifiertype$/],
   ["family", /^family$/],
   ["state", /^(addressstate|leaseexpiration|leaseablauf.*)$/],
+  ["enabled", /^(enabled?|usefixedip|configurefordhcp)$/],
+  ["disabled", /^(disabled?|ignore)$/],
   ["subnet-id", /^(dhcp[46])?subnetid$/],
   ["client-classes", /^(client|dhcp)class(es)?$|^classes$/],
   ["comment", /descr|comment|^notes?$|remark|beschreibung|kommentar|bemerkung/],
@@ -64,7 +77,7 @@ const HEADINGS: [Meaning, RegExp][] = [
   ["address", /(adresse|direccion|client)ip|^(delegated)?prefix(es)?$/],
   ["hostname", /hostname|^(host|fqdn|dnsname)$/],
   ["hostname", /^(device|computer|client|machine|reservation|gerate|rechner)?name$/],
-  ["hostname", /^(device|computer|machine|gerat|nom|nome|nombre|nomdhote|naam)$/],
+  ["hostname", /^(device|computer|machine|gerat|nom|nome|nombre|nomdhote|naam|parent)$/],
 ];
 
 const keyOf = (heading: string) =>
@@ -75,8 +88,7 @@ const keyOf = (heading: string) =>
 const isHeading = (cell: string) => HEADINGS.some(([, pattern]) => pattern.test(keyOf(cell)));
 const filled = ({ cells }: Row) => cells.filter((cell) => cell.trim());
 
-export const hasValues = ({ cells }: Row) =>
-  cells.some((cell) => isAddress(cell) || isIdentifier(cell));
+export const hasValues = ({ cells }: Row) => cells.some(isValue);
 
 function headerOf(rows: Row[]): Row | undefined {
   const first = rows.findIndex(({ cells }) =>
@@ -96,6 +108,10 @@ function headerOf(rows: Row[]): Row | undefined {
 function fits({ heading, samples }: Column, meaning: Meaning): boolean {
   if (meaning === "subnet-id") return !samples.some(isAddress);
   if (meaning === "hw-address") return !samples.every(isAddress);
+  // NetBox's list of interfaces has the host's name under "Device".
+  if (meaning === "hostname" && keyOf(heading) === "name") {
+    return 2 * samples.filter((cell) => INTERFACE.test(cell)).length <= samples.length;
+  }
   if (meaning !== "address") return true;
   if (keyOf(heading).includes("prefix")) return samples.some((cell) => /:.*\//.test(cell));
   return samples.some(isAddress) || (/ip/i.test(heading) && !samples.every(isIdentifier));
@@ -131,7 +147,8 @@ function matchCells(columns: Column[]): void {
     const hardware = mostly((cell) => isIdentifier(cell) && octetsIn(cell)?.length === 6);
     assign("identifier", hardware.length > 0 ? hardware : mostly(isIdentifier));
   }
-  if (lacks("address")) assign("address", mostly(isAddress));
+  const isOwn = ({ heading }: Column) => !/scope|gateway|mask|^subnet/.test(keyOf(heading));
+  if (lacks("address")) assign("address", mostly(isAddress).filter(isOwn));
   if (columns.some(({ heading }) => heading)) return;
   const isText = (cell: string) => /\p{L}/u.test(cell) && !isAddress(cell) && !isIdentifier(cell);
   const isName = (cell: string) => isText(cell) && isHostname(plain(cell));
@@ -143,7 +160,26 @@ function matchCells(columns: Column[]): void {
   for (const column of mostly(isText)) column.meaning = "comment";
 }
 
+export const saysReserved = (cell: string) => /r[eé]serv|static|fixed/i.test(cell);
+
+/** Finds the column that tells leases from reservations. Either kind may begin far down. */
+function matchState(columns: Column[], rows: Row[]): void {
+  if (columns.some(({ meaning }) => meaning === "state")) return;
+  const state = columns.find(({ index, meaning }) => {
+    if (meaning) return false;
+    const texts = rows.map(({ cells }) => cells[index]?.trim() ?? "");
+    const hasMark = texts.some((text) => /^dynamic$|^r\S+ \((in)?a[ck]tiv.?\)$/i.test(text));
+    return hasMark && texts.some(saysReserved);
+  });
+  if (state) state.meaning = "state";
+}
+
+/** Throws for Infoblox's export of several kinds of object, which each have their own columns. */
 export function sheetOf(all: Row[]): Sheet {
+  const [, second] = all.filter(({ cells }) => /^header-[a-z\d]+$/i.test(cells[0] ?? ""));
+  if (second && !hasValues(second)) {
+    throw new Error(`Row ${second.number} is a second header. Export one kind of object at a time`);
+  }
   const header = headerOf(all);
   const rows = all.filter(({ number }) => !header || number > header.number);
   const width = rows.reduce((most, { cells }) => Math.max(most, cells.length), 0);
@@ -154,6 +190,7 @@ export function sheetOf(all: Row[]): Sheet {
     return { index, heading, samples: samples.slice(0, SAMPLES_MAX), meaning: "" };
   }).filter(({ samples }) => samples.length > 0);
   matchHeadings(columns);
+  matchState(columns, rows);
   matchCells(columns);
   return { header, rows, columns };
 }

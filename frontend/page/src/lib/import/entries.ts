@@ -9,8 +9,8 @@ import {
   type Reservation,
 } from "../../api/types";
 import { listIn, unguarded } from "../csv";
-import { addressesIn, isDestroyed, isHostname, octetsIn, plain } from "./cells";
-import { hasValues, type Meaning, type Sheet } from "./columns";
+import { addressesIn, isDestroyed, isHostname, octetsIn, plain, withoutLinkLength } from "./cells";
+import { columnLetters, hasValues, type Meaning, type Sheet, saysReserved } from "./columns";
 import type { Row } from "./rows";
 
 export interface Entry {
@@ -27,7 +27,7 @@ export interface RowRemark {
 export interface Reading {
   entries: Entry[];
   errors: RowRemark[];
-  /** What was left out or moved. */
+  /** They tell which rows and cells were left out or moved. */
   notes: RowRemark[];
 }
 
@@ -41,6 +41,10 @@ const IDENTIFYING: Record<Family, (IdentifierType | "identifier")[]> = {
 
 /** Ethernet, EUI-64 and InfiniBand. Any other length is far more likely a typing mistake. */
 const HARDWARE_LENGTHS = [6, 8, 20];
+
+/** Excel translates TRUE and FALSE when it saves a table. */
+const YES = /^(1|x|y|yes|on|true|ja|wahr|oui|vrai|verdadero|disabled)$/i;
+const NO = /^(0|n|no|off|false|nein|falsch|non|faux|falso|disabled)$/i;
 
 function refuse(expected: string, cell: string): never {
   throw new Error(`expected ${expected}, got “${cell.trim().slice(0, 100)}”`);
@@ -105,9 +109,10 @@ function familiesIn(cells: Cells, addresses: string[], usual: Family): Family[] 
   return [digit === "4" ? 4 : 6];
 }
 
-function entriesIn(row: number, cells: Cells, usual: Family): Entry[] {
+function entriesIn(row: number, cells: Cells, usual: Family, isExact: boolean): Entry[] {
   const { address = "" } = cells;
-  const addresses = addressesIn(address) ?? refuse("an IP address", address);
+  const written = addressesIn(address) ?? refuse("an IP address", address);
+  const addresses = isExact ? written : written.map(withoutLinkLength);
   return familiesIn(cells, addresses, usual).map((family) => {
     const keys = Object.entries({
       ...identifierIn(cells, family),
@@ -125,7 +130,7 @@ function cellsOf({ columns }: Sheet, row: Row, isExact: boolean): Cells {
   const cells: Cells = {};
   for (const { index, meaning } of columns) {
     const cell = unguarded(row.cells[index] ?? "");
-    const tidy = meaning === "comment" ? cell.trim() : plain(cell);
+    const tidy = meaning === "comment" ? cell.replaceAll("\0", "").trim() : plain(cell);
     const isKept =
       isExact && (meaning === "comment" || meaning === "hostname" || meaning === "client-classes");
     const text = isKept ? cell : tidy.replace(/^(-+|#?n\/a|null)$/i, "");
@@ -147,8 +152,36 @@ function reasonToSkip(sheet: Sheet, row: Row, cells: Cells): string | undefined 
     !/(\w+[.:-]){3}|[\da-f]{8}/i.test(device + (cells.address ?? ""));
   const isFree = Object.keys(cells).join() === "address" && addressesIn(cells.address ?? "");
   if (isTitle || isFree) return "no device is named";
-  if (cells.state && !/r[eé]serv/i.test(cells.state)) return "leases are not reservations";
-  return undefined;
+  // Infoblox holds an address back by giving it a hardware address of zeros.
+  const isPlaceholder = /^(0{12}|f{12})$/.test(octetsIn(device)?.join("") ?? "");
+  if (isPlaceholder && !cells["identifier-type"]) return "the hardware address is a placeholder";
+  // RouterOS prints flags after a row's number: D is dynamic, X disabled, and B blocked.
+  const isNumbered = sheet.header?.cells[0] === "#";
+  const flags = (isNumbered && /^\d+ ([XRDB ]+)$/.exec(row.cells[0] ?? "")?.[1]) || "";
+  const isLease = flags.includes("D") || (cells.state && !saysReserved(cells.state));
+  if (isLease) return "leases are not reservations";
+  const isOff =
+    /[XB]/.test(flags) || YES.test(cells.disabled ?? "") || NO.test(cells.enabled ?? "");
+  return isOff ? "the reservation is disabled or blocked" : undefined;
+}
+
+/** Notes on cells that the user probably expects to be imported. */
+function lossesIn({ header, rows, columns }: Sheet): RowRemark[] {
+  const width = header?.cells.length ?? Infinity;
+  const unused = columns.filter(({ meaning, isChosen }) => !meaning && !isChosen);
+  // Windows' console does not quote commas, and the last cell that they push out may be empty.
+  const isWidthKnown =
+    rows.some(({ cells }) => cells.length === width) && columns.every(({ index }) => index < width);
+  return rows.flatMap(({ number, cells }) => {
+    const filled = unused.map(({ index }) => index).filter((index) => cells[index]?.trim());
+    const texts = filled
+      .filter((index) => /^(\w\w[:-]){5}\w\w$/.test(plain(cells[index] ?? "")))
+      .map((index) => `the hardware address in column ${columnLetters(index)} is left out`);
+    if (filled.some((index) => index >= width) || (isWidthKnown && cells.length > width)) {
+      texts.push("there are more cells than headings, so a text may be cut at a separator");
+    }
+    return texts.map((text) => ({ row: number, text }));
+  });
 }
 
 export function namesDevices({ columns }: Sheet): boolean {
@@ -157,12 +190,9 @@ export function namesDevices({ columns }: Sheet): boolean {
 
 /** A row that shows its family neither by an address nor in a column belongs to `usual`. */
 export function readSheet(sheet: Sheet, usual: Family, served: Family[]): Reading {
-  const reading: Reading = { entries: [], errors: [], notes: [] };
+  const reading: Reading = { entries: [], errors: [], notes: lossesIn(sheet) };
   // The page's own CSV has the stored texts, which must come back exactly as they are.
   const isExact = sheet.columns.some(({ meaning }) => meaning === "identifier-type");
-  const spilled = sheet.columns.filter(
-    ({ index, meaning }) => !meaning && index >= (sheet.header?.cells.length ?? Infinity),
-  );
   for (const row of sheet.rows) {
     const note = (text: string) => reading.notes.push({ row: row.number, text });
     const cells = cellsOf(sheet, row, isExact);
@@ -171,16 +201,13 @@ export function readSheet(sheet: Sheet, usual: Family, served: Family[]): Readin
       note(`left out, because ${reason}`);
       continue;
     }
-    if (spilled.some(({ index }) => row.cells[index]?.trim())) {
-      note("the cells beyond the last heading are left out");
-    }
     if (!isExact && cells.hostname && !isHostname(cells.hostname)) {
       note("the name is not a valid host name, so it goes into the comment");
       cells.comment = [cells.hostname, cells.comment].filter(Boolean).join(": ");
       cells.hostname = undefined;
     }
     try {
-      for (const entry of entriesIn(row.number, cells, usual)) {
+      for (const entry of entriesIn(row.number, cells, usual, isExact)) {
         if (served.includes(entry.family)) reading.entries.push(entry);
         else note(`IPv${entry.family} is left out, because this frontend does not serve it`);
       }

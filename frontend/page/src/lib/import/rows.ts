@@ -1,7 +1,8 @@
 // Turns a file or a pasted text into rows of cells, whatever its encoding and separator.
 
 import Papa from "papaparse";
-import { isAddress, isIdentifier } from "./cells";
+import { isAddress, isIdentifier, isValue } from "./cells";
+import { routerOsLeasesIn } from "./router_os";
 import { staticMappingsIn } from "./static_mappings";
 
 export interface Row {
@@ -46,6 +47,25 @@ function parse(text: string, delimiter: string): Papa.ParseResult<string[]> {
   return Papa.parse<string[]>(even, { delimiter, newline: "\n" });
 }
 
+/**
+ * Cuts a console's table where its headings begin, because a full cell is only one space from the
+ * next. Returns undefined unless all rows fit.
+ */
+function splitUnderHeadings(text: string): string[][] | undefined {
+  const lines = text.split(/\r\n?|\n/);
+  const isData = (line: string) => line.split(" ").some(isValue);
+  const above = lines.slice(0, Math.max(lines.findIndex(isData), 0));
+  // PowerShell rules its headings, and RouterOS writes them in capitals.
+  const guide = above.findLast((line) => /^ *(-+ +-[- ]*|# +[A-Z][^a-z]+)$/.test(line));
+  if (!guide) return undefined;
+  const starts = [...guide.matchAll(/\S+/g)].slice(1).map(({ index }) => index);
+  const fits = (line: string) => starts.every((start) => (line[start - 1] ?? " ") === " ");
+  if (lines.some((line) => !fits(line) && isData(line))) return undefined;
+  return lines.map((line) =>
+    fits(line) ? [0, ...starts].map((start, at) => line.slice(start, starts[at]).trim()) : [line],
+  );
+}
+
 /** Splits at runs of spaces. Where the columns are aligned, a gap is an empty cell. */
 function splitAligned(text: string): string[][] {
   const lines = text.split(/\r\n?|\n/).map((line) => [...line.matchAll(/\S+(?: \S+)*/g)]);
@@ -86,7 +106,7 @@ function split(text: string): string[][] {
   const ofAligned = scoreOf(splitAligned(sample));
   // Tables with separators have spaces too, so spaces must do much better.
   if (Math.max(ofWords, ofAligned) > 2 * best && !/(^|\t)"/m.test(sample)) {
-    return ofAligned >= ofWords ? splitAligned(text) : splitWords(text);
+    return splitUnderHeadings(text) ?? (ofAligned >= ofWords ? splitAligned : splitWords)(text);
   }
   const separator = SEPARATORS.find((each, at) => scores[at] === best && sample.includes(each));
   return splitAt(text, separator ?? ",");
@@ -95,6 +115,10 @@ function split(text: string): string[][] {
 /** Leaves out empty rows and ruled lines. Throws if the text is not a table. */
 export function rowsIn(text: string): Row[] {
   if (/^\s*<(\?xml|pfsense|opnsense|dhcpd)/.test(text)) return staticMappingsIn(text);
+  if (/^\/ip[ /]dhcp-server[ /]lease\s+add /m.test(text)) return routerOsLeasesIn(text);
+  if (/^dhcp-host=|^[ \t]*hardware ethernet \S+;/m.test(text)) {
+    throw new Error("This is a configuration of dnsmasq or dhcpd. Use leasehold-admin convert");
+  }
   return split(text.replace(/^\ufeff+/, ""))
     .map((cells, index) => ({ number: index + 1, cells }))
     .filter(({ cells }) => cells.some((cell) => /[\p{L}\p{N}]/u.test(cell)));
