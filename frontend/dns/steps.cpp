@@ -11,6 +11,8 @@ bool checks(ConflictMode mode) {
     return mode == ConflictMode::CheckWithDhcid || mode == ConflictMode::CheckExistsWithDhcid;
 }
 
+bool writes_dhcid(ConflictMode mode) { return mode != ConflictMode::NoCheckWithoutDhcid; }
+
 DnsType address_type_of(const DnsRecord& record) {
     return record.id.address.is_v4() ? DnsType::A : DnsType::Aaaa;
 }
@@ -46,6 +48,15 @@ class UpdateWriter {
     void require_ownership() {
         if (record_.mode == ConflictMode::CheckWithDhcid) require(DnsType::Dhcid);
         if (record_.mode == ConflictMode::CheckExistsWithDhcid) require_any(DnsType::Dhcid);
+    }
+
+    /// The answer tells what failed. NXDOMAIN: the name is gone. YXRRSET: it has an address of the
+    /// other family. NXRRSET: it has another owner, or other addresses of this family.
+    void require_sole_address() {
+        require_any(DnsType::Any);
+        require_none(record_.id.address.is_v4() ? DnsType::Aaaa : DnsType::A);
+        require_ownership();
+        require(address_type_of(record_));
     }
 
     void require(const DhcpdGuard& guard) {
@@ -95,12 +106,36 @@ class UpdateWriter {
     DnsUpdate update_;
 };
 
+/// Writes one of the steps that require dhcpd's guard.
+void write_guarded_step(UpdateWriter& update, UpdateStep step, const DnsRecord& record,
+                        const DhcpdGuard& guard) {
+    if (step == UpdateStep::ReplaceGuarded) {
+        update.require_only(guard);
+        update.replace(address_type_of(record));
+    } else if (step == UpdateStep::SwapGuard) {
+        update.require_only(guard);
+        update.remove(guard);
+        if (writes_dhcid(record.mode)) update.add(DnsType::Dhcid);
+    } else if (step == UpdateStep::RemoveGuarded) {
+        update.require(guard);
+        update.remove(address_type_of(record));
+    } else {
+        update.require_unused(guard);
+        update.remove(guard);
+    }
+}
+
 }  // namespace
 
 UpdateStep first_step(const DnsRecord& record, const DhcpdName& dhcpd, bool forward, bool adds) {
     if (forward && dhcpd.guard)
         return adds ? UpdateStep::ReplaceGuarded : UpdateStep::RemoveGuarded;
-    if (!adds) return forward ? UpdateStep::RemoveAddress : UpdateStep::RemovePointer;
+    if (!adds && !forward) return UpdateStep::RemovePointer;
+    // RFC 4703 §5.5 sends two updates. If the keeper stopped between them and its row were lost,
+    // the DHCID would stay, and keep other clients from the name. So one update does both if it
+    // can.
+    if (!adds && writes_dhcid(record.mode)) return UpdateStep::RemoveName;
+    if (!adds) return UpdateStep::RemoveAddress;
     if (forward) return checks(record.mode) ? UpdateStep::AddIfUnused : UpdateStep::Replace;
     // Only the forward update proves that the name is not a static one.
     const bool may_be_static =
@@ -111,7 +146,7 @@ UpdateStep first_step(const DnsRecord& record, const DhcpdName& dhcpd, bool forw
 DnsUpdate update_for(UpdateStep step, const DnsRecord& record, const DhcpdName& dhcpd,
                      const std::string& zone, const std::string& owner) {
     const DnsType address = address_type_of(record);
-    const bool with_dhcid = record.mode != ConflictMode::NoCheckWithoutDhcid;
+    const bool with_dhcid = writes_dhcid(record.mode);
     UpdateWriter update(record, zone, owner);
     switch (step) {
         case UpdateStep::AddIfUnused:
@@ -126,6 +161,11 @@ DnsUpdate update_for(UpdateStep step, const DnsRecord& record, const DhcpdName& 
             update.require_ownership();
             update.replace(address);
             if (with_dhcid) update.replace(DnsType::Dhcid);
+            break;
+        case UpdateStep::RemoveName:
+            update.require_sole_address();
+            update.remove(address);
+            update.remove_all(DnsType::Dhcid);
             break;
         case UpdateStep::RemoveAddress:
         case UpdateStep::RemoveAmongOthers:
@@ -159,21 +199,10 @@ DnsUpdate update_for(UpdateStep step, const DnsRecord& record, const DhcpdName& 
             if (with_dhcid) update.remove_all(DnsType::Dhcid);
             break;
         case UpdateStep::ReplaceGuarded:
-            update.require_only(*dhcpd.guard);
-            update.replace(address);
-            break;
         case UpdateStep::SwapGuard:
-            update.require_only(*dhcpd.guard);
-            update.remove(*dhcpd.guard);
-            if (with_dhcid) update.add(DnsType::Dhcid);
-            break;
         case UpdateStep::RemoveGuarded:
-            update.require(*dhcpd.guard);
-            update.remove(address);
-            break;
         case UpdateStep::RemoveGuard:
-            update.require_unused(*dhcpd.guard);
-            update.remove(*dhcpd.guard);
+            write_guarded_step(update, step, record, *dhcpd.guard);
             break;
     }
     return update.take();
@@ -201,11 +230,15 @@ StepResult after_step(UpdateStep step, ConflictMode mode, DnsCode code) {
             if (code == DnsCode::NxDomain) return {Kind::Next, UpdateStep::AddIfUnused};
             if (code == DnsCode::YxRrset) return {Kind::Alias};
             return {accepted ? Kind::Done : Kind::Conflict};
+        case UpdateStep::RemoveName:
+            if (accepted || code == DnsCode::NxDomain) return {};
+            if (code == DnsCode::NxRrset) return {Kind::Next, UpdateStep::RemoveAmongOthers};
+            return {Kind::Next, UpdateStep::RemoveAddress};
         case UpdateStep::RemoveAddress:
             if (!accepted) return {Kind::Next, UpdateStep::RemoveAmongOthers};
             [[fallthrough]];
         case UpdateStep::RemoveAmongOthers:
-            if (!accepted || mode == ConflictMode::NoCheckWithoutDhcid) return {};
+            if (!accepted || !writes_dhcid(mode)) return {};
             return {Kind::Next, UpdateStep::RemoveDhcid};
         case UpdateStep::KeepStaticPointer:
             return accepted ? StepResult{} : StepResult{Kind::Next, UpdateStep::AddPointer};

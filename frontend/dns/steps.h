@@ -14,6 +14,7 @@ namespace leasehold {
 enum class UpdateStep : std::uint8_t {
     AddIfUnused,    ///< add the address, provided that the name has no records at all
     Replace,        ///< replace the name's addresses of this family, if the mode's check passes
+    RemoveName,     ///< remove the address and the DHCID, provided that no other address is left
     RemoveAddress,  ///< remove the address, provided that it is the name's only one of its family
     RemoveAmongOthers,  ///< remove the address if it is there; the answer does not tell
     RemoveDhcid,        ///< remove the DHCID, provided that the name has no address left

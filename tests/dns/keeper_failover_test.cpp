@@ -110,6 +110,25 @@ TEST_P(KeeperFailover, AKeeperThatStartsAfterwardsChecksTheZones) {
     EXPECT_EQ(events[DnsEvent::Checked], 1U);
 }
 
+TEST_P(KeeperFailover, AKeeperThatDiesDuringARemovalLeavesTheNameFree) {
+    lag();
+    const Lease lost = give(first, 1, kLost);
+    run();
+    for (Frontend& one : frontends) {
+        one.sender.on_send = [&](const std::string&) {
+            one.sender.cut_off = resolve(kLost).empty();
+        };
+    }
+    end(lost);
+    run();
+    ASSERT_EQ(resolve(kLost), "");
+    fail_over();
+    replace_keepers();
+    give(second, 2, kLost);
+    run(seconds(20));
+    EXPECT_EQ(resolve(kLost), second.text());
+}
+
 TEST_P(KeeperFailover, AKeeperThatStartsAfterwardsSendsKeaDhcpDdnsAllNames) {
     zones.reset();
     reload();

@@ -30,10 +30,6 @@ def address_of(record: tuple[str, str, str]) -> str:
     return ".".join(labels) if len(labels) == 4 else str(ipaddress.IPv6Address(int("".join(labels), 16)))
 
 
-def names_with_only_dhcid(zones: set[Record]) -> set[str]:
-    return {one.name for one in zones if one.type == "DHCID"} - {one.name for one in zones if one.type in ("A", "AAAA", "PTR")}
-
-
 @dataclasses.dataclass(frozen=True)
 class Row:
     client: int
@@ -151,7 +147,6 @@ class Audit:
         self.reservations: dict[str, int] = {}  # the addresses of the confirmed ones, with their families
         self.subnets: dict[tuple[int, int], bool] = {}  # whether each one exists after the confirmed revisions
         self.deleted_before_loss: set[tuple[int, int]] = set()  # subnets, whose lost leases leave their names behind
-        self.half_removed_at_loss: set[str] = set()  # names whose keeper may have died between its two updates
 
     def differences(self) -> set[Difference]:
         """Reports what is certainly wrong to the ledger, and returns what may only be late."""
@@ -205,12 +200,10 @@ class Audit:
 
     def of_dhcids(self, zones: set[Record], leases: dict[str, str]) -> list[Difference]:
         """`leases` are by name. A DHCID that is left behind keeps other clients from its name (RFC 4703 §5.5)."""
-        guarded, left = {one.name for one in zones if one.type == "DHCID"}, names_with_only_dhcid(zones)
-        self.half_removed_at_loss &= left
-        for name in self.half_removed_at_loss:
-            self.ledger.excused[conditions.UNSEEN_ORPHAN].add(name)
+        guarded = {one.name for one in zones if one.type == "DHCID"}
+        left = guarded - {one.name for one in zones if one.type in ("A", "AAAA", "PTR")}
         return [*((leases[name], f"P9: {name} has no DHCID") for name in leases.keys() - guarded),
-                *(("", f"P9: a DHCID is left at {name}") for name in left - self.half_removed_at_loss)]
+                *(("", f"P9: a DHCID is left at {name}") for name in left)]
 
     def dns_status(self, lease: str) -> list[list[str]]:
         """Shows whether the keeper is late with a record, or does not know of it."""
@@ -269,9 +262,6 @@ class Audit:
         return [*((lease, f"device-list lacks {lease}") for lease in live - listed),
                 *((lease, f"device-list still has {lease}") for lease in listed - set(assigned)),
                 *(("", f"{one['server']} counts as another server") for one in servers)]
-
-    def excuse_half_removed_names(self) -> None:
-        self.half_removed_at_loss = names_with_only_dhcid(self.site.dns.records())
 
     def forget_what_was_lost(self, events: Condition) -> None:
         """After a documented loss of leases."""

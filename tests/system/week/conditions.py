@@ -11,7 +11,6 @@ NO_EVENTS_OF_LOSS = Condition("reference/events.md", "If the repair is incomplet
 END_NOT_REPEATED = Condition("reference/events.md", "Until it has done its part, a lease whose end was lost may be `renewed`")
 EVENTS_REFUSED = Condition("reference/events.md", "for lack of a right or of space. Leases go on without them")
 ORPHAN_OUTSIDE_POOLS = Condition("reference/dns.md", "if they have a DHCID and an address in your pools")
-UNSEEN_ORPHAN = Condition("reference/dns.md", "A keeper dies in a failover or before a restore, and leaves an orphan")
 UNKNOWN_LEASE = Condition("reference/log-ids.md", "A client that asks for an unknown lease gets no answer")
 LIMIT_EXCEEDED = Condition("reference/client-limits.md", "A live lease is never refused")
 RENEWAL_WAITS = Condition("reference/hooks.md", "A DHCPv4 client that renews may wait until its lease ends")

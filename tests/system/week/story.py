@@ -142,8 +142,6 @@ class Story:
                 self.tell("the operator acknowledges the incomplete repair")
                 self.site.admin("failover acknowledge")
                 self.audit.forget_what_was_lost(conditions.NO_EVENTS_OF_LOSS)
-                if self.killed:
-                    self.audit.excuse_half_removed_names()
                 self.may_be_incomplete = False
             if time.time() > deadline:
                 reasons = {name: status.get("health-reason", "no answer") for name, status in ill.items()}

@@ -114,11 +114,10 @@ def test_a_wrong_name_counts_once_it_has_outlasted_a_renewal() -> None:
 
 @case()
 def test_a_dhcid_must_come_and_go_with_its_name() -> None:
-    site, zones = mock.Mock(), {Record("half removed", "DHCID", "x", 60)}
+    site, zones = mock.Mock(), set[Record]()
     site.dns.records.return_value = zones
     audit = Audit(site, Ledger(), mock.Mock())
     audit.added_before_loss.add("192.0.2.3")
-    audit.excuse_half_removed_names()
     names = {"192.0.2.1": "guarded", "192.0.2.2": "bare", "192.0.2.3": "excused orphan"}
     for lease, name in names.items():
         zones |= {Record(name, "A", lease, 60), Record(reverse_name(lease), "PTR", name, 60)}
