@@ -39,7 +39,7 @@ void add_remembered_interfaces(const Section& dhcp, const LoadContext& context,
     const std::vector<std::string> names = interfaces_in(*lines);
     for (const std::string& name : names) {
         if (std::ranges::count(interfaces.choices, name, &InterfaceChoice::name) == 0)
-            interfaces.choices.push_back({name, std::nullopt});
+            interfaces.choices.push_back({name, std::nullopt, /*is_remembered=*/true});
     }
     if (!names.empty()) section->note(kKeyword, file + " adds " + printable(join(names, ", ")));
 }

@@ -196,6 +196,9 @@ struct ClientClass {
 struct InterfaceChoice {
     std::string name;
     std::optional<Ip> address;
+    /// It comes from remember-interfaces. The frontend starts without it, so that the web page is
+    /// there to correct the choice.
+    bool is_remembered = false;
     bool operator==(const InterfaceChoice&) const = default;
 };
 

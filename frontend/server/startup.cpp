@@ -140,8 +140,10 @@ Result<std::vector<Interface>> gossip_interfaces6(std::vector<Interface> served)
 
 Result<std::vector<Interface>> gossip_interfaces_of(const Configs& configs) {
     const Config& config = *configs.of(configs.main_family());
-    if (config.interfaces.choices.empty()) return read_interfaces().transform(gossip_interfaces);
     auto served = interfaces_of(config);
+    if (served && starts_without_interfaces(config.interfaces) && ips_of(*served).empty() &&
+        std::ranges::none_of(*served, &Interface::settles))
+        return read_interfaces().transform(gossip_interfaces);
     if (!served || config.family == Family::V4) return served;
     return gossip_interfaces6(std::move(*served));
 }

@@ -75,16 +75,18 @@ CommandAnswer interface_set(const CommandContext& context) {
     }
     const auto present = frontend.interfaces(false);
     if (!present) return failed(present.error().message);
+    const std::string file = frontend.interfaces_file(family);
+    const std::string before = frontend.read_file(file).value_or("");
+    const std::vector<std::string> kept = interfaces_in(before);
     std::string lines;
     for (const Json& entry : names) {
         const std::string name = entry.is_string() ? entry.get<std::string>() : "";
-        if (std::ranges::count(*present, name, &HostInterface::name) == 0) {
+        if (std::ranges::count(*present, name, &HostInterface::name) == 0 &&
+            std::ranges::count(kept, name) == 0) {
             return failed("this host has no interface " + to_text(entry) + ": see interface-list");
         }
         lines += name + "\n";
     }
-    const std::string file = frontend.interfaces_file(family);
-    const std::string before = frontend.read_file(file).value_or("");
     if (const auto saved = frontend.write_file(file, lines); !saved)
         return failed(saved.error().message);
     const auto used = frontend.use(with_interfaces(Json::array(), context.served.only(family)));

@@ -44,7 +44,7 @@ class Chosen {
 
   private:
     std::vector<Interface> all_;
-    std::map<std::string_view, std::size_t> places_;
+    std::map<std::string, std::size_t> places_;
 };
 
 }  // namespace
@@ -72,6 +72,12 @@ Result<std::vector<Interface>> choose_interfaces(std::span<const Interface> all,
             continue;
         }
         const auto found = named.find(choice.name);
+        if (found == named.end() && choice.is_remembered) {
+            Interface missing;
+            missing.name = choice.name;
+            chosen.add(missing, {});
+            continue;
+        }
         if (found == named.end()) {
             return fail(kKeyword + ": this host has no interface \"" + choice.name +
                         "\"; there are: " + list_of(all));
@@ -96,6 +102,10 @@ Result<std::vector<Interface>> choose_interfaces(std::span<const Interface> all,
         chosen.add(have, addresses);
     }
     return chosen.take();
+}
+
+bool starts_without_interfaces(const InterfacesConfig& config) {
+    return std::ranges::all_of(config.choices, &InterfaceChoice::is_remembered);
 }
 
 std::vector<Interface> gossip_interfaces(std::span<const Interface> all) {

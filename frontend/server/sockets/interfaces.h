@@ -56,12 +56,16 @@ InterfacesByName by_name(std::span<const Interface> interfaces);
 /// "eth0/2001:db8::1" also keeps the link-local addresses, on which DHCPv6 receives from the link.
 /// A named interface may be down or have no address, and a named address may be tentative; these
 /// cannot be opened yet. Fails for an unknown interface or address, and lists the existing ones.
+/// A remembered interface that is missing counts as down.
 Result<std::vector<Interface>> choose_interfaces(std::span<const Interface> all,
                                                  std::span<const InterfaceChoice> choices);
 /// The same for a caller that chooses many times; `named` is by_name(all).
 Result<std::vector<Interface>> choose_interfaces(std::span<const Interface> all,
                                                  const InterfacesByName& named,
                                                  std::span<const InterfaceChoice> choices);
+
+/// True if the file itself names no interface.
+bool starts_without_interfaces(const InterfacesConfig& config);
 
 /// The interfaces for gossip if none is served: all that "*" chooses, or else loopback.
 std::vector<Interface> gossip_interfaces(std::span<const Interface> all);

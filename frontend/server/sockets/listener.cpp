@@ -184,7 +184,7 @@ Result<void> Listener::settle(const std::string& problem, std::span<const Interf
     }
     // An interface with a tentative address is followed, and opened as soon as that may be used.
     const bool waits = std::ranges::any_of(wanted, &Interface::settles);
-    if (!waits && sockets_.addresses().empty())
+    if (!waits && sockets_.addresses().empty() && !starts_without_interfaces(config_))
         return fail("no interface can be served: " + problem);
     const auto has_failed = [&](const Interface& one) {
         return !one.settles && !sockets_.serves(one.name);

@@ -45,7 +45,9 @@ bool Sockets::is_raw(const Interface& interface, const InterfacesConfig& config)
 
 Result<std::unique_ptr<Sockets::Served>> Sockets::open_one(const Interface& interface,
                                                            bool raw) const {
-    if (!interface.up) return fail("interface " + interface.name + " is down");
+    if (!interface.up)
+        return fail("interface " + interface.name +
+                    (interface.index == 0 ? " does not exist" : " is down"));
     if (interface.addresses.empty()) {
         return fail("interface " + interface.name + " has no " + std::string(name_of(family_)) +
                     " address");

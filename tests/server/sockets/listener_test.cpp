@@ -60,6 +60,19 @@ TEST(Listener, GivesUpIfNoneIsServed) {
               "no interface can be served: interface broken0 has no IPv4 address");
 }
 
+TEST(Listener, WaitsForARememberedInterfaceThatIsMissing) {
+    Host host;
+    host.fit.name = "other0";
+    host.config.choices = {{"lo", {}, true}};
+    EXPECT_TRUE(host.listen());
+    EXPECT_TRUE(host.said("interface lo does not exist"));
+    EXPECT_EQ(host.listener.hearing().deaf, "lo (removed)");
+    host.fit.name = "lo";
+    host.look();
+    EXPECT_EQ(host.sockets.addresses(), std::vector{ip("127.0.0.1")});
+    EXPECT_EQ(host.listener.hearing().deaf, "");
+}
+
 TEST(Listener, TriesAgainAsOftenAsItIsTold) {
     Host host;
     host.config.choices = {{"broken0", {}}};

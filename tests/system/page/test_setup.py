@@ -1,5 +1,8 @@
 """The view that sets up a network, from a frontend without interfaces and subnets to a real client's lease."""
+import pathlib
+
 from configuration.cluster import send
+from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect
 from lab.lab import Lab
@@ -97,3 +100,22 @@ def test_without_remembered_interfaces_it_says_what_the_file_needs(database: str
         page.press("Log out")
         page.find(text="First time here?").click()
         expect(not (faults := looks_right(page, "first-log-in")), "\n".join(faults))
+
+
+@case("sqlite")
+def test_a_chosen_interface_may_be_missing_at_the_start_and_can_be_given_up(database: str) -> None:
+    with Lab6(database, direct=True) as lab:
+        for family in (4, 6):
+            pathlib.Path(lab.directory, f"interfaces{family}").write_text("usb0\n", encoding="ascii")
+        frontend, page = open_empty_frontend(lab, REMEMBERS)
+        page.shows("usb0 (removed)")
+        set_up(page, "192.0.2.0/24", {})
+        page.shows(lab.client("udhcpc", "alice").start().wait_for("bound")["address"])
+        send(frontend, "interface-set", {"interfaces": ["clients0"]}, 6)
+        page.go("setup").card("Chosen interfaces").row("usb0").shows("Missing or down")
+        faults = looks_right(page, "setup-interfaces")
+        page.row("usb0").press("Stop serving")
+        page.press("Stop serving usb0")
+        page.lacks("Missing or down")
+        until(lambda: send(frontend, "cluster-status")["health"] == "OK", PATIENCE, "the health OK")
+        expect(not faults, "\n".join(faults))

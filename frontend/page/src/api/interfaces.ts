@@ -49,3 +49,8 @@ export async function serveInterface(name: string, family: Family): Promise<void
   const before = rememberedInterfaces(await ask<Features>("features-get"), family);
   if (before) await ask("interface-set", { interfaces: [...new Set([...before, name])] }, family);
 }
+
+export async function forgetInterface(name: string, family: Family): Promise<void> {
+  const before = rememberedInterfaces(await ask<Features>("features-get"), family) ?? [];
+  await ask("interface-set", { interfaces: before.filter((one) => one !== name) }, family);
+}

@@ -4,14 +4,20 @@
 
 import { useState } from "preact/hooks";
 import { ask } from "../api/client";
-import { type HostInterface, loadInterfaces } from "../api/interfaces";
+import {
+  forgetInterface,
+  type HostInterface,
+  loadInterfaces,
+  rememberedInterfaces,
+} from "../api/interfaces";
 import { useFamily, useFeatures } from "../api/session";
 import type { Family, PoolList, Subnet } from "../api/types";
 import { useQuery } from "../api/use_query";
 import { overlap, rangeIn } from "../lib/address_range";
 import { link, numberIn, type Route } from "../lib/route";
 import { suggestedSubnet } from "../lib/suggested_subnet";
-import { Card, FamilyChoice, Heading, Loaded, Notice, RoleNotice, Text } from "../ui/basics";
+import { Card, FamilyChoice, Heading, Loaded, Notice, Only, RoleNotice, Text } from "../ui/basics";
+import { ConfirmDialog, DialogButton } from "../ui/dialog";
 import { ChangeForm, Field, SelectField, useTexts } from "../ui/form";
 import type { Proposal } from "../ui/review";
 import { EXAMPLES, SubnetFields, useSubnetFields, withSubnetFields } from "../ui/subnet_fields";
@@ -26,7 +32,7 @@ interface Host {
 interface HostNetwork {
   via: HostInterface;
   prefix: string;
-  /** Of its subnet, if it has one already. */
+  /** The id of its subnet, if it has one already. */
   id?: number;
 }
 
@@ -90,6 +96,48 @@ function HostNetworks(host: Host) {
         If a network is missing, give <Text of={useFeatures().cluster["server-name"]} /> a fixed
         address in it.
       </p>
+    </Card>
+  );
+}
+
+function StopServing({ name, family }: { name: string; family: Family }) {
+  return (
+    <Only for="admin">
+      <DialogButton text="Stop serving">
+        {(close) => (
+          <ConfirmDialog
+            title="Stop serving an interface"
+            confirm={`Stop serving ${name}`}
+            action={() => forgetInterface(name, family)}
+            onClose={close}
+          >
+            <p>
+              This host will no longer answer DHCPv{family} clients and relays on <Text of={name} />
+              , unless its file names the interface too. Subnets and leases stay.
+            </p>
+          </ConfirmDialog>
+        )}
+      </DialogButton>
+    </Only>
+  );
+}
+
+function ChosenInterfaces({ family, interfaces }: Host) {
+  const names = rememberedInterfaces(useFeatures(), family) ?? [];
+  if (names.length === 0) return null;
+  const state = (name: string) => {
+    const found = interfaces.find((one) => one.name === name);
+    if (!found) return "Missing or down";
+    return found.isServed ? "Served" : "Cannot be served: the overview says why";
+  };
+  const columns: Column<string>[] = [
+    { title: "Interface", cell: (name) => <Text of={name} /> },
+    { title: "State", cell: state },
+    { title: "Action", cell: (name) => <StopServing name={name} family={family} /> },
+  ];
+  return (
+    <Card title="Chosen interfaces">
+      <Table columns={columns} rows={names} keyOf={(name) => name} empty="" />
     </Card>
   );
 }
@@ -185,6 +233,7 @@ function Step({ host, params }: { host: Host; params: URLSearchParams }) {
         <RoleNotice needs="admin" />
         <HostNetworks {...host} />
         <RelayedNetwork {...host} />
+        <ChosenInterfaces {...host} />
       </>
     );
   }
