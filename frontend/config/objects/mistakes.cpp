@@ -14,13 +14,28 @@ namespace {
 
 constexpr std::uint16_t kClasslessRoutesOption = 121;
 
-/// True if clients are meant to do without option 3. They ignore it beside option 121 (RFC 3442).
-bool waives_routers(const OptionSet& options) {
-    return std::ranges::any_of(options, [](const OptionValue& option) {
-        return option.enterprise == 0 &&
-               (option.never_send ? option.code == option4::kRouters
-                                  : option.code == kClasslessRoutesOption);
-    });
+/// RFC 3442: (length[1] the significant octets of the destination router[4])*
+bool has_default_route(const Bytes& routes) {
+    for (std::size_t at = 0; at < routes.size(); at += 5U + ((routes[at] + 7U) / 8U)) {
+        if (routes[at] == 0) return true;
+    }
+    return false;
+}
+
+/// The subnet's values of an option, from the narrowest scope to the widest.
+std::vector<const OptionValue*> values_for(const Config& config, const Subnet& subnet,
+                                           std::uint16_t code) {
+    std::vector<const OptionValue*> values;
+    const auto add = [&](const OptionSet& options) {
+        for (const OptionValue& option : options) {
+            if (option.enterprise == 0 && option.code == code) values.push_back(&option);
+        }
+    };
+    for (const Pool& pool : subnet.pools) add(pool.options);
+    add(subnet.options);
+    if (const SharedNetwork* network = config.network_of(subnet)) add(network->options);
+    add(config.options);
+    return values;
 }
 
 class MistakeFinder {
@@ -35,14 +50,19 @@ class MistakeFinder {
                 0) {
             return;
         }
-        const SharedNetwork* network = config_.network_of(subnet);
-        if (waives_routers(subnet.options) || waives_routers(config_.options) ||
-            (network != nullptr && waives_routers(network->options)) ||
-            std::ranges::any_of(subnet.pools, waives_routers, &Pool::options)) {
+        if (std::ranges::any_of(values_for(config_, subnet, option4::kRouters),
+                                &OptionValue::never_send))
+            return;
+        const ObjectKey key = subnet_key(config_.family, subnet.id);
+        const auto routes = values_for(config_, subnet, kClasslessRoutesOption);
+        if (!routes.empty() && std::ranges::none_of(routes, &OptionValue::never_send)) {
+            if (!has_default_route(routes.front()->data))
+                warn(key, "option 121 of " + subnet.text() +
+                              " has no default route, and makes clients ignore the option "
+                              "'routers'. Add a route to 0.0.0.0/0");
             return;
         }
         const std::set<Ip>& routers = routers_of(subnet);
-        const ObjectKey key = subnet_key(config_.family, subnet.id);
         const auto outside = std::ranges::find_if(
             routers, [&](const Ip& router) { return !subnet.prefix.contains(router); });
         if (routers.empty()) {

@@ -69,6 +69,13 @@ TEST_P(LikelyMistakes4, ASubnetMayDoWithoutARouterOnPurpose) {
     }
 }
 
+TEST_P(LikelyMistakes4, StaticRoutesNeedADefaultRoute) {
+    const std::string routes = "`option-data`: [{`code`: 121, `data`: `10.0.0.0/17 - @1.2";
+    SmallFrontend& frontend = alone(routes + "`}]");
+    expect_warning(frontend, "subnet#-add", subnet(router("@1.1")), "has no default route");
+    expect_warning(frontend, "subnet#-add", subnet(routes + ", 0.0.0.0/0 - @1.1`}]"), "");
+}
+
 TEST_P(LikelyMistakes4, AReservedRouterIsFoundWhicheverComesLast) {
     SmallFrontend& frontend = alone(subnet(router("@1.1")));
     expect_warning(frontend, "reservation-add", reservation("@1.1"), "10.1.0.1 is the router");
