@@ -6,6 +6,9 @@
 
 #include "base/text.h"
 #include "config/document/section.h"
+#include "control/devices/reserved_device.h"
+#include "control/host_json.h"
+#include "control/stores/host_search.h"
 #include "control/subnet_rights.h"
 #include "store/revisions/config_store.h"
 
@@ -63,6 +66,28 @@ Result<void> count_hosts_left(const StoreAccess& access, Family family,
             const auto hosts = table->find(family, search);
             if (!hosts) return tl::unexpected(hosts.error());
             left.reservations += hosts->size();
+        }
+    }
+    return {};
+}
+
+Result<void> count_stranded_hosts(const StoreAccess& access, const AddressChange& change,
+                                  std::map<ObjectKey, std::uint64_t>& stranded) {
+    for (const auto& subnet : change.after.subnets) {
+        const SubnetSpace* old = change.before.subnet(subnet.first);
+        if (old == nullptr || old->prefix == subnet.second.prefix) continue;
+        const auto leaves = [&](const Prefix& one) {
+            return one.first() == one.last() && old->prefix.contains(one.address) &&
+                   !subnet.second.prefix.contains(one.address);
+        };
+        const auto count = [&](const HostRows& rows) {
+            if (std::ranges::any_of(reserved_device(host_to_json(rows, change.family)).addresses,
+                                    leaves))
+                ++stranded[subnet_key(change.family, subnet.first)];
+        };
+        for (HostTable* table : access.topic.host_tables()) {
+            if (auto done = for_each_stored_host(*table, change.family, subnet.first, count); !done)
+                return done;
         }
     }
     return {};
@@ -147,6 +172,17 @@ void ReviewFindings::add_to(CommandAnswer& answer) const {
     if (has_hidden_leases) {
         add_sentence(answer, "Warning: the change takes the address of a lease in another subnet.");
     }
+    if (!stranded.empty()) {
+        const auto& [subnet, count] = *stranded.begin();
+        const std::string more =
+            stranded.size() == 1 ? ""
+                                 : ", and others in " + counted(stranded.size() - 1, "more subnet");
+        add_sentence(
+            answer,
+            "Warning: reservations in a hosts database have addresses outside the new prefix: " +
+                std::to_string(count) + " in " + subnet.text() + more +
+                ". Give them new addresses.");
+    }
     if (!impact.lost.empty()) add_lost_leases_to(answer, impact);
     for (std::size_t i = 0; i < std::min(left_behind.size(), kFindingsListedMax); ++i) {
         const LeftBehind& left = left_behind[i];
@@ -166,6 +202,8 @@ ReviewFindings review_addresses(const StoreAccess& access, const AddressChanges&
         findings.leases_error = impact.error().message;
     }
     for (const AddressChange& change : changes) {
+        if (const auto done = count_stranded_hosts(access, change, findings.stranded); !done)
+            findings.hosts_error = done.error().message;
         std::map<std::uint32_t, LeftBehind> deleted;
         for (const std::uint32_t id : deleted_subnets(change)) deleted[id] = {change.family, id};
         if (deleted.empty()) continue;

@@ -27,6 +27,8 @@ struct LeftBehind {
 struct ReviewFindings {
     LeaseImpact impact = {};
     std::vector<LeftBehind> left_behind = {};
+    /// Reservations in hosts databases whose addresses leave their subnets, counted by subnet.
+    std::map<ObjectKey, std::uint64_t> stranded = {};
     /// Why the leases or the hosts databases could not be read. Empty if they could.
     std::string leases_error = {}, hosts_error = {};
     bool has_hidden_leases = false;

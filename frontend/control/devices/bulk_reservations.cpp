@@ -172,17 +172,22 @@ CommandAnswer apply_to_table(const CommandContext& context) {
     if (plan.has_errors()) return plan.answer();
     if (is_dry) return table_dry_run(context.config, plan, existing);
 
-    std::vector<Row> removed, added;
+    std::vector<HostRows> removed;
+    std::vector<Row> added;
     bool is_shared = false;
     for (const auto& [key, entry] : plan.entries()) {
         if (!entry.changes()) continue;
-        if (const HostRows* old = existing.rows_of(key)) removed.push_back(old->front());
+        if (const HostRows* old = existing.rows_of(key)) removed.push_back(*old);
         std::ranges::copy(entry.wanted.rows, std::back_inserter(added));
         is_shared = is_shared || entry.wanted.is_shared;
     }
     const auto done = command.table->exchange(context.config.family, removed, added, is_shared);
-    return done ? plan.answer()
-                : failed(done.error().message + "; it is safe to send the command again");
+    if (!done) return failed(done.error().message + "; it is safe to send the command again");
+    if (*done) return plan.answer();
+    return {CommandResult::Conflict,
+            "nothing was changed, because somebody has just changed one of these reservations: "
+            "send the command again",
+            nullptr};
 }
 
 constexpr auto kOfBulk = takes(

@@ -24,10 +24,19 @@ Result<SubnetAddresses> SubnetAddresses::read(const StoreAccess& access, const C
         }
     }
     if (!config.asks_hosts_databases) return read;
+    const auto configured = read.reserved_;
+    const auto add = [&](const Ip& address, const ReservedDevice& device) {
+        const auto [first, end] = configured.equal_range(address);
+        const auto is_same = [&](const auto& one) {
+            return one.second.identifier == device.identifier;
+        };
+        if (first != end && std::none_of(first, end, is_same)) read.disputed_.insert(address);
+        read.reserved_.emplace(address, device);
+    };
     const auto take = [&](const HostRows& rows) {
         ReservedDevice device = reserved_device(host_to_json(rows, config.family));
         for (const Prefix& one : std::exchange(device.addresses, {})) {
-            if (subnet.prefix.contains(one.address)) read.reserved_.emplace(one.address, device);
+            if (subnet.prefix.contains(one.address)) add(one.address, device);
         }
     };
     for (HostTable* table : access.topic.host_tables()) {
@@ -65,6 +74,9 @@ AddressUse SubnetAddresses::use_of(const Ip& address, const Facts& facts) const 
     };
     const auto [first, end] = reserved_.equal_range(address);
     if (first != end) use.reservation = &first->second;
+    if (disputed_.contains(address))
+        return as(Conflict,
+                  "the configuration and a hosts database reserve it for different clients");
     std::string role(special_.contains(address) ? special_.at(address) : "");
     if (role.empty() && subnet_.used.contains(address)) role = "this host's own address";
     const Lease* row = facts.at(address);

@@ -3,6 +3,7 @@
 // leases for each question. Used on the store thread or the search thread.
 
 #include <map>
+#include <set>
 #include <vector>
 
 #include "control/command.h"
@@ -39,6 +40,7 @@ class SubnetAddresses {
     LeaseStore& leases_;
     const Subnet& subnet_;
     std::multimap<Ip, ReservedDevice> reserved_;
+    std::set<Ip> disputed_;  ///< the configuration and a hosts database name different clients
     std::map<Ip, std::string_view> special_;  ///< each with its role
 };
 

@@ -175,6 +175,18 @@ inline constexpr Statement kHostForget6 = {
     R"(DELETE FROM reservation_ipv6 WHERE subnet_id = $subnet AND identifier = $identifier
        AND identifier_type = $type)"};
 
+inline constexpr Statement kHostsLock = {
+    {"hosts_lock", kWrites, "identifier:text[] type:text[] subnet:bigint[]", kHostFragments},
+    R"(SELECT @host FROM reservation WHERE @listed FOR UPDATE)",
+    R"(SELECT @host FROM reservation WHERE @listed)",
+    R"(SELECT @host FROM reservation FORCE INDEX (PRIMARY) WHERE @listed FOR UPDATE)"};
+
+inline constexpr Statement kHostsLock6 = {
+    {"hosts_lock6", kWrites, "identifier:text[] type:text[] subnet:bigint[]", kHostFragments},
+    R"(SELECT @host6 FROM reservation_ipv6 WHERE @listed FOR UPDATE)",
+    R"(SELECT @host6 FROM reservation_ipv6 WHERE @listed)",
+    R"(SELECT @host6 FROM reservation_ipv6 FORCE INDEX (PRIMARY) WHERE @listed FOR UPDATE)"};
+
 inline constexpr Statement kHostsForget = {
     {"hosts_forget", kWrites, "identifier:text[] type:text[] subnet:bigint[]", kHostFragments},
     R"(DELETE FROM reservation WHERE @listed)", kAsAbove,

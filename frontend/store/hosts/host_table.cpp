@@ -1,6 +1,7 @@
 #include "store/hosts/host_table.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "base/check.h"
 #include "base/hash.h"
@@ -34,7 +35,7 @@ bool same_client(const Row& left, const Row& right) {
     return std::equal(left.begin(), left.begin() + kKeyColumns, right.begin());
 }
 
-constexpr std::size_t kBookmarksMax = 1024;
+constexpr std::size_t kBookmarksMax = 1024, kHostRowsAtOnce = 500;
 
 /// The key that stands before all others.
 Row first_host_key() { return {std::int64_t{-1}, std::string(), std::string()}; }
@@ -166,29 +167,48 @@ Result<bool> HostTable::replace(Family family, const HostRows& rows, bool is_sha
     return database_.call([&] { return in_transaction(*session_, write).map_error(no_repeat); });
 }
 
-Result<void> HostTable::exchange(Family family, std::span<const Row> removed,
-                                 std::span<const Row> added, bool is_shared) {
-    constexpr std::size_t kRowsAtOnce = 500;
-    const Statement& forget =
-        family == Family::V4 ? statements::kHostsForget : statements::kHostsForget6;
-    const auto some_of = [&](std::span<const Row> rows, std::size_t first) {
-        database_.start();  // each statement has its own deadline
-        return rows.subspan(first, std::min(kRowsAtOnce, rows.size() - first));
-    };
-    const auto write = [&]() -> SessionResult<bool> {
-        SessionResult<Answer> done;
-        for (std::size_t first = 0; done && first < removed.size(); first += kRowsAtOnce) {
-            ColumnLists keys;
-            for (const Row& row : some_of(removed, first))
-                keys.add({scalar_of(row.at(2)), scalar_of(row.at(1)), scalar_of(row.at(0))});
-            done = session_->run(forget, keys.lists);
+SessionResult<std::vector<Row>> HostTable::run_for_clients(const Statement& statement,
+                                                           std::span<const HostRows> clients) {
+    std::vector<Row> all;
+    while (!clients.empty()) {
+        ColumnLists keys;
+        for (const HostRows& rows : clients.first(std::min(kHostRowsAtOnce, clients.size()))) {
+            const Row& row = rows.front();
+            keys.add({scalar_of(row.at(2)), scalar_of(row.at(1)), scalar_of(row.at(0))});
         }
-        for (std::size_t first = 0; done && first < added.size(); first += kRowsAtOnce)
-            done = insert(family, some_of(added, first), is_shared);
-        return done.map([](const Answer&) { return true; });
+        clients = clients.subspan(keys.size());
+        database_.start();  // each statement has its own deadline
+        auto answer = session_->run(statement, keys.lists);
+        if (!answer) return tl::unexpected(answer.error());
+        std::ranges::move(answer->rows, std::back_inserter(all));
+    }
+    return all;
+}
+
+Result<bool> HostTable::exchange(Family family, std::span<const HostRows> removed,
+                                 std::span<const Row> added, bool is_shared) {
+    const bool v4 = family == Family::V4;
+    std::vector<Row> expected;
+    for (const HostRows& rows : removed) std::ranges::copy(rows, std::back_inserter(expected));
+    std::ranges::sort(expected);
+    const auto write = [&]() -> SessionResult<bool> {
+        auto locked =
+            run_for_clients(v4 ? statements::kHostsLock : statements::kHostsLock6, removed);
+        if (!locked) return tl::unexpected(locked.error());
+        std::ranges::sort(*locked);
+        if (*locked != expected) return false;
+        const auto gone =
+            run_for_clients(v4 ? statements::kHostsForget : statements::kHostsForget6, removed);
+        if (!gone) return tl::unexpected(gone.error());
+        for (std::size_t first = 0; first < added.size(); first += kHostRowsAtOnce) {
+            database_.start();
+            const auto some = added.subspan(first, std::min(kHostRowsAtOnce, added.size() - first));
+            if (const auto done = insert(family, some, is_shared); !done)
+                return tl::unexpected(done.error());
+        }
+        return true;
     };
-    return database_.call([&] { return in_transaction(*session_, write).map_error(no_repeat); })
-        .map([](bool) {});
+    return database_.call([&] { return in_transaction(*session_, write).map_error(no_repeat); });
 }
 
 }  // namespace leasehold

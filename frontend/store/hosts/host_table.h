@@ -58,10 +58,10 @@ class HostTable {
     /// Takes the place of the client's reservation in that subnet. False: there is none.
     Result<bool> replace(Family family, const HostRows& rows, bool is_shared);
 
-    /// Deletes the clients of the rows `removed`, and then inserts the rows `added`, in one
-    /// transaction.
-    Result<void> exchange(Family family, std::span<const Row> removed, std::span<const Row> added,
-                          bool is_shared);
+    /// Deletes `removed` and inserts `added`, in one transaction. False: somebody has changed one
+    /// of `removed` since the caller read it, and nothing was written.
+    Result<bool> exchange(Family family, std::span<const HostRows> removed,
+                          std::span<const Row> added, bool is_shared);
 
   private:
     /// Kea's `from` is a number, but the key of a client is too long for one.
@@ -75,6 +75,9 @@ class HostTable {
     Result<std::vector<HostRows>> read(const Statement& statement, const HostSearch& search,
                                        std::vector<Argument> arguments);
     Result<Answer> run(const std::function<SessionResult<Answer>()>& work);
+    /// Runs the statement for the keys of these clients, some at a time, and returns all its rows.
+    SessionResult<std::vector<Row>> run_for_clients(const Statement& statement,
+                                                    std::span<const HostRows> clients);
     SessionResult<Answer> insert(Family family, std::span<const Row> rows, bool is_shared);
 
     Database database_;

@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "tests/control/edits/editing.h"
 #include "tests/store/bed.h"
+#include "tests/store/troubled_session.h"
 
 namespace leasehold::test {
 
@@ -44,6 +45,23 @@ class ManyReservations : public Editing {
                     "`reservation`: {`subnet-id`: 1, " + client(number) + "}" + more);
     }
 
+    Json map_from(SmallFrontend& site, const std::string& address) {
+        const std::string type = GetParam() == Family::V4 ? "V4" : "IA_NA";
+        return done(
+            site, "pool-map",
+            "`subnet-id`: 1, `limit`: 6, `from`: `" + address + "`, `type`: `" + type + "`");
+    }
+    static std::string states_in(const Json& map) {
+        return join(map["addresses"], " ", [](const Json& one) { return one.value("state", ""); });
+    }
+    SmallFrontend& troubled_site() {
+        SmallFrontend& site = alone(kSubnet);
+        site.hosts.emplace_back(
+            std::unique_ptr<Session>(std::make_unique<TroubledSession>(bed->session(), log)));
+        return site;
+    }
+
+    SessionLog log;
     const std::unique_ptr<Bed> bed = make_bed(BedKind::Sqlite);
 };
 
@@ -146,12 +164,8 @@ TEST_P(ManyReservations, MapsASubnetAndReservesWhatIsFree) {
         apply(*site, {host(1, "@1.4")});
         EXPECT_EQ(next(*site, 5)["arguments"]["ip-address"], spelt("@1.5"));
         EXPECT_TRUE(answers(next(*site, 5), 1, "duplicate"));
-        const std::string type = GetParam() == Family::V4 ? "V4" : "IA_NA";
-        const Json map = done(*site, "pool-map",
-                              "`subnet-id`: 1, `limit`: 6, `from`: `@1.1`, `type`: `" + type + "`");
-        EXPECT_EQ(
-            join(map["addresses"], " ", [](const Json& one) { return one.value("state", ""); }),
-            "excluded leased declined conflict reserved free");
+        const Json map = map_from(*site, "@1.1");
+        EXPECT_EQ(states_in(map), "excluded leased declined conflict reserved free");
         EXPECT_EQ(map["next"], spelt("@1.7"));
         EXPECT_EQ(map["previous"], Ip::from_text(spelt("@1.0")).value().text());
         EXPECT_TRUE(answers(next(*site, 6), 0));
@@ -170,6 +184,31 @@ TEST_P(ManyReservations, SkipsAnAddressThatAnotherFrontendHasJustReserved) {
     SmallFrontend &first = following("", kSubnet), &lagging = following("", kSubnet);
     EXPECT_EQ(next(first, 1)["arguments"]["ip-address"], spelt("@1.2"));
     EXPECT_EQ(next(lagging, 2)["arguments"]["ip-address"], spelt("@1.3"));
+}
+
+TEST_P(ManyReservations, ReservesOneAddressAlthoughTheCommitIsInDoubt) {
+    SmallFrontend& site = troubled_site();
+    log.trouble = Trouble::AfterCommit;
+    log.times = 1;
+    EXPECT_EQ(next(site, 1)["arguments"]["ip-address"], spelt("@1.2"));
+    EXPECT_EQ(log.times, 0U);
+    EXPECT_EQ(all(site).size(), 1U);
+}
+
+TEST_P(ManyReservations, WarnsOfStoredReservationsThatANewPrefixStrands) {
+    SmallFrontend& site = *sites().back();
+    apply(site, {host(1, "@1.11"), host(2, "@1.12"), "{`subnet-id`: 1, " + client(3) + "}"});
+    EXPECT_TRUE(answers(
+        send(site, "subnet#-update", "`dry-run`: true, `subnet#`: [{`id`: 1, `subnet`: `@2`}]"), 0,
+        spelt("outside the new prefix: 2 in DHCPv# subnet 1.")));
+}
+
+TEST_P(ManyReservations, MapsAnAddressThatIsReservedTwiceAsAConflict) {
+    SmallFrontend& site = *sites().back();
+    apply(site, {host(1, "@1.11"), host(2, "@1.12")});
+    apply(site, {host(1, "@1.11"), host(3, "@1.12")}, ", `operation-target`: `memory`");
+    EXPECT_EQ(states_in(map_from(site, "@1.11")),
+              "reserved conflict excluded excluded excluded excluded");
 }
 
 INSTANTIATE_TEST_SUITE_P(, ManyReservations, ::testing::Values(Family::V4, Family::V6));

@@ -52,6 +52,20 @@ class HostTableContract : public ::testing::TestWithParam<BedKind> {
     HostTable table_{bed_->session()};
 };
 
+TEST_P(HostTableContract, ExchangesNothingThatHasChangedSinceItWasRead) {
+    for (const Family family : {Family::V4, Family::V6}) {
+        const bool v4 = family == Family::V4;
+        const HostRows old = v4 ? host4(1, 1, "10.0.0.1") : host6(1);
+        const HostRows edited = v4 ? host4(1, 1, "10.0.0.1", "desk") : HostRows{old.front()};
+        const HostRows wanted = v4 ? host4(2, 1, "10.0.0.1") : host6(2);
+        ASSERT_TRUE(table_.add(family, edited, false));
+        EXPECT_FALSE(table_.exchange(family, Hosts{old}, wanted, false).value());
+        EXPECT_EQ(found({}, family), Hosts{edited});
+        EXPECT_TRUE(table_.exchange(family, Hosts{edited}, wanted, false).value());
+        EXPECT_EQ(found({}, family), Hosts{wanted});
+    }
+}
+
 TEST_P(HostTableContract, FindsByEachCondition) {
     const HostRows one = host4(1, 1, "10.0.0.1", "Printer"), two = host4(2, 1, ""),
                    elsewhere = host4(1, 2, "10.0.0.1");

@@ -61,7 +61,7 @@ inline std::span<const Statement* const> all() {
         &kDevicesCount, &kDevicesAt, &kDevicesBetween, &kDevicesWrite, &kDevicesDelete,
         &kDeviceLeases, &kDeviceNews, &kSightingsAdd, &kSightingsDelete, &kDeviceProgress,
         &kDeviceProgressWrite, &kOtherServers, &kOtherServerAdd, &kOtherServerDelete,
-        &kOtherServersForget, &kHostsForget, &kHostsForget6};
+        &kOtherServersForget, &kHostsLock, &kHostsLock6, &kHostsForget, &kHostsForget6};
     // clang-format on
     return kAll;
 }
