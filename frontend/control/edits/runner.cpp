@@ -9,6 +9,7 @@
 #include "control/configuration/change_review.h"
 #include "control/configuration/config_hash.h"
 #include "control/edits/changes_json.h"
+#include "control/service/older_frontends.h"
 
 namespace leasehold {
 namespace {
@@ -148,6 +149,20 @@ bool has_other_subnets(const ConfigState& served, const ConfigState& newest, Fam
                                objects_of(newest.objects, family, ObjectKind::Subnet), is_same);
 }
 
+/// A frontend that does not know a keyword refuses the revision, and serves nobody after a restart.
+Result<void> check_older_frontends(ControlledFrontend& frontend, const ConfigObjects& changes) {
+    constexpr int kSchemaWithExpectedServers = 20;
+    const bool sets_keyword = std::ranges::any_of(changes, [](const auto& one) {
+        return one.second != nullptr && one.first.kind == ObjectKind::Global &&
+               name_without_tag(one.first, *one.second) == "expected-servers";
+    });
+    if (!sets_keyword) return {};
+    const auto older = frontends_before_schema(frontend, kSchemaWithExpectedServers);
+    if (older.empty()) return {};
+    return fail("nothing was changed, because these frontends do not know expected-servers: " +
+                some_names(older) + ". Upgrade them first");
+}
+
 CommandAnswer change_database(const CommandContext& context, ChangeRequest request,
                               const DraftChange& change, ChangeReview& review) {
     if (auto refusal = without_database(context, true)) return std::move(*refusal);
@@ -169,7 +184,7 @@ CommandAnswer change_database(const CommandContext& context, ChangeRequest reque
                                     "that revision yet: try again")
                               : edit_draft(draft, of_file, change, review);
         if (answer.result != CommandResult::Done) return fail(answer.text);
-        return {};
+        return check_older_frontends(context.frontend(), draft.changes());
     };
     const auto result =
         write_change(revisions.store(), sources.state, request, edit, *sources.file,

@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "cluster/member_version.h"
 #include "control/arguments.h"
 #include "control/command.h"
+#include "control/service/older_frontends.h"
 #include "events/event_json.h"
 #include "events/subscriptions.h"
 
@@ -36,22 +36,6 @@ Json subscriber_json(const SubscriberStatus& status) {
     return json;
 }
 
-std::vector<std::string> frontends_without_events(ClusterTopic& frontend) {
-    std::vector<std::string> names;
-    const auto cluster = frontend.cluster();
-    if (!cluster) return names;
-    for (const MemberStatus& each : cluster->members) {
-        const Member& member = each.member;
-        const bool runs =
-            member.state == MemberState::Alive || member.state == MemberState::Suspect;
-        if (runs && member.name != cluster->self &&
-            schema_in(member.report.version) < kSchemaWithEvents) {
-            names.push_back(member.name);
-        }
-    }
-    return names;
-}
-
 CommandAnswer events_status(const CommandContext& context) {
     Arguments arguments(context.arguments);
     const std::string name = arguments.text("name", "");
@@ -65,7 +49,8 @@ CommandAnswer events_status(const CommandContext& context) {
         if (context.asked.configs.of(one.family) == nullptr) continue;
         if (name.empty() || one.name == name) subscribers.push_back(subscriber_json(one));
     }
-    const std::vector<std::string> older = frontends_without_events(context.frontend());
+    const std::vector<std::string> older =
+        frontends_before_schema(context.frontend(), kSchemaWithEvents);
     std::string text = counted(subscribers.size(), "subscriber") + " found.";
     if (!older.empty()) {
         text +=
