@@ -22,6 +22,9 @@ constexpr Duration kDevicePauseMax = seconds(6);
 /// Above this many exchanges a second, the service works for only one part in kRestFactor.
 constexpr std::int64_t kBusyRate = 200, kRestFactor = 50;
 
+/// Health shows a task that has failed this often in a row, which takes 10 to 15 s.
+constexpr unsigned kFailuresForTrouble = 3;
+
 Duration rest_after(Duration work) { return {work.us * kRestFactor}; }
 
 /// Frontends that serve different families each need a duty. The instance follows from the name, so
@@ -46,6 +49,12 @@ DeviceService::DeviceService(const std::string& frontend, Stores stores,
 
 void DeviceService::report(FrontendStatus& status) {
     if (const auto counts = unexpected_.current()) status.unexpected_servers = *counts;
+    // Without a session nothing is tried, and the part `database` tells why.
+    if (!status.has_database) return;
+    for (const Task* task : {&listing_, &recording_}) {
+        if (const auto error = task->lasting_error.current())
+            status.impair(TroublePart::Devices, "it cannot " + task->name, error->message);
+    }
 }
 
 bool DeviceService::is_own(const OtherServer& server) const {
@@ -65,14 +74,23 @@ void DeviceService::log_error(const std::string& task, const Error& error) {
               "cannot " + task + ": " + error.message + ". Leases do not depend on that");
 }
 
+void DeviceService::note_outcome(Task& task, const Result<void>& done) {
+    if (done || done.error().kind == Error::Kind::Barred) {
+        task.failures = 0;
+        return task.lasting_error.publish(nullptr);
+    }
+    log_error(task.name, done.error());
+    if (++task.failures >= kFailuresForTrouble)
+        task.lasting_error.publish(std::make_shared<const Error>(done.error()));
+}
+
 void DeviceService::watch_servers(const Configs& configs) {
     auto counts = servers_.update(*stores_.other_servers, configs, sightings_.take_servers());
     servers_due_ = monotonic_now() + kServersPeriod;
-    if (!counts) {
-        unexpected_.publish(nullptr);  // no metric is better than a false 0
-        return log_error("record other DHCP servers", counts.error());
-    }
-    unexpected_.publish(std::make_shared<const OtherServerWatch::Counts>(std::move(*counts)));
+    note_outcome(recording_, counts.map([](const auto&) {}));
+    // No metric is better than a false 0.
+    unexpected_.publish(
+        counts ? std::make_shared<const OtherServerWatch::Counts>(std::move(*counts)) : nullptr);
 }
 
 Duration DeviceService::tick() {
@@ -90,7 +108,7 @@ Duration DeviceService::tick() {
     Duration pause =
         std::ranges::any_of(work_, &FamilyWork::is_in_hurry) ? now - begun : seconds(1);
     if (begun < busy_until_) pause = std::max(pause, rest_after(now - begun));
-    if (!done) log_error("update the list of devices", done.error());
+    note_outcome(listing_, done);
     due_ = now + (done ? std::min(pause, kDevicePauseMax) : kDevicePauseMax);
     return due_ - now;
 }
@@ -105,7 +123,7 @@ bool DeviceService::has_news(const Configs& configs, MonotonicTime now) {
         if (exchanges * seconds(1).us / passed.us > kBusyRate) busy_until_ = now + kFollowPeriod;
     }
     for (FamilyWork& work : work_) work.indexer.read_configuration(configs);
-    return exchanges > 0 || sightings_.has_vendor_classes() ||
+    return exchanges > 0 || listing_.failures > 0 || sightings_.has_vendor_classes() ||
            std::ranges::any_of(work_, &FamilyWork::is_in_hurry) ||
            (!work_.empty() && !stores_.is_quiet(now));
 }
@@ -113,9 +131,10 @@ bool DeviceService::has_news(const Configs& configs, MonotonicTime now) {
 Result<void> DeviceService::keep_lists(const Configs& configs) {
     idle_due_ = monotonic_now() + kIdlePeriod;
     if (monotonic_now() >= servers_due_) watch_servers(configs);
-    auto done =
-        stores_.devices->add_sightings(sightings_.take_vendor_classes(kDeviceChangesAtOnce));
-    if (!done || monotonic_now() >= forget_due_) {
+    if (unwritten_.empty()) unwritten_ = sightings_.take_vendor_classes(kDeviceChangesAtOnce);
+    auto done = stores_.devices->add_sightings(unwritten_);
+    if (done) unwritten_.clear();
+    if (monotonic_now() >= forget_due_) {
         sightings_.forget_vendor_classes();
         forget_due_ = monotonic_now() + seconds(3600);
     }

@@ -37,6 +37,13 @@ class DeviceService final : public Service {
         }
     };
 
+    /// A list that the service writes.
+    struct Task {
+        const std::string name;
+        unsigned failures = 0;  ///< in a row
+        SharedValue<Error> lasting_error = {};
+    };
+
     bool is_idle() const;
     bool has_news(const Configs& configs, MonotonicTime now);
     bool is_own(const OtherServer& server) const;
@@ -45,6 +52,7 @@ class DeviceService final : public Service {
     Result<void> keep_duty(const Configs& configs);
     void read_hosts(FamilyWork& work, const Configs& configs);
     Result<void> index(FamilyWork& work, const Configs& configs);
+    void note_outcome(Task& task, const Result<void>& done);
     void log_error(const std::string& task, const Error& error);
 
     const Stores stores_;
@@ -52,8 +60,10 @@ class DeviceService final : public Service {
     const std::function<Configs()> configs_;
     const Log& log_;
     Sightings sightings_;
+    std::vector<DeviceSighting> unwritten_;  ///< kept for the next try after an error
     OtherServerWatch servers_;
     SharedValue<OtherServerWatch::Counts> unexpected_;
+    Task listing_{"update the list of devices"}, recording_{"record other DHCP servers"};
     Duty duty_;
     // These three are empty unless this frontend holds the duty.
     Makers makers_;

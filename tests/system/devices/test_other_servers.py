@@ -65,8 +65,16 @@ def test_only_a_chosen_server_counts_and_no_override_of_a_relay(database: str) -
 def test_a_frontend_that_cannot_record_servers_gives_no_all_clear(database: str) -> None:
     with site_of(database) as site:
         until(lambda: alerts_of(site.lab) == ["0"], PATIENCE, "the metric")
-        site.lab.database.sql("DROP TABLE leasehold.other_server, leasehold.device_sighting")
+        tables = "leasehold.other_server, leasehold.device_sighting"
+        site.lab.database.sql(f"REVOKE ALL ON {tables} FROM leasehold")
         site.lease4(1, "192.0.2.10")
         until(lambda: all(f"cannot {task}" in site.lines("events") for task in ("record other", "update the list")), PATIENCE,
               "a warning for each list")
         expect(alerts_of(site.lab) == [], "the metric still counts no server")
+
+        def troubles() -> list[str]:
+            return [one["part"] for one in site.ask("cluster-status")["members"][0].get("troubles", [])]
+
+        until(lambda: troubles() == ["devices"] * 2, 60, "a trouble for each list", pause=0.5)
+        site.lab.database.sql(f"GRANT ALL ON {tables} TO leasehold")
+        until(lambda: not troubles(), PATIENCE, "the end of the troubles", pause=0.5)
