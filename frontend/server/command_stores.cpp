@@ -8,6 +8,7 @@
 #include "server/runtime/clock.h"
 #include "server/startup.h"
 #include "store/open/host_tables.h"
+#include "threads/thread.h"
 
 namespace leasehold {
 
@@ -81,7 +82,9 @@ bool CommandStores::post(std::function<void(StoreAccess&)> job) {
 bool CommandStores::post_search(std::function<void(StoreAccess&)> job) {
     const std::scoped_lock lock(search_mutex_);
     if (!search_stores_) return false;
-    if (!search_thread_) search_thread_.emplace(search_stores_, "search");
+    if (!search_thread_)
+        (void)try_starting_threads([&] { search_thread_.emplace(search_stores_, "search"); });
+    if (!search_thread_) return post(std::move(job));
     return search_thread_->post([this, run = std::move(job)](const Stores& stores) {
         StoreAccess access{stores, *search_topic_};
         run(access);

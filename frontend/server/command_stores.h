@@ -35,7 +35,8 @@ class CommandStores {
     bool post(std::function<void(StoreAccess&)> job);
     bool stop(Duration patience);
     void join();
-    /// As post(), for the search thread, which starts at its first job.
+    /// As post(), for the search thread, which starts at its first job. While the system refuses
+    /// that thread, the store thread does its work.
     bool post_search(std::function<void(StoreAccess&)> job);
 
     Authenticator& authenticator() { return authenticator_; }

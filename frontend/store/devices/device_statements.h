@@ -13,6 +13,10 @@ inline constexpr Fragment kDeviceFragments[] = {
     {"values", R"(kind, subnet_id, state, reserved, used, since, prefix_length, identifier_type,
         identifier, hwaddr, circuit_id, search_text, hostname, maker, device_kind, vendor_class,
         remark)"},
+    // MariaDB and MySQL go on with a query that the frontend has given up, so repeated searches
+    // would pile up. Each reads only its own comment.
+    {"scan", "SELECT", "SELECT",
+     "/*M! SET STATEMENT max_statement_time = 5 FOR */ SELECT /*+ MAX_EXECUTION_TIME(5000) */"},
     {"between", "device_key > $after AND device_key < $before"},
     {"has", "position(# IN search_text) > 0", "instr(search_text, #) > 0"},
     {"filter", "after:bytea before:bytea states:smallint[] kind:smallint reserved:smallint "
@@ -42,25 +46,25 @@ inline constexpr Statement kPlanSearch = {
 // These four return only keys, because narrow rows sort faster.
 inline constexpr Statement kDevicesUp = {
     {"devices_up", kReads, "@filter", kDeviceFragments},
-    R"(SELECT device_key @filtered ORDER BY device_key LIMIT $limit)"};
+    R"(@scan device_key @filtered ORDER BY device_key LIMIT $limit)"};
 
 inline constexpr Statement kDevicesDown = {
     {"devices_down", kReads, "@filter", kDeviceFragments},
-    R"(SELECT device_key @filtered ORDER BY device_key DESC LIMIT $limit)"};
+    R"(@scan device_key @filtered ORDER BY device_key DESC LIMIT $limit)"};
 
 inline constexpr Statement kDevicesSortedUp = {
     {"devices_sorted_up", kReads, "@filter @sorting", kDeviceFragments},
-    R"(SELECT device_key @filtered AND @beyond(>)
+    R"(@scan device_key @filtered AND @beyond(>)
        ORDER BY @number, @text, device_key LIMIT $limit)"};
 
 inline constexpr Statement kDevicesSortedDown = {
     {"devices_sorted_down", kReads, "@filter @sorting", kDeviceFragments},
-    R"(SELECT device_key @filtered AND @beyond(<)
+    R"(@scan device_key @filtered AND @beyond(<)
        ORDER BY @number DESC, @text DESC, device_key DESC LIMIT $limit)"};
 
 inline constexpr Statement kDevicesCount = {
     {"devices_count", kReads, "@filter", kDeviceFragments},
-    R"(SELECT count(*) FROM (SELECT kind @filtered LIMIT $limit) page)"};
+    R"(@scan count(*) FROM (SELECT kind @filtered LIMIT $limit) page)"};
 
 inline constexpr Statement kDevicesAt = {
     {"devices_at", kReads, "keys:bytea[]", kDeviceFragments},

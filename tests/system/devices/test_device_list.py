@@ -49,3 +49,15 @@ def test_another_frontend_takes_the_list_over_and_a_slow_search_delays_no_comman
             for _ in range(3):
                 cluster.ask("lease4-get", {"ip-address": "192.0.2.20"}, heir)
             expect(not search.done(), "the other commands have waited for the search")
+
+
+@case("mariadb", suite="soak")
+def test_the_server_ends_a_search_that_the_frontend_has_given_up(database: str) -> None:
+    with site_of(database) as site:
+        site.lease4(1, "192.0.2.10")
+        until(lambda: site.ask("device-list")["devices"], PATIENCE, "the device")
+        site.lab.database.sql("RENAME TABLE device TO real_device; "
+                              "CREATE VIEW device AS SELECT * FROM real_device WHERE BENCHMARK(1e12, MD5(hwaddr)) = 0")
+        expect(site.send("device-list", {"sort": "name"})["result"] == 1, "the search has succeeded")
+        searches = "SELECT id FROM information_schema.processlist WHERE info LIKE '%ORDER BY CASE%' AND id <> connection_id()"
+        until(lambda: not site.lab.database.rows(searches), PATIENCE, "the end of the query")

@@ -44,6 +44,7 @@ def test_a_frontend_without_further_threads_refuses_reloads_and_serves_on(databa
         limit_tasks(frontend, 1)
         relay.lease(device(4, 1, "one"))
         frontend.process.wait_for("LEASEHOLD_EVENTS_FAILED.*cannot start a thread")
+        expect(len(lab.command("device-search", {"text": "one"})["leases"]) == 1, "the search does not find the lease")
 
         additions = {
             "event-subscribers": [WEBHOOK, {**WEBHOOK, "name": "second"}],
