@@ -175,13 +175,18 @@ Result<Json> devices_json(DeviceStore& store, const std::vector<Device>& rows) {
     for (const Device& row : rows) addresses.insert(address_in_key(row.key).value_or(Ip()));
     return store.leases_at(addresses).map([&](const std::vector<Lease>& leases) {
         std::map<Bytes, DatabaseTime> ends;
-        for (const Lease& lease : leases) ends[device_key(lease.address)] = lease.expires_at;
+        std::set<Bytes> released;
+        for (const Lease& lease : leases) {
+            ends[device_key(lease.address)] = lease.expires_at;
+            if (lease.state == LeaseState::Released) released.insert(device_key(lease.address));
+        }
         Json all = Json::array();
         for (const Device& row : rows) {
             Json& json = all.emplace_back(device_json(row));
             if (!is_key_of_lease(row.key)) continue;
             const auto [end, is_gone] = ends.try_emplace(row.key, row.since);
             if (is_gone) json["state"] = "ended";
+            if (released.contains(row.key)) json.update({{"state", "ended"}, {"released", true}});
             if (end->second != DatabaseTime::never())
                 json["expire"] = end->second.us / seconds(1).us;
         }

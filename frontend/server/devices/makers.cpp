@@ -25,6 +25,16 @@ std::string take_csv_field(std::string_view& line) {
     return field;
 }
 
+/// A few names in the registries have escapes of HTML.
+std::string without_entities(std::string name) {
+    for (const auto& [entity, plain] :
+         {std::pair<std::string_view, char>{"&amp;", '&'}, {"&quot;", '"'}, {"&#39;", '\''}}) {
+        for (auto at = name.find(entity); at != std::string::npos; at = name.find(entity, at))
+            name.replace(at, entity.size(), 1, plain);
+    }
+    return name;
+}
+
 }  // namespace
 
 Makers Makers::installed() {
@@ -41,7 +51,7 @@ void Makers::add(std::string_view csv) {
         if (!line.starts_with("MA-") && !line.starts_with("IAB,")) continue;
         take_csv_field(line);
         const std::string digits = "1" + take_csv_field(line);
-        const std::string name(trimmed(take_csv_field(line)));
+        const std::string name(trimmed(without_entities(take_csv_field(line))));
         Block block{0, static_cast<std::uint32_t>(names_.size()),
                     static_cast<std::uint32_t>(name.size())};
         std::from_chars(digits.data(), digits.data() + digits.size(), block.prefix, 16);

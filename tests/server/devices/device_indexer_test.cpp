@@ -149,6 +149,14 @@ TEST_P(DeviceList, RemembersTheLastUseOfAReservation) {
     EXPECT_EQ(listed({{"text", "10.1.0.7"}}, "state"), "leased reserved");
 }
 
+TEST_P(DeviceList, TellsAReleaseAtOnce) {
+    lease(20, "02:00:00:00:00:20", "leaver");
+    follow();
+    EXPECT_FALSE(only("leaver").contains("released"));
+    bed->sql("UPDATE lease SET state = 3");
+    EXPECT_EQ(only("leaver")["released"], true);
+}
+
 TEST_P(DeviceList, KeepsAVendorClassOnlyForItsClient) {
     lease(20, "02:00:00:00:00:20", "pc");
     const DeviceSighting seen{device_key(Ip::v4(0x0a010014)),

@@ -18,8 +18,9 @@ export interface Device extends Identifiers {
   "vendor-class"?: string;
   comment?: string;
   expire?: number;
+  released?: boolean;
   "identifier-type"?: IdentifierType;
-  /** Of a reservation: `since` is the end of its last lease, and not when it was first listed. */
+  /** For a reservation: `since` is the end of its last lease, and not when it was first listed. */
   used?: boolean;
 }
 
