@@ -10,6 +10,7 @@ struct PageFile {
     std::string_view path;  ///< in a URL, such as "/" or "/page/main.js"
     std::string_view type;
     std::string_view content;
+    std::string_view gzipped;
 };
 
 std::span<const PageFile> page_files();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/text.h"
 #include "config/document/value.h"
 #include "control/http/page_files.h"
 #include "control/monitoring/kea_exporter.h"
@@ -57,13 +58,24 @@ constexpr ResponseHeader kPageHeaders[] = {
     {"Referrer-Policy", "same-origin"},
     // The files change with an upgrade, and are small.
     {"Cache-Control", "no-cache"},
+    {"Vary", "Accept-Encoding"},
+    {"Content-Encoding", "gzip"},  // last, so that a plain answer can leave it out
 };
+
+/// RFC 9110 §12.5.3. Browsers give no weights, and a client that does gets the plain file.
+bool accepts_gzip(std::string_view codings) {
+    return std::ranges::any_of(split(codings, ','),
+                               [](std::string_view one) { return trimmed(one) == "gzip"; });
+}
 
 std::optional<HttpAnswer> page_file(ControlRequest& request, ControlledFrontend&, StoreAccess*) {
     const auto file =
         std::ranges::find(page_files(), path_of_target(request.target), &PageFile::path);
     if (file == page_files().end()) return http_refusal(400, kNoCommand);
-    return HttpAnswer{200, std::string(file->content), file->type, kPageHeaders};
+    if (accepts_gzip(request.accept_encoding))
+        return HttpAnswer{200, std::string(file->gzipped), file->type, kPageHeaders};
+    return HttpAnswer{200, std::string(file->content), file->type,
+                      std::span(kPageHeaders).first(std::size(kPageHeaders) - 1)};
 }
 
 /// The answer is in the headers, which the connection adds.

@@ -54,6 +54,7 @@ struct ControlRequest {
     bool needs_config_thread = false;
     /// The same for the search thread.
     bool needs_search_thread = false;
+    std::string accept_encoding = {};  ///< the header of an HTTP request
 };
 
 /// An HTTP request's target without its query.

@@ -250,6 +250,7 @@ class HttpConnection : public ControlConnection {
         const Route& route = *find_route(head_.method, head_.target);
         ControlRequest request{admission_->caller(), std::exchange(parser_->get().body(), {}),
                                std::string(view(parser_->get().target()))};
+        request.accept_encoding = joined_headers("Accept-Encoding", ",");
         if (route.thread == RouteThread::Commands) {
             return answer(route.handler, std::move(request));
         }

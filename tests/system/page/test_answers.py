@@ -10,6 +10,7 @@ from lab.claims import expect
 from lab.control import ask_unix
 from lab.conversation4 import Conversation4
 from lab.conversation6 import RELAY, SERVER_DUID, Conversation6
+from lab.differential import ONE_THREAD
 from lab.lab6 import configuration6
 from lab.speaker import speaker
 
@@ -30,6 +31,7 @@ class Site:
         settings["Dhcp4"]["control-sockets"].append({"socket-type": "http", "socket-address": "127.0.0.1", "socket-port": 8000})
         for family, more in ((4, more4), (6, more6)):
             section = settings[f"Dhcp{family}"]
+            section.update(ONE_THREAD)  # with two workers, a conversation's probe can overtake its message
             section[f"subnet{family}"][0].update(more.get("first", {}))
             section[f"subnet{family}"] += more.get("subnets", [])
             section.update({key: value for key, value in more.items() if key not in ("first", "subnets")})
@@ -55,8 +57,7 @@ class Site:
         return self.relays[family].hear()
 
     def lease4(self, client: int, address: str) -> None:
-        answer = until(lambda: self.say(4, f"REQUEST client={client} server=$server requested={address}"), PATIENCE,
-                       f"an answer to client {client}", pause=0.5)
+        answer = self.say(4, f"REQUEST client={client} server=$server requested={address}")
         expect(answer.get("yiaddr") == address, f"client {client} asked for {address}, and heard {answer}")
 
     def lines(self, topic: str) -> str:
@@ -238,3 +239,16 @@ def test_a_stored_reservation_has_at_most_999_addresses(database: str) -> None:
                 answer = site.send(command, {**host(1000), **extra})
                 expect(answer["result"] == 1 and "at most 999" in answer["text"], f"{command}: {answer}")
         site.ask("reservation-add", host(999))
+
+
+@case("sqlite")
+def test_the_script_is_small_for_a_client_that_takes_gzip(database: str) -> None:
+    with site_of(database) as site:
+        def fetch(*flags: str) -> tuple[str, int]:
+            text, size = site.frontend.host.run("curl", "--silent", "--write-out", " %{size_download}", *flags,
+                                                "http://127.0.0.1:8000/page/main.js").rsplit(" ", 1)
+            return text, int(size)
+
+        plain, (unpacked, size) = fetch(), fetch("--compressed")
+        expect(unpacked == plain[0] and size < 120_000, f"the packed script differs, or has {size} bytes")
+        expect(fetch("--header", "Accept-Encoding: gzip;q=0") == plain, "a client that refuses gzip gets it")
