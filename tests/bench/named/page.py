@@ -34,10 +34,14 @@ VIEWS = {
     "search by circuit id": ("devices?q=port-200", "host-200"), "search in vain": ("devices?q=nobody", "Nothing was found"),
     "all devices": ("devices", "host-"), "devices by name": ("devices?sort=name", "host-"),
     "devices by age": ("devices?sort=since", "64."), "search, sorted": ("devices?q=9999&sort=hw-address", "host-9999"),
-    "unused reservations": ("devices?state=unused", "02:ef:"),
+    "unused reservations": ("devices?state=unused", "02:ef:"), "devices by maker": ("devices?sort=maker", "host-"),
+    "devices by kind, reversed": ("devices?sort=kind&descending=1", "host-"),
     "device": (f"device?hw-address={MAC}", "port-200"), "reservations": ("reservations", "64.0."),
     "subnet's form": ("subnet/edit?family=4&id=2", "First and last address"), "options": ("options", "No global option"),
-    "revisions": ("revisions", "All revisions")}
+    "revisions": ("revisions", "All revisions"), "other servers": ("servers", "No client has chosen"),
+    "classes": ("classes", "no class yet"), "network's form": ("networks?add=1", "64.0."),
+    "settings": ("settings", "renew-timer"), "setup": ("setup", "Next step"),
+    "rehearsal": ("rehearsal?relay=64.0.1.1", "Classes:")}
 
 
 def options(parser: argparse.ArgumentParser) -> None:
@@ -118,6 +122,9 @@ def run(chosen: argparse.Namespace, bench: Bench) -> tuple[dict[str, Any], str]:
               3600, "the list of devices")
         say(f"the list of devices was complete after {time.monotonic() - begun:.0f} s")
         bench.database(kind).settle()
+        if kind == "postgresql":
+            size = bench.database(kind).sql("SELECT pg_total_relation_size('leasehold.device') / count(*) FROM leasehold.device")
+            say(f"each of its rows takes {size.strip()} bytes")
         browser = Browser(bench.wire.client)
         bench.stack.callback(browser.clean_up)
         tabs = [browser.open(origin) for _ in range(PAGES)]

@@ -10,6 +10,7 @@ from lab import kea_install
 from lab.databases.database import Postgres, Sqlite
 from lab.databases.mariadb import MariaDb
 from lab.process import run
+from lab.programs import LEASEHOLD_ADMIN
 from rig.promises import lease_line
 
 KEA_PASSWORD = "a secret of Kea"
@@ -201,6 +202,7 @@ class BenchSqlite(OurTables, Sqlite):
         for name in (self.file, f"{self.file}-wal", f"{self.file}-shm"):
             if os.path.exists(name):
                 os.unlink(name)
+        run(LEASEHOLD_ADMIN, "db-init", *self.admin())
 
     def used(self, series=None):
         return [line for line, in self.rows(in_use("lower(hex(hwaddr) || ' ' || hex(address))", "lease", series))]
