@@ -4,6 +4,7 @@ import { useRef, useState } from "preact/hooks";
 import { asCommandError, CommandError } from "../api/client";
 import { newReservations, release, reservationKeys } from "../api/device_changes";
 import type { Device } from "../api/devices";
+import type { EntryErrors } from "../api/import";
 import { familyOf, has, useFeatures } from "../api/session";
 import type { Reservation } from "../api/types";
 import { isReservable, labelOf, ownerOf } from "../lib/device_rows";
@@ -17,11 +18,6 @@ import { announce } from "./toast";
 const NAMED_MAX = 10;
 const ERRORS_MAX = 3;
 const IN_CONFIGURATION = "change it there, with the operation-target 'memory'";
-
-interface EntryError {
-  position: number;
-  text: string;
-}
 
 interface Change {
   title: (count: number) => string;
@@ -111,8 +107,8 @@ function ReleaseDialog({ rows, onDone, onClose }: Props & { onClose: () => void 
   );
 }
 
-function entryErrors(thrown: unknown): EntryError[] {
-  return (asCommandError(thrown).details as { errors?: EntryError[] } | undefined)?.errors ?? [];
+function entryErrors(thrown: unknown) {
+  return (asCommandError(thrown).details as EntryErrors | undefined)?.errors ?? [];
 }
 
 /** Commands prefer a hosts database, but the configuration may have reservations too. */

@@ -4,6 +4,7 @@ import { useState } from "preact/hooks";
 import { asCommandError, ask, send, WRITE_TIMEOUT_MS } from "../api/client";
 import type { OtherServer, OtherServers } from "../api/devices";
 import { has, useFeatures } from "../api/session";
+import { loadStoredTags } from "../api/settings";
 import { useQuery } from "../api/use_query";
 import { clientOf, deviceLink, identifierOf } from "../lib/devices";
 import { sentence } from "../lib/format";
@@ -30,16 +31,12 @@ async function toggled(known: Known): Promise<Proposal> {
   const listed = (await loadServers())[KEYWORD]?.[known.service] ?? [];
   const others = listed.filter((one) => bare(one) !== bare(known.server));
   // A list under this frontend's server tag would hide the one for all frontends.
-  const own = (await ask<{ "server-tag": string }>("server-tag-get", {}, family))["server-tag"];
-  const stored = await ask<{ parameters?: { metadata?: { "server-tags": string[] } } }>(
-    `remote-global-parameter${family}-get`,
-    { parameters: [KEYWORD], "server-tags": [own || "all"] },
-  );
+  const tag = (await loadStoredTags(family)).get(KEYWORD) ?? "all";
   return {
     command: `remote-global-parameter${family}-set`,
     arguments: {
       parameters: { [KEYWORD]: known.expected ? others : [...others, known.server] },
-      "server-tags": stored.parameters?.metadata?.["server-tags"] ?? ["all"],
+      "server-tags": [tag],
     },
     next: () => link("servers"),
   };
