@@ -16,7 +16,7 @@ RUN ./dev programs && ./dev runtime-packages >runtime-packages
 
 FROM $BASE
 COPY --from=build /src/runtime-packages /tmp/
-# Of ieee-data, only the lists of makers are unpacked: the package would bring tools that download newer ones.
+# Only the lists of makers are unpacked from ieee-data: the package would bring tools that download newer ones.
 RUN apt-get update -q \
  && DEBIAN_FRONTEND=noninteractive xargs -a /tmp/runtime-packages \
         apt-get install -q --yes --no-install-recommends libcap2-bin socat \

@@ -9,7 +9,7 @@
 
 namespace leasehold {
 
-/// What to write instead of an unknown option's name. Empty if the name is no known synonym.
+/// Suggests a replacement for an unknown option's name. Empty if the name is no known synonym.
 std::string advice_on_option_name(Family family, std::string_view name);
 
 }  // namespace leasehold

@@ -1,4 +1,4 @@
-// What an editor needs to build its forms: keyword-list and settings-get.
+// keyword-list and settings-get, from which an editor builds its forms.
 
 #include "base/text.h"
 #include "config/document/section.h"

@@ -1,5 +1,5 @@
 #pragma once
-// What lists and maps show of a reservation, wherever it is kept.
+// The values of a reservation that lists and maps show, wherever it is kept.
 
 #include <string>
 #include <vector>

@@ -38,7 +38,7 @@ class DeviceIndexer {
     bool has_backlog() const { return !pending_.empty() || has_more_sightings_; }
 
   private:
-    /// What one step has read.
+    /// The rows that one step has read.
     struct Reading {
         std::set<Bytes> keys;  ///< of the rows to bring up to date
         std::vector<Lease> leases = {};

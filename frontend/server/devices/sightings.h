@@ -1,6 +1,6 @@
 #pragma once
-// What the workers see in messages and no lease records: vendor classes, and the servers that
-// clients choose. It waits here, in bounded memory, for the reports thread. Thread-safe.
+// Collects the facts in messages that no lease records: vendor classes, and the servers that
+// clients choose. They wait here, in bounded memory, for the reports thread. Thread-safe.
 
 #include <atomic>
 #include <map>

@@ -59,7 +59,7 @@ class ConfigStore {
     /// the changes of every revision.
     virtual Result<std::vector<Revision>> revisions_of(const ObjectKey& key, std::uint64_t newest,
                                                        std::size_t limit);
-    /// What a revision has changed. The result is right only if the revision before it is still
+    /// Counts a revision's changes. The result is right only if the revision before it is still
     /// kept. The default reads all objects.
     virtual Result<ChangeSummary> summary_of(std::uint64_t revision);
     /// nullopt: this database cannot fail over.

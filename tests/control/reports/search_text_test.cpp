@@ -1,4 +1,4 @@
-// What people paste into the search.
+// The spellings that people paste into the search.
 #include "control/reports/search_text.h"
 
 #include "tests/control/edits/editing.h"

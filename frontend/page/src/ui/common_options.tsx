@@ -29,7 +29,7 @@ const isValueOf = (common: { code: number; name: string }, option: OptionData, f
 
 /** Gives each field its option, unless the field cannot show all that the option says. */
 export function withFields(options: OptionData[], family: Family): EditedOption[] {
-  // Of two values for one option, the frontend uses the last.
+  // If an option has two values, the frontend uses the last.
   const used = COMMON[family].map((common) =>
     options.findLast((one) => isValueOf(common, one, family)),
   );

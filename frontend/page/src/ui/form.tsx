@@ -138,9 +138,9 @@ interface FieldProps extends Bound {
   label: string;
   hint?: string;
   example?: string;
-  /** What an empty field means, if it has no example. */
+  /** The meaning of an empty field, if it has no example. */
   whenEmpty?: string;
-  /** What is wrong with the value. The form shows it instead of a review. */
+  /** The error in the value. The form shows it instead of a review. */
   problem?: string;
   readOnly?: boolean;
   required?: boolean;

@@ -88,7 +88,7 @@ function Advice({ family, via, relayTarget }: Place) {
   );
 }
 
-/** Of all subnets, because a client that matches none may be the awaited one. */
+/** Covers all subnets, because a client that matches none may be the awaited one. */
 function Refusals({ family }: { family: Family }) {
   const log = useQuery("refusals", PERIOD_S, () =>
     ask<Log>("cluster-log", { topic: "refusals", since: Math.floor(now() - REFUSED_LATELY_S) }),
