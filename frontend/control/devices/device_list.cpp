@@ -238,8 +238,8 @@ Result<Json> device_page(const CommandContext& context, const DeviceFilter& filt
     }
     if (!has_more && !has_begun) {
         json["count"] = rows->size();
-    } else if (!context.caller
-                    .is_limited()) {  // the database would count rows that are hidden here
+    } else if (!context.caller.is_limited()) {
+        // For a limited caller, the database would also count rows that it may not see.
         const auto count = store.count(filter, kDevicesCountedMax + 1);
         if (count) json["count"] = *count;
     }

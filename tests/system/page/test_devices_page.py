@@ -173,6 +173,21 @@ def test_selected_devices_of_both_families_are_reserved_and_released(database: s
 
 
 @case("sqlite")
+def test_a_released_lease_says_so_and_one_without_a_hardware_address_can_be_released(database: str) -> None:
+    with site_of(database) as site:
+        site.lease4(11, "192.0.2.11")
+        site.say(4, "RELEASE client=11 server=$server ciaddr=192.0.2.11")
+        site.ask("lease6-add", {"ip-address": ADDRESS6, "duid": f"00:03:00:01:{RASPBERRY}", "iaid": 1})
+        wait_until_listed(site, 2)
+        page = page_of(site, "devices")
+        page.row("192.0.2.11").shows("released")
+        select(page, ADDRESS6)
+        page.press("Release 1")
+        page.confirm("Release")
+        page.shows("Released 1 lease.")
+
+
+@case("sqlite")
 def test_selected_devices_are_blocked_and_unblocked(database: str) -> None:
     known = {"client-id": "01:02:03", "ip-address": "192.0.2.12"}
     named = {"hw-address": mac(11), "hostname": "without-address"}

@@ -19,9 +19,9 @@ export async function release(lease: Device | Lease): Promise<boolean> {
   const family = familyOf(lease.type);
   const key = { "ip-address": lease["ip-address"], type: family === 6 ? lease.type : undefined };
   const current = await send<Lease>({ command: `lease${family}-get`, arguments: key });
-  const isSame = (["hw-address", "client-id", "duid"] as const).every(
-    (type) => (current.arguments[type] ?? "") === (lease[type] ?? ""),
-  );
+  // The list may take a DHCPv6 client's hardware address from its DUID, and the lease may lack it.
+  const types = family === 6 ? (["duid"] as const) : (["hw-address", "client-id"] as const);
+  const isSame = types.every((type) => (current.arguments[type] ?? "") === (lease[type] ?? ""));
   if (current.result !== 0 || !isSame) return false;
   const answer = await send({ command: `lease${family}-del`, arguments: key }, WRITE_TIMEOUT_MS);
   return answer.result === 0;

@@ -61,7 +61,7 @@ export function rangeText({ first, last }: AddressRange, family: Family): string
   return `${addressText(first, family)} - ${addressText(last, family)}`;
 }
 
-/** What cannot be read overlaps nothing. */
+/** A range that could not be read overlaps nothing. */
 export function overlap(a: AddressRange | undefined, b: AddressRange | undefined): boolean {
   return !!a && !!b && a.first <= b.last && b.first <= a.last;
 }

@@ -32,7 +32,7 @@ export function joinPools(written: AddressPool[], family: Family): PoolLayout {
   return { pools, exclusions };
 }
 
-/** What the exclusions leave of a pool. A pool that they do not touch stays as it was typed. */
+/** Cuts the exclusions out of a pool. A pool that they do not touch stays as it was typed. */
 function partsOf(pool: string, exclusions: string[], family: Family): string[] {
   const range = rangeIn(pool, family);
   const gaps = exclusions.flatMap((text) => rangeIn(text, family) ?? []);

@@ -50,7 +50,7 @@ const USUAL_TYPES4: Record<number, ValueType> = {
 export const isOfMainSpace = (option: Pick<OptionData, "space">, family: Family) =>
   (option.space ?? `dhcp${family}`) === `dhcp${family}`;
 
-/** Of several definitions, that of the first option-def counts. */
+/** If an option has several definitions, the first option-def counts. */
 export function definitionOf(option: OptionData, family: Family, definitions: OptionDefinition[]) {
   const inSpace = definitions.filter(({ space }) =>
     isOfMainSpace(option, family) ? isOfMainSpace({ space }, family) : space === option.space,
@@ -75,7 +75,7 @@ function routesIn(data: string): StaticRoute[] | undefined {
   return pairs.map(([network = "", router = ""]) => ({ network, router }));
 }
 
-/** What the form shows. */
+/** Chooses the type in which the form shows a stored value. */
 export function shownValue(
   option: EditedOption,
   family: Family,

@@ -58,7 +58,7 @@ function Maker({ row }: { row: Device }) {
 function State({ row }: { row: Device }) {
   return (
     <>
-      <Badge tone={TONES[row.state]}>{row.state}</Badge>{" "}
+      <Badge tone={TONES[row.state]}>{row.released ? "released" : row.state}</Badge>{" "}
       {row.reserved && !isReservation(row) && <Badge tone="plain">reserved</Badge>}
       {row.state === "leased" && (
         <p class="remark">
