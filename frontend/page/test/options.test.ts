@@ -49,6 +49,14 @@ test("of two routers entries the field shows the last, and both are saved", () =
   assert.deepEqual(filledOptions(edited), written);
 });
 
+test("the common fields take addresses with spaces or semicolons, and keep other texts", () => {
+  const saved = (data: string) => writtenOption({ data, hasField: true }, "").data;
+  assert.equal(saved("10.0.0.1 10.0.0.2; 10.0.0.3 "), "10.0.0.1, 10.0.0.2, 10.0.0.3");
+  assert.equal(saved("3fff::1 3fff::2"), "3fff::1, 3fff::2");
+  for (const data of ["10.0.0.1,10.0.0.2", "10.0.0.1, 10.0.0.2", "a.example b.example"])
+    assert.equal(saved(data), data);
+});
+
 test("editing one sub-option keeps the octets of the others", () => {
   const hex = "f1080a7e7e020a7f7f02" + "0203206120" + "060108" + "0700" + "0802ff00";
   const subOptions = subOptionsIn(hex);

@@ -29,7 +29,7 @@ def set_up(page: Tab, network: str, fields: dict[str, str]) -> None:
 def test_the_first_subnet_gets_a_router_and_name_servers(database: str) -> None:
     with Lab6(database, direct=True) as lab:
         _, page = open_empty_frontend(lab, REMEMBERS)
-        set_up(page, "192.0.2.0/24", {"DNS servers": "192.0.2.53, 192.0.2.54", "Lease time": "8 hours"})
+        set_up(page, "192.0.2.0/24", {"DNS servers": "192.0.2.53 192.0.2.54", "Lease time": "8 hours"})
         lease = lab.client("udhcpc", "alice").start().wait_for("bound")
         expect((lease["routers"], lease["dns"], lease["lifetime"]) == (["192.0.2.1"], ["192.0.2.53", "192.0.2.54"], 28800),
                f"the client got {lease}")

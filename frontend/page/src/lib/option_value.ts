@@ -3,6 +3,7 @@
 
 import type { OptionDefinition } from "../api/settings";
 import type { Family, OptionData } from "../api/types";
+import { addressIn } from "./address_range";
 import { FieldError } from "./field_errors";
 import {
   addressesIn,
@@ -159,9 +160,17 @@ function dataOf({ type, data, routes = [], subOptions = [] }: TypedValue, field:
   }
 }
 
+/** People also separate addresses with spaces or semicolons. Any other text stays as it is. */
+function withCommas(data: string): string {
+  const parts = data.split(/[\s;]+/).filter(Boolean);
+  const areAddresses = parts.every((part) => isAddress(part) || addressIn(part, 6) !== undefined);
+  return areAddresses ? parts.join(", ") : data;
+}
+
 /** The option as a command takes it. A wrong value is reported at `field`, or at one of its rows. */
 export function writtenOption(edited: EditedOption, field: string): OptionData {
-  const { type, routes, subOptions, hasField: _, ...option } = edited;
+  const { type, routes, subOptions, hasField, ...option } = edited;
+  if (hasField && option.data) return { ...option, data: withCommas(`${option.data}`) };
   if (!type) return option;
   const isOctets = type !== "defined" && type !== "routes";
   return {
