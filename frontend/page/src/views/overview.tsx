@@ -164,7 +164,7 @@ function Frontends({ cluster }: { cluster: Cluster }) {
       cell: ({ name }) => (
         <>
           <Text of={name} />{" "}
-          {name === cluster["server-name"] && <span class="muted">(this page)</span>}
+          {name === cluster["server-name"] && <span class="muted">(this&nbsp;page)</span>}
         </>
       ),
     },
