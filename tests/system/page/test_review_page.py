@@ -49,6 +49,9 @@ def test_an_earlier_revision_is_found_by_its_object_and_undone_alone(database: s
         send("config-apply", {"commands": [{"command": "reservation-add", "arguments": {"reservation": one}} for one in hosts]})
         page = open_page(campus, browser).go("revisions")
         page.row("Revision 3").shows("Stores 200 DHCPv4 reservations.")
+        page.card("Difference between 2 and 3").shows("10.30.0.25")
+        top = page.do("evaluate", "document.querySelector('table').getBoundingClientRect().top + scrollY")
+        expect(top < 1000, f"the differences push the list of revisions down to {top} pixels")
         page.press("Revert to revision 1")
         page.role("dialog").shows("Removes 200 DHCPv4 reservations from the database, and changes DHCPv4 subnet 30.",
                                   "Show 201 differences")
@@ -91,5 +94,5 @@ def test_an_override_of_the_file_is_summarized_once_and_not_as_a_new_object(data
         until(lambda: len(polls()) >= 3, PATIENCE, "the page to poll")
         expect(not any("summary" in one for one in polls()), "the page asks for the same summaries again")
         page.press("Undo revision 1")
-        page.apply("Removes DHCPv4 subnet 1 from the database.", "their version applies again")
+        page.apply("Removes DHCPv4 subnet 1 from the database.", "it stays, and their version applies again", "no longer stored")
         page.row("Revision 2").shows("Removes DHCPv4 subnet 1 from the database.")

@@ -132,7 +132,7 @@ def adds_a_subnet_and_undoes_it(campus: Campus, page: Tab) -> None:
     page.press("Compare")
     page.card("Difference between 0 and 3").shows("10.22.0.99", "10.23.0.5", "10.30.0.0/24")
     page.row("the new wing").press("Undo revision 3")
-    page.apply("deleted")
+    page.apply("no longer stored")
     until(lambda: not has_subnet(), PATIENCE, "another frontend to lose the subnet")
 
 

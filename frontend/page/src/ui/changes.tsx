@@ -16,7 +16,16 @@ function historyOf({ service, kind, name, before, after }: ObjectChange): string
   return link("revisions", { service, kind, name, "server-tag": tag });
 }
 
-function Change({ change, links }: { change: ObjectChange; links?: boolean }) {
+/** `asStored` sets the mark. */
+type ShownChange = ObjectChange & { isStored?: boolean };
+
+function Effect({ before, after, isStored }: ShownChange) {
+  if (before && after) return <Badge tone="warn">changed</Badge>;
+  if (after) return <Badge tone="good">{isStored ? "stored" : "added"}</Badge>;
+  return <Badge tone="bad">{isStored ? "no longer stored" : "deleted"}</Badge>;
+}
+
+function Change({ change, links }: { change: ShownChange; links?: boolean }) {
   const title = <Text of={objectTitle(change)} />;
   const { before, after } = change;
   const tagsDiffer =
@@ -25,9 +34,7 @@ function Change({ change, links }: { change: ObjectChange; links?: boolean }) {
   return (
     <div class="change">
       <p>
-        {!before && <Badge tone="good">added</Badge>}
-        {!after && <Badge tone="bad">deleted</Badge>}
-        {before && after && <Badge tone="warn">changed</Badge>}{" "}
+        <Effect {...change} />{" "}
         {links ? (
           <a href={historyOf(change)} title="Show all its changes">
             {title}
@@ -60,7 +67,7 @@ export function Summary({ of: summary }: { of: ChangeCount[] }) {
 }
 
 /** With `links`, each object leads to its history. */
-export function Changes({ changes, links }: { changes: ObjectChange[]; links?: boolean }) {
+export function Changes({ changes, links }: { changes: ShownChange[]; links?: boolean }) {
   if (changes.length === 0) return <Empty>There is no difference.</Empty>;
   return (
     <>

@@ -17,6 +17,8 @@ import { allPages, type Column, CsvButton, Pager, Table } from "../ui/table";
 import { announce } from "../ui/toast";
 
 const PAGE = 25;
+/** More differences scroll, so that the list of revisions below them stays in sight. */
+const UNSCROLLED_MAX = 3;
 const ABOUT_FILES =
   "Objects are added to and deleted from the database. If a frontend's file has the same object, the stored one overrides it, and the file's applies again once that is deleted.";
 
@@ -95,7 +97,14 @@ function Comparison({ from, to, offset, object }: ComparisonProps) {
         {({ changes = [], count = 0, summary = [], next }) => (
           <>
             {count > 1 && <Summary of={asStored(summary)} />}
-            <Changes changes={changes} links={!object} />
+            <section
+              class={changes.length > UNSCROLLED_MAX ? "differences scrolls" : "differences"}
+              tabIndex={changes.length > UNSCROLLED_MAX ? 0 : undefined}
+              aria-label="Changed objects"
+              key={`${from} ${to} ${offset}`}
+            >
+              <Changes changes={asStored(changes)} links={!object} />
+            </section>
             {changes.some(({ before, after }) => !before || !after) && (
               <p class="muted">{ABOUT_FILES}</p>
             )}
@@ -133,7 +142,8 @@ async function reviewOf(command: string, given: Json, object?: ObjectName): Prom
   const reviewed = await dryRun(proposal);
   const { summary, changes } = reviewed.dryRun;
   const deletes = summary?.some(({ effect }) => effect === "deleted");
-  const warning = "If the frontends' files have a deleted object too, their version applies again.";
+  const warning =
+    "This removes only what the database stores. If the frontends' files have the object too, it stays, and their version applies again.";
   return {
     ...reviewed,
     proposal: deletes ? { ...proposal, warning } : proposal,
