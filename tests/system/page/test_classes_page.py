@@ -73,6 +73,7 @@ def test_the_boot_template_gives_each_firmware_its_file(database: str) -> None:
                             (BIOS + IPXE, script), (UEFI + IPXE, script)):
             site.gives(*flags, siaddr="192.0.2.5", boot_file=file)
         site.gives(boot_file=None)
+        site.page.row("boot-bios").shows("boot server 192.0.2.5, boot file undionly.kpxe")
         site.looks_right("classes")
         site.page.follow("IPv6")
         site.page.shows("There is no class yet.")

@@ -34,6 +34,7 @@ def test_a_range_is_excluded_and_given_back(database: str) -> None:
         exclude(page, "192.0.2.50-192.0.2.59")
         page.apply("192.0.2.55")
         has_pools(frontend, "V4", [{"pool": "192.0.2.10 - 192.0.2.49", **own}, {"pool": "192.0.2.60 - 192.0.2.199", **own}])
+        page.card("Settings").shows("192.0.2.10 - 192.0.2.199", "Exclusion", "192.0.2.50 - 192.0.2.59")
 
         page.follow("Edit subnet")
         shown = [page.field(label).do("value") for label in ("First and last address", "Addresses to exclude")]

@@ -1,7 +1,8 @@
 // All settings of a subnet, as pairs of a name and a text. A keyword that has no name here is shown
 // as it was written, so that none is missing.
 
-import type { Commented, Subnet } from "../api/types";
+import type { Commented, Family, Subnet } from "../api/types";
+import { joinPools } from "../lib/exclusions";
 import { duration } from "../lib/format";
 import { optionName } from "./option_rows";
 
@@ -52,16 +53,18 @@ const remarks = (facts: Fact[]) =>
 const poolText = (range: string, pool: Guarded, shown: string[]) =>
   range + onlyFor(pool) + remarks([...optionsOf(pool), ...settingsOf(pool, [...NAMED, ...shown])]);
 
-export function factsOf(written: WrittenSubnet): Fact[] {
+export function factsOf(written: WrittenSubnet, family: Family): Fact[] {
   const subnet = written.subnet ?? { subnet: "" };
   const lifetime = written["valid-lifetime"];
+  const { pools, exclusions } = joinPools(subnet.pools ?? [], family);
   const guards: Fact[] = [
     ["Only for the classes", classesOf(subnet).join(", ")],
     ["Its shared network is only for", textOf(written["shared-network-classes"])],
   ];
   return [
     ...guards.filter(([, classes]) => classes),
-    ...(subnet.pools ?? []).map((one): Fact => ["Pool", poolText(one.pool, one, ["pool"])]),
+    ...pools.map((one): Fact => ["Pool", poolText(one.pool, one, ["pool"])]),
+    ...exclusions.map((range): Fact => ["Exclusion", range]),
     ...(subnet["pd-pools"] ?? []).map((one): Fact => {
       const range = `${one.prefix}/${one["prefix-len"]} in /${one["delegated-len"]}`;
       return ["Prefix pool", poolText(range, one, ["prefix", "prefix-len", "delegated-len"])];

@@ -18,6 +18,7 @@ const templatesOf = (family: Family) => CLASS_TEMPLATES.filter((one) => one.fami
 
 function valuesOf(one: ClientClass): string {
   return [
+    one["next-server"] && `boot server ${one["next-server"]}`,
     one["boot-file-name"] && `boot file ${one["boot-file-name"]}`,
     one["valid-lifetime"] && `lease time ${lifetimeText(one["valid-lifetime"])}`,
     ...(one["option-data"] ?? []).map((option) => `option ${optionName(option)}`),

@@ -62,7 +62,7 @@ function Settings({ pool }: { pool: Pool }) {
       <Loaded query={query}>
         {(written) => (
           <dl class="facts">
-            {factsOf(written).map(([name, value], index) => (
+            {factsOf(written, familyOf(pool.type)).map(([name, value], index) => (
               <div key={index}>
                 <dt>
                   <Text of={name} />
