@@ -72,6 +72,9 @@ def test_a_subnets_leases_are_sorted_across_pages(database: str) -> None:
         leases.shows("1 selected, 1 not on this page")
         page.do("reload")
         begins_with(leases, "pc-051")
+        leases.follow("Previous page")
+        begins_with(leases, "pc-001")
+        leases.lacks("First page")
         names = [row["hostname"] for row in csv.DictReader(io.StringIO(leases.csv()))]
         expect(names == [f"pc-{number:03}" for number in range(1, 121)], f"the file has {names}")
         leases.find(css="th", having="Name").role("button").click()

@@ -89,6 +89,7 @@ export function DeviceList({ title, route, devices, empty }: Props) {
   const { next, previous, unavailable } = shown.page.data ?? {};
   const inSubnet = route.path === "subnet";
   const isFirst = !query.after && !query.before;
+  const isBackAtFirst = query.before && shown.rows.length > 0 && !previous;
   const here = (changed: Params) =>
     link(route.path, { ...Object.fromEntries(route.params), after: "", before: "", ...changed });
   const sorting: Sorting = {
@@ -125,7 +126,7 @@ export function DeviceList({ title, route, devices, empty }: Props) {
           />
         )}
         <Pager
-          first={isFirst ? undefined : here({})}
+          first={isFirst || isBackAtFirst ? undefined : here({})}
           previous={previous && here({ before: previous })}
           next={next && here({ after: next })}
         />
