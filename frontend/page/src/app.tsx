@@ -93,7 +93,8 @@ function forAdmins(View: FunctionComponent<Route>): FunctionComponent<Route> {
         <Empty>
           {features["audit-trail"]
             ? `This view needs the role admin, and you have ${features.role}.`
-            : "This frontend keeps its leases in memory, so it has no accounts and no audit trail."}
+            : "This frontend keeps its leases in memory, so it has no accounts and no audit trail."}{" "}
+          <a href={link("")}>Go to the overview.</a>
         </Empty>
       </>
     );

@@ -9,9 +9,22 @@ export function NameField(bound: Bound) {
   return <Field {...bound} label="Name" hint="Up to 64 of a–z, 0–9 and . _ - @" required />;
 }
 
+const RIGHTS: Record<Role, string> = {
+  "read-only": "May look, but not make changes.",
+  operator: "May change leases and reservations, but not subnets or accounts.",
+  admin: "May change everything, including accounts.",
+};
+
 export function RoleField({ highest = "admin", ...bound }: Bound & { highest?: Role }) {
   const roles = ROLES.slice(0, ROLES.indexOf(highest) + 1);
-  return <SelectField {...bound} label="Role" options={roles.map((role) => [role, role])} />;
+  return (
+    <SelectField
+      {...bound}
+      label="Role"
+      hint={RIGHTS[bound.value as Role]}
+      options={roles.map((role) => [role, role])}
+    />
+  );
 }
 
 /** An admin cannot be limited, so that role has no such fields. */
