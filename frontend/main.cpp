@@ -271,12 +271,15 @@ ExitCode serve(const Arguments& arguments, const ConfigSource& source) {
         wait_for_addresses([&] { return gossip_interfaces_of(configs); }, configs, signalled, *log);
     if (!addresses) return gave_up(source.file + ": " + addresses.error().message);
     if (!*addresses) return ExitCode::Done;
+    // Gossip may use an interface that is not served, on which another DHCP server may answer.
+    const auto served = interfaces_of(*configs.of(configs.main_family()));
+    if (!served) return gave_up(source.file + ": " + served.error().message);
     Random random = system_random();
     Counters counters(configs.families());
     auto cluster = within_memory([&] {
         return ClusterService::make(
             {name, kVersion, process.lease_database, process.cluster, gossip_config_of(configs),
-             own_identifiers(configs, **addresses), first_of(**addresses),
+             own_identifiers(configs, ips_of(*served)), first_of(**addresses),
              configured_pools(configs), random.split()},
             counters, *log);
     });

@@ -141,7 +141,13 @@ Result<std::vector<Interface>> gossip_interfaces6(std::vector<Interface> served)
 Result<std::vector<Interface>> gossip_interfaces_of(const Configs& configs) {
     const Config& config = *configs.of(configs.main_family());
     auto served = interfaces_of(config);
-    if (served && starts_without_interfaces(config.interfaces) && ips_of(*served).empty() &&
+    // Gossip keeps its first address. So a frontend that may have peers on other hosts does not
+    // take another interface's while a chosen one is missing.
+    const DatabaseType type = configs.process->lease_database.type;
+    const bool is_on_one_host = type == DatabaseType::Sqlite || type == DatabaseType::Memory;
+    const bool may_use_others = config.interfaces.choices.empty() ||
+                                (is_on_one_host && starts_without_interfaces(config.interfaces));
+    if (served && may_use_others && ips_of(*served).empty() &&
         std::ranges::none_of(*served, &Interface::settles))
         return read_interfaces().transform(gossip_interfaces);
     if (!served || config.family == Family::V4) return served;

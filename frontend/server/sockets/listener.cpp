@@ -1,8 +1,10 @@
 #include "server/sockets/listener.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
+#include "base/text.h"
 #include "server/runtime/family_names.h"
 #include "server/sockets/short_list.h"
 
@@ -22,6 +24,10 @@ void tell(const OpenReport& report, const Log& log) {
     }
 }
 
+bool is_usable(const Interface& interface) {
+    return interface.up && !interface.addresses.empty() && !interface.settles;
+}
+
 }  // namespace
 
 Result<void> Listener::listen(const InterfacesConfig& config, MonotonicTime now) {
@@ -34,6 +40,12 @@ Result<void> Listener::listen(const InterfacesConfig& config, MonotonicTime now)
     const auto wanted = choose_interfaces(all, config.choices);
     if (!wanted) return tl::unexpected(wanted.error());
     const std::vector<ServedInterface> before = sockets_.served();
+    // A frontend starts even if a remembered interface fails, but a running one refuses to add it.
+    std::set<std::string> added;
+    for (const InterfaceChoice& one : config.choices) {
+        if (one.is_remembered && !interfaces_.empty() && !is_named(one.name))
+            added.insert(one.name);
+    }
     config_ = config;
     choices_.clear();
     for (const InterfaceChoice& one : config.choices) choices_[one.name].push_back(one);
@@ -47,6 +59,10 @@ Result<void> Listener::listen(const InterfacesConfig& config, MonotonicTime now)
     for (const ServedInterface& one : before) follow(one.interface.name, one.heard);
     for (const Interface& one : *wanted) follow(one.name, false);
     find_deaf(by_name(interfaces_));
+    const bool refuses = std::ranges::any_of(*wanted, [&](const Interface& one) {
+        return added.contains(one.name) && is_usable(one) && !sockets_.serves(one.name);
+    });
+    if (refuses) return fail(join(errors_, "; "));
     return listens;
 }
 
@@ -136,7 +152,15 @@ void Listener::find_deaf(const InterfacesByName& all) {
     for (const auto& [name, had_clients] : followed_) {
         if (sockets_.serves(name) || (!served.empty() && !had_clients && !is_named(name))) continue;
         const auto now = all.find(name);
-        add(name, now == all.end() ? "removed" : now->second->up ? no_address() : "down");
+        const auto chosen = choices_.find(name);
+        if (now == all.end() || !now->second->up) {
+            add(name, now == all.end() ? "removed" : "down");
+        } else {
+            // The host may lack the one address that the configuration names.
+            const bool names_address = chosen != choices_.end() && chosen->second.front().address;
+            add(name, is_usable(*now->second) && !names_address ? "its socket cannot be opened"
+                                                                : no_address());
+        }
     }
     for (const ServedInterface& one : served) {
         const auto found = all.find(one.interface.name);
