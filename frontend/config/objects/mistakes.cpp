@@ -22,19 +22,23 @@ bool has_default_route(const Bytes& routes) {
     return false;
 }
 
-/// The subnet's values of an option, from the narrowest scope to the widest.
+/// The values of an option that apply somewhere in the subnet: those of its pools, that of the
+/// narrowest other scope, and any with never-send.
 std::vector<const OptionValue*> values_for(const Config& config, const Subnet& subnet,
                                            std::uint16_t code) {
     std::vector<const OptionValue*> values;
-    const auto add = [&](const OptionSet& options) {
+    const auto add = [&](const OptionSet& options, bool is_overridden) {
         for (const OptionValue& option : options) {
-            if (option.enterprise == 0 && option.code == code) values.push_back(&option);
+            if (option.enterprise == 0 && option.code == code &&
+                (option.never_send || !is_overridden))
+                values.push_back(&option);
         }
     };
-    for (const Pool& pool : subnet.pools) add(pool.options);
-    add(subnet.options);
-    if (const SharedNetwork* network = config.network_of(subnet)) add(network->options);
-    add(config.options);
+    add(subnet.options, false);
+    if (const SharedNetwork* network = config.network_of(subnet))
+        add(network->options, !values.empty());
+    add(config.options, !values.empty());
+    for (const Pool& pool : subnet.pools) add(pool.options, false);
     return values;
 }
 
@@ -56,7 +60,7 @@ class MistakeFinder {
         const ObjectKey key = subnet_key(config_.family, subnet.id);
         const auto routes = values_for(config_, subnet, kClasslessRoutesOption);
         if (!routes.empty() && std::ranges::none_of(routes, &OptionValue::never_send)) {
-            if (!has_default_route(routes.front()->data))
+            if (!std::ranges::all_of(routes, has_default_route, &OptionValue::data))
                 warn(key, "option 121 of " + subnet.text() +
                               " has no default route, and makes clients ignore the option "
                               "'routers'. Add a route to 0.0.0.0/0");

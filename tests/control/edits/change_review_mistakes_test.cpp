@@ -74,6 +74,9 @@ TEST_P(LikelyMistakes4, StaticRoutesNeedADefaultRoute) {
     SmallFrontend& frontend = alone(routes + "`}]");
     expect_warning(frontend, "subnet#-add", subnet(router("@1.1")), "has no default route");
     expect_warning(frontend, "subnet#-add", subnet(routes + ", 0.0.0.0/0 - @1.1`}]"), "");
+    const std::string pool =
+        "`pools`: [{`pool`: `@1.10 - @1.20`, " + routes + ", 0.0.0.0/0 - @1.1`}]}]";
+    expect_warning(frontend, "subnet#-add", subnet(pool), "has no default route");
 }
 
 TEST_P(LikelyMistakes4, AReservedRouterIsFoundWhicheverComesLast) {
