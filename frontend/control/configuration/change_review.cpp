@@ -6,9 +6,8 @@
 
 #include "base/text.h"
 #include "config/document/section.h"
-#include "control/devices/reserved_device.h"
 #include "control/host_json.h"
-#include "control/stores/host_search.h"
+#include "control/stored_hosts.h"
 #include "control/subnet_rights.h"
 #include "store/revisions/config_store.h"
 
@@ -76,13 +75,15 @@ Result<void> count_stranded_hosts(const StoreAccess& access, const AddressChange
     for (const auto& subnet : change.after.subnets) {
         const SubnetSpace* old = change.before.subnet(subnet.first);
         if (old == nullptr || old->prefix == subnet.second.prefix) continue;
-        const auto leaves = [&](const Prefix& one) {
-            return one.first() == one.last() && old->prefix.contains(one.address) &&
-                   !subnet.second.prefix.contains(one.address);
+        const auto leaves = [&](const std::string& text) {
+            const auto address = Ip::from_text(text);
+            return address && old->prefix.contains(*address) &&
+                   !subnet.second.prefix.contains(*address);
         };
         const auto count = [&](const HostRows& rows) {
-            if (std::ranges::any_of(reserved_device(host_to_json(rows, change.family)).addresses,
-                                    leaves))
+            const Json host = host_to_json(rows, change.family);
+            if (leaves(host.value("ip-address", "")) ||
+                std::ranges::any_of(host.value("ip-addresses", std::vector<std::string>()), leaves))
                 ++stranded[subnet_key(change.family, subnet.first)];
         };
         for (HostTable* table : access.topic.host_tables()) {

@@ -4,7 +4,7 @@
 
 #include "config/readers.h"
 #include "control/host_json.h"
-#include "control/stores/host_search.h"
+#include "control/stored_hosts.h"
 #include "domain/clients/hosts.h"
 #include "domain/clients/lease_identifiers.h"
 #include "domain/clients/restore_hold.h"

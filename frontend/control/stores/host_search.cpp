@@ -41,18 +41,6 @@ void check_target(const HostCommand& command, Arguments& arguments) {
     }
 }
 
-Result<void> for_each_stored_host(HostTable& table, Family family, std::uint32_t subnet_id,
-                                  const std::function<void(const HostRows&)>& take) {
-    const HostSearch search{subnet_id};
-    for (std::uint64_t from = 0;;) {
-        const auto page = table.page(family, search, from);
-        if (!page) return tl::unexpected(page.error());
-        std::ranges::for_each(page->hosts, take);
-        if (page->hosts.size() < search.limit) return {};
-        from = page->next;
-    }
-}
-
 void add_stored_hosts(const Config& config, const std::vector<HostRows>& stored,
                       std::vector<Json>& hosts) {
     // Parsed JSON takes up to 16 times the size of its text.

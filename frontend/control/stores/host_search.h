@@ -29,10 +29,6 @@ HostTarget target_in(Arguments& arguments);
 /// Complains unless the command can write to a hosts database with these arguments.
 void check_target(const HostCommand& command, Arguments& arguments);
 
-/// Calls `take` for each of the table's reservations in a subnet.
-Result<void> for_each_stored_host(HostTable& table, Family family, std::uint32_t subnet_id,
-                                  const std::function<void(const HostRows&)>& take);
-
 /// Appends rows from a database to `hosts` as JSON.
 void add_stored_hosts(const Config& config, const std::vector<HostRows>& stored,
                       std::vector<Json>& hosts);

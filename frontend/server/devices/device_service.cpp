@@ -23,7 +23,7 @@ constexpr Duration kDevicePauseMax = seconds(6);
 constexpr std::int64_t kBusyRate = 200, kRestFactor = 50;
 
 /// Health shows a task that has failed this often in a row, which takes 10 to 15 s.
-constexpr unsigned kFailuresForTrouble = 3;
+constexpr unsigned kListFailuresForTrouble = 3;
 
 Duration rest_after(Duration work) { return {work.us * kRestFactor}; }
 
@@ -80,7 +80,7 @@ void DeviceService::note_outcome(Task& task, const Result<void>& done) {
         return task.lasting_error.publish(nullptr);
     }
     log_error(task.name, done.error());
-    if (++task.failures >= kFailuresForTrouble)
+    if (++task.failures >= kListFailuresForTrouble)
         task.lasting_error.publish(std::make_shared<const Error>(done.error()));
 }
 
