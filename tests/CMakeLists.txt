@@ -56,7 +56,7 @@ leasehold_batches(test_support)
 leasehold_unoptimised(test_support)
 
 # A store of each kind to test on, for the programs beside store_tests.
-add_library(test_beds STATIC store/bed.cpp store/reused_schema.cpp)
+add_library(test_beds STATIC store/bed.cpp store/reused_schema.cpp store/troubled_session.cpp)
 target_link_libraries(test_beds PUBLIC leasehold_admin test_support GTest::gtest)
 leasehold_unoptimised(test_beds)
 
