@@ -10,7 +10,7 @@ from lab import kea_install
 from lab.control import ask_unix
 from lab.frontend import Frontend
 from lab.process import PATIENCE, LabError, until
-from lab.programs import BIN
+from lab.programs import BIN, LEASEHOLD
 
 # Threads and queue that served Kea 2.2 best on two cores, of those tried.
 KEA_THREADS = {"memfile": (2, 64), "postgresql": (4, 64), "mysql": (12, 792)}
@@ -31,13 +31,14 @@ class Ours:
     """A leasehold frontend."""
     name = "ours"
 
-    def __init__(self, host, family, number, database, pools=(), **more):
+    def __init__(self, host, family, number, database, pools=(), program=LEASEHOLD, **more):
         self.database, self.address = database, family.server_address(number)
         settings = family.configuration(database.configuration(), ["eth0"], pools or (family.pool,))
         for section in settings.values():
             section["cache-threshold"] = 0.0  # each renewal is a write, in Kea too
             section.update({name.replace("_", "-"): value for name, value in more.items()})
         self.frontend = Frontend(host, [self.address], settings)
+        self.frontend.program = program
 
     @property
     def pid(self):
