@@ -48,6 +48,8 @@ std::string search_text_of(const Device& row, const Bytes& remote_id) {
     for (const std::string* text :
          {&row.hostname, &row.comment, &row.maker, &row.device_kind, &row.vendor_class})
         add(*text);
+    // People know this maker by its initials, which most of its entries in the registries lack.
+    if (row.maker.starts_with("Hewlett")) add("HP");
     for (const Bytes* octets : {&row.identifier.value, &row.hwaddr, &row.circuit_id, &remote_id}) {
         add(to_hex(*octets));
         // A switch often puts a type and a length before the name of its port.

@@ -99,6 +99,13 @@ TEST_P(DeviceList, FindsAnyPartOfAnyValue) {
     EXPECT_EQ(only("plotter")["private"], false);
 }
 
+TEST_P(DeviceList, FindsHewlettPackardByItsInitials) {
+    makers.add("MA-L,001F29,Hewlett Packard,Houston\n");
+    lease(20, "00:1f:29:00:00:20", "laser");
+    follow();
+    EXPECT_EQ(listed({{"text", "hp"}}), "laser");
+}
+
 TEST_P(DeviceList, PagesBothWaysInEveryOrder) {
     int host = 20;
     for (const char* name : {"b", "", "a", "b", ""}) {

@@ -95,7 +95,7 @@ function NothingFound({ found }: { found: Partial<Found> }) {
   if (found["ip-address"]) return <FreeAddress address={found["ip-address"]} />;
   return (
     <>
-      Nothing was found. Makers go by their registered names, so try “Hewlett” as well as “HP”.{" "}
+      Nothing was found. Makers go by their registered names, which may differ from their brands.{" "}
       {!has(features, "store-extended-info") &&
         "Leases keep their circuit id only with store-extended-info, which is off."}
     </>
