@@ -37,7 +37,8 @@ def test_another_server_on_the_host_keeps_its_address_and_its_port(database: str
 
         answer = ask(frontend, "interface-set", {"interfaces": ["clients0"]})
         chosen = pathlib.Path(lab.directory, "interfaces4")
-        expect(answer["result"] == 1 and "in use" in answer["text"] and not chosen.read_text("ascii"), f"the answer is {answer}")
+        expect(answer["result"] == 1 and "another DHCP server" in answer["text"], f"the answer is {answer}")
+        expect(not chosen.read_text("ascii"), "the refused interface is remembered")
 
         frontend.stop()
         chosen.write_text("clients0\n", encoding="ascii")
