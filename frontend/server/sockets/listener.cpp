@@ -174,7 +174,12 @@ void Listener::find_deaf(const InterfacesByName& all) {
         }
     }
     hearing.deaf = deaf.text();
-    if (!hearing.anywhere && hearing.deaf.empty()) hearing.deaf = "any interface";
+    if (!hearing.anywhere && hearing.deaf.empty()) {
+        // The other family may be served, so say which one lacks an interface.
+        const std::string family(name_of(sockets_.family()));
+        hearing.deaf = config_.choices.empty() ? "any " + family + " interface (none is chosen)"
+                                               : "any interface";
+    }
     hearing_ = std::move(hearing);
 }
 

@@ -73,6 +73,13 @@ TEST(Listener, WaitsForARememberedInterfaceThatIsMissing) {
     EXPECT_EQ(host.listener.hearing().deaf, "");
 }
 
+TEST(Listener, NamesTheFamilyThatHasNoInterface) {
+    Host host;
+    host.config.choices.clear();
+    EXPECT_TRUE(host.listen());
+    EXPECT_EQ(host.listener.hearing().deaf, "any IPv4 interface (none is chosen)");
+}
+
 TEST(Listener, TriesAgainAsOftenAsItIsTold) {
     Host host;
     host.config.choices = {{"broken0", {}}};
