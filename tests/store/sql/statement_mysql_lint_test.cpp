@@ -48,6 +48,11 @@ TEST(MySqlLint, EveryStatementOfTheTableIsInBothServers) {
             if (const auto at = filled.find(kServerId); at != std::string::npos) {
                 filled.replace(at, kServerId.size(), "1");
             }
+            // Each server reads only its own comment, and both get the same time limit.
+            constexpr std::string_view kTimeLimit =
+                "/*M! SET STATEMENT max_statement_time = 5 FOR */ "
+                "SELECT /*+ MAX_EXECUTION_TIME(5000) */";
+            if (filled.starts_with(kTimeLimit)) filled.replace(0, kTimeLimit.size(), "SELECT");
             EXPECT_EQ(mysql_lint(statement->name, filled, names), Strings());
         }
     }
