@@ -1,6 +1,6 @@
 // The filters of the list of devices. The link holds them, with the order and the page.
 
-import { useLayoutEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { ask } from "../api/client";
 import { familiesOf, familyOf, useFeatures } from "../api/session";
 import type { LeaseType, PoolList } from "../api/types";
@@ -46,10 +46,17 @@ export function deviceQueryIn(params: URLSearchParams): DeviceQuery {
   };
 }
 
-function SubnetField({ query, go }: { query: DeviceQuery; go: (changed: Params) => void }) {
+interface SubnetProps extends Pick<Props, "query" | "isLoading"> {
+  go: (changed: Params) => void;
+}
+
+function SubnetField({ query, isLoading, go }: SubnetProps) {
   const families = familiesOf(useFeatures());
-  const { data } = useQuery("subnets", 0, () =>
-    ask<PoolList>("pool-list", { limit: SUBNETS_MAX, "by-id": true }),
+  // A thousand subnets would slow the first search down, so they load after it.
+  const isDue = useRef(false);
+  isDue.current ||= !isLoading;
+  const { data } = useQuery(["subnets", isDue.current], 0, async () =>
+    isDue.current ? await ask<PoolList>("pool-list", { limit: SUBNETS_MAX, "by-id": true }) : null,
   );
   const options = new Map([["", "All subnets"]]);
   for (const type of families.includes(6) ? TYPES : []) {
@@ -88,9 +95,10 @@ interface Props {
   inSubnet: boolean;
   /** Without the list, nothing can sort, or filter by state. */
   hasList: boolean;
+  isLoading: boolean;
 }
 
-export function DeviceFilters({ query, here, inSubnet, hasList }: Props) {
+export function DeviceFilters({ query, here, inSubnet, hasList, isLoading }: Props) {
   const [text, setText] = useState("");
   useLayoutEffect(() => setText(query.text ?? ""), [query.text]);
   const go = (changed: Params) => {
@@ -118,7 +126,7 @@ export function DeviceFilters({ query, here, inSubnet, hasList }: Props) {
         />
         <button type="submit">Filter</button>
       </div>
-      {!inSubnet && <SubnetField query={query} go={go} />}
+      {!inSubnet && <SubnetField query={query} isLoading={isLoading} go={go} />}
       {hasList && (
         <>
           <SelectField

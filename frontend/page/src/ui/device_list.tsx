@@ -88,6 +88,7 @@ export function DeviceList({ title, route, devices, empty }: Props) {
   const { query, page } = devices;
   const { next, previous, unavailable } = shown.page.data ?? {};
   const inSubnet = route.path === "subnet";
+  const isLoading = !page.data && !page.error;
   const isFirst = !query.after && !query.before;
   const isBackAtFirst = query.before && shown.rows.length > 0 && !previous;
   const here = (changed: Params) =>
@@ -99,7 +100,7 @@ export function DeviceList({ title, route, devices, empty }: Props) {
   };
   const actions = (
     <>
-      {!page.data && !page.error && <span class="muted loading">Loading…</span>}
+      {isLoading && <span class="muted loading">Loading…</span>}
       <span class="muted" aria-live="polite">
         {countOf(shown)}
       </span>
@@ -113,7 +114,13 @@ export function DeviceList({ title, route, devices, empty }: Props) {
   return (
     <div class="devices" ref={top}>
       <Card title={title} actions={actions}>
-        <DeviceFilters query={query} here={here} inSubnet={inSubnet} hasList={!unavailable} />
+        <DeviceFilters
+          query={query}
+          here={here}
+          inSubnet={inSubnet}
+          hasList={!unavailable}
+          isLoading={isLoading}
+        />
         <Caveats {...shown} />
         {bar}
         {shown.page.data && (
