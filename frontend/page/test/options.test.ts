@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { CLASS_TEMPLATES } from "../src/lib/class_templates";
 import { subOptionAsHex, subOptionsIn } from "../src/lib/octets";
 import { definitionOf, hintOf, shownValue, writtenOption } from "../src/lib/option_value";
 import { withFields } from "../src/ui/common_options";
@@ -71,6 +72,24 @@ test("a sub-option's code and length fit one octet each", () => {
   assert.equal(encode("1", "é"), "0102c3a9");
   for (const code of ["", "0", "255", "x"]) assert.throws(() => encode(code, "a"), /1 to 254/);
   assert.throws(() => encode("1", "a".repeat(256)), /at most 255/);
+});
+
+test("a sub-option takes Cisco's dotted hexadecimal, but no address for it", () => {
+  const encode = (data: string) => subOptionAsHex({ code: "241", type: "hex", data }, "");
+  assert.equal(encode("c000.020b"), "f104c000020b");
+  assert.equal(encode("C000.02"), "f103c00002");
+  for (const data of ["10.20.30.40", "c000.", "c00.0020b"])
+    assert.throws(() => encode(data), /pairs of hexadecimal/);
+});
+
+test("the template for Cisco's phones matches their vendor classes, but no access point", () => {
+  const template = CLASS_TEMPLATES.find(({ id }) => id === "cisco-phones");
+  const expression = template?.classes(() => "192.0.2.5")[0]?.test ?? "";
+  const [, length, text] = /, 0, (\d+)\) == '(.*)'$/.exec(expression) ?? [];
+  const matches = (vendor: string) => vendor.slice(0, Number(length)) === text;
+  for (const rest of [", Inc.", ", Inc. IP Phone CP-8841", " Inc. Wireless Phone 7921"])
+    assert.ok(matches(`Cisco Systems${rest}`), rest);
+  assert.ok(!matches("Cisco AP c2700"));
 });
 
 test("routes become rows, unless they are written as octets", () => {

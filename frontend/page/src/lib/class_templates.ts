@@ -162,7 +162,8 @@ export const CLASS_TEMPLATES: ClassTemplate[] = [
     fields: [{ ...SEVERAL, label: "TFTP servers" }],
     classes: (answer) => {
       const data = valueAsHex("addresses", answer("server"), "server");
-      const test = vendorBeginsWith("Cisco Systems, Inc. IP Phone");
+      // The rest differs between models, even the comma. Access points say "Cisco AP".
+      const test = vendorBeginsWith("Cisco Systems");
       return [
         { name: answer("name"), test, "option-data": [{ code: 150, "csv-format": false, data }] },
       ];
