@@ -71,6 +71,7 @@ const HEADINGS: [Meaning, RegExp][] = [
   ["hw-address", /^mac(?!hine)|mac$|macad|^hw|^(hardware|ethernet|physical)(ad|$)/],
   ["duid", /^(client)?duid$/],
   ["identifier", /^(client|unique|eindeutige)id|^(identifier|cid)$/],
+  ["client-id", /^dhcpclientidentifier$/],
   ["circuit-id", /^circuitid$/],
   ["flex-id", /^flexid$/],
   ["address", /^ip(v?[46])?$|ip(v?[46])?ad|^(fixed|reserved|static)?(ip|add?ress(es?)?)$/],
@@ -85,7 +86,9 @@ const keyOf = (heading: string) =>
     .normalize("NFKD")
     .toLowerCase()
     .replace(/\(.*\)|[^a-z\d]/g, "");
-const isHeading = (cell: string) => HEADINGS.some(([, pattern]) => pattern.test(keyOf(cell)));
+const meaningOf = (cell: string) => HEADINGS.find(([, pattern]) => pattern.test(keyOf(cell)))?.[0];
+const isHeading = (cell: string) => meaningOf(cell) !== undefined;
+const isOwn = ({ heading }: Column) => !/scope|gateway|mask|^subnet/.test(keyOf(heading));
 const filled = ({ cells }: Row) => cells.filter((cell) => cell.trim());
 
 export const hasValues = ({ cells }: Row) => cells.some(isValue);
@@ -132,6 +135,40 @@ function matchHeadings(columns: Column[]): void {
   }
 }
 
+/** What a heading says beyond "the device's address": "bmc" for "BMC IP", nothing for "Host IP". */
+const qualifierOf = ({ heading }: Column) =>
+  heading
+    .toLowerCase()
+    .replace(/ip[46]?|v[46]|mac|hw|hardware|ethernet|physical|add?r(ess)?(es?)?/g, "")
+    .replace(/host|client|device|reserv(ed|ation)|fixed|static|new|[^\p{L}\d]/gu, "");
+
+/** Of several interfaces, takes the plain hardware address, and the IP address that goes with it. */
+function matchInterface(columns: Column[]): void {
+  const hardware = columns.filter(
+    (column) => meaningOf(column.heading) === "hw-address" && fits(column, "hw-address"),
+  );
+  const chosen = hardware.find((column) => !qualifierOf(column)) ?? hardware[0];
+  for (const column of hardware) column.meaning = column === chosen ? "hw-address" : "";
+  const addresses = columns.filter(({ heading, meaning, samples }) =>
+    meaning === "address"
+      ? !/prefix/i.test(heading)
+      : !isHeading(heading) && /ip/i.test(heading) && samples.some(isAddress),
+  );
+  const matching = [chosen ? qualifierOf(chosen) : "", ""]
+    .map((wanted) => addresses.filter((column) => qualifierOf(column) === wanted))
+    .find(({ length }) => length > 0);
+  if (!matching) return;
+  const known = matching.filter(({ meaning }) => meaning);
+  const taken = known.length > 0 ? known : matching.slice(0, 1);
+  for (const column of addresses) column.meaning = taken.includes(column) ? "address" : "";
+}
+
+/** A gateway or a scope repeats itself, and what belongs to a device does not. */
+export function hasDeviceAddresses(column: Column): boolean {
+  const addresses = column.samples.filter(isAddress);
+  return isOwn(column) && 2 * new Set(addresses).size > addresses.length;
+}
+
 function matchCells(columns: Column[]): void {
   const lacks = (...meanings: Meaning[]) => !columns.some((one) => meanings.includes(one.meaning));
   const mostly = (test: (cell: string) => boolean) =>
@@ -147,7 +184,6 @@ function matchCells(columns: Column[]): void {
     const hardware = mostly((cell) => isIdentifier(cell) && octetsIn(cell)?.length === 6);
     assign("identifier", hardware.length > 0 ? hardware : mostly(isIdentifier));
   }
-  const isOwn = ({ heading }: Column) => !/scope|gateway|mask|^subnet/.test(keyOf(heading));
   if (lacks("address")) assign("address", mostly(isAddress).filter(isOwn));
   if (columns.some(({ heading }) => heading)) return;
   const isText = (cell: string) => /\p{L}/u.test(cell) && !isAddress(cell) && !isIdentifier(cell);
@@ -160,18 +196,28 @@ function matchCells(columns: Column[]): void {
   for (const column of mostly(isText)) column.meaning = "comment";
 }
 
-export const saysReserved = (cell: string) => /r[eé]serv|static|fixed/i.test(cell);
+/** Where a lease has its expiry, Windows writes "Reservation (active)" in the user's language. */
+const isWindowsMark = (cell: string) => /^(?!dynami|lease)[^\d()]+\([^\d()]+\)$/i.test(plain(cell));
+const isDate = (cell: string) => /^\d+([./-] ?\d+){2}\.?( |$)/.test(cell);
+const namesReservation = (cell: string) => /r[eé]serv|static|fixed|manual/i.test(cell);
+
+export const saysReserved = (cell: string) => namesReservation(cell) || isWindowsMark(cell);
 
 /** Finds the column that tells leases from reservations. Either kind may begin far down. */
 function matchState(columns: Column[], rows: Row[]): void {
-  if (columns.some(({ meaning }) => meaning === "state")) return;
+  const named = columns.find(({ meaning }) => meaning === "state");
   const state = columns.find(({ index, meaning }) => {
     if (meaning) return false;
-    const texts = rows.map(({ cells }) => cells[index]?.trim() ?? "");
-    const hasMark = texts.some((text) => /^dynamic$|^r\S+ \((in)?a[ck]tiv.?\)$/i.test(text));
-    return hasMark && texts.some(saysReserved);
+    const has = (test: (cell: string) => boolean) =>
+      rows.some(({ cells }) => test(cells[index]?.trim() ?? ""));
+    // Cisco's expiry is "Infinite" for either kind, so its column "Type" takes over.
+    if (named) return !named.samples.some(saysReserved) && has((cell) => cell === "Manual");
+    const hasMark = has((cell) => /^dynamic$|^r\S+ \((in)?a[ck]tiv.?\)$/i.test(cell));
+    return (hasMark && has(namesReservation)) || (has(isDate) && has(isWindowsMark));
   });
-  if (state) state.meaning = "state";
+  if (!state) return;
+  if (named) named.meaning = "";
+  state.meaning = "state";
 }
 
 /** Throws for Infoblox's export of several kinds of object, which each have their own columns. */
@@ -190,6 +236,7 @@ export function sheetOf(all: Row[]): Sheet {
     return { index, heading, samples: samples.slice(0, SAMPLES_MAX), meaning: "" };
   }).filter(({ samples }) => samples.length > 0);
   matchHeadings(columns);
+  matchInterface(columns);
   matchState(columns, rows);
   matchCells(columns);
   return { header, rows, columns };

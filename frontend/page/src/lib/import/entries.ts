@@ -9,8 +9,23 @@ import {
   type Reservation,
 } from "../../api/types";
 import { listIn, unguarded } from "../csv";
-import { addressesIn, isDestroyed, isHostname, octetsIn, plain, withoutLinkLength } from "./cells";
-import { columnLetters, hasValues, type Meaning, type Sheet, saysReserved } from "./columns";
+import {
+  addressesIn,
+  isAddress,
+  isDestroyed,
+  isHostname,
+  octetsIn,
+  plain,
+  withoutLinkLength,
+} from "./cells";
+import {
+  columnLetters,
+  hasDeviceAddresses,
+  hasValues,
+  type Meaning,
+  type Sheet,
+  saysReserved,
+} from "./columns";
 import type { Row } from "./rows";
 
 export interface Entry {
@@ -46,6 +61,12 @@ const HARDWARE_LENGTHS = [6, 8, 20];
 const YES = /^(1|x|y|yes|on|true|ja|wahr|oui|vrai|verdadero|disabled)$/i;
 const NO = /^(0|n|no|off|false|nein|falsch|non|faux|falso|disabled)$/i;
 
+/** In dnsmasq's lists it stands where other rows have their name. */
+const LEASE_TIME = /^(infinite|\d+[smhdw]?)$/;
+
+/** Infoblox holds an address back by giving it a hardware address of zeros. */
+const isPlaceholder = (cell = "") => /^(0{12}|f{12})$/.test(octetsIn(cell)?.join("") ?? "");
+
 function refuse(expected: string, cell: string): never {
   throw new Error(`expected ${expected}, got “${cell.trim().slice(0, 100)}”`);
 }
@@ -57,7 +78,8 @@ function statedType({ "identifier-type": cell }: Cells): IdentifierType | undefi
 }
 
 function identifierIn(cells: Cells, family: Family): Identifiers {
-  const column = IDENTIFYING[family].find((each) => cells[each]);
+  const filled = IDENTIFYING[family].filter((each) => cells[each]);
+  const column = filled.find((each) => !isPlaceholder(cells[each])) ?? filled[0];
   if (!column) throw new Error(`the ${family === 6 ? "DUID or " : ""}hardware address is missing`);
   const cell = plain(cells[column] ?? "");
   const stated = column === "identifier" ? statedType(cells) : undefined;
@@ -152,9 +174,9 @@ function reasonToSkip(sheet: Sheet, row: Row, cells: Cells): string | undefined 
     !/(\w+[.:-]){3}|[\da-f]{8}/i.test(device + (cells.address ?? ""));
   const isFree = Object.keys(cells).join() === "address" && addressesIn(cells.address ?? "");
   if (isTitle || isFree) return "no device is named";
-  // Infoblox holds an address back by giving it a hardware address of zeros.
-  const isPlaceholder = /^(0{12}|f{12})$/.test(octetsIn(device)?.join("") ?? "");
-  if (isPlaceholder && !cells["identifier-type"]) return "the hardware address is a placeholder";
+  if (isPlaceholder(device) && !cells["identifier-type"]) {
+    return "the hardware address is a placeholder";
+  }
   // RouterOS prints flags after a row's number: D is dynamic, X disabled, and B blocked.
   const isNumbered = sheet.header?.cells[0] === "#";
   const flags = (isNumbered && /^\d+ ([XRDB ]+)$/.exec(row.cells[0] ?? "")?.[1]) || "";
@@ -169,6 +191,8 @@ function reasonToSkip(sheet: Sheet, row: Row, cells: Cells): string | undefined 
 function lossesIn({ header, rows, columns }: Sheet): RowRemark[] {
   const width = header?.cells.length ?? Infinity;
   const unused = columns.filter(({ meaning, isChosen }) => !meaning && !isChosen);
+  const rivals = unused.filter(hasDeviceAddresses);
+  const used = columns.filter(({ meaning }) => meaning === "address");
   // Windows' console does not quote commas, and the last cell that they push out may be empty.
   const isWidthKnown =
     rows.some(({ cells }) => cells.length === width) && columns.every(({ index }) => index < width);
@@ -177,6 +201,11 @@ function lossesIn({ header, rows, columns }: Sheet): RowRemark[] {
     const texts = filled
       .filter((index) => /^(\w\w[:-]){5}\w\w$/.test(plain(cells[index] ?? "")))
       .map((index) => `the hardware address in column ${columnLetters(index)} is left out`);
+    for (const { index } of rivals) {
+      const cell = cells[index] ?? "";
+      if (!isAddress(cell) || used.some((column) => cells[column.index] === cell)) continue;
+      texts.push(`the IP address in column ${columnLetters(index)} is left out`);
+    }
     if (filled.some((index) => index >= width) || (isWidthKnown && cells.length > width)) {
       texts.push("there are more cells than headings, so a text may be cut at a separator");
     }
@@ -200,6 +229,10 @@ export function readSheet(sheet: Sheet, usual: Family, served: Family[]): Readin
     if (reason) {
       note(`left out, because ${reason}`);
       continue;
+    }
+    if (!sheet.header && LEASE_TIME.test(cells.hostname ?? "")) {
+      note("the name is left out, because it looks like a lease time");
+      cells.hostname = undefined;
     }
     if (!isExact && cells.hostname && !isHostname(cells.hostname)) {
       note("the name is not a valid host name, so it goes into the comment");

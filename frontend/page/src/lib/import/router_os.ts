@@ -30,6 +30,14 @@ function cellsIn(command: string): string[] {
   return KEYS.map((key) => values.get(key) ?? "");
 }
 
+/** RouterOS 6 prints a lease's number and flags before its comment. This moves them to its line. */
+export function withFlagsBesideLeases(printed: string): string {
+  return printed.replace(
+    /^( *\d+ [XRDB ]*)(;;;.*\r?\n(?: *;;;.*\r?\n)*)( *)/gm,
+    (_, flags, comment, indent) => comment + flags + indent.slice(flags.length),
+  );
+}
+
 /** A header, and a row for each static lease, numbered by the line on which it begins. */
 export function routerOsLeasesIn(script: string): Row[] {
   const rows = [{ number: 0, cells: KEYS }];

@@ -2,7 +2,7 @@
 
 import Papa from "papaparse";
 import { isAddress, isIdentifier, isValue } from "./cells";
-import { routerOsLeasesIn } from "./router_os";
+import { routerOsLeasesIn, withFlagsBesideLeases } from "./router_os";
 import { staticMappingsIn } from "./static_mappings";
 
 export interface Row {
@@ -13,6 +13,7 @@ export interface Row {
 
 const SEPARATORS = ["\t", ";", ",", "|"];
 const SAMPLE_LENGTH = 30_000;
+const SAMPLE_LINES = 500;
 /** The first octets of xlsx and ods files, which are ZIP archives, and of xls files. */
 const WORKBOOKS = ["80,75,3,4", "208,207,17,224"];
 const ADVICE = "Save the sheet as CSV, or copy its cells and paste them here";
@@ -47,25 +48,6 @@ function parse(text: string, delimiter: string): Papa.ParseResult<string[]> {
   return Papa.parse<string[]>(even, { delimiter, newline: "\n" });
 }
 
-/**
- * Cuts a console's table where its headings begin, because a full cell is only one space from the
- * next. Returns undefined unless all rows fit.
- */
-function splitUnderHeadings(text: string): string[][] | undefined {
-  const lines = text.split(/\r\n?|\n/);
-  const isData = (line: string) => line.split(" ").some(isValue);
-  const above = lines.slice(0, Math.max(lines.findIndex(isData), 0));
-  // PowerShell rules its headings, and RouterOS writes them in capitals.
-  const guide = above.findLast((line) => /^ *(-+ +-[- ]*|# +[A-Z][^a-z]+)$/.test(line));
-  if (!guide) return undefined;
-  const starts = [...guide.matchAll(/\S+/g)].slice(1).map(({ index }) => index);
-  const fits = (line: string) => starts.every((start) => (line[start - 1] ?? " ") === " ");
-  if (lines.some((line) => !fits(line) && isData(line))) return undefined;
-  return lines.map((line) =>
-    fits(line) ? [0, ...starts].map((start, at) => line.slice(start, starts[at]).trim()) : [line],
-  );
-}
-
 /** Splits at runs of spaces. Where the columns are aligned, a gap is an empty cell. */
 function splitAligned(text: string): string[][] {
   const lines = text.split(/\r\n?|\n/).map((line) => [...line.matchAll(/\S+(?: \S+)*/g)]);
@@ -87,6 +69,64 @@ function scoreOf(table: string[][]): number {
   return split.reduce((sum, cells) => sum + +cells.some(isAddress) + +cells.some(isIdentifier), 0);
 }
 
+function splitAtSpaces(text: string): string[][] {
+  const sample = text.slice(0, SAMPLE_LENGTH);
+  const isAligned = scoreOf(splitAligned(sample)) >= scoreOf(splitWords(sample));
+  return isAligned ? splitAligned(text) : splitWords(text);
+}
+
+const isGapBefore = (line: string, start: number) => (line[start - 1] ?? " ") === " ";
+const holdsForMost = (lines: string[], test: (line: string) => boolean) =>
+  2 * lines.filter(test).length > lines.length;
+
+/** Where the second and later columns begin, as the lines above the data show it. */
+function columnStarts(above: string[], data: string[]): number[] {
+  const startsIn = (line: string) => [...line.matchAll(/\S+/g)].slice(1).map(({ index }) => index);
+  // PowerShell rules its headings, and RouterOS writes them in capitals.
+  const guide = above.findLast((line) => /^ *(-+ +-[- ]*|# +[A-Z][^a-z]+)$/.test(line));
+  if (guide) return startsIn(guide);
+  // One space may part two headings, or the words of one. The cells below tell which.
+  const headings = above.findLast((line) => /\S {2,}\S/.test(line)) ?? "";
+  return startsIn(headings).filter(
+    (start) =>
+      headings[start - 2] === " " ||
+      (holdsForMost(data, (line) => isGapBefore(line, start)) &&
+        data.some((line) => isGapBefore(line, start) && line[start]?.trim())),
+  );
+}
+
+/** A cell that overflows its column pushes the rest of the line to the right. */
+function cutAt(line: string, starts: number[]): string[] {
+  let overflow = 0;
+  const ends = starts.map((start) => {
+    while (!isGapBefore(line, start + overflow)) overflow++;
+    return start + overflow;
+  });
+  return [0, ...ends].map((start, at) => line.slice(start, ends[at]).trim());
+}
+
+/**
+ * Cuts a console's table where its headings begin, because a full cell is only one space from the
+ * next. Returns undefined unless most rows fit.
+ */
+function splitUnderHeadings(text: string): string[][] | undefined {
+  const lines = withFlagsBesideLeases(text).split(/\r\n?|\n/);
+  const isComment = (line: string) => /^ *;;;/.test(line);
+  const isData = (line: string) => !isComment(line) && line.split(" ").some(isValue);
+  const above = lines.slice(0, Math.max(lines.findIndex(isData), 0));
+  const data = lines.slice(0, SAMPLE_LINES).filter(isData);
+  const starts = columnStarts(above, data);
+  const fits = (line: string) => starts.every((start) => isGapBefore(line, start));
+  if (starts.length === 0 || !holdsForMost(data, fits)) return undefined;
+  return lines.map((line) => {
+    if (!isData(line)) return fits(line) && !isComment(line) ? cutAt(line, starts) : [line];
+    const cut = cutAt(line, starts);
+    if (cut.some(isAddress) && cut.some(isIdentifier)) return cut;
+    const loose = splitAtSpaces(line).flat();
+    return scoreOf([cut]) < scoreOf([loose]) ? loose : cut;
+  });
+}
+
 function splitAt(text: string, separator: string): string[][] {
   const { data, errors } = parse(text, separator);
   if (!errors[0]) return data;
@@ -102,11 +142,9 @@ function split(text: string): string[][] {
   const sample = text.slice(0, SAMPLE_LENGTH);
   const scores = SEPARATORS.map((separator) => scoreOf(parse(sample, separator).data));
   const best = Math.max(...scores);
-  const ofWords = scoreOf(splitWords(sample));
-  const ofAligned = scoreOf(splitAligned(sample));
   // Tables with separators have spaces too, so spaces must do much better.
-  if (Math.max(ofWords, ofAligned) > 2 * best && !/(^|\t)"/m.test(sample)) {
-    return splitUnderHeadings(text) ?? (ofAligned >= ofWords ? splitAligned : splitWords)(text);
+  if (scoreOf(splitAtSpaces(sample)) > 2 * best && !/(^|\t)"/m.test(sample)) {
+    return splitUnderHeadings(text) ?? splitAtSpaces(text);
   }
   const separator = SEPARATORS.find((each, at) => scores[at] === best && sample.includes(each));
   return splitAt(text, separator ?? ",");
@@ -114,10 +152,13 @@ function split(text: string): string[][] {
 
 /** Leaves out empty rows and ruled lines. Throws if the text is not a table. */
 export function rowsIn(text: string): Row[] {
-  if (/^\s*<(\?xml|pfsense|opnsense|dhcpd)/.test(text)) return staticMappingsIn(text);
+  if (/^\s*<(\?xml|pfsense|opnsense|dhcpd|staticmap)/.test(text)) return staticMappingsIn(text);
   if (/^\/ip[ /]dhcp-server[ /]lease\s+add /m.test(text)) return routerOsLeasesIn(text);
   if (/^dhcp-host=|^[ \t]*hardware ethernet \S+;/m.test(text)) {
     throw new Error("This is a configuration of dnsmasq or dhcpd. Use leasehold-admin convert");
+  }
+  if (/^dhcp server .* add reservedip /im.test(text)) {
+    throw new Error("This is a dump of netsh. Use leasehold-admin convert");
   }
   return split(text.replace(/^\ufeff+/, ""))
     .map((cells, index) => ({ number: index + 1, cells }))
