@@ -167,9 +167,9 @@ Result<bool> HostTable::replace(Family family, const HostRows& rows, bool is_sha
     return database_.call([&] { return in_transaction(*session_, write).map_error(no_repeat); });
 }
 
-SessionResult<std::vector<Row>> HostTable::run_for_clients(const Statement& statement,
-                                                           std::span<const HostRows> clients) {
-    std::vector<Row> all;
+SessionResult<Answer> HostTable::run_for_clients(const Statement& statement,
+                                                 std::span<const HostRows> clients) {
+    Answer all;
     while (!clients.empty()) {
         ColumnLists keys;
         for (const HostRows& rows : clients.first(std::min(kHostRowsAtOnce, clients.size()))) {
@@ -180,7 +180,8 @@ SessionResult<std::vector<Row>> HostTable::run_for_clients(const Statement& stat
         database_.start();  // each statement has its own deadline
         auto answer = session_->run(statement, keys.lists);
         if (!answer) return tl::unexpected(answer.error());
-        std::ranges::move(answer->rows, std::back_inserter(all));
+        std::ranges::move(answer->rows, std::back_inserter(all.rows));
+        all.affected += answer->affected;
     }
     return all;
 }
@@ -195,11 +196,13 @@ Result<bool> HostTable::exchange(Family family, std::span<const HostRows> remove
         auto locked =
             run_for_clients(v4 ? statements::kHostsLock : statements::kHostsLock6, removed);
         if (!locked) return tl::unexpected(locked.error());
-        std::ranges::sort(*locked);
-        if (*locked != expected) return false;
+        std::ranges::sort(locked->rows);
+        if (locked->rows != expected) return false;
         const auto gone =
             run_for_clients(v4 ? statements::kHostsForget : statements::kHostsForget6, removed);
         if (!gone) return tl::unexpected(gone.error());
+        // The locks do not keep others from adding a row to a DHCPv6 client.
+        if (gone->affected != expected.size()) return false;
         for (std::size_t first = 0; first < added.size(); first += kHostRowsAtOnce) {
             database_.start();
             const auto some = added.subspan(first, std::min(kHostRowsAtOnce, added.size() - first));

@@ -75,9 +75,9 @@ class HostTable {
     Result<std::vector<HostRows>> read(const Statement& statement, const HostSearch& search,
                                        std::vector<Argument> arguments);
     Result<Answer> run(const std::function<SessionResult<Answer>()>& work);
-    /// Runs the statement for the keys of these clients, some at a time, and returns all its rows.
-    SessionResult<std::vector<Row>> run_for_clients(const Statement& statement,
-                                                    std::span<const HostRows> clients);
+    /// Runs the statement for the keys of these clients, some at a time, and joins the answers.
+    SessionResult<Answer> run_for_clients(const Statement& statement,
+                                          std::span<const HostRows> clients);
     SessionResult<Answer> insert(Family family, std::span<const Row> rows, bool is_shared);
 
     Database database_;

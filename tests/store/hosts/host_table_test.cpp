@@ -141,5 +141,23 @@ INSTANTIATE_TEST_SUITE_P(Every, HostTableContract,
                          testing::Values(BedKind::Sqlite, BedKind::Postgres, BedKind::MariaDb),
                          bed_name);
 
+/// SQLite has one writer at a time.
+class ServerHostTable : public HostTableContract {};
+INSTANTIATE_TEST_SUITE_P(Every, ServerHostTable,
+                         testing::Values(BedKind::Postgres, BedKind::MariaDb), bed_name);
+
+TEST_P(ServerHostTable, KeepsAPrefixThatIsInsertedBetweenTheLockAndTheDelete) {
+    const HostRows both = host6(1), address = {both.front()}, prefix = {both.back()};
+    ASSERT_TRUE(table_.add(Family::V6, address, false));
+    SessionLog log;
+    log.before_statement = [&](std::string_view name) {
+        if (name != "hosts_forget6") return;
+        EXPECT_TRUE(table_.add(Family::V6, prefix, false));
+    };
+    HostTable watched(std::make_unique<TroubledSession>(bed_->session(), log));
+    EXPECT_FALSE(watched.exchange(Family::V6, Hosts{address}, host6(2), false).value());
+    EXPECT_EQ(found({}, Family::V6), Hosts{both});
+}
+
 }  // namespace
 }  // namespace leasehold::test
