@@ -136,7 +136,11 @@ Election::Election(const std::string& self, std::span<const Member> members, Dur
     const bool lives = std::ranges::any_of(members, [&](const Member& member) {
         return member.name == self && member.state == MemberState::Alive;
     });
-    if (!counted_ && lives) ranks_.fill(static_cast<std::uint16_t>(candidates_.size()));
+    if (lives) rank_last();
+}
+
+void Election::rank_last() {
+    if (!counted_) ranks_.fill(static_cast<std::uint16_t>(candidates_.size()));
 }
 
 bool Election::answers(std::uint8_t bucket, Duration waited) const {

@@ -63,8 +63,7 @@ class Election {
     Election(std::string_view self, std::vector<Candidate> candidates, const ElectionRules& rules);
     /// Without `high-availability`. Counts on members that are Alive and serve; if there are none,
     /// on those that are Alive. Suspects are not counted on: their clients are answered by their
-    /// heirs, at worst twice. One that lives and does not serve comes after all the others: a
-    /// client may reach nobody else.
+    /// heirs, at worst twice. One that lives and does not serve ranks last.
     Election(const std::string& self, std::span<const Member> members, Duration max_ack_delay);
 
     /// True if this frontend answers a client of this bucket that has waited so long (`secs`): the
@@ -81,6 +80,9 @@ class Election {
     std::string owner(std::uint8_t bucket) const;
     /// Does the owner not answer, though nobody has taken its clients?
     bool is_held(std::uint8_t bucket) const;
+    /// Lets a frontend that is no candidate answer after all of them, since a client may reach
+    /// nobody else.
+    void rank_last();
     /// As ha-scopes says: from now on this frontend answers the clients of these buckets, at once,
     /// and no others.
     void take_only(const std::array<bool, kBuckets>& buckets);

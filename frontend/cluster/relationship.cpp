@@ -306,6 +306,7 @@ void Relationship::elect(std::span<const Member> members) {
         return found->standing;
     };
     std::vector<Candidate> serving, living;
+    bool is_able = false;  // one that misses an interface does not serve, but hears its others
     for (const Member& member : members) {
         if (!is_active(member)) continue;
         Candidate candidate{member.name, member.report.weight, place_of(member)};
@@ -313,6 +314,7 @@ void Relationship::elect(std::span<const Member> members) {
         const bool only = config_.mode == HaMode::PassiveBackup;
         if (!answers_in(state_of(member)) && !only) continue;
         if (member.state == MemberState::Alive) living.push_back(candidate);
+        if (member.name == self_) is_able = member.report.database;
         const Standing its = standing(member);
         candidate.held = its == Standing::Held;
         if (its != Standing::Away || only) serving.push_back(candidate);
@@ -329,16 +331,18 @@ void Relationship::elect(std::span<const Member> members) {
     if (candidates.empty()) candidates.push_back({"nobody"});
     const Duration ack_delay = ack_delay_among(members);
     if (candidates == elected_from_ && ordered_scopes_ == elected_scopes_ &&
-        ack_delay == elected_delay_) {
+        ack_delay == elected_delay_ && is_able == elected_able_) {
         return;
     }
     elected_from_ = candidates;
     elected_scopes_ = ordered_scopes_;
     elected_delay_ = ack_delay;
+    elected_able_ = is_able;
     ++elections_;
     const bool divides = config_.mode == HaMode::LoadBalancing;
     election_ = Election(self_, std::move(candidates),
                          {ack_delay, !divides, divides && has_peers() ? config_.scope_count() : 0});
+    if (is_able) election_.rank_last();
     if (!ordered_scopes_) return;
     std::array<bool, kBuckets> buckets{};
     for (std::size_t bucket = 0; bucket < kBuckets; ++bucket) {

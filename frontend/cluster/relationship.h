@@ -170,6 +170,7 @@ class Relationship {
     std::vector<Candidate> elected_from_;
     std::optional<std::vector<std::string>> elected_scopes_;
     Duration elected_delay_;
+    bool elected_able_ = false;
     Election election_;
     std::uint64_t elections_ = 0;
     std::vector<HaNews> news_;

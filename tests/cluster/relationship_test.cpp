@@ -62,6 +62,10 @@ class Cluster {
         member(name).serving = serving;
         settle();
     }
+    void misses_an_interface(std::string_view name) {
+        member(name).report.database = true;
+        serves(name, false);
+    }
     /// It has been started anew.
     void restarts(std::string_view name) {
         Member& one = member(name);
@@ -125,6 +129,21 @@ TEST(Relationship, GoesFromWaitingByReadyToLoadBalancing) {
     Names ids;
     for (const HaNews& news : one.take_news()) ids.emplace_back(news.id);
     EXPECT_EQ(ids, (Names{"HA_STATE_TRANSITION", "HA_STATE_TRANSITION", "HA_LOCAL_DHCP_ENABLE"}));
+}
+
+TEST(Relationship, AFrontendThatMissesAnInterfaceAnswersAfterAllOthers) {
+    for (const HaRelationship& config :
+         {HaRelationship{}, pair(HaMode::LoadBalancing), pair(HaMode::HotStandby)}) {
+        Cluster cluster(config, {"server1", "server2"});
+        const Election& election = cluster.at("server1").election();
+        const Duration delay = election.max_ack_delay();
+        cluster.serves("server1", false);
+        EXPECT_FALSE(election.answers(0, delay)) << "it has no database";
+        cluster.misses_an_interface("server1");
+        EXPECT_TRUE(cluster.one_answers_each());
+        EXPECT_FALSE(election.answers(0, delay - seconds(1)));
+        EXPECT_TRUE(election.answers(0, delay));
+    }
 }
 
 // kea-dhcp4 and kea-dhcp6 may have one database.

@@ -63,6 +63,22 @@ TEST(Health, IsDownWhenNobodyAnswers) {
     EXPECT_EQ(health_of(frontend).level, HealthLevel::Unreachable);
 }
 
+TEST(Health, IsNotDownWhenEveryFrontendMissesOneOfItsInterfaces) {
+    test::SmallFrontend frontend;
+    frontend.join_pair();
+    for (Member& member : frontend.members) {
+        member.serving = false;
+        member.report.database = true;
+    }
+    look_again(frontend);
+    std::vector<Trouble> own{{TroublePart::Sockets, HealthLevel::Impaired, "it is deaf on eth1"}};
+    EXPECT_EQ(health_of(*frontend.cluster(), own).level, HealthLevel::Impaired);
+    own.push_back({TroublePart::Service, HealthLevel::Impaired, "DHCPv4 is disabled"});
+    EXPECT_EQ(health_of(*frontend.cluster(), own).level, HealthLevel::Down);
+    own = {{TroublePart::Sockets, HealthLevel::Down, "it is deaf everywhere"}};
+    EXPECT_EQ(health_of(*frontend.cluster(), own).level, HealthLevel::Down);
+}
+
 TEST(Health, IsDownWhenOnlyAPassiveBackupIsLeft) {
     test::SmallFrontend frontend;
     frontend.join_pair();

@@ -97,21 +97,33 @@ bool is_expected(const Member& member, const ClusterStatus& cluster) {
     });
 }
 
+/// A member that misses one of its interfaces does not count as serving, but answers on the rest.
+/// Those may belong to a disabled family, so any trouble of the service counts against it.
+bool serves_anywhere(const MemberStatus& status, std::span<const Trouble> troubles) {
+    return status.member.serving ||
+           (std::ranges::count(troubles, TroublePart::Sockets, &Trouble::part) > 0 &&
+            std::ranges::count(troubles, TroublePart::Service, &Trouble::part) == 0 &&
+            health_of(troubles).level == HealthLevel::Impaired);
+}
+
 /// A standby takes over by itself, unless its configuration forbids that.
-bool answers(const HaServerStatus& server, const RelationshipStatus& relationship) {
+bool answers(const HaServerStatus& server, const RelationshipStatus& relationship,
+             const ClusterStatus& cluster, std::span<const Trouble> own) {
     if (!server.member || server.member->member.state != MemberState::Alive) return false;
     if (server.state == HaState::Waiting && &server != &relationship.own) return false;
     if (relationship.is_disabled && &server == &relationship.own) return false;
     const HaPeer* peer = relationship.config.peer(server.name);
     const bool stands_by =
         server.state == HaState::HotStandby && (peer == nullptr || peer->auto_failover);
-    return server.member->member.serving && (stands_by || !server.scopes.empty());
+    return serves_anywhere(*server.member, troubles_of(*server.member, cluster, own)) &&
+           (stands_by || !server.scopes.empty());
 }
 
-bool any_server_answers(const RelationshipStatus& relationship) {
-    return answers(relationship.own, relationship) ||
+bool any_server_answers(const RelationshipStatus& relationship, const ClusterStatus& cluster,
+                        std::span<const Trouble> own) {
+    return answers(relationship.own, relationship, cluster, own) ||
            std::ranges::any_of(relationship.partners, [&](const HaServerStatus& partner) {
-               return answers(partner, relationship);
+               return answers(partner, relationship, cluster, own);
            });
 }
 
@@ -268,7 +280,7 @@ Health health_of(const ClusterStatus& cluster, std::span<const Trouble> own) {
         for (const HaServerStatus& partner : each->partners) {
             if (!partner.member) why.add(partner.name + ": it has not been heard of");
         }
-        if (!any_server_answers(*each)) silent.push_back(each);
+        if (!any_server_answers(*each, cluster, own)) silent.push_back(each);
     }
     const bool is_down = !silent.empty() && silent.size() == all.size();
     for (const RelationshipStatus* each : silent) {

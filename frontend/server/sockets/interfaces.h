@@ -37,7 +37,7 @@ struct Interface {
 /// Whether the served interfaces can receive from clients.
 struct Hearing {
     std::string deaf = {};  ///< those that cannot: "eth0 (removed), eth1 (down)"
-    bool anywhere = true;   ///< at least one served interface is up
+    bool anywhere = true;   ///< at least one served interface is up, and has not lost its carrier
 };
 
 /// Lists every interface of this host by ascending index, even one without addresses of this

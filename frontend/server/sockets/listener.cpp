@@ -166,7 +166,7 @@ void Listener::find_deaf(const InterfacesByName& all) {
         const auto found = all.find(one.interface.name);
         if (found == all.end()) continue;
         const Interface& now = *found->second;
-        hearing.anywhere = hearing.anywhere || now.up;
+        hearing.anywhere = hearing.anywhere || (now.up && (now.carrier || !one.heard));
         if (!now.up && (one.heard || is_named(now.name))) {
             add(now.name, "down");
         } else if (now.up && !now.carrier && one.heard) {

@@ -2,6 +2,7 @@
 from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import expect
+from lab.control import ask_unix
 from lab.frames import DISCOVER, datagram, frame, message, send_frames
 from lab.lab import SLOW_TO_SUSPECT
 
@@ -11,7 +12,7 @@ class Crowd:
     def __init__(self, lab):
         self.lab, self.host, self.capture, self.asked = lab, lab.squatter("192.0.2.77"), lab.capture(), 0
 
-    def answered_by(self):
+    def answered_by(self, secs=0):
         """The frontends that answer 24 clients, each of which asks again until it hears an offer."""
         first, self.asked = self.asked, self.asked + 24
         clients = {f"02:fe:00:00:{number >> 8:02x}:{number & 255:02x}" for number in range(first, self.asked)}
@@ -21,7 +22,7 @@ class Crowd:
 
         def all_have_one():
             silent = sorted(clients - {one.hwaddr for one in offers()})
-            send_frames(self.host, "eth0", [frame(one, datagram(message(DISCOVER, one))) for one in silent])
+            send_frames(self.host, "eth0", [frame(one, datagram(message(DISCOVER, one, secs=secs))) for one in silent])
             return not silent
 
         until(all_have_one, PATIENCE, f"offers to clients {first} to {self.asked}")
@@ -44,6 +45,35 @@ def test_others_answer_for_a_frontend_whose_interface_is_gone_until_it_is_back(d
         expect(deaf.stop() == 0, "did not end well")
         since = deaf.output().rpartition("LEASEHOLD_ANSWERS_AGAIN")[2]
         expect("LEASEHOLD_MUTE" not in since, "its end counts as a fault")
+
+
+@case("sqlite")
+def test_a_frontend_that_has_lost_one_interface_answers_last_on_the_other(database: str) -> None:
+    with Lab(database, direct=True) as lab:
+        settings = lab.configuration()
+        settings["Dhcp4"]["interfaces-config"]["interfaces"].append("usb0")
+        first, second = lab.frontend(settings), lab.frontend(settings)
+        for one in (first, second):
+            one.host.ip("link add usb0 up type veth peer name usb1", "link set usb1 up", "address add 10.9.0.1/24 dev usb0")
+            one.launch().serves()
+        first.knows(second)
+        second.knows(first)
+        crowd = Crowd(lab)
+        first.host.ip("link delete usb0")
+        until(lambda: crowd.answered_by() == {second.client_address}, PATIENCE, "the other frontend to take over")
+        until(lambda: first.client_address in crowd.answered_by(secs=10), PATIENCE, "offers to clients that have waited")
+
+
+@case("sqlite")
+def test_the_cluster_is_down_when_its_only_link_loses_its_carrier(database: str) -> None:
+    with Lab(database, direct=True) as lab:
+        frontend, = lab.start_frontends(1, interfaces_config={"interfaces": ["clients0"]},
+                                        control_socket={"socket-type": "unix", "socket-name": f"{lab.directory}/control"})
+        Crowd(lab).answered_by()
+        lab.client_link.namespace.ip(f"link set {frontend.host.name} down")
+        frontend.process.wait_for(r"not heard on clients0 \(no carrier\)")
+        until(lambda: ask_unix(f"{lab.directory}/control", "cluster-status")["arguments"]["health"] == "Down", PATIENCE,
+              "the health Down")
 
 
 @case("postgres", soak=("sqlite",))

@@ -16,9 +16,9 @@ def packed(address):
     return ipaddress.IPv4Address(address).packed
 
 
-def message(kind, hwaddr, flags=0, ciaddr="0.0.0.0", giaddr="0.0.0.0", options=b""):
+def message(kind, hwaddr, flags=0, ciaddr="0.0.0.0", giaddr="0.0.0.0", options=b"", secs=0):
     """A client's message; `options` come behind the type."""
-    fixed = struct.pack("!BBBBIHH", 1, 1, 6, 0, 0x5000_0000, 0, flags) + packed(ciaddr) + bytes(8) + packed(giaddr)
+    fixed = struct.pack("!BBBBIHH", 1, 1, 6, 0, 0x5000_0000, secs, flags) + packed(ciaddr) + bytes(8) + packed(giaddr)
     return (fixed + bytes.fromhex(hwaddr.replace(":", "")) + bytes(10 + 64 + 128) + MAGIC_COOKIE +
             bytes([53, 1, kind]) + options + b"\xff")
 
