@@ -2,6 +2,7 @@
 // interface-set.
 #include <algorithm>
 
+#include "config/document/section.h"
 #include "config/remembered_interfaces.h"
 #include "config/written.h"
 #include "control/arguments.h"
@@ -61,6 +62,12 @@ CommandAnswer interface_add(const CommandContext& context) {
     return {CommandResult::Done, "Interface configuration successfully updated.", nullptr};
 }
 
+bool can_serve(std::span<const HostInterface> present, const std::string& name, Family family) {
+    const auto found = std::ranges::find(present, name, &HostInterface::name);
+    return found != present.end() && found->up &&
+           std::ranges::count(found->addresses, family == Family::V4, &Ip::is_v4) > 0;
+}
+
 CommandAnswer interface_set(const CommandContext& context) {
     ControlledFrontend& frontend = context.frontend();
     const Family family = context.asked.configs.main_family();
@@ -79,6 +86,7 @@ CommandAnswer interface_set(const CommandContext& context) {
     const std::string before = frontend.read_file(file).value_or("");
     const std::vector<std::string> kept = interfaces_in(before);
     std::string lines;
+    std::string text = "The interfaces are saved in " + file + ".";
     for (const Json& entry : names) {
         const std::string name = entry.is_string() ? entry.get<std::string>() : "";
         if (std::ranges::count(*present, name, &HostInterface::name) == 0 &&
@@ -86,11 +94,15 @@ CommandAnswer interface_set(const CommandContext& context) {
             return failed("this host has no interface " + to_text(entry) + ": see interface-list");
         }
         lines += name + "\n";
+        if (!can_serve(*present, name, family)) {
+            text += " Warning: " + to_text(entry) + " is served only once it is up and has an " +
+                    numbered("IPv", family) + " address.";
+        }
     }
     if (const auto saved = frontend.write_file(file, lines); !saved)
         return failed(saved.error().message);
     const auto used = frontend.use(with_interfaces(Json::array(), context.served.only(family)));
-    if (used) return {CommandResult::Done, "The interfaces are saved in " + file + ".", nullptr};
+    if (used) return {CommandResult::Done, text, nullptr};
     const auto restored = frontend.write_file(file, before);
     return failed(used.error().message + (restored ? "" : "; " + restored.error().message));
 }

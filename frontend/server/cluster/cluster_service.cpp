@@ -116,7 +116,7 @@ Result<void> ClusterService::make_duid() {
 Result<void> ClusterService::open(Counters& counters) {
     if (!config_.address && !setup_.gossip_address) {
         return fail(
-            "no interface to serve has an address by which to gossip: give it one "
+            "every interface to serve is missing or has no address by which to gossip: give it one "
             "(service-sockets-max-retries waits for that), or name one in cluster.address");
     }
     const Endpoint listen{config_.address ? *config_.address : *setup_.gossip_address,

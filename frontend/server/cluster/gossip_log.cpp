@@ -36,9 +36,10 @@ void GossipLog::tell(const MemberEvent& event, const Member& self) {
                 return log_.info(LogTopic::Cluster, "LEASEHOLD_CLUSTER_SERVES",
                                  who + " serves: it has its database");
             }
-            return log_.warn(
-                LogTopic::Cluster, "LEASEHOLD_CLUSTER_DOES_NOT_SERVE",
-                who + " has just started, or lost its database; others answer its clients");
+            return log_.warn(LogTopic::Cluster, "LEASEHOLD_CLUSTER_DOES_NOT_SERVE",
+                             who +
+                                 " has just started, misses an interface, or has lost its "
+                                 "database; others answer its clients");
         case Kind::NameConflict:
             return log_.error(LogTopic::Cluster, "LEASEHOLD_CLUSTER_NAME_CONFLICT",
                               "another frontend, at " + event.other.text() +

@@ -1,7 +1,7 @@
 """The view that sets up a network, from a frontend without interfaces and subnets to a real client's lease."""
 import pathlib
 
-from configuration.cluster import send
+from configuration.cluster import ask, send
 from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect
@@ -111,6 +111,8 @@ def test_a_chosen_interface_may_be_missing_at_the_start_and_can_be_given_up(data
         page.shows("usb0 (removed)")
         set_up(page, "192.0.2.0/24", {})
         page.shows(lab.client("udhcpc", "alice").start().wait_for("bound")["address"])
+        answer = ask(frontend, "interface-set", {"interfaces": ["clients0", "usb0"]}, 6)["text"]
+        expect(answer.count("Warning") == 1 and '"usb0" is served only once' in answer, answer)
         send(frontend, "interface-set", {"interfaces": ["clients0"]}, 6)
         page.go("setup").card("Chosen interfaces").row("usb0").shows("Missing or down")
         faults = looks_right(page, "setup-interfaces")
