@@ -49,6 +49,7 @@ void leave_out_used_addresses(const Section& dhcp, const HostFacts& host, Config
         const auto first = std::ranges::lower_bound(own, subnet.prefix.first());
         const auto end = std::ranges::upper_bound(first, own.end(), subnet.prefix.last());
         leave_out({first, end}, "this host's own address");
+        std::for_each(first, end, [&](const Ip& address) { subnet.used.add(address); });
         leave_out(routers_in(subnet.options, config.family), "the router's address");
         if (subnet.network) {
             leave_out(routers_in(config.shared_networks[*subnet.network].options, config.family),

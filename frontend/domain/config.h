@@ -130,7 +130,7 @@ struct Subnet {
     /// Addresses that are never picked for a client that did not ask for them: those reserved in
     /// the file, and those that exclude-first-last-24 leaves out.
     AddressSet reserved;
-    /// Addresses in a pool that belong to a router or to this host. A client gets one only by a
+    /// This host's addresses, and the routers' that lie in a pool. A client gets one only by a
     /// reservation.
     AddressSet used;
     /// The prefixes in this subnet that pd-pools or the file's reservations exclude from a

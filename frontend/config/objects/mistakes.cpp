@@ -151,6 +151,8 @@ class MistakeFinder {
             warn_of("broadcast address");
         } else if (routers_of(*subnet).contains(address)) {
             warn_of("router", ", unless this device is the router");
+        } else if (subnet->used.contains(address)) {
+            warn_of("DHCP server or a router", ", unless this device is that host");
         }
     }
 

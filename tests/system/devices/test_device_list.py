@@ -51,6 +51,16 @@ def test_another_frontend_takes_the_list_over_and_a_slow_search_delays_no_comman
             expect(not search.done(), "the other commands have waited for the search")
 
 
+@case("sqlite")
+def test_a_reservation_of_the_servers_own_address_gets_a_warning(database: str) -> None:
+    with site_of(database, {"first": {"pools": [{"pool": "192.0.2.10 - 192.0.2.20"}]}}) as site:
+        site.frontend.host.ip("address add 192.0.2.253/32 dev lo")
+        site.ask("config-reload")
+        host = {"subnet-id": 1, "hw-address": "02:00:00:00:00:09", "ip-address": "192.0.2.253"}
+        answer = site.ask("reservation-add", {"reservation": host, "dry-run": True})
+        expect("192.0.2.253 is the DHCP server" in str(answer), f"the answer is {answer}")
+
+
 @case("mariadb", suite="soak")
 def test_the_server_ends_a_search_that_the_frontend_has_given_up(database: str) -> None:
     with site_of(database) as site:
