@@ -74,7 +74,8 @@ test("a sub-option's code and length fit one octet each", () => {
   assert.throws(() => encode("1", "a".repeat(256)), /at most 255/);
 });
 
-test("a sub-option takes Cisco's dotted hexadecimal, but no address for it", () => {
+test("options take Cisco's dotted hexadecimal, but no address for it", () => {
+  assert.equal(writtenOption({ type: "hex", data: "f104.c000.020b" }, "").data, "f104c000020b");
   const encode = (data: string) => subOptionAsHex({ code: "241", type: "hex", data }, "");
   assert.equal(encode("c000.020b"), "f104c000020b");
   assert.equal(encode("C000.02"), "f103c00002");

@@ -14,6 +14,9 @@ from page.test_web_page import looks_right, tab_to
 LIST = "Leases and reservations"
 RASPBERRY = "b8:27:eb:12:34:56"
 ANNEX = {"id": 2, "subnet": "10.2.0.0/23", "pools": [{"pool": "10.2.0.1 - 10.2.1.200"}]}
+RECORD_ORDER = """{ const plain = fetch; window.order = [];
+    window.fetch = (url, request) => { const { command } = JSON.parse(request.body); order.push(`${command} sent`);
+        return plain(url, request).finally(() => order.push(`${command} answered`)); }; } null"""
 
 
 def page_of(site: Site, view: str) -> Tab:
@@ -48,6 +51,17 @@ def focused(page: Tab) -> str:
 def ends_well(page: Tab, faults: list[str]) -> None:
     expect(not faults, "\n".join(faults))
     page.had_no_problems()
+
+
+@case("sqlite")
+def test_the_filter_asks_for_its_subnets_after_the_devices_have_come(database: str) -> None:
+    with site_of(database) as site:
+        page = page_of(site, "options")
+        page.do("evaluate", RECORD_ORDER)
+        page.follow("Devices")
+        page.field("Subnet").choose("192.0.2.0/24")
+        order = page.do("evaluate", "order")
+        expect(order.index("device-list answered") < order.index("pool-list sent"), f"the order is {order}")
 
 
 @case("sqlite")

@@ -7,8 +7,6 @@ import { lifetimeIn, lifetimeText } from "./lifetime";
 
 export const takesUnits = ({ name }: Keyword) => /-(lifetime|timer|period)$/.test(name);
 
-export { listIn };
-
 export function keywordText(keyword: Keyword, value: unknown): string {
   const text = Array.isArray(value) ? listCell(value) : `${value ?? ""}`;
   return takesUnits(keyword) && /^\d+$/.test(text) ? lifetimeText(Number(text)) : text;

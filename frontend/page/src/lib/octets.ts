@@ -25,14 +25,12 @@ const hexOf = (octets: Iterable<number>) =>
   [...octets].map((octet) => octet.toString(16).padStart(2, "0")).join("");
 
 /** Cisco writes f104.c000.020b. Shorter groups would let 10.20.30.40 pass for hexadecimal. */
-const DOTTED = /^(\w{4}\.)+(\w\w){1,2}$/;
+export const withoutDots = (hex: string) =>
+  hex.replace(/^(\w{4}\.)+(\w\w){1,2}$/, (dotted) => dotted.replaceAll(".", ""));
 
 /** Returns undefined unless the text consists of pairs of digits. */
 function octetsIn(hex: string): number[] | undefined {
-  const digits = hex
-    .trim()
-    .replace(/^0x/i, "")
-    .replace(DOTTED, (dotted) => dotted.replaceAll(".", ""));
+  const digits = withoutDots(hex.trim().replace(/^0x/i, ""));
   if (!/^([\da-f]{2}[ :]?)*$/i.test(digits)) return undefined;
   return (digits.match(/\w\w/g) ?? []).map((pair) => parseInt(pair, 16));
 }

@@ -13,6 +13,7 @@ import {
   subOptionAsHex,
   subOptionsIn,
   valueAsHex,
+  withoutDots,
 } from "./octets";
 
 export const VALUE_TYPES = {
@@ -142,8 +143,9 @@ function routeText(route: StaticRoute, field: string): string {
 function dataOf({ type, data, routes = [], subOptions = [] }: TypedValue, field: string): string {
   switch (type) {
     case "defined":
-    case "hex":
       return data;
+    case "hex":
+      return withoutDots(data);
     case "text":
       return data && `'${data}'`;
     case "routes":

@@ -43,7 +43,7 @@ const CHANGES: Change[] = [
     entries: reservationKeys,
     block: true,
     warning: () =>
-      "A blocked device gets no answer in its subnet, but keeps its address until its lease ends.",
+      "A blocked device gets no answer in its subnet, but keeps its address until its lease ends. To unblock it, choose the state Blocked in this list.",
   },
   {
     title: (count) => `Unblock ${count}`,

@@ -9,9 +9,9 @@ import {
   together,
 } from "../api/settings";
 import type { Family, Json } from "../api/types";
+import { listIn } from "../lib/csv";
 import { FieldError } from "../lib/field_errors";
 import { commentOf, counted, withComment } from "../lib/format";
-import { listIn } from "../lib/keyword_value";
 import { link } from "../lib/route";
 import {
   ChangeForm,

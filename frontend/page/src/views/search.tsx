@@ -95,7 +95,8 @@ function NothingFound({ found }: { found: Partial<Found> }) {
   if (found["ip-address"]) return <FreeAddress address={found["ip-address"]} />;
   return (
     <>
-      Nothing was found. Makers go by their registered names, which may differ from their brands.{" "}
+      Nothing was found. Makers go by their registered names, and are known only if the package
+      ieee-data was installed when the frontend started.{" "}
       {!has(features, "store-extended-info") &&
         "Leases keep their circuit id only with store-extended-info, which is off."}
     </>
