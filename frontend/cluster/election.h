@@ -61,9 +61,9 @@ class Election {
     Election() = default;
     /// Of these, in any order; nobody: alone. Who is none of them answers nobody.
     Election(std::string_view self, std::vector<Candidate> candidates, const ElectionRules& rules);
-    /// Without `high-availability`. Counts on members that are Alive and serve; if there are none,
-    /// on those that are Alive. Suspects are not counted on: their clients are answered by their
-    /// heirs, at worst twice. One that lives and does not serve ranks last.
+    /// Without `high-availability`. The candidates are the Alive members that serve, or else all
+    /// Alive ones. A suspect's heirs take its clients, who at worst get two answers. If this
+    /// frontend is Alive but does not serve, it ranks last.
     Election(const std::string& self, std::span<const Member> members, Duration max_ack_delay);
 
     /// True if this frontend answers a client of this bucket that has waited so long (`secs`): the

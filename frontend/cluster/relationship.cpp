@@ -302,11 +302,9 @@ Duration Relationship::ack_delay_among(std::span<const Member> members) const {
 void Relationship::elect(std::span<const Member> members) {
     const auto standing = [&](const Member& member) {
         if (member.name == self_) return member.serving ? Standing::Answers : Standing::Away;
-        const auto found = std::ranges::find(partners_, member.name, &Partner::member);
-        return found->standing;
+        return std::ranges::find(partners_, member.name, &Partner::member)->standing;
     };
-    std::vector<Candidate> serving, living;
-    bool is_able = false;  // one that misses an interface does not serve, but hears its others
+    std::vector<Candidate> serving, living, able;  // the able ones are alive, and have a database
     for (const Member& member : members) {
         if (!is_active(member)) continue;
         Candidate candidate{member.name, member.report.weight, place_of(member)};
@@ -314,7 +312,7 @@ void Relationship::elect(std::span<const Member> members) {
         const bool only = config_.mode == HaMode::PassiveBackup;
         if (!answers_in(state_of(member)) && !only) continue;
         if (member.state == MemberState::Alive) living.push_back(candidate);
-        if (member.name == self_) is_able = member.report.database;
+        if (member.state == MemberState::Alive && member.report.database) able.push_back(candidate);
         const Standing its = standing(member);
         candidate.held = its == Standing::Held;
         if (its != Standing::Away || only) serving.push_back(candidate);
@@ -325,8 +323,10 @@ void Relationship::elect(std::span<const Member> members) {
         const auto place = static_cast<std::size_t>(peer - config_.peers.data());
         serving.push_back({peer->name, 100, place, /*held=*/true});
     }
-    // Where nobody has a database those that live divide what little can be said.
-    std::vector<Candidate>& candidates = serving.empty() ? living : serving;
+    // If nobody serves, one that only misses an interface is better than one without a database.
+    std::vector<Candidate>& fallback = able.empty() ? living : able;
+    std::vector<Candidate>& candidates = serving.empty() ? fallback : serving;
+    const bool is_able = std::ranges::count(able, self_, &Candidate::name) > 0;
     // Nobody answers in this state, and neither does this frontend.
     if (candidates.empty()) candidates.push_back({"nobody"});
     const Duration ack_delay = ack_delay_among(members);

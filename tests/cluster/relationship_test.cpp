@@ -146,6 +146,19 @@ TEST(Relationship, AFrontendThatMissesAnInterfaceAnswersAfterAllOthers) {
     }
 }
 
+TEST(Relationship, AFrontendThatMissesAnInterfaceTakesTheClientsOfOneWithoutADatabase) {
+    for (const HaRelationship& config :
+         {HaRelationship{}, pair(HaMode::LoadBalancing), pair(HaMode::HotStandby)}) {
+        Cluster cluster(config, {"server1", "server2"});
+        cluster.misses_an_interface("server2");
+        cluster.serves("server1", false);
+        EXPECT_TRUE(cluster.one_answers_each());
+        EXPECT_EQ(cluster.at("server2").election().size(), 1U);
+        EXPECT_TRUE(cluster.at("server2").election().answers(0, {}));
+        EXPECT_FALSE(cluster.scopes("server2").empty());
+    }
+}
+
 // kea-dhcp4 and kea-dhcp6 may have one database.
 TEST(Relationship, HasNoPlaceForWhoServesAnotherFamily) {
     const HaRelationship all;
