@@ -38,7 +38,7 @@ Answering AnswerWatch::answering(MonotonicTime now, std::optional<MonotonicTime>
             log_.info(LogTopic::Server, "LEASEHOLD_ANSWERS_AGAIN", "clients are answered again");
         } else {
             log_.warn(LogTopic::Server, "LEASEHOLD_MUTE",
-                      trouble + ": other frontends answer its clients until that has passed");
+                      trouble + ": any other frontends answer its clients until that has passed");
         }
         told_ = trouble;
     }

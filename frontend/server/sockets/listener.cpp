@@ -162,11 +162,13 @@ void Listener::find_deaf(const InterfacesByName& all) {
                                                                 : no_address());
         }
     }
+    bool is_any_up = false;
     for (const ServedInterface& one : served) {
         const auto found = all.find(one.interface.name);
         if (found == all.end()) continue;
         const Interface& now = *found->second;
-        hearing.anywhere = hearing.anywhere || (now.up && (now.carrier || !one.heard));
+        is_any_up = is_any_up || now.up;
+        hearing.anywhere = hearing.anywhere || (now.up && now.carrier);
         if (!now.up && (one.heard || is_named(now.name))) {
             add(now.name, "down");
         } else if (now.up && !now.carrier && one.heard) {
@@ -174,7 +176,7 @@ void Listener::find_deaf(const InterfacesByName& all) {
         }
     }
     hearing.deaf = deaf.text();
-    if (!hearing.anywhere && hearing.deaf.empty()) {
+    if (!is_any_up && hearing.deaf.empty()) {
         // The other family may be served, so say which one lacks an interface.
         const std::string family(name_of(sockets_.family()));
         hearing.deaf = config_.choices.empty() ? "any " + family + " interface (none is chosen)"

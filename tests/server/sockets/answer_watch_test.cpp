@@ -47,9 +47,9 @@ TEST(AnswerWatch, TellsOnceWhyClientsAreNotAnswered) {
               "WARN  [kea-dhcp4.dhcp4] LEASEHOLD_MUTE the sockets are not read: other frontends "
               "answer its clients until that has passed\n"
               "WARN  [kea-dhcp4.dhcp4] LEASEHOLD_MUTE messages wait, and none of them is answered: "
-              "other frontends answer its clients until that has passed\n"
+              "any other frontends answer its clients until that has passed\n"
               "WARN  [kea-dhcp4.dhcp4] LEASEHOLD_MUTE clients are not heard on eth0 (removed): "
-              "other frontends answer its clients until that has passed\n"
+              "any other frontends answer its clients until that has passed\n"
               "INFO  [kea-dhcp4.dhcp4] LEASEHOLD_ANSWERS_AGAIN clients are answered again\n");
 }
 

@@ -249,6 +249,7 @@ TEST(Listener, TellsWhereNobodyCanBeHeard) {
     host.fit.carrier = false;
     host.look();
     EXPECT_EQ(host.listener.hearing().deaf, "") << "nobody was ever heard there";
+    EXPECT_FALSE(host.listener.hearing().anywhere) << "it would hide the other family's outage";
 }
 
 /// SIGHUP by logrotate, say, at the wrong moment.

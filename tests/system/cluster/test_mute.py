@@ -61,6 +61,7 @@ def test_a_frontend_that_has_lost_one_interface_answers_last_on_the_other(databa
         crowd = Crowd(lab)
         first.host.ip("link delete usb0")
         until(lambda: crowd.answered_by() == {second.client_address}, PATIENCE, "the other frontend to take over")
+        second.process.wait_for("LEASEHOLD_CLUSTER_DOES_NOT_SERVE.*misses an interface")
         until(lambda: first.client_address in crowd.answered_by(secs=10), PATIENCE, "offers to clients that have waited")
 
 

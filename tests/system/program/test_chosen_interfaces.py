@@ -22,7 +22,7 @@ def remembering(lab: Lab, chosen: str) -> Frontend:
 @case("postgres")
 def test_a_member_of_a_cluster_does_not_gossip_by_another_interface(database: str) -> None:
     with Lab(database, direct=True) as lab:
-        ends_with(remembering(lab, "usb0\n"), "cluster.address")
+        ends_with(remembering(lab, "usb0\n"), "every interface to serve is missing", "cluster.address")
 
 
 @case("sqlite")
