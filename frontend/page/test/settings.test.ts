@@ -35,6 +35,14 @@ test("the boot template warns if iPXE would not get a script", () => {
   assert.match(`${warning?.(answers({ ipxe: "boot.ipxe" }), earlier)}`, /boot file too: uefi/);
 });
 
+test("the boot template takes a URL of HTTP only for iPXE's script", () => {
+  const url = "http://boot.example/file";
+  for (const { classes } of CLASS_TEMPLATES.filter(({ id }) => id === "boot")) {
+    assert.throws(() => classes(answers({ uefi: url })), /cannot use HTTP/);
+    assert.equal(classes(answers({ ipxe: url })).length, 1);
+  }
+});
+
 test("templates refuse missing answers, and a quote in a vendor class", () => {
   for (const { classes } of CLASS_TEMPLATES) assert.throws(() => classes(answers({})), /expected/);
   const quoted = answers({ vendor: "o'phone", server: "pbx" });

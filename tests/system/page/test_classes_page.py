@@ -70,7 +70,7 @@ def test_the_boot_template_gives_each_firmware_its_file(database: str) -> None:
         site.looks_right("boot-template")
         site.save()
         for flags, file in ((BIOS, "undionly.kpxe"), (UEFI, "ipxe.efi"), (("-x", "0x5d:0009"), "ipxe.efi"),
-                            (BIOS + IPXE, script), (UEFI + IPXE, script)):
+                            (("-x", "0x5d:00070000"), "ipxe.efi"), (BIOS + IPXE, script), (UEFI + IPXE, script)):
             site.gives(*flags, siaddr="192.0.2.5", boot_file=file)
         site.gives(boot_file=None)
         site.page.row("boot-bios").shows("boot server 192.0.2.5, boot file undionly.kpxe")

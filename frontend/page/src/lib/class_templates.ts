@@ -25,20 +25,23 @@ function oneAddress(answer: Answers, field: string): string {
   throw new FieldError(field, "expected one IPv4 address, such as 192.0.2.10");
 }
 
+/** Firmware lists its architectures in option 93 (RFC 4578 §2.1) or 61 (RFC 5970 §3.3). */
+const firstArchitectureIn = (option: number, ...types: string[]) =>
+  types.map((type) => `substring(option[${option}].hex, 0, 2) == ${type}`).join(" or ");
+
 /**
- * Firmware names its architecture in option 93 (RFC 4578 §2.1) or 61 (RFC 5970). For x86-64,
- * the RFC says 9 and IANA 7. iPXE names one too, so its class must come first. In DHCPv4 it sends
- * its user class without the length of RFC 3004.
+ * For x86-64, RFC 4578 says 9 and IANA 7. iPXE names an architecture too, so its class must come
+ * first. In DHCPv4 it sends its user class without the length of RFC 3004.
  */
 const BOOT_TESTS = {
   4: {
     ipxe: "option[77].hex == 'iPXE'",
-    uefi: "option[93].hex == 0x0007 or option[93].hex == 0x0009",
-    bios: "option[93].hex == 0x0000",
+    uefi: firstArchitectureIn(93, "0x0007", "0x0009"),
+    bios: firstArchitectureIn(93, "0x0000"),
   },
   6: {
     ipxe: "substring(option[15].hex, 2, 4) == 'iPXE'",
-    uefi: "option[61].hex == 0x0007 or option[61].hex == 0x0009",
+    uefi: firstArchitectureIn(61, "0x0007", "0x0009"),
   },
 };
 
@@ -48,9 +51,10 @@ function bootClasses(family: Family, answer: Answers): ClientClass[] {
   return wanted.map(([kind, test]) => {
     const [name, file] = [`${answer("name")}-${kind}`, answer(kind)];
     const isUrl = file.includes("://");
+    if (kind !== "ipxe" && /^https?:/i.test(file))
+      throw new FieldError(kind, "expected a file on a TFTP server: PXE firmware cannot use HTTP");
     if (family === 6) {
-      if (!isUrl)
-        throw new FieldError(kind, "expected a URL, which begins with tftp:// or http://");
+      if (!isUrl) throw new FieldError(kind, "expected a URL, such as tftp://[2001:db8::10]/file");
       return { name, test, "option-data": [{ name: "bootfile-url", data: file }] };
     }
     const server = isUrl && !answer("server") ? undefined : oneAddress(answer, "server");
