@@ -11,7 +11,7 @@ import { useQuery } from "./use_query";
 
 const PAGE = 50;
 const FOUND_MAX = 100;
-/** How long the list may take to show a change of a lease, and one in a hosts database. */
+/** The list shows a change of a lease, and one in a hosts database, within these times. */
 const LEASE_LAG_S = 6;
 const HOSTS_LAG_S = 18;
 const PERIODS_S = { catchingUp: 4, subnet: 10, all: 30, search: 60 };
@@ -25,7 +25,7 @@ export interface DeviceQuery extends DeviceFilter {
 }
 
 export interface LoadedPage extends DevicePage {
-  /** Why there is no list. The page then has only a subnet's current leases, by address. */
+  /** The reason why there is no list. The page then has only a subnet's leases, by address. */
   unavailable?: string;
 }
 

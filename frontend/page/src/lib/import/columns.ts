@@ -135,14 +135,14 @@ function matchHeadings(columns: Column[]): void {
   }
 }
 
-/** What a heading says beyond "the device's address": "bmc" for "BMC IP", nothing for "Host IP". */
+/** Returns the interface that a heading names: "bmc" for "BMC IP", and nothing for "Host IP". */
 const qualifierOf = ({ heading }: Column) =>
   heading
     .toLowerCase()
     .replace(/ip[46]?|v[46]|mac|hw|hardware|ethernet|physical|add?r(ess)?(es?)?/g, "")
     .replace(/host|client|device|reserv(ed|ation)|fixed|static|new|[^\p{L}\d]/gu, "");
 
-/** Of several interfaces, takes the plain hardware address, and the IP address that goes with it. */
+/** If a row has several interfaces, prefers the plain hardware address and its IP address. */
 function matchInterface(columns: Column[]): void {
   const hardware = columns.filter(
     (column) => meaningOf(column.heading) === "hw-address" && fits(column, "hw-address"),
@@ -163,7 +163,7 @@ function matchInterface(columns: Column[]): void {
   for (const column of addresses) column.meaning = taken.includes(column) ? "address" : "";
 }
 
-/** A gateway or a scope repeats itself, and what belongs to a device does not. */
+/** The address of a gateway or a scope repeats from row to row, but that of a device does not. */
 export function hasDeviceAddresses(column: Column): boolean {
   const addresses = column.samples.filter(isAddress);
   return isOwn(column) && 2 * new Set(addresses).size > addresses.length;
@@ -175,7 +175,7 @@ function matchCells(columns: Column[]): void {
     columns.filter(
       ({ meaning, samples }) => !meaning && 2 * samples.filter(test).length >= samples.length,
     );
-  // A scope or a router repeats itself, and what belongs to a device does not.
+  // The column with the most distinct values is the likeliest to belong to the devices.
   const assign = (meaning: Meaning, candidates: Column[]) => {
     const [best] = candidates.sort((a, b) => new Set(b.samples).size - new Set(a.samples).size);
     if (best) best.meaning = meaning;
@@ -196,7 +196,7 @@ function matchCells(columns: Column[]): void {
   for (const column of mostly(isText)) column.meaning = "comment";
 }
 
-/** Where a lease has its expiry, Windows writes "Reservation (active)" in the user's language. */
+/** Windows writes "Reservation (active)" in the column of expiry times, in the user's language. */
 const isWindowsMark = (cell: string) => /^(?!dynami|lease)[^\d()]+\([^\d()]+\)$/i.test(plain(cell));
 const isDate = (cell: string) => /^\d+([./-] ?\d+){2}\.?( |$)/.test(cell);
 const namesReservation = (cell: string) => /r[eé]serv|static|fixed|manual/i.test(cell);

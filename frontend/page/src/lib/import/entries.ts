@@ -161,7 +161,7 @@ function cellsOf({ columns }: Sheet, row: Row, isExact: boolean): Cells {
   return cells;
 }
 
-/** Why a row is not meant as a reservation. When in doubt it is one, and gets an error. */
+/** Says why a row is not meant as a reservation. A doubtful row is kept, and gets an error. */
 function reasonToSkip(sheet: Sheet, row: Row, cells: Cells): string | undefined {
   if (row.cells.join() === sheet.header?.cells.join()) return "the header is repeated";
   const isRemark = /^#(\s|[\da-f]+[.:-])/i.test(row.cells[0] ?? "");

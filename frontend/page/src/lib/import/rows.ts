@@ -79,7 +79,7 @@ const isGapBefore = (line: string, start: number) => (line[start - 1] ?? " ") ==
 const holdsForMost = (lines: string[], test: (line: string) => boolean) =>
   2 * lines.filter(test).length > lines.length;
 
-/** Where the second and later columns begin, as the lines above the data show it. */
+/** Finds the starts of the second and later columns in the lines above the data. */
 function columnStarts(above: string[], data: string[]): number[] {
   const startsIn = (line: string) => [...line.matchAll(/\S+/g)].slice(1).map(({ index }) => index);
   // PowerShell rules its headings, and RouterOS writes them in capitals.
