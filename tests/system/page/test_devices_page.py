@@ -138,6 +138,10 @@ def test_a_device_is_found_by_a_part_or_its_maker_and_reserved(database: str) ->
         add_lease(site, "192.0.2.16", mac(6), "latecomer")
         page.search("latecomer")
         devices.shows("192.0.2.16")
+        page.search("no such maker")
+        devices.shows("Nothing was found.", "ieee-data")
+        page.search(mac(77))
+        devices.shows("No frontend knows this device.", "check that its network is served")
         ends_well(page, faults)
 
 
@@ -218,7 +222,7 @@ def test_selected_devices_are_blocked_and_unblocked(database: str) -> None:
         page.row(mac(12)).shows("leased", "reserved")
         select(page, "192.0.2.11", "192.0.2.12")
         page.press("Block 2")
-        page.apply("DROP", "client-id: 01:02:03")
+        page.apply("DROP", "client-id: 01:02:03", "To unblock it, choose the state Blocked")
         expect(offers() == [None, None], "a blocked device gets an offer")
         page.field("State").choose("Blocked")
         page.row(mac(11)).shows("blocked")
@@ -265,7 +269,7 @@ def test_the_address_map_reserves_a_chosen_or_the_next_address(database: str) ->
         site.say(4, "DECLINE client=13 server=$server requested=192.0.2.13")
         page = page_of(site, "subnet?type=V4&id=1")
         chart = page.card("Address map")
-        chart.shows("6 free", "1 leased", "1 reserved", "1 declined", "1 in conflict", "246 excluded")
+        chart.shows("6 free", "1 leased", "1 reserved", "1 declined", "1 in conflict", "246 excluded or in no pool")
         faults = looks_right(page, "map")
         tab_to(page, "Reserve the next free address")
         # A phone shows ten addresses in a row.

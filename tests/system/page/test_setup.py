@@ -47,6 +47,11 @@ def test_the_first_subnet_gets_a_router_and_name_servers(database: str) -> None:
         page.apply("clients0")
         page.shows("Waiting for the first client", "M flag")
         page.card("First clients").shows(lab.client("dhclient -6", "bob").start().wait_for("bound")["address"])
+
+        for client, server in (("", "192.0.2.53"), ("&duid=01:02:03", DNS6)):
+            page.go(f"rehearsal?interface=clients0{client}").card("Answer").shows(server)
+            page.lacks("does not serve")
+        page.go("rehearsal?interface=eth0").card("Answer").shows("This host does not serve eth0")
         expect(not faults, "\n".join(faults))
         page.had_no_problems()
 

@@ -19,6 +19,9 @@ export interface HostInterface {
   networks: string[];
 }
 
+export const addressesOf = ({ networks }: HostInterface) =>
+  networks.map((one) => one.replace(/\/.*/, ""));
+
 /** Undefined without `remember-interfaces`. */
 export function rememberedInterfaces(features: Features, family: Family): string[] | undefined {
   const service: (ServiceFeatures & { "remembered-interfaces"?: string[] }) | undefined =
@@ -26,7 +29,7 @@ export function rememberedInterfaces(features: Features, family: Family): string
   return service?.["remembered-interfaces"];
 }
 
-/** Those on which clients or relays can be. */
+/** Lists the interfaces on which clients or relays can be. */
 export async function loadInterfaces(family: Family): Promise<HostInterface[]> {
   const features = await ask<Features>("features-get");
   const { interfaces } = await ask<{ interfaces: ListedInterface[] }>("interface-list");

@@ -51,6 +51,7 @@ function Legend({ addresses }: { addresses: MappedAddress[] }) {
         <li key={state}>
           <span class={`spot ${state}`} data-mark={mark} aria-hidden="true" />
           {addresses.filter((one) => one.state === state).length} {name}
+          {state === "excluded" && " or in no pool"}
         </li>
       ))}
     </ul>

@@ -2,6 +2,9 @@
 
 import { useState } from "preact/hooks";
 import { send } from "../api/client";
+import { addressesOf, loadInterfaces } from "../api/interfaces";
+import { useFamily } from "../api/session";
+import type { Family } from "../api/types";
 import { refreshAll, useQuery } from "../api/use_query";
 import { link, type Route } from "../lib/route";
 import { Card, Heading, Loaded, Notice, Text } from "../ui/basics";
@@ -68,7 +71,7 @@ function Question({ params }: { params: URLSearchParams }) {
         <Field
           {...bind("interface")}
           label="Interface"
-          hint="Instead of a relay, if a subnet names it."
+          hint="Instead of a relay, for a client on one of this host's networks."
         />
       </div>
       <div class="row">
@@ -114,6 +117,23 @@ function Question({ params }: { params: URLSearchParams }) {
   );
 }
 
+interface Client {
+  relay?: string;
+  interface?: string;
+}
+
+/** Without a relay, the address of the interface selects the subnet, as for a real client. */
+async function rehearse(client: Client, family: Family) {
+  const interfaces = client.relay ? [] : await loadInterfaces(family);
+  const via = interfaces.find(({ name }) => name === client.interface);
+  const local = via && addressesOf(via)[0];
+  const answer = await send<Rehearsal>({
+    command: "client-rehearse",
+    arguments: { ...client, local },
+  });
+  return { ...answer, isUnheard: !client.relay && !via?.isServed };
+}
+
 function Answer({ params }: { params: URLSearchParams }) {
   const given = (name: string) => params.get(name)?.trim() || undefined;
   const client = {
@@ -123,19 +143,25 @@ function Answer({ params }: { params: URLSearchParams }) {
     duid: given("duid"),
     options: optionsIn(params),
   };
-  const query = useQuery(client, 30, () =>
-    send<Rehearsal>({ command: "client-rehearse", arguments: client }),
-  );
+  const family = useFamily(client.duid ? "6" : null);
+  const query = useQuery(client, 30, () => rehearse(client, family));
   return (
     <Card title="Answer">
       <Loaded query={query}>
         {({
           result,
           text,
+          isUnheard,
           arguments: { values = [], classes = [], "not-rehearsed": skipped = [] },
         }) => (
           <>
-            <Notice tone={result === 0 ? "good" : "warn"}>
+            {isUnheard && (
+              <Notice tone="warn">
+                This host does not serve <Text of={client.interface} />, so it would not hear the
+                client. <a href={link("setup", { family })}>Show its networks.</a>
+              </Notice>
+            )}
+            <Notice tone={result === 0 && !isUnheard ? "good" : "warn"}>
               <Text of={text} />
             </Notice>
             {values.length > 0 && (

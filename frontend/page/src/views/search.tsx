@@ -88,7 +88,8 @@ function NothingFound({ found }: { found: Partial<Found> }) {
     return (
       <>
         No frontend knows this device. <a href={deviceLink(found)}>Open its page</a> to reserve an
-        address, or to watch whether its messages arrive.
+        address, or to watch whether its messages arrive. If none does, check that its network{" "}
+        <a href={link("setup")}>is served</a>.
       </>
     );
   }

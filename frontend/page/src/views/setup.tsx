@@ -5,6 +5,7 @@
 import { useState } from "preact/hooks";
 import { ask } from "../api/client";
 import {
+  addressesOf,
   forgetInterface,
   type HostInterface,
   loadInterfaces,
@@ -35,8 +36,6 @@ interface HostNetwork {
   /** The id of its subnet, if it has one already. */
   id?: number;
 }
-
-const addressesOf = ({ networks }: HostInterface) => networks.map((one) => one.replace(/\/.*/, ""));
 
 async function idOfSubnet(prefix: string): Promise<number | undefined> {
   const { pools } = await ask<PoolList>("pool-list", { match: prefix });
