@@ -323,10 +323,10 @@ void Relationship::elect(std::span<const Member> members) {
         const auto place = static_cast<std::size_t>(peer - config_.peers.data());
         serving.push_back({peer->name, 100, place, /*held=*/true});
     }
-    // If nobody serves, one that only misses an interface is better than one without a database.
-    std::vector<Candidate>& fallback = able.empty() ? living : able;
-    std::vector<Candidate>& candidates = serving.empty() ? fallback : serving;
     const bool is_able = std::ranges::count(able, self_, &Candidate::name) > 0;
+    // If nobody serves, the able ones take all clients. The others may still renew their share.
+    std::vector<Candidate>& fallback = is_able ? able : living;
+    std::vector<Candidate>& candidates = serving.empty() ? fallback : serving;
     // Nobody answers in this state, and neither does this frontend.
     if (candidates.empty()) candidates.push_back({"nobody"});
     const Duration ack_delay = ack_delay_among(members);

@@ -152,10 +152,9 @@ TEST(Relationship, AFrontendThatMissesAnInterfaceTakesTheClientsOfOneWithoutADat
         Cluster cluster(config, {"server1", "server2"});
         cluster.misses_an_interface("server2");
         cluster.serves("server1", false);
-        EXPECT_TRUE(cluster.one_answers_each());
         EXPECT_EQ(cluster.at("server2").election().size(), 1U);
         EXPECT_TRUE(cluster.at("server2").election().answers(0, {}));
-        EXPECT_FALSE(cluster.scopes("server2").empty());
+        EXPECT_FALSE(cluster.scopes("server1").empty()) << "it may serve renewals in an outage";
     }
 }
 
