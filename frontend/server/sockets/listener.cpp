@@ -141,7 +141,7 @@ void Listener::keep_open(const std::string& name, std::span<const Interface> all
 }
 
 /// Updates hearing_ with the interfaces that cannot receive. It ignores one that only "*" chose and
-/// that never had a client, such as the bridge of removed containers.
+/// that never had a client, such as the bridge of removed containers, while another can receive.
 void Listener::find_deaf(const InterfacesByName& all) {
     Hearing hearing{"", false};
     ShortList deaf;
@@ -162,21 +162,22 @@ void Listener::find_deaf(const InterfacesByName& all) {
                                                                 : no_address());
         }
     }
-    bool is_any_up = false;
+    hearing.anywhere = std::ranges::any_of(served, [&](const ServedInterface& one) {
+        const auto found = all.find(one.interface.name);
+        return found != all.end() && found->second->up && found->second->carrier;
+    });
     for (const ServedInterface& one : served) {
         const auto found = all.find(one.interface.name);
         if (found == all.end()) continue;
         const Interface& now = *found->second;
-        is_any_up = is_any_up || now.up;
-        hearing.anywhere = hearing.anywhere || (now.up && now.carrier);
         if (!now.up && (one.heard || is_named(now.name))) {
             add(now.name, "down");
-        } else if (now.up && !now.carrier && one.heard) {
+        } else if (now.up && !now.carrier && (one.heard || !hearing.anywhere)) {
             add(now.name, "no carrier");
         }
     }
     hearing.deaf = deaf.text();
-    if (!is_any_up && hearing.deaf.empty()) {
+    if (!hearing.anywhere && hearing.deaf.empty()) {
         // The other family may be served, so say which one lacks an interface.
         const std::string family(name_of(sockets_.family()));
         hearing.deaf = config_.choices.empty() ? "any " + family + " interface (none is chosen)"

@@ -43,14 +43,15 @@ TEST(AnswerWatch, TellsOnceWhyClientsAreNotAnswered) {
     EXPECT_EQ(watch.answering(late, late), Answering::Nobody);
     watch.set_hearing({});
     EXPECT_EQ(watch.answering(late, late), Answering::Everybody);
-    EXPECT_EQ(file.text(),
-              "WARN  [kea-dhcp4.dhcp4] LEASEHOLD_MUTE the sockets are not read: other frontends "
-              "answer its clients until that has passed\n"
-              "WARN  [kea-dhcp4.dhcp4] LEASEHOLD_MUTE messages wait, and none of them is answered: "
-              "any other frontends answer its clients until that has passed\n"
-              "WARN  [kea-dhcp4.dhcp4] LEASEHOLD_MUTE clients are not heard on eth0 (removed): "
-              "any other frontends answer its clients until that has passed\n"
-              "INFO  [kea-dhcp4.dhcp4] LEASEHOLD_ANSWERS_AGAIN clients are answered again\n");
+    EXPECT_EQ(
+        file.text(),
+        "WARN  [kea-dhcp4.dhcp4] LEASEHOLD_MUTE the sockets are not read: any other frontends "
+        "answer its clients until that has passed\n"
+        "WARN  [kea-dhcp4.dhcp4] LEASEHOLD_MUTE messages wait, and none of them is answered: "
+        "any other frontends answer its clients until that has passed\n"
+        "WARN  [kea-dhcp4.dhcp4] LEASEHOLD_MUTE clients are not heard on eth0 (removed): "
+        "any other frontends answer its clients until that has passed\n"
+        "INFO  [kea-dhcp4.dhcp4] LEASEHOLD_ANSWERS_AGAIN clients are answered again\n");
 }
 
 // Health asks whether there is anybody whom it answers; the election, whether nobody is left out.

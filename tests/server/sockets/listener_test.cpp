@@ -248,8 +248,8 @@ TEST(Listener, TellsWhereNobodyCanBeHeard) {
     host.fit.up = true;
     host.fit.carrier = false;
     host.look();
-    EXPECT_EQ(host.listener.hearing().deaf, "") << "nobody was ever heard there";
-    EXPECT_FALSE(host.listener.hearing().anywhere) << "it would hide the other family's outage";
+    EXPECT_EQ(host.listener.hearing().deaf, "lo (no carrier)") << "although it never had a client";
+    EXPECT_FALSE(host.listener.hearing().anywhere);
 }
 
 /// SIGHUP by logrotate, say, at the wrong moment.
