@@ -79,6 +79,23 @@ TEST(Health, IsNotDownWhenEveryFrontendMissesOneOfItsInterfaces) {
     EXPECT_EQ(health_of(*frontend.cluster(), own).level, HealthLevel::Down);
 }
 
+TEST(Health, IsNotDownWithoutADatabaseWhileAnotherFrontendOnlyMissesAnInterface) {
+    test::SmallFrontend frontend;
+    frontend.join_pair();
+    for (Member& member : frontend.members) member.serving = false;
+    frontend.members[0].report.database = false;
+    frontend.members[1].report.database = true;
+    look_again(frontend);
+    ClusterStatus cluster = *frontend.cluster();
+    const std::vector<Trouble> own{{TroublePart::Database, HealthLevel::Down, "it has no session"}};
+    cluster.members[1].troubles = {{TroublePart::Sockets, HealthLevel::Impaired, "it is deaf"}};
+    EXPECT_EQ(health_of(cluster, own).level, HealthLevel::Impaired);
+    HaServerStatus& standby = cluster.relationships.at(0).partners.at(0);
+    standby.scopes.clear();
+    standby.state = HaState::PartnerDown;
+    EXPECT_EQ(health_of(cluster, own).level, HealthLevel::Impaired);
+}
+
 TEST(Health, IsDownWhenOnlyAPassiveBackupIsLeft) {
     test::SmallFrontend frontend;
     frontend.join_pair();
