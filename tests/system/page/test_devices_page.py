@@ -141,7 +141,7 @@ def test_a_device_is_found_by_a_part_or_its_maker_and_reserved(database: str) ->
         page.search("no such maker")
         devices.shows("Nothing was found.", "ieee-data")
         page.search(mac(77))
-        devices.shows("No frontend knows this device.", "check that its network is served")
+        devices.shows("No frontend knows this device.")
         ends_well(page, faults)
 
 

@@ -57,6 +57,34 @@ def test_the_first_subnet_gets_a_router_and_name_servers(database: str) -> None:
 
 
 @case("sqlite")
+def test_a_device_on_an_interface_that_is_not_served_is_explained(database: str) -> None:
+    with Lab6(database, direct=True) as lab:
+        _, page = open_empty_frontend(lab, REMEMBERS)
+        set_up(page, "198.51.100.0/24", {})
+        client = lab.client("udhcpc", "alice").start()
+        unserved = "This host does not serve DHCPv4 on clients0 (192.0.2."
+        page.go("devices").card("Clients that got no lease").shows(unserved)
+        for text in ("alice", client.hwaddr):
+            page.search(text)
+            page.card("Leases and reservations").shows(unserved)
+        faults = looks_right(page, "search-unserved")
+        page.follow("Open its page")
+        page.press("Watch live")
+        page.card("Trace").shows(unserved)
+        page.follow("Show its networks.")
+        page.row("192.0.2.0/24").follow("Set up")
+        page.press("Review change")
+        page.apply()
+        page.shows(client.wait_for("bound")["address"])
+
+        page.search("nobody")
+        page.shows("This host does not serve DHCPv6 on")
+        page.lacks("DHCPv4 on")
+        expect(not faults, "\n".join(faults))
+        page.had_no_problems()
+
+
+@case("sqlite")
 def test_a_network_behind_a_relay_shows_why_its_client_is_refused(database: str) -> None:
     with Lab6(database) as lab:
         frontend, page = open_empty_frontend(lab, REMEMBERS)

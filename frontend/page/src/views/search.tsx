@@ -14,6 +14,7 @@ import { deviceQueryIn } from "../ui/device_filters";
 import { DeviceList } from "../ui/device_list";
 import { latestOfEachClient, RefusalTable } from "../ui/refusals";
 import { RehearsalLink } from "../ui/rehearsal_link";
+import { UnservedInterfaces } from "../ui/unserved_interfaces";
 import { OnlyOwnLines } from "./events";
 import { History } from "./history";
 
@@ -42,7 +43,11 @@ function Refused() {
             <OnlyOwnLines log={data} />
             <RefusalTable
               lines={showsAll ? lines : lines.slice(0, REFUSALS_UNFOLDED)}
-              empty="No client is waiting for a lease."
+              empty={
+                <>
+                  No client is waiting for a lease. <UnservedInterfaces />
+                </>
+              }
             />
             {data.lines.length === REFUSALS && (
               <Empty>
@@ -88,16 +93,15 @@ function NothingFound({ found }: { found: Partial<Found> }) {
     return (
       <>
         No frontend knows this device. <a href={deviceLink(found)}>Open its page</a> to reserve an
-        address, or to watch whether its messages arrive. If none does, check that its network{" "}
-        <a href={link("setup")}>is served</a>.
+        address, or to watch whether its messages arrive. <UnservedInterfaces />
       </>
     );
   }
   if (found["ip-address"]) return <FreeAddress address={found["ip-address"]} />;
   return (
     <>
-      Nothing was found. Makers go by their registered names, and are known only if the package
-      ieee-data was installed when the frontend started.{" "}
+      Nothing was found. <UnservedInterfaces /> Makers go by their registered names, and are known
+      only if the package ieee-data was installed when the frontend started.{" "}
       {!has(features, "store-extended-info") &&
         "Leases keep their circuit id only with store-extended-info, which is off."}
     </>

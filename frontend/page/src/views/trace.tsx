@@ -6,6 +6,7 @@ import type { Identifiers, Log } from "../api/types";
 import { refreshAll, useQuery } from "../api/use_query";
 import { duration, now } from "../lib/format";
 import { Badge, Card, Empty, Loaded, Only, Problem, Text } from "../ui/basics";
+import { UnservedInterfaces } from "../ui/unserved_interfaces";
 import { OnlyOwnLines } from "./events";
 
 const WATCH_S = 300;
@@ -41,9 +42,14 @@ export function Trace({ clients }: { clients: Identifiers }) {
       </Only>
     </>
   );
-  const silence = isLive
-    ? "Waiting for the device to ask. Reconnect it to its network. If nothing appears then, its messages reach no frontend: check its relay."
-    : "Operators can watch live to see each message of this device, and what the frontends decide about it.";
+  const silence = isLive ? (
+    <>
+      Waiting for the device to ask. Reconnect it to its network. If nothing appears then, its
+      messages reach no frontend: check its link and any relay. <UnservedInterfaces />
+    </>
+  ) : (
+    "Operators can watch live to see each message of this device, and what the frontends decide about it."
+  );
   return (
     <Card title="Trace" actions={actions}>
       {error && <Problem error={error} />}
