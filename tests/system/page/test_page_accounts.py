@@ -81,7 +81,7 @@ def add_token(page: Tab, name: str) -> str:
 
 def removes_a_user_and_a_token(team: Team, page: Tab) -> None:
     own_token = add_token(page, "backup")
-    fill_account(page, "bob", "operator", PASSWORD)
+    fill_account(page, "Bob", "operator", PASSWORD)
     page.confirm("Add")
     bob = team.open("my-account").log_in("bob", PASSWORD)
     his = [session_of(bob), bearer(add_token(bob, "deploy")), ("-u", f"bob:{PASSWORD}")]
@@ -147,7 +147,7 @@ def test_a_session_outlives_its_frontend_and_a_removal_holds_everywhere(database
         page.follow("Audit trail")
         page.row("account-del").shows("ada", "bob", "done")
         logs_out(team, page)
-        page.log_in("ada", NEW_PASSWORD).is_at("Audit trail")
+        page.log_in("ada", NEW_PASSWORD).is_at("Overview")
         page.had_no_problems()
 
 

@@ -5,8 +5,16 @@ import { ROLES, type Role } from "../api/types";
 import type { LimitTexts } from "../lib/subnet_limit";
 import { type Bound, Field, SelectField } from "./form";
 
-export function NameField(bound: Bound) {
-  return <Field {...bound} label="Name" hint="Up to 64 of a–z, 0–9 and . _ - @" required />;
+export function NameField({ onValue, ...bound }: Bound) {
+  return (
+    <Field
+      {...bound}
+      onValue={(text) => onValue(text.toLowerCase())}
+      label="Name"
+      hint="Up to 64 of a–z, 0–9 and . _ - @"
+      required
+    />
+  );
 }
 
 const RIGHTS: Record<Role, string> = {

@@ -9,12 +9,15 @@ import { link } from "../lib/route";
 import { Text } from "./basics";
 import { announce } from "./toast";
 
+/** The next user starts at the overview, because the current view may be closed to them. */
 export function leave(): void {
-  logOut().catch((error) => {
-    const text = `You may still be logged in. ${sentence(asCommandError(error).message)}`;
-    if (keepsPassword()) sessionEnds({ tone: "warn", text });
-    else announce(text, "bad");
-  });
+  logOut()
+    .catch((error) => {
+      const text = `You may still be logged in. ${sentence(asCommandError(error).message)}`;
+      if (keepsPassword()) sessionEnds({ tone: "warn", text });
+      else announce(text, "bad");
+    })
+    .finally(() => location.replace(link("")));
 }
 
 export function UserBar({ features, section }: { features?: Features; section?: string }) {

@@ -95,7 +95,7 @@ export function AccountsView() {
               columns={COLUMNS}
               rows={rows}
               keyOf={({ name }) => name}
-              empty="There is no account yet."
+              empty="The database has no account yet."
             />
           )}
         </Loaded>
