@@ -93,6 +93,13 @@ void Listener::look(const std::vector<Interface>& all) {
     }
     errors_.clear();
     if (!followed_.empty()) interfaces_ = all;
+    // Without re-detect, a reload uses interfaces_, which must not bring back a link's old state.
+    for (Interface& known : interfaces_) {
+        const auto now = named.find(known.name);
+        if (now == named.end()) continue;
+        known.up = now->second->up;
+        known.carrier = now->second->carrier;
+    }
     for (const auto& [name, had_clients] : followed_) {
         if (!sockets_.serves(name)) keep_open(name, all, named);
     }
@@ -170,9 +177,10 @@ void Listener::find_deaf(const InterfacesByName& all) {
         const auto found = all.find(one.interface.name);
         if (found == all.end()) continue;
         const Interface& now = *found->second;
-        if (!now.up && (one.heard || is_named(now.name))) {
+        const bool matters = one.heard || is_named(now.name);
+        if (!now.up && matters) {
             add(now.name, "down");
-        } else if (now.up && !now.carrier && (one.heard || !hearing.anywhere)) {
+        } else if (now.up && !now.carrier && (matters || !hearing.anywhere)) {
             add(now.name, "no carrier");
         }
     }

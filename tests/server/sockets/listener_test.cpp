@@ -252,6 +252,20 @@ TEST(Listener, TellsWhereNobodyCanBeHeard) {
     EXPECT_FALSE(host.listener.hearing().anywhere);
 }
 
+TEST(Listener, KeepsTheStateOfALinkAtAReloadWithoutRedetection) {
+    Host host;
+    host.config.choices = {{"lo", {}}};
+    host.config.re_detect = false;
+    host.fit.carrier = false;
+    EXPECT_TRUE(host.listen());
+    for (const bool carrier : {true, false}) {
+        host.fit.carrier = carrier;
+        host.look();
+        EXPECT_TRUE(host.listen());
+        EXPECT_EQ(host.listener.hearing().deaf, carrier ? "" : "lo (no carrier)");
+    }
+}
+
 /// SIGHUP by logrotate, say, at the wrong moment.
 TEST(Listener, ServesAnInterfaceThatWasDownAtAReload) {
     for (const char* choice : {"lo", "*"}) {
