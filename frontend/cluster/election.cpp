@@ -199,7 +199,7 @@ bool others_serve(const std::string& self, std::span<const Member> members) {
     return std::ranges::any_of(members, [&](const Member& member) {
         const bool here =
             member.state == MemberState::Alive || member.state == MemberState::Suspect;
-        return here && member.serving && member.name != self;
+        return here && member.gives_leases() && member.name != self;
     });
 }
 

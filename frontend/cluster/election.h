@@ -110,7 +110,7 @@ class Election {
     Duration max_ack_delay_;
 };
 
-/// Is there another member than `self` that is not known to be gone and said last that it serves?
+/// True if a member other than `self` is alive or suspect, and gives leases on some interface.
 bool others_serve(const std::string& self, std::span<const Member> members);
 /// Does one of those members report another configuration than `self`?
 bool others_differ(const std::string& self, std::span<const Member> members);
@@ -125,7 +125,7 @@ struct ClusterView {
     ServerIdentifiers identifiers;
     /// Among all frontends, whatever their relationships.
     Election election;
-    /// Another frontend, perhaps one that is only suspected to be dead, said last that it serves.
+    /// The result of others_serve(): another frontend may be changing leases.
     bool others_serve = false;
     /// One for each of Config::high_availability.
     std::vector<Election> relationships = {};

@@ -7,7 +7,7 @@ namespace leasehold {
 namespace {
 
 constexpr std::uint8_t kVersion = 1;
-constexpr std::uint8_t kServing = 1, kDatabase = 1, kDhcp6Alone = 2;
+constexpr std::uint8_t kServing = 1, kDatabase = 1, kDhcp6Alone = 2, kServesPartly = 4;
 constexpr std::size_t kPartSize = 4 + 4 + 1 + 4, kRevisionSize = 4 + 8;
 // "LHG", version, type, stamp, count and mac.
 constexpr std::size_t kFixedSize = 3 + 1 + 1 + 8 + 1 + kGossipMacSize;
@@ -69,7 +69,8 @@ void write_report(Writer& out, const MemberReport& report) {
           "a report has room in every datagram");
     out.u8(static_cast<std::uint8_t>(size_of(report) - 1));
     out.u8(static_cast<std::uint8_t>((report.database ? kDatabase : 0) |
-                                     (report.dhcp6_alone ? kDhcp6Alone : 0)));
+                                     (report.dhcp6_alone ? kDhcp6Alone : 0) |
+                                     (report.serves_partly ? kServesPartly : 0)));
     out.u16(report.weight);
     out.u64(report.configuration);
     out.u32(static_cast<std::uint32_t>(report.clock_offset_ms));
@@ -265,6 +266,7 @@ class Decoder {
         const std::uint8_t flags = in.u8();
         out.database = (flags & kDatabase) != 0;
         out.dhcp6_alone = (flags & kDhcp6Alone) != 0;
+        out.serves_partly = (flags & kServesPartly) != 0;
         out.weight = in.u16();
         out.configuration = in.u64();
         out.clock_offset_ms = static_cast<std::int32_t>(in.u32());

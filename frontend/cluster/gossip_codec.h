@@ -11,8 +11,8 @@
 //   updates  = count:u8 count*( state:u8 flags:u8 incarnation:u64 member:name endpoint )
 //   flags    = 1: serving; other bits are ignored
 //   reports  = one for each update, in their order: length:u8, so many octets of
-//              flags:u8 (1: database, 2: serves DHCPv6 alone) weight:u16 configuration:u64
-//              clock-offset-ms:i32 load:u32 length:u8 version count:u8
+//              flags:u8 (1: database, 2: serves DHCPv6 alone, 4: serves partly) weight:u16
+//              configuration:u64 clock-offset-ms:i32 load:u32 length:u8 version count:u8
 //              count*( relationship:u32 name:u32 state:u8 maintains:u32 )
 //              and with config-control tags:u32 revision:u64
 //   traces   = count:u8 count*( identifier-type:u8 length:u8 identifier order:u64 seconds-left:u16

@@ -65,6 +65,8 @@ struct MemberReport {
     std::vector<MemberPart> parts;     ///< at most kMemberPartsMax
     bool dhcp6_alone = false;          ///< it serves no DHCPv4: its configuration is another one
     std::optional<MemberRevision> revision = std::nullopt;
+    /// It misses an interface, so Member::serving is false, but it gives out leases on the others.
+    bool serves_partly = false;
     bool operator==(const MemberReport&) const = default;
 
     /// nullptr: it has no part in it.
@@ -80,6 +82,8 @@ struct Member {
     bool serving = false;
     MemberReport report = {};
     bool operator==(const Member&) const = default;
+
+    bool gives_leases() const { return serving || report.serves_partly; }
 };
 
 inline constexpr std::size_t kMemberNameMax = 255;

@@ -304,7 +304,7 @@ void Relationship::elect(std::span<const Member> members) {
         if (member.name == self_) return member.serving ? Standing::Answers : Standing::Away;
         return std::ranges::find(partners_, member.name, &Partner::member)->standing;
     };
-    std::vector<Candidate> serving, living, able;  // the able ones are alive, and have a database
+    std::vector<Candidate> serving, living, able;  // the able ones are alive, and give leases
     for (const Member& member : members) {
         if (!is_active(member)) continue;
         Candidate candidate{member.name, member.report.weight, place_of(member)};
@@ -312,7 +312,7 @@ void Relationship::elect(std::span<const Member> members) {
         const bool only = config_.mode == HaMode::PassiveBackup;
         if (!answers_in(state_of(member)) && !only) continue;
         if (member.state == MemberState::Alive) living.push_back(candidate);
-        if (member.state == MemberState::Alive && member.report.database) able.push_back(candidate);
+        if (member.state == MemberState::Alive && member.gives_leases()) able.push_back(candidate);
         const Standing its = standing(member);
         candidate.held = its == Standing::Held;
         if (its != Standing::Away || only) serving.push_back(candidate);
@@ -324,8 +324,8 @@ void Relationship::elect(std::span<const Member> members) {
         serving.push_back({peer->name, 100, place, /*held=*/true});
     }
     const bool is_able = std::ranges::count(able, self_, &Candidate::name) > 0;
-    // If nobody serves, the able ones take all clients. The others may still renew their share.
-    std::vector<Candidate>& fallback = is_able ? able : living;
+    // If nobody is able either, the living ones divide the clients for renewals in an outage.
+    std::vector<Candidate>& fallback = able.empty() ? living : able;
     std::vector<Candidate>& candidates = serving.empty() ? fallback : serving;
     // Nobody answers in this state, and neither does this frontend.
     if (candidates.empty()) candidates.push_back({"nobody"});

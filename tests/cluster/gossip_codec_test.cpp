@@ -23,6 +23,7 @@ GossipMessage ping_request() {
         {"frontend-3", v4_endpoint(), 1'700'000'000'000'000, MemberState::Suspect, true, report()},
         {"\xc3\xa9", v6_endpoint(), ~0ULL, MemberState::Left, false}};
     message.updates[1].report.dhcp6_alone = true;
+    message.updates[1].report.serves_partly = true;
     return message;
 }
 

@@ -63,8 +63,15 @@ class Cluster {
         settle();
     }
     void misses_an_interface(std::string_view name) {
+        member(name).report.serves_partly = true;
+        serves(name, false);
+    }
+    void is_stuck(std::string_view name) {
         member(name).report.database = true;
         serves(name, false);
+    }
+    bool others_serve(const std::string& name) const {
+        return leasehold::others_serve(name, members_);
     }
     /// It has been started anew.
     void restarts(std::string_view name) {
@@ -146,15 +153,19 @@ TEST(Relationship, AFrontendThatMissesAnInterfaceAnswersAfterAllOthers) {
     }
 }
 
-TEST(Relationship, AFrontendThatMissesAnInterfaceTakesTheClientsOfOneWithoutADatabase) {
+TEST(Relationship, AFrontendThatMissesAnInterfaceTakesTheClientsOfOneThatGivesNoLeases) {
     for (const HaRelationship& config :
          {HaRelationship{}, pair(HaMode::LoadBalancing), pair(HaMode::HotStandby)}) {
         Cluster cluster(config, {"server1", "server2"});
+        cluster.is_stuck("server1");
+        cluster.serves("server2", false);
+        EXPECT_FALSE(cluster.scopes("server1").empty()) << "it may serve renewals in an outage";
+        EXPECT_FALSE(cluster.others_serve("server1"));
         cluster.misses_an_interface("server2");
-        cluster.serves("server1", false);
+        EXPECT_TRUE(cluster.others_serve("server1"));
+        EXPECT_TRUE(cluster.one_answers_each());
         EXPECT_EQ(cluster.at("server2").election().size(), 1U);
         EXPECT_TRUE(cluster.at("server2").election().answers(0, {}));
-        EXPECT_FALSE(cluster.scopes("server1").empty()) << "it may serve renewals in an outage";
     }
 }
 

@@ -85,14 +85,11 @@ TEST(Health, IsNotDownWithoutADatabaseWhileAnotherFrontendOnlyMissesAnInterface)
     for (Member& member : frontend.members) member.serving = false;
     frontend.members[0].report.database = false;
     frontend.members[1].report.database = true;
+    frontend.members[1].report.serves_partly = true;
     look_again(frontend);
     ClusterStatus cluster = *frontend.cluster();
     const std::vector<Trouble> own{{TroublePart::Database, HealthLevel::Down, "it has no session"}};
     cluster.members[1].troubles = {{TroublePart::Sockets, HealthLevel::Impaired, "it is deaf"}};
-    EXPECT_EQ(health_of(cluster, own).level, HealthLevel::Impaired);
-    HaServerStatus& standby = cluster.relationships.at(0).partners.at(0);
-    standby.scopes.clear();
-    standby.state = HaState::PartnerDown;
     EXPECT_EQ(health_of(cluster, own).level, HealthLevel::Impaired);
 }
 

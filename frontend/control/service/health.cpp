@@ -115,16 +115,13 @@ bool answers(const HaServerStatus& server, const RelationshipStatus& relationshi
     const HaPeer* peer = relationship.config.peer(server.name);
     const bool stands_by =
         server.state == HaState::HotStandby && (peer == nullptr || peer->auto_failover);
-    // A frontend without a database keeps its scopes, although a partner has taken them.
-    const bool has_taken_over =
-        server.state == HaState::PartnerDown && &server != &relationship.own;
     // The relationship's copy of the member lacks its troubles.
     const auto member = std::ranges::find_if(cluster.members, [&](const MemberStatus& one) {
         return one.member.name == server.member->member.name;
     });
     return member != cluster.members.end() &&
            serves_anywhere(*member, troubles_of(*member, cluster, own)) &&
-           (stands_by || has_taken_over || !server.scopes.empty());
+           (stands_by || !server.scopes.empty());
 }
 
 bool any_server_answers(const RelationshipStatus& relationship, const ClusterStatus& cluster,

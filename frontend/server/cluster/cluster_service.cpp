@@ -123,6 +123,7 @@ Result<void> ClusterService::open(Counters& counters) {
                           config_.port};
     GossipNeighbours neighbours{views_, counters, log_, traces_};
     neighbours.serving = [this] { return serving() == Answering::Everybody; };
+    neighbours.serves_partly = [this] { return serving() == Answering::Some; };
     neighbours.has_database = [this] { return registration_->answered_lately(); };
     neighbours.joined = [this] { hurry(); };
     neighbours.other_revision = [this] {

@@ -387,6 +387,7 @@ void GossipLoop::Loop::look(MonotonicTime now) {
 MemberReport GossipLoop::Loop::report(MonotonicTime now) {
     MemberReport report = membership_->self().report;
     report.database = neighbours_.has_database();
+    report.serves_partly = neighbours_.serves_partly();
     report.weight = config_.weight;
     report.configuration = config_.hash;
     report.revision = config_.revision;

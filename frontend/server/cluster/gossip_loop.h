@@ -54,6 +54,7 @@ struct GossipNeighbours {
     const Log& log;
     ClientTraces& traces;
     std::function<bool()> serving = [] { return true; };
+    std::function<bool()> serves_partly = [] { return false; };
     std::function<bool()> has_database = [] { return true; };
     std::function<void()> joined = [] {};  ///< called when a new member joins
     /// Called when a member reports another revision than this frontend's.

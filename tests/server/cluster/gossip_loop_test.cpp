@@ -54,10 +54,10 @@ struct Node {
         loop->start(std::move(start));
     }
     std::unique_ptr<GossipLoop> open() {
-        auto opened =
-            GossipLoop::open({Ip::v4(INADDR_LOOPBACK), 0},
-                             {views, counters, file.log(), traces, [this] { return bool(serving); },
-                              [] { return true; }, [this] { ++joined; }});
+        GossipNeighbours neighbours{views, counters, file.log(), traces};
+        neighbours.serving = [this] { return bool(serving); };
+        neighbours.joined = [this] { ++joined; };
+        auto opened = GossipLoop::open({Ip::v4(INADDR_LOOPBACK), 0}, std::move(neighbours));
         return std::move(opened.value());
     }
     bool said(std::string_view words) const { return file.text().find(words) != std::string::npos; }

@@ -112,6 +112,24 @@ def test_a_frontend_is_ready_in_an_outage_only_if_it_answers_renewals(database: 
         expect("disabled" in get(renews, "/readyz"), "a disabled frontend is ready")
 
 
+@case("postgres")
+def test_no_renewals_from_memory_while_a_frontend_with_an_unplugged_link_gives_leases(database: str) -> None:
+    with Lab(database) as lab:
+        renews, partial = start(lab, serve_during_outage="renewals"), lab.frontend()
+        settings = lab.configuration()
+        settings["Dhcp4"]["interfaces-config"]["interfaces"].append("usb0")
+        partial.host.ip("link add usb0 up type veth peer name usb1", "address add 10.9.0.1/24 dev usb0")
+        partial.configure(settings)
+        partial.launch().process.wait_for(r"LEASEHOLD_MUTE clients are not heard on usb0 \(no carrier\)")
+        until(lambda: troubles(renews) == {partial.name: ["sockets"]}, PATIENCE, "the link to be a trouble", pause=0.1)
+        lab.database.host.ip(f"route add blackhole {renews.address}")
+        until(lambda: get(renews, "/readyz") == "it has no session with its database\n", PATIENCE,
+              "the frontend to leave the renewals to the other", pause=0.1)
+        until(lambda: cluster(renews)["health"] == "Impaired", PATIENCE, "the other frontend to count as answering", pause=0.1)
+        partial.stop()
+        until(lambda: get(renews, "/readyz") == "ok\n", PATIENCE, "the last frontend to be ready for renewals", pause=0.1)
+
+
 @case("postgres", suite="soak")
 def test_a_hosts_database_that_fails_impairs_the_frontend_until_it_answers(database: str) -> None:
     with Lab6(database) as lab:
