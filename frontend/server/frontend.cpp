@@ -230,7 +230,12 @@ bool Frontend::may_serve_any() {
 
 Answering Frontend::answering() {
     if (!workers_.any_connected() || !may_serve_any()) return Answering::Nobody;
-    return answer_watch_.answering(awake_now(), workers_.waiting_since());
+    const Answering answering = answer_watch_.answering(awake_now(), workers_.waiting_since());
+    if (answering != Answering::Some) return answering;
+    // The interfaces that are left may all belong to a disabled family.
+    const std::shared_ptr<const Listening> listening = families_.listeners().state();
+    const auto is_enabled = [&](Family family) { return may_serve(family); };
+    return std::ranges::any_of(listening->heard, is_enabled) ? Answering::Some : Answering::Nobody;
 }
 
 void Frontend::send(std::span<const Outgoing> all) {

@@ -68,13 +68,13 @@ TEST(Health, IsNotDownWhenEveryFrontendMissesOneOfItsInterfaces) {
     frontend.join_pair();
     for (Member& member : frontend.members) {
         member.serving = false;
-        member.report.database = true;
+        member.report.database = member.report.serves_partly = true;
     }
     look_again(frontend);
     std::vector<Trouble> own{{TroublePart::Sockets, HealthLevel::Impaired, "it is deaf on eth1"}};
     EXPECT_EQ(health_of(*frontend.cluster(), own).level, HealthLevel::Impaired);
-    own.push_back({TroublePart::Service, HealthLevel::Impaired, "DHCPv4 is disabled"});
-    EXPECT_EQ(health_of(*frontend.cluster(), own).level, HealthLevel::Down);
+    for (Member& member : frontend.members) member.report.serves_partly = false;
+    look_again(frontend);
     own = {{TroublePart::Sockets, HealthLevel::Down, "it is deaf everywhere"}};
     EXPECT_EQ(health_of(*frontend.cluster(), own).level, HealthLevel::Down);
 }
@@ -87,10 +87,8 @@ TEST(Health, IsNotDownWithoutADatabaseWhileAnotherFrontendOnlyMissesAnInterface)
     frontend.members[1].report.database = true;
     frontend.members[1].report.serves_partly = true;
     look_again(frontend);
-    ClusterStatus cluster = *frontend.cluster();
     const std::vector<Trouble> own{{TroublePart::Database, HealthLevel::Down, "it has no session"}};
-    cluster.members[1].troubles = {{TroublePart::Sockets, HealthLevel::Impaired, "it is deaf"}};
-    EXPECT_EQ(health_of(cluster, own).level, HealthLevel::Impaired);
+    EXPECT_EQ(health_of(*frontend.cluster(), own).level, HealthLevel::Impaired);
 }
 
 TEST(Health, IsDownWhenOnlyAPassiveBackupIsLeft) {

@@ -97,38 +97,21 @@ bool is_expected(const Member& member, const ClusterStatus& cluster) {
     });
 }
 
-/// A member that misses one of its interfaces does not count as serving, but answers on the rest.
-/// Those may belong to a disabled family, so any trouble of the service counts against it.
-bool serves_anywhere(const MemberStatus& status, std::span<const Trouble> troubles) {
-    return status.member.serving ||
-           (std::ranges::count(troubles, TroublePart::Sockets, &Trouble::part) > 0 &&
-            std::ranges::count(troubles, TroublePart::Service, &Trouble::part) == 0 &&
-            health_of(troubles).level == HealthLevel::Impaired);
-}
-
 /// A standby takes over by itself, unless its configuration forbids that.
-bool answers(const HaServerStatus& server, const RelationshipStatus& relationship,
-             const ClusterStatus& cluster, std::span<const Trouble> own) {
+bool answers(const HaServerStatus& server, const RelationshipStatus& relationship) {
     if (!server.member || server.member->member.state != MemberState::Alive) return false;
     if (server.state == HaState::Waiting && &server != &relationship.own) return false;
     if (relationship.is_disabled && &server == &relationship.own) return false;
     const HaPeer* peer = relationship.config.peer(server.name);
     const bool stands_by =
         server.state == HaState::HotStandby && (peer == nullptr || peer->auto_failover);
-    // The relationship's copy of the member lacks its troubles.
-    const auto member = std::ranges::find_if(cluster.members, [&](const MemberStatus& one) {
-        return one.member.name == server.member->member.name;
-    });
-    return member != cluster.members.end() &&
-           serves_anywhere(*member, troubles_of(*member, cluster, own)) &&
-           (stands_by || !server.scopes.empty());
+    return server.member->member.gives_leases() && (stands_by || !server.scopes.empty());
 }
 
-bool any_server_answers(const RelationshipStatus& relationship, const ClusterStatus& cluster,
-                        std::span<const Trouble> own) {
-    return answers(relationship.own, relationship, cluster, own) ||
+bool any_server_answers(const RelationshipStatus& relationship) {
+    return answers(relationship.own, relationship) ||
            std::ranges::any_of(relationship.partners, [&](const HaServerStatus& partner) {
-               return answers(partner, relationship, cluster, own);
+               return answers(partner, relationship);
            });
 }
 
@@ -285,7 +268,7 @@ Health health_of(const ClusterStatus& cluster, std::span<const Trouble> own) {
         for (const HaServerStatus& partner : each->partners) {
             if (!partner.member) why.add(partner.name + ": it has not been heard of");
         }
-        if (!any_server_answers(*each, cluster, own)) silent.push_back(each);
+        if (!any_server_answers(*each)) silent.push_back(each);
     }
     const bool is_down = !silent.empty() && silent.size() == all.size();
     for (const RelationshipStatus* each : silent) {

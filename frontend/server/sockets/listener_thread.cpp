@@ -141,6 +141,7 @@ void ListenerThread::publish() {
         const Hearing& one = listener.hearing();
         Hearing& all = state->hearing;
         all.anywhere = all.anywhere || one.anywhere;
+        if (one.anywhere) state->heard.push_back(sockets.family());
         if (one.deaf.empty() || one.deaf == all.deaf) continue;
         all.deaf += (all.deaf.empty() ? "" : ", ") + one.deaf;
     }

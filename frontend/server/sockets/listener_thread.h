@@ -20,6 +20,7 @@ namespace leasehold {
 /// The state of all listeners at one moment.
 struct Listening {
     Hearing hearing;
+    std::vector<Family> heard;        ///< the families that some interface can receive
     std::vector<Ip> addresses4;       ///< those of DHCPv4 that are served, ascending
     std::vector<std::string> errors;  ///< Listener::errors()
     bool retries = false;

@@ -69,6 +69,23 @@ def test_the_other_frontend_takes_only_the_family_that_is_disabled(database: str
 
 
 @case("sqlite")
+def test_the_cluster_is_down_only_if_the_enabled_family_has_no_link(database: str) -> None:
+    with Lab6(database) as lab:
+        frontend, settings = lab.frontend(), both_families(lab)
+        frontend.host.ip("link add usb0 up type veth peer name usb1", "address add 10.9.0.1/24 dev usb0")
+        settings["Dhcp4"]["interfaces-config"] = {"interfaces": ["usb0"]}
+        settings["Dhcp4"]["cluster"] = {"address": frontend.address}
+        settings["Dhcp4"]["control-socket"] = {"socket-type": "unix", "socket-name": socket_of(frontend)}
+        frontend.configure(settings)
+        frontend.launch().process.wait_for(r"usb0 \(no carrier\)")
+        for family, health in ((6, "Down"), (4, "Impaired")):
+            send(frontend, "dhcp-disable", family)
+            until(lambda: send(frontend, "cluster-status")["arguments"]["health"] == health, PATIENCE,
+                  f"the health {health} without DHCPv{family}", pause=0.1)
+            send(frontend, "dhcp-enable", family)
+
+
+@case("sqlite")
 def test_maintenance_moves_the_family_that_is_named_or_else_both(database: str) -> None:
     with Lab6(database) as lab:
         leaving, staying = start_two(lab, as_pair=True)
