@@ -151,6 +151,23 @@ def test_a_session_outlives_its_frontend_and_a_removal_holds_everywhere(database
         page.had_no_problems()
 
 
+@case("sqlite")
+def test_the_timer_of_an_earlier_message_leaves_the_next_one(database: str) -> None:
+    with Lab(database) as lab:
+        page = Team(lab, 1).open("my-account").log_in("ada", PASSWORD)
+        page.do("evaluate", "{ const real = setTimeout; window.timers = []; "
+                            "window.setTimeout = (run, ms) => ms === 8000 ? -timers.push(run) : real(run, ms); 0 }")
+        for name in ("bob", "carol"):
+            fill_account(page, name, "read-only")
+            page.confirm("Add")
+            page.shows(f"Added the account {name}.")
+        until(lambda: page.do("evaluate", "timers.length") == 2, PATIENCE, "a timer for each message")
+        page.do("evaluate", "timers[0](), new Promise(requestAnimationFrame)")
+        page.shows("Added the account carol.")
+        page.do("evaluate", "timers[1]()")
+        page.lacks("Added the account")
+
+
 def manages_an_account(team: Team, page: Tab) -> list[str]:
     fill_account(page, "ada", "admin", PASSWORD)
     page.press("Add")

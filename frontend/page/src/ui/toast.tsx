@@ -25,7 +25,9 @@ export function Toast() {
   }, []);
   useEffect(() => {
     if (message?.tone !== "good") return;
-    const timer = window.setTimeout(() => setMessage(undefined), GOOD_NEWS_MS);
+    // Preact cleans up only after painting, so the timer may fire when the next message is shown.
+    const expire = () => setMessage((shown) => (shown === message ? undefined : shown));
+    const timer = window.setTimeout(expire, GOOD_NEWS_MS);
     return () => window.clearTimeout(timer);
   }, [message]);
   return (
