@@ -6,6 +6,7 @@
 
 #include "base/check.h"
 #include "base/hash.h"
+#include "cluster/member_version.h"
 
 namespace leasehold {
 namespace {
@@ -196,10 +197,15 @@ const Election* ClusterView::election_of(const Subnet* subnet) const {
 }
 
 bool others_serve(const std::string& self, std::span<const Member> members) {
+    // Releases before 0.4 neither set serves_partly nor pass it on. While one of them is a member,
+    // any frontend that has its database may be giving leases (promise P1).
+    const bool has_old_release = std::ranges::any_of(
+        members, [](const Member& member) { return release_in(member.report.version) == "0.1.0"; });
     return std::ranges::any_of(members, [&](const Member& member) {
         const bool here =
             member.state == MemberState::Alive || member.state == MemberState::Suspect;
-        return here && member.gives_leases() && member.name != self;
+        const bool may_give = member.gives_leases() || (has_old_release && member.report.database);
+        return here && may_give && member.name != self;
     });
 }
 

@@ -169,6 +169,18 @@ TEST(Relationship, AFrontendThatMissesAnInterfaceTakesTheClientsOfOneThatGivesNo
     }
 }
 
+TEST(Relationship, BesideAnOldReleaseAnyFrontendWithADatabaseMayBeGivingLeases) {
+    std::vector<Member> members{{"cut-off", {}, 1}, {"partial", {}, 1}, {"third", {}, 1}};
+    members[1].report.database = true;
+    for (Member& member : members) member.report.version = "0.4.0";
+    EXPECT_FALSE(others_serve("cut-off", members));
+    // The third may have passed the report on, and dropped its flag.
+    members[2].report.version = "0.1.0+17";
+    EXPECT_TRUE(others_serve("cut-off", members));
+    members[1].report.database = false;
+    EXPECT_FALSE(others_serve("cut-off", members));
+}
+
 // kea-dhcp4 and kea-dhcp6 may have one database.
 TEST(Relationship, HasNoPlaceForWhoServesAnotherFamily) {
     const HaRelationship all;

@@ -6,6 +6,7 @@ import re
 import subprocess
 from collections.abc import Iterator
 
+from health.test_health import cluster, get, start
 from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import acks, expect, nothing_lost
@@ -23,6 +24,14 @@ def configurations() -> Iterator[pathlib.Path]:
     for pattern in ("tests/configurations*/*", "tests/released/interface/keywords-*", "tests/system/data/*.conf",
                     "docker/**/*.yaml", "packaging/*.yaml"):
         yield from sorted(release().glob(pattern))
+
+
+def schema_of_release() -> int:
+    return len(list(release().glob("migrations/0*"))) - 1
+
+
+def restore_database_of_release(lab: Lab, kind: str) -> None:
+    restore(lab.database, pathlib.Path(ROOT) / "tests" / "released" / f"schema-{schema_of_release()}", kind)
 
 
 def loads(program: object, file: pathlib.Path) -> subprocess.CompletedProcess[str]:
@@ -73,9 +82,8 @@ def test_configurations_that_pass_config_test_of_the_release_still_pass() -> Non
 
 @case("sqlite", "postgres", "mariadb", suite="released")
 def test_a_serving_cluster_is_upgraded_one_frontend_at_a_time(database: str) -> None:
-    schema = len(list(release().glob("migrations/0*"))) - 1
     with Lab(database, clients="10.0.0.0/16", pool_size=20_000) as lab:
-        restore(lab.database, pathlib.Path(ROOT) / "tests" / "released" / f"schema-{schema}", database)
+        restore_database_of_release(lab, database)
         frontends = [lab.frontend() for _ in range(3)]
         for frontend in frontends:
             frontend.program = release() / "bin" / "leasehold"
@@ -102,3 +110,30 @@ def test_a_serving_cluster_is_upgraded_one_frontend_at_a_time(database: str) -> 
         capture.stop()
         ours = [lease for lease in lab.database.leases() if lab.in_pool(lease.address)]
         print(f"{nothing_lost(capture.messages(), ours)} leases")
+
+
+@case("postgres", suite="released")
+def test_no_renewals_from_memory_while_a_frontend_of_the_release_serves_without_one_link(database: str) -> None:
+    with Lab(database) as lab:
+        restore_database_of_release(lab, database)
+        earlier, settings = lab.frontend(), lab.configuration()
+        earlier.program = release() / "bin" / "leasehold"
+        earlier.host.ip("link add usb0 up type veth peer name usb1", "link set usb1 up", "address add 10.9.0.1/24 dev usb0")
+        settings["Dhcp4"]["interfaces-config"]["interfaces"].append("usb0")
+        earlier.configure(settings)
+        earlier.start()
+        admin(lab.database, "db-upgrade")
+        renews = start(lab, serve_during_outage="renewals").knows(earlier)
+
+        def serves(name: str) -> bool:
+            return any(one["name"] == name and one["serving"] for one in cluster(renews)["members"])
+
+        until(lambda: serves(earlier.name), PATIENCE, "the earlier frontend to serve", pause=0.1)
+        earlier.host.ip("link set usb0 down")
+        # The first release does not watch its interfaces.
+        until(lambda: schema_of_release() == 5 or not serves(earlier.name), PATIENCE, "it to miss its link", pause=0.1)
+        lab.database.host.ip(f"route add blackhole {renews.address}")
+        until(lambda: get(renews, "/readyz") == "it has no session with its database\n", PATIENCE,
+              "the upgraded frontend to leave the renewals to the other", pause=0.1)
+        earlier.stop()
+        until(lambda: get(renews, "/readyz") == "ok\n", PATIENCE, "the last frontend to be ready for renewals", pause=0.1)
