@@ -11,7 +11,7 @@ from typing import Any
 from lab.network import Namespace
 from week import conditions
 from week.acts import restart, wait_for_start
-from week.site import BRIEF_SUBNET
+from week.site import BRIEF_SUBNET, SPARE_LINK, SPARE_PORT
 from week.story import ALARM_SECONDS, SERVICE_SECONDS, CertainViolation, Story
 
 # A standby that keeps up may still lack the commits of this long.
@@ -69,6 +69,19 @@ def partition(story: Story) -> Iterator[None]:
     with dropped_packets(frontend.host, peers), story.cause(f"{frontend.name} is cut off from {what}"):
         yield
     story.cut_off.discard(frontend)
+
+
+@contextlib.contextmanager
+def unplugged_link(story: Story) -> Iterator[None]:
+    """If all frontends miss the link, none counts as serving, and yet they must answer the relay."""
+    frontends = story.random.choice(([story.random.choice(story.site.frontends)], story.site.frontends))
+    device = story.random.choice((SPARE_LINK, SPARE_PORT))
+    for frontend in frontends:
+        frontend.host.ip(f"link set {device} down")
+    with story.cause(f"{device} is down on {', '.join(frontend.name for frontend in frontends)}"):
+        yield
+    for frontend in frontends:
+        frontend.host.ip(f"link set {device} up")
 
 
 @contextlib.contextmanager
@@ -246,7 +259,7 @@ def returning_primary(story: Story) -> Iterator[None]:
     pair.other.stop()
 
 
-OF_FRONTENDS = (killed_frontend, frozen_frontend, partition, failing_hook)
+OF_FRONTENDS = (killed_frontend, frozen_frontend, partition, unplugged_link, failing_hook)
 OF_DATABASE = (crashed_database, frozen_database, locked_rows, full_disk, switchover, lagging_failover, returning_primary,
                isolated_primary)
 OF_SERVICES = (absent_dns_server, absent_webhook)

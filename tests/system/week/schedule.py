@@ -17,8 +17,8 @@ FAULTS = {fault.__name__: fault for fault in (*faults.OF_DATABASE, *faults.OF_FR
 EPISODES = (*FAULTS, "restore")
 LAGGING = {"lagging_failover", "returning_primary"}
 # No failover, because promise P11 holds only once all frontends are of release 0.4.
-BESIDE_UPGRADE = (faults.killed_frontend, faults.frozen_frontend, faults.partition, faults.crashed_database,
-                  faults.frozen_database)
+BESIDE_UPGRADE = (faults.killed_frontend, faults.frozen_frontend, faults.partition, faults.unplugged_link,
+                  faults.crashed_database, faults.frozen_database)
 
 
 def play_faults(story: Story, names: Sequence[str]) -> None:

@@ -14,6 +14,7 @@ from lab.dns.servers import Bind, all_zones_of
 from lab.dns.site import Settings
 from lab.frontend import Frontend
 from lab.lab import SERVER_NETWORK, Lab
+from lab.lab6 import give_ipv6
 from lab.network import Namespace
 from lab.process import PATIENCE
 from lab.programs import BIN
@@ -25,6 +26,8 @@ BRIEF_SUBNET, LASTING_SUBNET = 1, 2
 BRIEF_SECONDS, LASTING_SECONDS = 30, 7200
 POOL_SECONDS = 7300  # in the lasting subnet's pools of addresses
 LINE_LIMIT = 2
+# Each frontend also serves this link, which has no clients. It loses its carrier when its switch port is down.
+SPARE_LINK, SPARE_PORT = "spare0", "port0"
 DISK_MEGABYTES = 8192  # a new replica of MariaDB stores the whole binary log twice, which grows by 15 MB a minute
 # It fails on the host whose network namespace the file of its argument names.
 HOOK = """import json, os, pathlib, sys
@@ -71,6 +74,10 @@ class Site(EventsLab):
 
     def host(self, name: str, number: int) -> Namespace:
         host = super().host(name, number)
+        if name.startswith("frontend"):
+            host.ip(f"link add {SPARE_LINK} up type veth peer name {SPARE_PORT}", f"link set {SPARE_PORT} up",
+                    f"address add 198.18.0.{number}/24 dev {SPARE_LINK}")
+            give_ipv6(host, SPARE_LINK)
         return self.with_disk_in_memory(host) if name.startswith("db") else host
 
     def with_disk_in_memory(self, host: Namespace) -> Namespace:
@@ -128,6 +135,7 @@ class Site(EventsLab):
             section = settings[f"Dhcp{family}"]
             for shared in (f"subnet{family}", "renew-timer", "rebind-timer"):
                 del section[shared]
+            section["interfaces-config"]["interfaces"].append(SPARE_LINK)
             section["hooks-libraries"].append({"library": "libdhcp_limits.so"})
             section.update({
                 "config-control": {"use-lease-database": True}, "lease-history": {"enabled": True},
