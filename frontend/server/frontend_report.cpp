@@ -1,5 +1,7 @@
 // The parts of Frontend that describe it: for its status, its health and its log.
 
+#include <algorithm>
+
 #include "base/text.h"
 #include "domain/settings/process_settings.h"
 #include "server/database/database_label.h"
@@ -37,10 +39,12 @@ void Frontend::report_answering(FrontendStatus& status) {
         status.troubles.push_back(
             {TroublePart::Database, HealthLevel::Down, "it has not all of its database sessions"});
     }
+    const std::shared_ptr<const Listening> listening = families_.listeners().state();
     for (const FamilyState* each : families_.served()) {
         const Family family = each->family;
+        const bool has_link = std::ranges::count(listening->heard, family) > 0;
         // The conditions of renew_known_leases().
-        if (!status.has_database && may_serve(family) &&
+        if (!status.has_database && may_serve(family) && has_link &&
             each->config.current()->renewals_in_outage &&
             !cluster_.view(family).current()->others_serve) {
             status.renews_in_outage =

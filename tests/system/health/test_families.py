@@ -1,6 +1,7 @@
 """Frontends that serve both families pause and hand over each family by itself."""
 from typing import Any
 
+from health.test_health import get
 from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect
@@ -68,16 +69,34 @@ def test_the_other_frontend_takes_only_the_family_that_is_disabled(database: str
         expect(paused.process.wait() == 0, "shutdown for one service does not end the frontend")
 
 
+def start_without_dhcp4_link(lab: Lab6) -> Frontend:
+    frontend, settings = lab.frontend(), both_families(lab)
+    frontend.host.ip("link add usb0 up type veth peer name usb1", "address add 10.9.0.1/24 dev usb0")
+    settings["Dhcp4"].update({
+        "interfaces-config": {"interfaces": ["usb0"]}, "cluster": {"address": frontend.address},
+        "control-sockets": [{"socket-type": "unix", "socket-name": socket_of(frontend)},
+                            {"socket-type": "http", "socket-address": "127.0.0.1", "socket-port": 8000}]})
+    settings["Dhcp4"]["serve-during-outage"] = settings["Dhcp6"]["serve-during-outage"] = "renewals"
+    frontend.configure(settings)
+    frontend.launch().process.wait_for(r"usb0 \(no carrier\)")
+    return frontend
+
+
+@case("postgres")
+def test_a_frontend_is_ready_in_an_outage_only_if_an_enabled_family_has_a_link(database: str) -> None:
+    with Lab6(database) as lab:
+        frontend = start_without_dhcp4_link(lab)
+        lab.database.stop()
+        frontend.process.wait_for("LEASEHOLD_TROUBLE database: ")
+        until(lambda: get(frontend, "/readyz") == "ok\n", PATIENCE, "readiness for DHCPv6's renewals", pause=0.1)
+        send(frontend, "dhcp-disable", 6)
+        until(lambda: get(frontend, "/readyz") != "ok\n", PATIENCE, "the end of the readiness", pause=0.1)
+
+
 @case("sqlite")
 def test_the_cluster_is_down_only_if_the_enabled_family_has_no_link(database: str) -> None:
     with Lab6(database) as lab:
-        frontend, settings = lab.frontend(), both_families(lab)
-        frontend.host.ip("link add usb0 up type veth peer name usb1", "address add 10.9.0.1/24 dev usb0")
-        settings["Dhcp4"]["interfaces-config"] = {"interfaces": ["usb0"]}
-        settings["Dhcp4"]["cluster"] = {"address": frontend.address}
-        settings["Dhcp4"]["control-socket"] = {"socket-type": "unix", "socket-name": socket_of(frontend)}
-        frontend.configure(settings)
-        frontend.launch().process.wait_for(r"usb0 \(no carrier\)")
+        frontend = start_without_dhcp4_link(lab)
         for family, health in ((6, "Down"), (4, "Impaired")):
             send(frontend, "dhcp-disable", family)
             until(lambda: send(frontend, "cluster-status")["arguments"]["health"] == health, PATIENCE,
