@@ -6,7 +6,7 @@ import type { Reservation } from "../src/api/types";
 import { toCsv } from "../src/lib/csv";
 import { sheetOf, withMeaning } from "../src/lib/import/columns";
 import { readSheet } from "../src/lib/import/entries";
-import { decode, rowsIn } from "../src/lib/import/rows";
+import { decode, LEGACY_ENCODINGS, rowsIn } from "../src/lib/import/rows";
 import { RESERVATION_CSV } from "../src/ui/reservation_table";
 
 const [A, B] = ["02:00:5e:10:00:0a", "02:00:5e:10:00:0b"];
@@ -20,7 +20,7 @@ const EXPECTED = [
 ];
 
 const read = (file: string | Buffer) =>
-  readSheet(sheetOf(rowsIn(decode(new Uint8Array(Buffer.from(file))))), 4, [4, 6]);
+  readSheet(sheetOf(rowsIn(decode(new Uint8Array(Buffer.from(file))).text)), 4, [4, 6]);
 
 function reservationsIn(file: string | Buffer) {
   const { entries, errors } = read(file);
@@ -42,6 +42,10 @@ const FORMS = {
   "big-endian UTF-16 without a mark": Buffer.from(CLEAN, "utf16le").swap16(),
   "Windows-1252": Buffer.from(CLEAN.replace("–", "\x96").replace("€", "\x80"), "latin1"),
   "a title and a total": `Printers; a; b; c; d\nNetwork,192.0.2.0/24\n\n${CLEAN}Total: 2\n`,
+  "a title with words of headings": `Server, router, gateway, mask, scope\n${CLEAN}`,
+  "a row that groups the columns": `Device,Network,Name,Notes,Remarks\n${CLEAN}`,
+  "a title with a hardware address": `Router MAC,02:00:5e:10:00:0c\n${CLEAN}`,
+  "a title with a time": `Exported,20240501123000\n${CLEAN}`,
   "no header": BODY,
   "a title without a header": `Our printers\n${BODY}`,
   "empty rows and columns": CLEAN.replace(/^.+$/gm, ",$&,\n,,,,,\n"),
@@ -274,4 +278,13 @@ test("the page's own CSV comes back exactly", () => {
     assert.deepEqual(reservationsIn(csv), some);
     assert.ok(read(csv).entries.every(({ family }) => family === 6));
   }
+});
+
+test("a file that is not in Unicode is read in the chosen encoding", () => {
+  const octets = new Uint8Array([0xcf, 0xca]);
+  assert.deepEqual(decode(octets), { text: "ÏÊ", isUnicode: false });
+  assert.equal(decode(octets, "windows-1251").text, "ПК");
+  assert.deepEqual(decode(new TextEncoder().encode("ПК"), "gbk"), { text: "ПК", isUnicode: true });
+  for (const encoding of Object.keys(LEGACY_ENCODINGS)) decode(octets, encoding);
+  assert.throws(() => decode(new Uint8Array([0xef, 0xbb, 0xbf, 0xfc])), /mixes UTF-8/);
 });

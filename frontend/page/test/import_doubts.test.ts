@@ -123,3 +123,24 @@ test("Infoblox's client identifier counts where the hardware address is empty or
     assert.deepEqual(reservationsIn(text), [{ "client-id": `01:${A}`, "ip-address": OWN }]);
   }
 });
+
+test("inactive and dynamic rows of a hand-made table are left out", () => {
+  for (const [heading, on, off] of [
+    ["Active", "yes", "no"],
+    ["Type", "Static", "DHCP"],
+  ]) {
+    const text = `MAC,IP,${heading}\n${A},${OWN},${on}\n${B},${OTHER},${off}`;
+    assert.deepEqual(reservationsIn(text), [FIRST], heading);
+    assert.match(notesOn(text).join(), /left out/);
+  }
+  assert.match(notesOn(`MAC,IP,Active\n${A},${OWN},x\n${B},${OTHER},`).join(), /counts as yes/);
+});
+
+test("slips in an edited copy of the page's own CSV get a note", () => {
+  const table = (name: string, mac: string) =>
+    `address,hostname,identifier-type,identifier\n${OWN},${name},hw-address,${mac}`;
+  assert.deepEqual(notesOn(table("pc", A)), []);
+  assert.match(notesOn(table("pc ", A)).join(), /not a valid host name/);
+  assert.match(notesOn(table("pc", A.slice(3))).join(), /unusual length/);
+  assert.deepEqual(reservationsIn(table(" ", A)), [FIRST]);
+});

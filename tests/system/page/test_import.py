@@ -95,6 +95,13 @@ def imports_the_corrected_file(desk: Desk, target: str) -> None:
     expect(len(desk.reserved(target=target)) == 200, f"the reservations are not all in the target {target}")
 
 
+def chooses_the_encoding(desk: Desk) -> None:
+    desk.upload(f"MAC;IP;Comment\n02:00:5e:10:00:01;{address_in(4, 1, 7)};Принтер".encode("cp1251"))
+    desk.page.field("Encoding").choose("Cyrillic (Windows-1251)")
+    desk.page.card("1 reservation").shows("Принтер")
+    desk.page.field("Encoding").choose("Western European (Windows-1252)")
+
+
 def imports_its_own_csv(desk: Desk) -> None:
     page = desk.page
     for family, count in ((4, 202), (6, 2)):
@@ -111,6 +118,7 @@ def test_an_operator_imports_200_reservations(database: str) -> None:
     with desk_of(database, "memory") as desk:
         desk.upload(b"PK\3\4", "printers.xlsx")
         desk.page.shows("Save the sheet as CSV")
+        chooses_the_encoding(desk)
         sees_errors_by_row(desk)
         faults = looks_right(desk.page, "import-errors")
         expect(not faults, "\n".join(faults))

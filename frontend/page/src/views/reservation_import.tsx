@@ -15,9 +15,10 @@ import {
   type RowRemark,
   readSheet,
 } from "../lib/import/entries";
-import { decode, rowsIn } from "../lib/import/rows";
+import { decode, LEGACY_ENCODINGS, rowsIn, USUAL_ENCODING } from "../lib/import/rows";
 import { link, type Route } from "../lib/route";
 import { Card, Heading, Notice, Problem, RoleNotice, Text } from "../ui/basics";
+import { SelectField } from "../ui/form";
 import { ColumnChoice, Preview, RowErrors } from "../ui/import_sheet";
 import { dryRun, type Proposal, ReviewDialog, type Reviewed } from "../ui/review";
 
@@ -129,22 +130,27 @@ function Submission({ reading }: { reading: Reading }) {
   );
 }
 
-async function textOf(file: File): Promise<string> {
-  if (file.size > FILE_MB_MAX * 1e6)
+async function textOf(source: File | string, encoding: string) {
+  if (typeof source === "string") return { text: source, isUnicode: true };
+  if (source.size > FILE_MB_MAX * 1e6)
     throw new Error(`This file is larger than ${FILE_MB_MAX} MB. Split it`);
-  return decode(new Uint8Array(await file.arrayBuffer()));
+  return decode(new Uint8Array(await source.arrayBuffer()), encoding);
 }
 
 function Source({ onSheet }: { onSheet: (sheet?: Sheet) => void }) {
   const picker = useRef<HTMLInputElement>(null);
   const [source, setSource] = useState<File | string>("");
   const [problem, setProblem] = useState<CommandError>();
-  const read = async (given: File | string) => {
+  // It is undefined unless the user may have to choose one.
+  const [encoding, setEncoding] = useState<string>();
+  const read = async (given: File | string, chosen = encoding ?? USUAL_ENCODING) => {
     setSource(given);
     setProblem(undefined);
     try {
+      const { text, isUnicode } = await textOf(given, chosen);
+      setEncoding(isUnicode ? undefined : chosen);
       if (given === "") return onSheet(undefined);
-      const sheet = sheetOf(rowsIn(given instanceof File ? await textOf(given) : given));
+      const sheet = sheetOf(rowsIn(text));
       if (sheet.columns.length === 0)
         throw new Error("No row has a hardware address or an IP address");
       onSheet(sheet);
@@ -171,6 +177,16 @@ function Source({ onSheet }: { onSheet: (sheet?: Sheet) => void }) {
           <span class="muted">CSV, TSV or text, or a pfSense backup</span>
         )}
       </div>
+      {encoding && (
+        <SelectField
+          name="encoding"
+          label="Encoding"
+          value={encoding}
+          onValue={(chosen) => read(source, chosen)}
+          options={Object.entries(LEGACY_ENCODINGS)}
+          hint="The file does not name its encoding. If letters look wrong below, choose another, or save the sheet as CSV UTF-8."
+        />
+      )}
       <div class="field">
         <label for="import-cells">Or paste the cells of a spreadsheet</label>
         <textarea

@@ -53,6 +53,7 @@ export interface Sheet {
   columns: Column[];
 }
 
+const KEY_MEANINGS: Meaning[] = ["address", "hw-address", "identifier", "duid"];
 const COLUMNS_MAX = 100;
 const SAMPLES_MAX = 50;
 const INTERFACE = /^(eth|en[ops]|wlan|bond|\w*ethernet)\d/i;
@@ -63,7 +64,7 @@ const HEADINGS: [Meaning, RegExp][] = [
   ["identifier-type", /^identifiertype$/],
   ["family", /^family$/],
   ["state", /^(addressstate|leaseexpiration|leaseablauf.*)$/],
-  ["enabled", /^(enabled?|usefixedip|configurefordhcp)$/],
+  ["enabled", /^(enabled?|active|usefixedip|configurefordhcp)$/],
   ["disabled", /^(disabled?|ignore)$/],
   ["subnet-id", /^(dhcp[46])?subnetid$/],
   ["client-classes", /^(client|dhcp)class(es)?$|^classes$/],
@@ -93,14 +94,31 @@ const filled = ({ cells }: Row) => cells.filter((cell) => cell.trim());
 
 export const hasValues = ({ cells }: Row) => cells.some(isValue);
 
-function headerOf(rows: Row[]): Row | undefined {
-  const first = rows.findIndex(({ cells }) =>
-    cells.some((cell) => isIdentifier(cell) && !isDestroyed(cell)),
-  );
+/** A title may have words such as "Name" and "Notes", but seldom those for addresses. */
+function headerScore({ cells }: Row): number {
+  const meanings = cells.map(meaningOf).filter((meaning) => meaning !== undefined);
+  if (meanings.length < 2 || !meanings.some(Boolean)) return 0;
+  const keys = new Set(meanings.filter((meaning) => KEY_MEANINGS.includes(meaning)));
+  return keys.size * COLUMNS_MAX + meanings.length;
+}
+
+/** Looks for known headings above the first row that passes the test. */
+function headerAbove(rows: Row[], isData: (row: Row) => boolean): Row | undefined {
+  const first = rows.findIndex(isData);
   const above = rows.slice(0, first < 0 ? SAMPLES_MAX : first).filter((row) => !hasValues(row));
-  const known = above.map(({ cells }) => cells.filter(isHeading).length);
-  const most = known.reduce((a, b) => Math.max(a, b), 0);
-  if (most >= 2) return above[known.indexOf(most)];
+  const scores = above.map(headerScore);
+  const best = scores.reduce((a, b) => Math.max(a, b), 0);
+  return best > 0 ? above[scores.indexOf(best)] : undefined;
+}
+
+function headerOf(rows: Row[]): Row | undefined {
+  const hasDevice = ({ cells }: Row) =>
+    cells.some((cell) => isIdentifier(cell) && !isDestroyed(cell));
+  // A title may have a router's hardware address, or a time that looks like one.
+  const known =
+    headerAbove(rows, hasDevice) ??
+    headerAbove(rows, (row) => hasDevice(row) && row.cells.some(isAddress));
+  if (known) return known;
   // The headings are in another language. A row with digits may be a mistyped reservation.
   return rows
     .slice(0, Math.max(rows.findIndex(hasValues), 0))
@@ -212,7 +230,7 @@ function matchState(columns: Column[], rows: Row[]): void {
       rows.some(({ cells }) => test(cells[index]?.trim() ?? ""));
     // Cisco's expiry is "Infinite" for either kind, so its column "Type" takes over.
     if (named) return !named.samples.some(saysReserved) && has((cell) => cell === "Manual");
-    const hasMark = has((cell) => /^dynamic$|^r\S+ \((in)?a[ck]tiv.?\)$/i.test(cell));
+    const hasMark = has((cell) => /^(dynamic|dhcp)$|^r\S+ \((in)?a[ck]tiv.?\)$/i.test(cell));
     return (hasMark && has(namesReservation)) || (has(isDate) && has(isWindowsMark));
   });
   if (!state) return;

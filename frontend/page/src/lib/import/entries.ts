@@ -155,7 +155,7 @@ function cellsOf({ columns }: Sheet, row: Row, isExact: boolean): Cells {
     const tidy = meaning === "comment" ? cell.replaceAll("\0", "").trim() : plain(cell);
     const isKept =
       isExact && (meaning === "comment" || meaning === "hostname" || meaning === "client-classes");
-    const text = isKept ? cell : tidy.replace(/^(-+|#?n\/a|null)$/i, "");
+    const text = isKept && tidy ? cell : tidy.replace(/^(-+|#?n\/a|null)$/i, "");
     if (meaning && text) cells[meaning] = cells[meaning] ? `${cells[meaning]} ${text}` : text;
   }
   return cells;
@@ -217,11 +217,24 @@ export function namesDevices({ columns }: Sheet): boolean {
   return columns.some(({ meaning }) => IDENTIFYING[4].some((each) => each === meaning));
 }
 
+/** The page's own CSV is imported as it is, but somebody may have mistyped a cell in it. */
+function doubtsAbout(cells: Cells): string[] {
+  const { hostname, identifier = "", "identifier-type": type } = cells;
+  const doubts = [];
+  if (hostname && !isHostname(hostname)) doubts.push("the name is not a valid host name");
+  const octets = type === "hw-address" && octetsIn(identifier);
+  if (octets && !HARDWARE_LENGTHS.includes(octets.length)) {
+    doubts.push("the hardware address has an unusual length");
+  }
+  return doubts.map((doubt) => `${doubt}, but is imported as it is`);
+}
+
 /** A row that shows its family neither by an address nor in a column belongs to `usual`. */
 export function readSheet(sheet: Sheet, usual: Family, served: Family[]): Reading {
   const reading: Reading = { entries: [], errors: [], notes: lossesIn(sheet) };
   // The page's own CSV has the stored texts, which must come back exactly as they are.
   const isExact = sheet.columns.some(({ meaning }) => meaning === "identifier-type");
+  const hasEnabled = sheet.columns.some(({ meaning }) => meaning === "enabled");
   for (const row of sheet.rows) {
     const note = (text: string) => reading.notes.push({ row: row.number, text });
     const cells = cellsOf(sheet, row, isExact);
@@ -234,6 +247,8 @@ export function readSheet(sheet: Sheet, usual: Family, served: Family[]): Readin
       note("the name is left out, because it looks like a lease time");
       cells.hostname = undefined;
     }
+    if (hasEnabled && !cells.enabled) note("the cell for “Enabled” is empty, which counts as yes");
+    if (isExact) doubtsAbout(cells).forEach(note);
     if (!isExact && cells.hostname && !isHostname(cells.hostname)) {
       note("the name is not a valid host name, so it goes into the comment");
       cells.comment = [cells.hostname, cells.comment].filter(Boolean).join(": ");

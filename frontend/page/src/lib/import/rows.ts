@@ -16,7 +16,26 @@ const SAMPLE_LENGTH = 30_000;
 const SAMPLE_LINES = 500;
 /** The first octets of xlsx and ods files, which are ZIP archives, and of xls files. */
 const WORKBOOKS = ["80,75,3,4", "208,207,17,224"];
+const UTF8_MARK = "239,187,191";
 const ADVICE = "Save the sheet as CSV, or copy its cells and paste them here";
+
+/** Spreadsheets save plain CSV in the system's encoding, and nothing in the file tells which. */
+export const LEGACY_ENCODINGS = {
+  "windows-1252": "Western European (Windows-1252)",
+  "windows-1250": "Central European (Windows-1250)",
+  "windows-1251": "Cyrillic (Windows-1251)",
+  "windows-1253": "Greek (Windows-1253)",
+  "windows-1254": "Turkish (Windows-1254)",
+  "windows-1255": "Hebrew (Windows-1255)",
+  "windows-1256": "Arabic (Windows-1256)",
+  "windows-1257": "Baltic (Windows-1257)",
+  macintosh: "Mac Roman",
+  shift_jis: "Japanese (Shift JIS)",
+  gbk: "Simplified Chinese (GBK)",
+  big5: "Traditional Chinese (Big5)",
+  "euc-kr": "Korean (EUC-KR)",
+};
+export const USUAL_ENCODING = "windows-1252";
 
 function encodingOf(octets: Uint8Array): string {
   if (octets[0] === 0xff && octets[1] === 0xfe) return "utf-16le";
@@ -25,17 +44,24 @@ function encodingOf(octets: Uint8Array): string {
   return octets.indexOf(0) % 2 === 1 ? "utf-16le" : "utf-16be";
 }
 
-/** Throws for a workbook. */
-export function decode(octets: Uint8Array): string {
+/** Uses the `legacy` encoding unless the file is in Unicode. Throws for a workbook. */
+export function decode(
+  octets: Uint8Array,
+  legacy = USUAL_ENCODING,
+): { text: string; isUnicode: boolean } {
   if (WORKBOOKS.includes(octets.subarray(0, 4).join())) {
     throw new Error(`This page cannot open workbooks (xlsx, xls, ods). ${ADVICE}`);
   }
   try {
-    return new TextDecoder(encodingOf(octets), { fatal: true }).decode(octets);
+    const text = new TextDecoder(encodingOf(octets), { fatal: true }).decode(octets);
+    return { text, isUnicode: true };
   } catch {
     if (octets.includes(0)) throw new Error(`This is not a text file. ${ADVICE}`);
-    // Node.js 20 takes this encoding for Latin-1 unless it decodes a stream.
-    return new TextDecoder("windows-1252").decode(octets, { stream: true });
+    if (octets.subarray(0, 3).join() === UTF8_MARK) {
+      throw new Error(`This file mixes UTF-8 with another encoding. ${ADVICE}`);
+    }
+    // Node.js 20 takes Windows-1252 for Latin-1 unless it decodes a stream.
+    return { text: new TextDecoder(legacy).decode(octets, { stream: true }), isUnicode: false };
   }
 }
 
