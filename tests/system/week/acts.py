@@ -170,6 +170,7 @@ def restart(story: Story) -> None:
     frontend = story.random.choice([one for one in story.present() if one not in story.cut_off])
     stop(story, frontend)
     wait_for_start(story, frontend.launch())
+    story.note_restart(frontend)
 
 
 def upgrade_schema(story: Story) -> None:

@@ -73,6 +73,12 @@ class Story:
         del self.causes[text]
         self.tell(f"this ends: {text}")
 
+    def note_restart(self, frontend: Frontend) -> None:
+        """Its troubles have left the cluster with it, so it gets the usual time to report them again."""
+        for text, since in self.causes.items():
+            if frontend.name in text:
+                self.causes[text] = max(since, time.time())
+
     def look(self) -> dict[str, dict]:
         """Checks what must hold at all times, and returns each present frontend's cluster-status."""
         if not self.crowd.thread.is_alive():

@@ -57,6 +57,15 @@ def test_health_must_report_unserved_clients_only_after_the_upgrade() -> None:
 
 
 @case()
+def test_a_restart_postpones_only_the_alarms_of_that_frontend() -> None:
+    story, frontend = mock.Mock(causes={"the hook of frontend1 fails": 1, "the hook of frontend2 fails": 1}), mock.Mock()
+    frontend.name = "frontend2"
+    with mock.patch("time.time", return_value=1000):
+        Story.note_restart(story, frontend)
+    expect(list(story.causes.values()) == [1, 1000], f"the causes are {story.causes}")
+
+
+@case()
 def test_the_ledger_excuses_only_what_a_condition_covers() -> None:
     ledger, end = Ledger(), time.time() + 3600
     for lease in ("shared", "refused", "excused", "lost but not shared", "released"):
