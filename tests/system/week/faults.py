@@ -78,10 +78,12 @@ def unplugged_link(story: Story) -> Iterator[None]:
     device = story.random.choice((SPARE_LINK, SPARE_PORT))
     for frontend in frontends:
         frontend.host.ip(f"link set {device} down")
+    story.misses_link.update(frontends)
     with story.cause(f"{device} is down on {', '.join(frontend.name for frontend in frontends)}"):
         yield
     for frontend in frontends:
         frontend.host.ip(f"link set {device} up")
+    story.misses_link.clear()
 
 
 @contextlib.contextmanager

@@ -47,6 +47,7 @@ class Story:
         self.absent: set[Frontend] = set()  # dead, stopped or frozen
         self.cut_off: set[Frontend] = set()  # from the database
         self.has_no_hook: set[Frontend] = set()
+        self.misses_link: set[Frontend] = set()
         self.killed: dict[Frontend, float] = {}  # when; in this episode, or shortly before it
         self.may_be_incomplete = self.lacks_standby = self.had_full_disk = self.reported_lost_events = False
         self.unreported: Condition | None = None  # the excuse of this failover, until the cluster reports its loss
@@ -154,10 +155,15 @@ class Story:
                 raise Violation(f"health is not OK {RECOVERY_SECONDS} s after the remedy: {reasons}")
             time.sleep(0.5)
 
+    def expected_to_answer(self) -> set[Frontend]:
+        """A frontend that misses a link leaves its clients to the others, unless they miss one too."""
+        able = set(self.present()) - self.cut_off - self.has_no_hook
+        return able - self.misses_link or able
+
     def wait_for_new_primary(self) -> None:
-        """Until each frontend that can reach it has answered a client, and so knows its epoch."""
-        since, able = time.time(), {one.name for one in self.present() if one not in self.cut_off | self.has_no_hook}
-        while silent := able - {belief.by for belief in self.ledger.live().values() if belief.heard > since}:
+        """Waits until each frontend that has a share of the clients has answered one, and so knows the new epoch."""
+        since, expected = time.time(), {one.name for one in self.expected_to_answer()}
+        while silent := expected - {belief.by for belief in self.ledger.live().values() if belief.heard > since}:
             if time.time() - since > SERVICE_SECONDS:
                 raise Violation(f"P8: {sorted(silent)} do not serve from the new primary")
             self.pass_time(0.5)

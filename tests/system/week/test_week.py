@@ -66,6 +66,17 @@ def test_a_restart_postpones_only_the_alarms_of_that_frontend() -> None:
 
 
 @case()
+def test_a_frontend_without_a_link_must_answer_only_if_no_other_has_all_links() -> None:
+    def expected(misses_link: str, cut_off: str = "") -> str:
+        story = mock.Mock(misses_link=set(misses_link), cut_off=set(cut_off), has_no_hook=set())
+        story.present.return_value = list("abc")
+        return "".join(sorted(map(str, Story.expected_to_answer(story))))
+
+    found = [expected(""), expected("a"), expected("abc"), expected("a", cut_off="bc")]
+    expect(found == ["abc", "bc", "abc", "a"], f"the frontends that must answer are {found}")
+
+
+@case()
 def test_the_ledger_excuses_only_what_a_condition_covers() -> None:
     ledger, end = Ledger(), time.time() + 3600
     for lease in ("shared", "refused", "excused", "lost but not shared", "released"):
