@@ -85,6 +85,9 @@ class Patroni:
             self.members[name].join(join, lab.directory)
         self.find_primary()
         if lagging:
+            # Editing fails until Patroni has stored its configuration in etcd, and a standby that is still starting does
+            # not rewrite its postgresql.conf.
+            self.wait_for_standbys(synchronous=True)
             self.primary.shell(f"{PATRONICTL} edit-config --force -s synchronous_mode=false "
                                f"-s maximum_lag_on_failover={1 << 30}")
         self.is_complete()
@@ -108,12 +111,15 @@ class Patroni:
         return {name: state for name, state in rows if name in self.members}
 
     def is_complete(self) -> None:
-        """Waits until both standbys stream, and Patroni has recorded which one is synchronous."""
+        self.wait_for_standbys(synchronous=not self.lagging)
+
+    def wait_for_standbys(self, synchronous: bool) -> None:
+        """Waits until both standbys stream, and Patroni has recorded which one is synchronous, if any."""
         def roles() -> list[str]:
             return sorted(one["Role"] for one in json.loads(self.primary.shell(f"{PATRONICTL} list -f json 2>/dev/null"))
                           if one["State"] in ("running", "streaming"))
 
-        second = ("async", "Replica") if self.lagging else ("sync", "Sync Standby")
+        second = ("sync", "Sync Standby") if synchronous else ("async", "Replica")
         until(lambda: sorted(self.replication().values()) == ["async", second[0]] and roles() == ["Leader", "Replica", second[1]],
               4 * PATIENCE, "both standbys to stream", pause=1)
 
