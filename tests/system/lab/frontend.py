@@ -99,6 +99,11 @@ class Frontend:
     def output(self):
         return self.process.output()
 
+    def peak_mib(self) -> int:
+        """The most memory that it has used since its start."""
+        with open(f"/proc/{self.process.pid}/status", encoding="ascii") as status:
+            return next(int(line.split()[1]) for line in status if line.startswith("VmHWM")) // 1024
+
     def clean_up(self):
         if self.process:
             # The address sanitizer looks for leaks at the exit, which takes a while on a busy machine.

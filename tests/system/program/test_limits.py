@@ -324,6 +324,9 @@ def long_lists(database: str, count: int, context_size: int) -> None:
         subprocess.run([LEASEHOLD_ADMIN, "lease-upload", "sqlite", "-4", "-n", database_file(frontend), "-i", file.name],
                        check=True, timeout=10 * PATIENCE, capture_output=True)
         with contextlib.closing(sqlite3.connect(database_file(frontend), timeout=PATIENCE)) as tables, tables:
+            # The keeper of the list of devices holds all reservations in memory, which test_device_list.py measures.
+            tables.execute("REPLACE INTO duty (name, frontend, instance, term, ends_at, writes)"
+                           " VALUES ('devices4', 'another', 0, 100, 1 << 62, 0)")
             tables.executemany("INSERT INTO reservation (subnet_id, identifier_type, identifier, user_context)"
                                " VALUES (1, 'hw-address', ?, ?)",
                                ((number.to_bytes(6, "big").hex(":"), json.dumps(context(800))) for number in range(hosts)))
@@ -343,8 +346,7 @@ def long_lists(database: str, count: int, context_size: int) -> None:
         expect(ask(path, "lease4-write", {"filename": "out.csv"})["result"] == 0, "lease4-write fails")
         with open(os.path.join(folder, "out.csv"), encoding="ascii") as file:
             expect(sum(1 for _ in file) == 1 + count, "the file lacks leases")
-        with open(f"/proc/{frontend.process.pid}/status", encoding="ascii") as status:
-            peak = next(int(line.split()[1]) for line in status if line.startswith("VmHWM")) // KIB
+        peak = frontend.peak_mib()
         print(f"{peak} MiB of memory")
         expect_little_memory(peak < 150, f"the answers took {peak} MiB")
 
