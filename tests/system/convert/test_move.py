@@ -214,7 +214,7 @@ class PairSite(Site):
     def capture(self) -> None:
         tcpdumps = [self.start_capture(host) for host in self.hosts]
         self.connect("udhcpc", "carol")
-        self.connect("udhcpc", "dave")
+        self.connect("dhclient", "dave")  # it reboots, so both servers answer it
 
         def have_full_leases() -> bool:
             """A lease lasts only for the MCLT until the partner has confirmed it."""
@@ -228,9 +228,10 @@ class PairSite(Site):
 
     def import_again(self) -> None:
         """Two clients came after the import. Only the capture of the server that gave such a lease shows that it is new.
-        If the partner has answered a later broadcast, its report calls the lease missing, and asks for an import."""
+        The partner has answered dave's reboot, so its report calls that lease missing, and asks for an import."""
         report = self.reports(0, 2)
         expect("newer than the import" in report, f"no capture shows the new leases: {report}")
+        expect("a live lease that the database lacks" in report, f"no report misses dave's lease: {report}")
         self.copy_files()
         self.run(self.script("db-init").partition("\n")[2])
 
