@@ -20,6 +20,9 @@ struct Delivery {
         Done,      ///< it has taken `taken` events, at least one, and the rest may follow at once
         Away,      ///< it takes nothing more for now, whatever the events are
         Rejected,  ///< it works, but refuses at least one of the remaining events
+        /// It still waits for the answer to the first of the remaining events. Other addresses may
+        /// go on, and a later call with that event tells the outcome.
+        Pending,
     };
     Kind kind = Kind::Done;
     std::size_t taken = 0;      ///< the first so many events have arrived, whatever the kind

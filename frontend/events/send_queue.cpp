@@ -13,6 +13,7 @@ constexpr unsigned kSuspectsInARowMax = 8;
 constexpr Duration kProofLasts = seconds(2), kConvictionLasts = seconds(5);
 /// Batches grow only while they are this quick, so that a slow receiver stays within its timeout.
 constexpr Duration kQuickBatch = seconds(2);
+constexpr Duration kPendingPause = milliseconds(500);
 
 /// 1, 2, 4, 8, 16 and then 32 s.
 Duration pause_after_tries(unsigned tries) { return seconds(1L << std::min(tries - 1, 5U)); }
@@ -160,8 +161,16 @@ SendQueue::Settled SendQueue::settle(const Attempt& attempt, const Delivery& del
         if (now - begun < kQuickBatch) batch_size_ = std::min(2 * batch_size_, batch_max_);
         return settled;
     }
-    settled.failed = true;
     const Ip& address = attempt.events[taken].lease.address;
+    if (delivery.kind == Delivery::Kind::Pending) {
+        settled.should_pause = attempt.purpose == Purpose::Proof;
+        if (settled.should_pause) return settled;
+        Suspect& suspect = suspects_[address];
+        suspect.id = attempt.ids[taken];
+        suspect.due = now + kPendingPause;
+        return settled;
+    }
+    settled.failed = true;
     if (delivery.kind != Delivery::Kind::Rejected) {
         // The batch may have been too large for the receiver's timeout.
         batch_size_ = (left + 1) / 2;

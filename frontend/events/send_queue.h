@@ -6,6 +6,7 @@
 // rejections, but only if the receiver accepted a new event just before the last one. So a receiver
 // that rejects everything loses nothing. A receiver may accept a repeat without doing any work, so
 // a repeat of the last accepted event is proof only while a few addresses fill the whole queue.
+// An event whose answer is pending waits in the same way, but that counts as no try.
 
 #include <map>
 #include <optional>

@@ -153,6 +153,23 @@ TEST_F(Delivering, StepsDownForAFrontendThatReachesTheReceiver) {
     EXPECT_EQ(reached.got, Numbers{1});
 }
 
+TEST_F(Delivering, NeverDropsAPendingEventAndHoldsUpOnlyItsAddress) {
+    receiver.is_pending = [](const LeaseEvent& event) { return event.write_id == 2; };
+    add(id, 1, 3);
+    add(id, 4, 4, 2);
+    for (const std::uint64_t number : numbers_from(5, 100)) {
+        add(id, number, number);
+        run_for(seconds(1), first);
+    }
+    EXPECT_EQ(backlog(id), 2U);
+    EXPECT_LT(receiver.calls, 400U);
+    EXPECT_EQ(first.tally().failures, 0U);
+    receiver.is_pending = [](const LeaseEvent&) { return false; };
+    receiver.got.clear();
+    run_for(seconds(1), first);
+    EXPECT_EQ(receiver.got, (Numbers{2, 4}));
+}
+
 TEST_F(Delivering, DropsAnAlwaysRejectedEventAndHoldsUpOnlyItsAddress) {
     receiver.rejects = [](const LeaseEvent& event) { return event.write_id == 300; };
     add(id, 1, 600);

@@ -37,6 +37,7 @@ inline Numbers numbers_from(std::uint64_t first, std::uint64_t last) {
 struct FakeReceiver : Receiver {
     bool is_away = false;
     std::function<bool(const LeaseEvent&)> rejects = [](const LeaseEvent&) { return false; };
+    std::function<bool(const LeaseEvent&)> is_pending = [](const LeaseEvent&) { return false; };
     std::function<void()> while_called = [] {};
     Duration retry_after;
     Numbers got;
@@ -49,7 +50,10 @@ struct FakeReceiver : Receiver {
         for (const LeaseEvent& event : events) {
             if (rejects(event)) return {Delivery::Kind::Rejected, 0, "rejected"};
         }
-        for (const LeaseEvent& event : events) got.push_back(event.write_id);
+        for (std::size_t taken = 0; taken < events.size(); ++taken) {
+            if (is_pending(events[taken])) return {Delivery::Kind::Pending, taken};
+            got.push_back(events[taken].write_id);
+        }
         return {Delivery::Kind::Done, events.size()};
     }
 };

@@ -1,8 +1,9 @@
 #include "server/radius/accounting_receiver.h"
 
 #include <algorithm>
+#include <map>
 #include <optional>
-#include <set>
+#include <tuple>
 #include <utility>
 
 #include "config/document/section.h"
@@ -11,6 +12,7 @@
 #include "server/dns/transport.h"
 #include "server/radius/radius_client.h"
 #include "server/runtime/clock.h"
+#include "store/duties/duty.h"
 #include "threads/loop_thread.h"
 
 namespace leasehold {
@@ -21,14 +23,23 @@ constexpr Duration kAccountingStartsFor = seconds(2);
 /// Fewer than a client allows, since a server writes each record to a disk.
 constexpr std::size_t kRecordsUnderWayMax = 64;
 
-/// The progress of one delivery. A record's id is its index among the events.
-struct AccountingRun {
-    std::span<const LeaseEvent> events;
-    std::size_t started = 0;
-    std::set<std::size_t> open = {};
-    std::set<Ip> open_addresses = {};
+/// A delivery waits so long for one record. The request then goes on during later deliveries.
+constexpr Duration kAccountingPatience = seconds(1);
+/// An event that no delivery has asked about for so long has been deleted from the outbox.
+constexpr Duration kRecordMemory = kReceiverTimeoutMax;
 
-    std::size_t taken() const { return open.empty() ? started : *open.begin(); }
+/// Tells an event from all others.
+using RecordKey = std::tuple<Ip, LeaseEventKind, std::uint64_t, DatabaseTime>;
+
+RecordKey record_key_of(const LeaseEvent& event) {
+    return {event.lease.address, event.kind, event.write_id, event.at};
+}
+
+struct UnconfirmedRecord {
+    std::uint64_t request = 0;
+    LeaseEvent event;
+    MonotonicTime begun, asked_at;
+    std::optional<Error> failure = {};  ///< set once every try has failed
 };
 
 class AccountingReceiver final : public Receiver {
@@ -45,67 +56,133 @@ class AccountingReceiver final : public Receiver {
         if (settings == nullptr || settings->accounting_servers.list.empty()) {
             return {Delivery::Kind::Away, 0, "the configuration is changing"};
         }
-        AccountingRun run{events};
-        const Result<void> sent = send(run, *settings);
-        if (sent) return {Delivery::Kind::Done, run.taken()};
-        const bool rejects = sent.error().kind == Error::Kind::Refused && !is_away(*settings);
-        return {rejects ? Delivery::Kind::Rejected : Delivery::Kind::Away, run.taken(),
-                sent.error().message, /*is_exact=*/true};
+        forget_stale_records(monotonic_now());
+        Delivery delivery = send(events, *settings, kAccountingPatience);
+        if (delivery.kind == Delivery::Kind::Rejected && is_away(*settings)) {
+            delivery.kind = Delivery::Kind::Away;
+        }
+        if (delivery.kind == Delivery::Kind::Away) {
+            client_.cancel_all();
+            unconfirmed_.clear();
+        }
+        delivered_at_ = monotonic_now();
+        return delivery;
     }
 
     void follow_clock(ClockOffset of_database) override { database_clock_ = of_database; }
     void interrupt() override { interruption_.wake(); }
 
   private:
+    void forget_stale_records(MonotonicTime now) {
+        // After such a pause another frontend may have sent these records, and their successors.
+        const bool has_paused = now >= delivered_at_ + kPauseAfterSteppingDown;
+        const auto is_stale = [&](MonotonicTime at) {
+            return has_paused || now >= at + kRecordMemory;
+        };
+        std::erase_if(confirmed_, [&](const auto& entry) { return is_stale(entry.second); });
+        std::erase_if(unconfirmed_, [&](const auto& entry) {
+            if (is_stale(entry.second.asked_at)) client_.cancel(entry.second.request);
+            return is_stale(entry.second.asked_at);
+        });
+    }
+
     /// A server says nothing about a record that it cannot store. To tell that from an outage, the
     /// receiver repeats the last confirmed record. Without one it blames the record, so that others
     /// get their turn. The outbox drops no record before another one has arrived.
     bool is_away(const RadiusSettings& settings) {
         if (!last_confirmed_) return false;
         const LeaseEvent repeated = *last_confirmed_;
-        AccountingRun run{{&repeated, 1}};
-        return !send(run, settings);
+        confirmed_.erase(record_key_of(repeated));
+        return send({&repeated, 1}, settings, kReceiverTimeoutMax).kind != Delivery::Kind::Done;
     }
 
-    /// Fails with Refused if no server has answered a record.
-    Result<void> send(AccountingRun& run, const RadiusSettings& settings) {
-        client_.cancel_all();
+    /// Returns Rejected if no server has answered a record, and Pending if one has been under way
+    /// for `patience`.
+    Delivery send(std::span<const LeaseEvent> events, const RadiusSettings& settings,
+                  Duration patience) {
+        forget_predecessor_of(events.front());
+        std::size_t started = 0, taken = 0;
         const MonotonicTime begun = monotonic_now();
         for (MonotonicTime now = begun; now < begun + kReceiverTimeoutMax; now = monotonic_now()) {
-            std::optional<Error> failure;
-            for (const auto& [index, answer] : client_.advance(now)) {
-                if (!answer) {
-                    failure = answer.error();
-                    continue;
-                }
-                log_.counters().add(Counter::RadiusRecords);
-                last_confirmed_ = run.events[index];
-                run.open.erase(index);
-                run.open_addresses.erase(run.events[index].lease.address);
+            take_answers(now);
+            const bool may_start = started == 0 || now < begun + kAccountingStartsFor;
+            while (may_start && started < events.size() && start(events[started], settings, now)) {
+                ++started;
             }
-            if (failure) return fail(failure->message, Error::Kind::Refused);
-            if (now < begun + kAccountingStartsFor) start_records(run, settings, now);
-            if (run.open.empty()) return {};
+            for (; taken < started && !is_unconfirmed(events[taken]); ++taken) {
+                confirmed_.erase(record_key_of(events[taken]));
+            }
+            if (taken == started && taken > 0) return {Delivery::Kind::Done, taken};
+
+            MonotonicTime due = client_.due();
+            if (taken < started) {
+                const auto first = unconfirmed_.find(events[taken].lease.address);
+                if (const auto failure = first->second.failure) {
+                    unconfirmed_.erase(first);
+                    return {Delivery::Kind::Rejected, taken, failure->message, /*is_exact=*/true};
+                }
+                const MonotonicTime overdue = first->second.begun + patience;
+                if (now >= overdue && has_room()) return {Delivery::Kind::Pending, taken};
+                if (now < overdue) due = std::min(due, overdue);
+            }
             std::vector<pollfd> awaited = client_.awaited();
             awaited.push_back({interruption_.descriptor(), POLLIN, 0});
-            poll_until(awaited, client_.due());
-            if (awaited.back().revents != 0) return fail("the frontend is stopping");
+            poll_until(awaited, due);
+            if (awaited.back().revents != 0) {
+                return {Delivery::Kind::Away, taken, "the frontend is stopping"};
+            }
         }
-        return fail("no server has answered within 300 s: lower 'timeout' or 'retries'");
+        return {Delivery::Kind::Away, taken,
+                "no server has answered within 300 s: lower 'timeout' or 'retries'"};
     }
 
-    void start_records(AccountingRun& run, const RadiusSettings& settings, MonotonicTime now) {
-        for (; run.started < run.events.size() && run.open.size() < kRecordsUnderWayMax;
-             ++run.started) {
-            const LeaseEvent& event = run.events[run.started];
-            if (run.open_addresses.contains(event.lease.address)) return;
-            auto request = accounting_request_of(event, settings);
-            if (!request) continue;
-            const Duration age = database_clock_.at(now) - event.at;
-            client_.start(run.started, std::move(*request), now - age, now);
-            run.open.insert(run.started);
-            run.open_addresses.insert(event.lease.address);
+    /// A delivery begins with the oldest event of an address, so another one has left the outbox.
+    void forget_predecessor_of(const LeaseEvent& event) {
+        const auto found = unconfirmed_.find(event.lease.address);
+        if (found == unconfirmed_.end() || is_unconfirmed(event)) return;
+        client_.cancel(found->second.request);
+        unconfirmed_.erase(found);
+    }
+
+    void take_answers(MonotonicTime now) {
+        for (const RadiusClient::Outcome& outcome : client_.advance(now)) {
+            const auto record = std::ranges::find(
+                unconfirmed_, outcome.id, [](const auto& entry) { return entry.second.request; });
+            if (!outcome.answer) {
+                record->second.failure = outcome.answer.error();
+                continue;
+            }
+            log_.counters().add(Counter::RadiusRecords);
+            confirmed_[record_key_of(record->second.event)] = now;
+            last_confirmed_ = std::move(record->second.event);
+            unconfirmed_.erase(record);
         }
+    }
+
+    /// Sends the event's record, unless an earlier delivery has. False: it must wait.
+    bool start(const LeaseEvent& event, const RadiusSettings& settings, MonotonicTime now) {
+        if (confirmed_.contains(record_key_of(event))) return true;
+        const Ip& address = event.lease.address;
+        if (is_unconfirmed(event)) {
+            unconfirmed_.at(address).asked_at = now;
+            return true;
+        }
+        if (unconfirmed_.contains(address) || !has_room()) return false;
+        auto request = accounting_request_of(event, settings);
+        if (!request) return true;
+        const Duration age = database_clock_.at(now) - event.at;
+        client_.start(++last_request_, std::move(*request), now - age, now);
+        unconfirmed_.emplace(address, UnconfirmedRecord{last_request_, event, now, now});
+        return true;
+    }
+
+    bool is_unconfirmed(const LeaseEvent& event) const {
+        const auto found = unconfirmed_.find(event.lease.address);
+        return found != unconfirmed_.end() &&
+               record_key_of(found->second.event) == record_key_of(event);
+    }
+    bool has_room() const {
+        return RadiusClient::kRequestsMax - client_.room() < kRecordsUnderWayMax;
     }
 
     const std::function<std::shared_ptr<const Config>()> rules_;
@@ -113,7 +190,12 @@ class AccountingReceiver final : public Receiver {
     RadiusClient client_;
     Waker interruption_;  ///< never cleared
     ClockOffset database_clock_ = {};
+    std::uint64_t last_request_ = 0;
+    std::map<Ip, UnconfirmedRecord> unconfirmed_;
+    /// Records that have overtaken another, so that no delivery has reported them yet.
+    std::map<RecordKey, MonotonicTime> confirmed_;
     std::optional<LeaseEvent> last_confirmed_;
+    MonotonicTime delivered_at_;
 };
 
 }  // namespace

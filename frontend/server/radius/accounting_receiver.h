@@ -1,6 +1,7 @@
 #pragma once
 // Sends lease events to RADIUS accounting. Many records are under way at a time, but only one for
-// each address, so a server gets a session's records in their order.
+// each address, so a server gets a session's records in their order. A record without an answer
+// holds up only its own address.
 
 #include <functional>
 #include <memory>

@@ -34,7 +34,14 @@ class AccountingReceiverTest : public testing::Test {
     }
 
     std::future<Delivery> deliver(const std::vector<LeaseEvent>& events) {
-        return std::async(std::launch::async, [this, events] { return receiver->deliver(events); });
+        return std::async(std::launch::async, [this, events] {
+            // On a busy machine any record may be pending for a while.
+            for (const MonotonicTime end = monotonic_now() + kPatience; monotonic_now() < end;) {
+                Delivery delivery = receiver->deliver(events);
+                if (delivery.kind != Delivery::Kind::Pending) return delivery;
+            }
+            return Delivery{Delivery::Kind::Pending};
+        });
     }
     void confirm(const Bytes& request) { server.answer(request, {RadiusCode::AccountingResponse}); }
 
@@ -85,6 +92,30 @@ TEST_F(AccountingReceiverTest, BlamesRecordsAsLongAsTheServerAnswersAnother) {
         EXPECT_EQ(outcome_for(address, 1), Delivery::Kind::Rejected) << address;
     }
     EXPECT_EQ(outcome_for(6, 0), Delivery::Kind::Away);
+}
+
+TEST_F(AccountingReceiverTest, LetsOtherRecordsPassAnUnansweredOneAndSendsEachOnce) {
+    configure(seconds(300));
+    const std::vector events{event_of(LeaseEventKind::Assigned, 1),
+                             event_of(LeaseEventKind::Assigned, 2)};
+    EXPECT_EQ(receiver->deliver(events).kind, Delivery::Kind::Pending);
+    const Bytes slow = server.request();
+    confirm(server.request());
+    EXPECT_EQ(receiver->deliver({&events[1], 1}).taken, 1U);
+    EXPECT_EQ(receiver->deliver({events.data(), 1}).kind, Delivery::Kind::Pending);
+    confirm(slow);
+    EXPECT_EQ(receiver->deliver({events.data(), 1}).taken, 1U);
+    EXPECT_FALSE(server.receive());
+}
+
+TEST_F(AccountingReceiverTest, GivesUpAPendingRecordThatHasLeftTheOutbox) {
+    configure(seconds(300));
+    const LeaseEvent start = event_of(LeaseEventKind::Assigned, 1);
+    EXPECT_EQ(receiver->deliver({&start, 1}).kind, Delivery::Kind::Pending);
+    server.request();
+    auto delivery = deliver({event_of(LeaseEventKind::Released, 1)});
+    confirm(server.request());
+    EXPECT_EQ(delivery.get().taken, 1U);
 }
 
 TEST_F(AccountingReceiverTest, ReturnsWhenItIsInterrupted) {
