@@ -9,6 +9,7 @@
 #include "domain/hooks/verdict.h"
 #include "domain/lease_context.h"
 #include "domain/lease_marks.h"
+#include "domain/lease_reuse.h"
 
 namespace leasehold {
 namespace {
@@ -86,10 +87,16 @@ std::string reselection_text(const Request& request) {
 }
 
 void store_session(const Config& config, const Verdict* verdict, const Facts& facts, Lease& next) {
-    if (config.radius == nullptr || next.owner.empty()) return;
+    if (config.radius == nullptr) return;
     const Lease* row = row_at(next.address, facts);
     std::optional<AccountingSession> session;
-    if (row != nullptr && continues_lease(*row, next, facts.now)) {
+    if (next.state == LeaseState::Declined) {
+        // The event "declined" is the only one that ends a running lease, so it needs the session.
+        if (row != nullptr && is_live(*row, facts)) session = session_in(row->user_context);
+        if (!session && !session_in(next.user_context)) return;
+    } else if (next.owner.empty()) {
+        return;
+    } else if (row != nullptr && continues_lease(*row, next, facts.now)) {
         // A lease command may have replaced the whole context.
         if (row->user_context == next.user_context) return;
         session = session_in(row->user_context);

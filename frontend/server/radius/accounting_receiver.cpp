@@ -170,7 +170,10 @@ class AccountingReceiver final : public Receiver {
         if (unconfirmed_.contains(address) || !has_room()) return false;
         auto request = accounting_request_of(event, settings);
         if (!request) return true;
-        const Duration age = database_clock_.at(now) - event.at;
+        // A lease may be reclaimed long after its end.
+        const bool has_expired = event.kind == LeaseEventKind::Expired;
+        const Duration age =
+            database_clock_.at(now) - (has_expired ? event.lease.expires_at : event.at);
         client_.start(++last_request_, std::move(*request), now - age, now);
         unconfirmed_.emplace(address, UnconfirmedRecord{last_request_, event, now, now});
         return true;

@@ -4,6 +4,7 @@
 
 #include <future>
 
+#include "domain/lease_context.h"
 #include "server/runtime/clock.h"
 #include "tests/server/log_file.h"
 #include "tests/server/radius/played_server.h"
@@ -118,6 +119,16 @@ TEST_F(AccountingReceiverTest, GivesUpAPendingRecordThatHasLeftTheOutbox) {
     EXPECT_EQ(delivery.get().taken, 1U);
 }
 
+TEST_F(AccountingReceiverTest, DatesAnExpiryAtTheEndOfItsLease) {
+    configure(kPatience);
+    LeaseEvent expiry = event_of(LeaseEventKind::Expired, 1);
+    expiry.lease.expires_at = kNow - seconds(7200);
+    auto delivery = deliver({expiry});
+    const Bytes stop = server.request();
+    EXPECT_GE(Reader(attribute_in(stop, radius::kAcctDelayTime)).u32(), 7200U);
+    confirm(stop);
+}
+
 TEST_F(AccountingReceiverTest, ReturnsWhenItIsInterrupted) {
     configure(seconds(300));
     auto delivery = deliver({event_of(LeaseEventKind::Assigned, 1)});
@@ -129,7 +140,8 @@ TEST_F(AccountingReceiverTest, ReturnsWhenItIsInterrupted) {
 TEST_F(AccountingReceiverTest, SendsNothingForAnAddressThatWasNobodys) {
     configure(seconds(1));
     LeaseEvent found_in_use = event_of(LeaseEventKind::Declined, 1);
-    found_in_use.lease.owner.clear();
+    found_in_use.lease.owner = found_in_use.lease.hwaddr = {};
+    found_in_use.lease.user_context = with_session("", AccountingSession{"an ended one"});
     EXPECT_EQ(deliver({found_in_use, event_of(LeaseEventKind::Test, 2)}).get().taken, 2U);
     EXPECT_FALSE(server.receive());
 }

@@ -101,3 +101,10 @@ def test_commands_and_expiry_begin_and_end_sessions_and_an_older_lease_keeps_one
               PATIENCE, "the lease to expire", pause=0.5)
         expect(sorted(sessions_of(server).values()) == [["Interim-Update", "Stop"], ["Start", "Interim-Update", "Stop"]],
                f"{sessions_of(server)}")
+
+        for hwaddr in (lease["hw-address"], ""):
+            lab.command("lease4-add", lease)
+            lab.command("lease4-update", {**lease, "state": 1, "hw-address": hwaddr})
+            lab.command("lease4-del", {"ip-address": lease["ip-address"]})
+        wait_for_backlog(lab)
+        expect(list(sessions_of(server).values())[2:] == [["Start", "Stop"]] * 2, f"after declines: {sessions_of(server)}")
