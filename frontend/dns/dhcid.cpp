@@ -50,6 +50,11 @@ Bytes dhcid_over(std::uint16_t type, ByteView input) {
     return rdata.take();
 }
 
+bool has_reserved_key(const DnsRecord& record, ReservedProof proof) {
+    const Bytes dhcid = dhcid_of_reserved(record.name, proof);
+    return !dhcid.empty() && record.id.key == record_key(record.name, dhcid);
+}
+
 }  // namespace
 
 Bytes dhcid_of(const Lease& lease) {
@@ -58,17 +63,21 @@ Bytes dhcid_of(const Lease& lease) {
     return write_domain_name(lease.hostname, input) ? dhcid_over(type, input.view()) : Bytes();
 }
 
-Bytes dhcid_of_reserved(std::string_view name) {
+Bytes dhcid_of_reserved(std::string_view name, ReservedProof proof) {
     Writer input;
     if (!write_domain_name(name, input)) return {};
     // A client's input ends with the name, and so with a zero.
-    input.bytes(as_bytes("reserved"));
+    input.bytes(as_bytes(proof == ReservedProof::Dhcid ? "reserved" : "marked"));
     return dhcid_over(kFromDuid, input.view());
 }
 
 bool is_reserved(const DnsRecord& record) {
-    const Bytes dhcid = dhcid_of_reserved(record.name);
-    return !dhcid.empty() && record.id.key == record_key(record.name, dhcid);
+    return has_reserved_key(record, ReservedProof::Dhcid) || is_marked(record);
+}
+
+bool is_marked(const DnsRecord& record) {
+    return record.mode == ConflictMode::NoCheckWithoutDhcid &&
+           has_reserved_key(record, ReservedProof::Marker);
 }
 
 std::optional<DhcpdGuard> interim_guard_of(const Lease& lease) {

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "dns/dhcid.h"
+
 namespace leasehold {
 namespace {
 
@@ -35,16 +37,15 @@ std::string advice_to_allow(const DnsServer& server) {
 std::string advice_for_name(const DnsJob& job, const DnsServer& server) {
     const std::string start =
         server.text() + " takes updates of " + job.zone.name + ", but refuses this name: ";
+    const std::string types =
+        is_marked(job.record) ? "A, AAAA, PTR and TXT" : "A, AAAA, PTR and DHCID";
     if (server.gss) {
         return start +
                "another account may own the record. Delete it, or give the frontends' principal "
-               "the "
-               "right to change it, and resend. With BIND, let update-policy allow A, AAAA, PTR "
-               "and DHCID";
+               "the right to change it, and resend. With BIND, let update-policy allow " +
+               types;
     }
-    return start +
-           "see its log and check-names, and let its update-policy or ACL allow A, AAAA, PTR and "
-           "DHCID" +
+    return start + "see its log and check-names, and let its update-policy or ACL allow " + types +
            (job.forward && job.dhcpd.guard ? ", and TXT for the names that dhcpd wrote" : "");
 }
 
@@ -119,9 +120,11 @@ void DnsJobs::send(std::uint64_t id, Running& running) {
     const DnsRecord& record = job.record;
     job.was_sent = true;
     if (job.through_kea) {
+        // kea-dhcp-ddns knows no markers, and without a check it could remove a static record.
+        const ConflictMode mode = is_marked(record) ? ConflictMode::CheckWithDhcid : record.mode;
         return sender_.send(id,
                             NameChange{job.adds, job.forward, job.reverse, record.name,
-                                       record.id.address, record.dhcid, record.ttl, record.mode},
+                                       record.id.address, record.dhcid, record.ttl, mode},
                             *job.through_kea);
     }
     job.route = route_to(*running.server);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "dns/dhcid.h"
+#include "dns/steps.h"
 
 namespace leasehold {
 namespace {
@@ -102,14 +103,19 @@ WantedRecord wanted_by(const Lease& lease, const PlanContext& context) {
 WantedRecord wanted_by(const Ip& address, const ReservedName& reserved,
                        const PlanContext& context) {
     constexpr Duration kDay = seconds(86'400);
-    const Bytes dhcid = dhcid_of_reserved(reserved.name);
+    const bool needs_marker = reserved.mode == ConflictMode::NoCheckWithoutDhcid &&
+                              context.zones != nullptr && reserved.name.size() <= kMarkedNameMax;
+    const Bytes dhcid = dhcid_of_reserved(
+        reserved.name, needs_marker ? ReservedProof::Marker : ReservedProof::Dhcid);
+    // Without a marker, only a mode that checks the DHCID spares static records.
+    const bool keeps_mode = needs_marker || reserved.mode == ConflictMode::CheckWithDhcid;
     const DatabaseTime today{context.now.us - context.now.us % kDay.us};
     return {{.id = {address, record_key(reserved.name, dhcid)},
              .name = reserved.name,
              .dhcid = dhcid,
              .hwaddr = reserved.hwaddr,
              .ttl = reserved.ttl,
-             .mode = reserved.mode,
+             .mode = keeps_mode ? reserved.mode : ConflictMode::CheckExistsWithDhcid,
              .since = reserved.is_refreshed ? today : DatabaseTime{}},
             /*forward=*/true,
             // kea-dhcp-ddns would replace a static PTR record.
@@ -160,6 +166,8 @@ bool follow_wanted(DnsRecord& record, const WantedRecord& wanted) {
         record.since = wanted.record.since;
         // The client has come back, and may now have the newest lease of its name.
         resend = resend || wanted.resends_when_renewed || record.forward == DnsState::Superseded;
+        // A reserved host's lease shows the DHCID that an earlier server may have given its name.
+        resend = resend || (record.forward == DnsState::Conflict && is_reserved(record));
     }
     return resend;
 }
@@ -179,7 +187,12 @@ std::vector<DnsRecord> plan(const Ip& address, const Lease* lease, std::vector<D
                             const PlanContext& context, bool resend) {
     const bool may_be_reserved = context.reserved != nullptr && !context.reserved->is_complete &&
                                  context.reserved->find(address) == nullptr;
-    if (may_be_reserved && std::ranges::any_of(records, is_reserved)) return {};
+    if (may_be_reserved && std::ranges::any_of(records, is_reserved)) {
+        if (!resend) return {};
+        // The request must not be lost. A later plan sends the records again to correct their TTL.
+        for (DnsRecord& record : records) record.ttl = 0;
+        return records;
+    }
     const auto own = wanted_at(address, lease, records, context);
     if (own && own->may_begin && std::ranges::count(records, own->record.id, &DnsRecord::id) == 0) {
         const DnsRecord& wanted = own->record;

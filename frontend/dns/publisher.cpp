@@ -45,7 +45,9 @@ void give_up_forward(DnsRecord& record, DnsState state, const DnsSettings* zones
 /// The name that the job could not get may have dhcpd's guard for this very client, although no
 /// import has said so: dhcpd's fixed hosts are in no lease file.
 bool may_have_met_guard(const DnsJob& job) {
-    return job.outcome == DnsJob::Outcome::Conflict && job.forward && !job.dhcpd.guard;
+    const auto& tried = job.dhcpd.guard;
+    return job.outcome == DnsJob::Outcome::Conflict && job.forward &&
+           (!tried || tried->kind == DhcpdGuard::Kind::Dhcid);
 }
 
 /// dhcpd's PTR has no DHCID, so it looks static. Removing the address has proved that it is not.
@@ -226,7 +228,7 @@ void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const Keeper
     if (!job.error.empty() || !other_failed) record.error = head_of(job.error, kDnsErrorMax);
     const std::string text = text_of(record, job.forward);
     if (job.outcome == DnsJob::Outcome::Failed) return;
-    if (may_have_met_guard(job) && set.guess_guard(record)) return;
+    if (may_have_met_guard(job) && set.guess_guard(record, job.dhcpd.guard.has_value())) return;
     if (job.outcome == DnsJob::Outcome::Conflict && !job.forward) {
         record.reverse = DnsState::Conflict;
         record.error =
@@ -270,7 +272,7 @@ void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const Keeper
 /// its second lease borrows the DHCID of the first.
 void DnsPublisher::note_conflict(DnsRecord& record, WorkingSet& set, const KeeperContext& context) {
     const bool has_borrowed = record.id.key != record_key(record.name, record.dhcid);
-    const DnsRecord* partner = set.lender_for(record);
+    const DnsRecord* partner = is_marked(record) ? nullptr : set.lender_for(record);
     if (partner != nullptr && (!has_borrowed || is_published(partner->forward))) {
         record.dhcid = partner->dhcid;
         return;

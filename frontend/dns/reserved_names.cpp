@@ -32,13 +32,11 @@ void add_reserved_name(const StoredReservation& entry, const Config& config, Res
     const DdnsRules& rules = config.ddns_of(place);
     std::string name = lower_case(reserved_hostname(entry.hostname, subnet->hostnames_of(place)));
     if (!rules.send_updates || name.empty() || name.size() > kHostnameMax) return;
-    const ConflictMode mode = rules.conflict_mode == ConflictMode::CheckWithDhcid
-                                  ? ConflictMode::CheckWithDhcid
-                                  : ConflictMode::CheckExistsWithDhcid;
     names.by_address.try_emplace(
         entry.address,
         ReservedName{std::move(name), entry.hwaddr ? to_bytes(*entry.hwaddr) : Bytes(),
-                     rules.ttl_for(subnet->lifetimes.standard), rules.update_on_renew, mode});
+                     rules.ttl_for(subnet->lifetimes.standard), rules.update_on_renew,
+                     rules.conflict_mode});
 }
 
 }  // namespace

@@ -15,8 +15,7 @@ struct ReservedName {
     Bytes hwaddr = {};
     std::uint32_t ttl = 0;
     bool is_refreshed = false;  ///< ddns-update-on-renew: it is sent again every day
-    /// A mode that spares static records, and tolerates what the configured one does to the DHCID.
-    ConflictMode mode = ConflictMode::CheckWithDhcid;
+    ConflictMode mode = ConflictMode::CheckWithDhcid;  ///< that of the leases at its address
     bool operator==(const ReservedName&) const = default;
 };
 

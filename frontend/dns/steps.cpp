@@ -1,6 +1,7 @@
 #include "dns/steps.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include "codec/domain_name.h"
 #include "dns/dhcid.h"
@@ -31,6 +32,11 @@ class UpdateWriter {
         : record_(record), owner_(owner), update_{zone} {}
 
     DnsUpdate take() { return std::move(update_); }
+    /// Appends the sections of an update of another name.
+    void include(DnsUpdate other) {
+        std::ranges::move(other.prerequisites, std::back_inserter(update_.prerequisites));
+        std::ranges::move(other.changes, std::back_inserter(update_.changes));
+    }
 
     void require_none(DnsType type) { update_.prerequisites.push_back(rr(type, DnsClass::None)); }
     void require_any(DnsType type) { update_.prerequisites.push_back(rr(type, DnsClass::Any)); }
@@ -96,6 +102,12 @@ class UpdateWriter {
         Writer data;
         if (type == DnsType::Ptr) {
             write_domain_name(record_.name, data);
+        } else if (type == DnsType::Txt) {
+            const std::string text = record_.id.address.text();
+            for (const std::string& part : {record_.name, text}) {
+                data.u8(static_cast<std::uint8_t>(part.size()));
+                data.bytes(as_bytes(part));
+            }
         } else {
             data.bytes(type == DnsType::Dhcid ? record_.dhcid : record_.id.address.bytes());
         }
@@ -126,9 +138,37 @@ void write_guarded_step(UpdateWriter& update, UpdateStep step, const DnsRecord& 
     }
 }
 
+/// The marker has the record's name and address. Each type has its own, because a prerequisite can
+/// only match all TXT records of a name at once.
+DnsUpdate marked_update(UpdateStep step, const DnsRecord& record, const std::string& zone,
+                        const std::string& owner) {
+    const bool forward = owner == record.name;
+    const DnsType type = forward ? address_type_of(record) : DnsType::Ptr;
+    const std::string_view suffix = !forward ? "ptr" : type == DnsType::A ? "a" : "aaaa";
+    const std::string below = "_leasehold-" + std::string(suffix) + "." + owner;
+    UpdateWriter update(record, zone, owner), marker(record, zone, below);
+    if (step == UpdateStep::RemoveMarked) {
+        marker.require(DnsType::Txt);
+        marker.remove(DnsType::Txt);
+        update.remove(type);
+    } else {
+        update.require_no_alias();
+        if (step == UpdateStep::AddMarked) {
+            update.require_none(type);
+        } else {
+            marker.require_any(DnsType::Txt);
+        }
+        marker.replace(DnsType::Txt);
+        update.replace(type);
+    }
+    update.include(marker.take());
+    return update.take();
+}
+
 }  // namespace
 
 UpdateStep first_step(const DnsRecord& record, const DhcpdName& dhcpd, bool forward, bool adds) {
+    if (is_marked(record)) return adds ? UpdateStep::AddMarked : UpdateStep::RemoveMarked;
     if (forward && dhcpd.guard)
         return adds ? UpdateStep::ReplaceGuarded : UpdateStep::RemoveGuarded;
     if (!adds && !forward) return UpdateStep::RemovePointer;
@@ -204,6 +244,10 @@ DnsUpdate update_for(UpdateStep step, const DnsRecord& record, const DhcpdName& 
             update.remove_all(DnsType::Ptr);
             if (with_dhcid) update.remove_all(DnsType::Dhcid);
             break;
+        case UpdateStep::AddMarked:
+        case UpdateStep::ReplaceMarked:
+        case UpdateStep::RemoveMarked:
+            return marked_update(step, record, zone, owner);
         case UpdateStep::ReplaceGuarded:
         case UpdateStep::SwapGuard:
         case UpdateStep::RemoveGuarded:
@@ -254,6 +298,9 @@ StepResult after_step(UpdateStep step, ConflictMode mode, DnsCode code) {
         case UpdateStep::AddPointerIfUnused:
             return accepted ? StepResult{}
                             : StepResult{Kind::Next, UpdateStep::ReplaceOwnedPointer};
+        case UpdateStep::AddMarked:
+            return accepted ? StepResult{} : StepResult{Kind::Next, UpdateStep::ReplaceMarked};
+        case UpdateStep::ReplaceMarked:
         case UpdateStep::ReplaceOwnedPointer:
             if (code == DnsCode::YxRrset) return {Kind::Alias};
             return {accepted ? Kind::Done : Kind::Conflict};

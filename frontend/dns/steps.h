@@ -11,6 +11,9 @@
 
 namespace leasehold {
 
+/// A longer name leaves no room for the label of its marker.
+inline constexpr std::size_t kMarkedNameMax = 237;
+
 enum class UpdateStep : std::uint8_t {
     AddIfUnused,    ///< add the address, provided that the name has no records at all
     Replace,        ///< replace the name's addresses of this family, if the mode's check passes
@@ -23,6 +26,10 @@ enum class UpdateStep : std::uint8_t {
     AddPointerIfUnused,   ///< for a reservation, which replaces no static PTR record
     ReplaceOwnedPointer,  ///< likewise: provided that the reverse name has a DHCID
     RemovePointer,        ///< provided that it still points to this name
+    // These steps write a reservation's address or PTR record together with its marker.
+    AddMarked,      ///< provided that the name has no record of this type
+    ReplaceMarked,  ///< provided that the name has a marker
+    RemoveMarked,   ///< provided that the marker names this record
     // These steps require dhcpd's guard, and the ordinary ones follow them. The first of each pair
     // changes only addresses, so a policy that forbids TXT matters only where there is a guard.
     ReplaceGuarded,  ///< replace the name's addresses of this family

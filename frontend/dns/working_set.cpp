@@ -104,14 +104,16 @@ DhcpdName WorkingSet::dhcpd_name_of(const DnsRecord& record) const {
     return noted && noted->name == record.name ? *noted : DhcpdName();
 }
 
-bool WorkingSet::guess_guard(const DnsRecord& record) {
+bool WorkingSet::guess_guard(const DnsRecord& record, bool tried) {
     const auto lease = leases_.find(record.id.address);
-    if (lease == leases_.end() ||
-        record.id.key != record_key(record.name, dhcid_of(lease->second))) {
-        return false;
-    }
+    if (lease == leases_.end() || is_marked(record)) return false;
+    const Bytes dhcid = dhcid_of(lease->second);
+    const bool stands_in = lease->second.hostname == record.name && is_reserved(record);
+    if (!stands_in && (tried || record.id.key != record_key(record.name, dhcid))) return false;
     if (newest_in(by_name_.at(record.name), DnsState::Present) != nullptr) return false;
-    const auto guard = interim_guard_of(lease->second);
+    // A reservation's own DHCID is not the one that Kea or dhcpd's style `standard` has written.
+    const auto guard = stands_in && !tried ? DhcpdGuard{DhcpdGuard::Kind::Dhcid, dhcid}
+                                           : interim_guard_of(lease->second);
     if (guard) guessed_[record.id] = *guard;
     return guard.has_value();
 }
@@ -140,11 +142,19 @@ std::vector<const DnsRecord*> WorkingSet::pending_near(const DnsRecord& record) 
 }
 
 const DnsRecord* WorkingSet::removal_before(const DnsRecord& record, bool forward) const {
-    // Only the same name at the same address matters: a removal touches nothing else. It happens
-    // when a device comes back with another client identifier.
+    // A removal touches only its own name and address. Another record has both when a device comes
+    // back with another client identifier.
     for (const DnsRecord* other : namesakes(record, /*same_family=*/true)) {
         const DnsState state = forward ? other->forward : other->reverse;
         if (other->id.address == record.id.address && state == DnsState::Removing) return other;
+    }
+    if (!forward && is_reserved(record)) {
+        // A lease's PTR record may lack a DHCID, and would then look like a static one.
+        const auto near = pending_near(record);
+        const auto removal = std::ranges::find_if(near, [&](const DnsRecord* other) {
+            return other->id.address == record.id.address && other->reverse == DnsState::Removing;
+        });
+        if (removal != near.end()) return *removal;
     }
     // The name's previous owner must leave first, or the new one would run into a conflict.
     const auto others = forward ? namesakes(record, true) : std::vector<const DnsRecord*>();

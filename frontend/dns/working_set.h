@@ -33,9 +33,9 @@ class WorkingSet {
     Result<void> read_leases(DnsStore& store, const std::vector<const DnsRecord*>& records);
     /// The name and guard that dhcpd may have left in DNS for the record; usually empty.
     DhcpdName dhcpd_name_of(const DnsRecord& record) const;
-    /// Makes dhcpd_name_of() return the guard that dhcpd would give the record's client. False: it
-    /// is not worth a try.
-    bool guess_guard(const DnsRecord& record);
+    /// Makes dhcpd_name_of() return the guard that dhcpd would give the record's client.
+    /// `tried`: a DHCID has failed as the guard. False: it is not worth a try.
+    bool guess_guard(const DnsRecord& record, bool tried);
 
     /// The pending records of the same family that share the record's name or address.
     std::vector<const DnsRecord*> pending_near(const DnsRecord& record) const;

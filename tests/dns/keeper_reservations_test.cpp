@@ -171,6 +171,83 @@ TEST_F(KeeperReservations, TakeFromALeaseWhatItAsksFor) {
     EXPECT_EQ(planned(&*zones).forward, DnsState::Unused);
 }
 
+TEST_F(KeeperReservations, NeedNoDhcidInTheModeWithoutOne) {
+    rules.conflict_mode = ConflictMode::NoCheckWithoutDhcid;
+    const Lease stranger = give(v4, 9, "stranger.example.org");
+    reserve(v4, 1, "switch1");
+    reserve(v6, 1, "switch1");
+    end(stranger);
+    run();
+    EXPECT_EQ(resolve(switch1) + " " + pointer(v4), v4.text() + " " + v6.text() + " " + switch1);
+    EXPECT_TRUE(std::ranges::none_of(
+        server.names, [](const auto& name) { return name.second.contains(DnsType::Dhcid); }));
+
+    reservations.front().hostname = "switch2";
+    reload();
+    run();
+    EXPECT_EQ(resolve(switch1), v6.text());
+    EXPECT_EQ(pointer(v4), "switch2.example.org");
+    give(v4, 9, "stranger.example.org");
+    unreserve_all();
+    EXPECT_EQ(server.names.size(), 2U) << "only the stranger's name and PTR record";
+}
+
+TEST_F(KeeperReservations, ChangeBetweenDhcidAndMarkerWithTheMode) {
+    reserve(v4, 1, "switch1");
+    for (const ConflictMode mode :
+         {ConflictMode::NoCheckWithoutDhcid, ConflictMode::CheckWithDhcid}) {
+        rules.conflict_mode = mode;
+        reload();
+        run();
+        EXPECT_EQ(is_marked(row(v4)), mode == ConflictMode::NoCheckWithoutDhcid);
+        EXPECT_EQ(row(v4).forward, DnsState::Present);
+        EXPECT_EQ(row(v4).reverse, DnsState::Present);
+    }
+    unreserve_all();
+    EXPECT_TRUE(is_clean());
+}
+
+TEST_F(KeeperReservations, TakeOverWhatAnEarlierServerWroteWhenTheirHostGetsALease) {
+    const Lease lease = give(v4, 1, switch1);
+    run();
+    const Bytes text = interim_guard_of(lease).value_or(DhcpdGuard{}).value;
+    Writer interim;
+    interim.u8(static_cast<std::uint8_t>(text.size()));
+    interim.bytes(text);
+    for (const auto& [type, guard] :
+         {std::pair(DnsType::Dhcid, dhcid_of(lease)), std::pair(DnsType::Txt, interim.take())}) {
+        end(give(v4, 9, ""));
+        run();
+        server.put(switch1, DnsType::A, to_bytes(v4.bytes()));
+        server.put(switch1, type, guard);
+        reserve(v4, 1, "switch1");
+        EXPECT_EQ(row(v4).forward, DnsState::Conflict);
+        change(lease);
+        run();
+        EXPECT_EQ(row(v4).forward, DnsState::Present);
+        end(lease);
+        unreserve_all();
+        EXPECT_TRUE(is_clean());
+    }
+}
+
+TEST_F(KeeperReservations, AreResentOnceTheHostsDatabaseIsRead) {
+    has_hosts_database = true;
+    reload();
+    run();
+    const StoredReservations stored{{kReservingSubnet, v4, 32, {}, "switch1"}};
+    read_hosts_database(stored);
+    frontends.front().frozen = true;
+    start(Family::V4);
+    run(seconds(60));
+    server.names.erase(switch1);
+    const DnsRecord request{{v4}, ""};
+    ASSERT_TRUE(database.dns().request({&request, 1}));
+    run(seconds(5));
+    read_hosts_database(stored);
+    EXPECT_EQ(resolve(switch1), v4.text());
+}
+
 TEST_F(KeeperReservations, StayUntilANewKeeperHasReadTheHostsDatabase) {
     has_hosts_database = true;
     reload();

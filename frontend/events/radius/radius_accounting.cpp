@@ -28,7 +28,8 @@ std::optional<RadiusMessage> accounting_request_of(const LeaseEvent& event,
     const Lease& lease = event.lease;
     if ((bit_of(event.kind) & kAccountedKinds) == 0) return std::nullopt;
     // An address that a ping has found in use was nobody's, though its row may have an old session.
-    const bool names_nobody = lease.owner.empty() && lease.hwaddr.empty() && lease.client_id.empty();
+    const bool names_nobody =
+        lease.owner.empty() && lease.hwaddr.empty() && lease.client_id.empty();
     if (event.kind == LeaseEventKind::Declined && names_nobody) return std::nullopt;
     // A session that has begun gets its Stop even if its subnet has become exempt.
     const bool is_accounted = !lease.owner.empty() && settings.accounts_in(lease.subnet_id);

@@ -174,7 +174,8 @@ void RadiusClient::take_answer(Server& server, ByteView wire, std::vector<Outcom
     };
     if (wire.size() < 2) return ignore(HookIncident::Malformed, "is malformed");
     const Sent& sent = server.by_identifier.at(wire[1]);
-    if (sent.wire.empty()) return ignore(HookIncident::Late, "is late, or was not asked for: raise 'timeout'");
+    if (sent.wire.empty())
+        return ignore(HookIncident::Late, "is late, or was not asked for: raise 'timeout'");
     auto answer = read_radius_answer(wire, sent.wire, server.settings.secret,
                                      settings_.requires_message_authenticator);
     if (!answer) {

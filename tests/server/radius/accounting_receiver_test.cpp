@@ -4,7 +4,7 @@
 
 #include <future>
 
-#include "domain/lease_context.h"
+#include "codec/context/relay_context.h"
 #include "server/runtime/clock.h"
 #include "tests/server/log_file.h"
 #include "tests/server/radius/played_server.h"

@@ -48,6 +48,10 @@ def wait_for_trouble(lab: KerberosLab, frontend: Frontend, *words: str) -> None:
     settled(check)
 
 
+def wait_for_empty_backlog(lab: KerberosLab) -> None:
+    until(lambda: lab.rows("count(*)", "dns_record", "pending_family <> 0") == [["0"]], 3 * PATIENCE, "an empty backlog")
+
+
 @case("bind", "samba")
 def test_real_clients_get_change_and_lose_their_names(kind: str) -> None:
     with SecureClientsLab("sqlite") as lab:
@@ -61,6 +65,7 @@ def test_real_clients_get_change_and_lose_their_names(kind: str) -> None:
         switch_off(clients)
         renamed = both(boot(clients, "-new"))
         wait_for_names(realm.server, renamed, first)
+        wait_for_empty_backlog(lab)
         repair = lab.command("dns-repair")
         expect((repair["correct"], repair["faults"]) == (4, []), f"dns-repair says {repair}")
         expect({zone["transferred"] for zone in repair["zones"]} == {kind == "bind"}, f"dns-repair says {repair}")
@@ -109,7 +114,7 @@ def play_bad_days(kind: str, outage_seconds: float) -> None:
             ever.update(entries_of(*population.present))
 
         def agrees() -> None:
-            until(lambda: lab.rows("count(*)", "dns_record", "pending_family <> 0") == [["0"]], 3 * PATIENCE, "an empty backlog")
+            wait_for_empty_backlog(lab)
             wait_for_names(realm.server, wanted_by_leases(lab), ever - wanted_by_leases(lab))
             for frontend in frontends:
                 wait_for_trouble(lab, frontend)

@@ -1,10 +1,20 @@
 """The names of reservations are in DNS without a lease."""
+from typing import Any
+
 from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect
-from lab.dns.devices import device
-from lab.dns.servers import all_zones_of
+from lab.dns.devices import Device, device
+from lab.dns.kerberos import KerberosLab, SambaRealm, wait_for_names
+from lab.dns.servers import DOMAIN, all_zones_of
 from lab.dns.site import DnsLab, entries_of, forward, log_lines, pointer, wait_for_zones
+
+
+def reserve(settings: dict[str, Any], one: Device, name: str, subnet_index: int = 0) -> None:
+    family = 4 if one.is_v4 else 6
+    address = {"ip-address": one.address} if one.is_v4 else {"ip-addresses": [one.address]}
+    settings[f"Dhcp{family}"][f"subnet{family}"][subnet_index].setdefault("reservations", []).append(
+        {"hw-address": one.hwaddr.hex(":"), "hostname": name, **address})
 
 
 @case("bind", soak=("knot",))
@@ -21,11 +31,7 @@ def test_the_names_come_and_go_with_their_reservations_and_spare_static_records(
 
         settings = lab.settings(all_zones_of(server), [{"ddns-publish-reservations": True}, {}])
         for one in (*switches, named, pointed, unpublished):
-            family = 4 if one.is_v4 else 6
-            address = {"ip-address": one.address} if one.is_v4 else {"ip-addresses": [one.address]}
-            name = f"{one.name}." if one is pointed else one.name.partition(".")[0]
-            settings[f"Dhcp{family}"][f"subnet{family}"][one is unpublished].setdefault("reservations", []).append(
-                {"hw-address": one.hwaddr.hex(":"), "hostname": name, **address})
+            reserve(settings, one, f"{one.name}." if one is pointed else one.name.partition(".")[0], int(one is unpublished))
         settings["Dhcp4"]["hosts-databases"] = [lab.database.configuration()]
         frontend = lab.serve(settings)
         configured = entries_of(*switches) | {forward(pointed.name, pointed.address)} | static
@@ -50,3 +56,37 @@ def test_the_names_come_and_go_with_their_reservations_and_spare_static_records(
             del settings[f"Dhcp{family}"][f"subnet{family}"][0]["reservations"]
         lab.reload(settings)
         wait_for_zones(server, static, without_dhcid)
+
+
+@case("samba", "bind", suite="soak")
+def test_the_names_come_and_go_without_a_dhcid(kind: str) -> None:
+    with KerberosLab("sqlite") as lab:
+        realm = lab.start_realm(kind)
+        switches, named = [device(family, 1, "switch") for family in (4, 6)], device(4, 2, "dc1")
+        static = set(realm.server.lookup(named.name, "A"))
+
+        def settings_with(mode: str, *reserved: Device) -> dict[str, Any]:
+            rules = {"ddns-publish-reservations": True, "ddns-conflict-resolution-mode": mode}
+            settings: dict[str, Any] = lab.settings(realm.ddns_section(), [rules])
+            for one in reserved:
+                reserve(settings, one, f"{one.name}.")
+            return settings
+
+        # An operator may begin with the default mode, which Samba refuses.
+        frontend = lab.serve(settings_with("check-with-dhcid", *switches))
+        until(lambda: log_lines(frontend, "SERVER_FAILED" if kind == "samba" else "ADDED"), PATIENCE, "the first update")
+        lab.reload(settings_with("no-check-without-dhcid", *switches, *([named] if isinstance(realm, SambaRealm) else [])))
+        wait_for_names(realm.server, entries_of(*switches))
+        until(lambda: realm.server.lookup(f"_leasehold-a.switch.{DOMAIN}", "TXT"), PATIENCE, "the marker")
+        relay = lab.devices()
+        relay.lease(*switches)
+        relay.release(*switches)
+        renamed = [one.renamed("core") for one in switches]
+        lab.reload(settings_with("no-check-without-dhcid", *renamed))
+        wait_for_names(realm.server, entries_of(*renamed), entries_of(*switches))
+        lab.reload(settings_with("no-check-without-dhcid"))
+        wait_for_names(realm.server, set(), entries_of(*renamed))
+        until(lambda: lab.rows("count(*)", "dns_record") == [["0"]], PATIENCE, "all rows to go")
+        markers = [realm.server.lookup(f"_leasehold-a.{name}.{DOMAIN}", "TXT") for name in ("switch", "core", "dc1")]
+        expect(not any(markers), f"markers are left: {markers}")
+        expect(set(realm.server.lookup(named.name, "A")) == static, "the controller's address has changed")
