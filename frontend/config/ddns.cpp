@@ -107,17 +107,10 @@ void check_name_part(const Section& own, std::string_view key, const std::string
 void check_publishing(const Section& own, const Section& dhcp, const DdnsRules& rules) {
     constexpr std::string_view kKey = "ddns-publish-reservations";
     if (!own.boolean(kKey).value_or(false)) return;
-    const auto warn = [&](const std::string& message) {
-        own.problems().warn(own.origin(kKey), own.path(kKey), message);
-    };
     if (!rules.send_updates) own.note(kKey, "has no effect where 'ddns-send-updates' is false");
-    if (rules.conflict_mode == ConflictMode::NoCheckWithoutDhcid) {
-        warn(
-            "reservations' names always get a DHCID, which tells them from static records: "
-            "switch this off if the DNS server refuses that type");
-    }
     if (dhcp.has("server-tag") && !dhcp.text("server-tag").value_or("").empty()) {
-        warn(
+        own.problems().warn(
+            own.origin(kKey), own.path(kKey),
             "the frontend that sends DNS updates removes the names of the reservations that it "
             "lacks: give these subnets and their reservations to all server tags");
     }

@@ -63,8 +63,9 @@ void hide_in_attributes(Json& attributes) {
         const Json name = attribute.value("name", Json()), type = attribute.value("type", Json());
         const bool is_password = type == radius::kUserPassword || type == radius::kChapPassword ||
                                  (name.is_string() && names_secret(name.get<std::string>()));
+        const Json blank = "";
         for (const char* key : {"data", "raw", "expr"}) {
-            if (is_password && attribute.contains(key) && attribute[key] != "") {
+            if (is_password && attribute.contains(key) && attribute[key] != blank) {
                 attribute[key] = kHiddenSecret;
             }
         }

@@ -51,8 +51,7 @@ Bytes dhcid_over(std::uint16_t type, ByteView input) {
 }
 
 bool has_reserved_key(const DnsRecord& record, ReservedProof proof) {
-    const Bytes dhcid = dhcid_of_reserved(record.name, proof);
-    return !dhcid.empty() && record.id.key == record_key(record.name, dhcid);
+    return record.id.key == record_key(record.name, dhcid_of_reserved(record.name, proof));
 }
 
 }  // namespace
@@ -65,7 +64,8 @@ Bytes dhcid_of(const Lease& lease) {
 
 Bytes dhcid_of_reserved(std::string_view name, ReservedProof proof) {
     Writer input;
-    if (!write_domain_name(name, input)) return {};
+    // An invalid name is never sent, but its row must still count as a reservation's.
+    if (!write_domain_name(name, input)) input.bytes(as_bytes(name));
     // A client's input ends with the name, and so with a zero.
     input.bytes(as_bytes(proof == ReservedProof::Dhcid ? "reserved" : "marked"));
     return dhcid_over(kFromDuid, input.view());

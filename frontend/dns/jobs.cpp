@@ -62,9 +62,12 @@ std::string advice_for(DnsCode code, const DnsServer& server) {
         case DnsCode::ServFail:
             return "the server answers SERVFAIL: see its log; it may be unable to load the zone or "
                    "to write its journal";
+        case DnsCode::NotImp:
+            return "the server answers NOTIMP: make sure that it has a zone with exactly this "
+                   "name. Samba also has no DHCID records, so it needs no-check-without-dhcid";
         default:
             return "the server answers with the code " + std::to_string(static_cast<int>(code)) +
-                   ": see its log. If it lacks DHCID records, use no-check-without-dhcid";
+                   ": see its log";
     }
 }
 

@@ -248,10 +248,7 @@ DnsUpdate update_for(UpdateStep step, const DnsRecord& record, const DhcpdName& 
         case UpdateStep::ReplaceMarked:
         case UpdateStep::RemoveMarked:
             return marked_update(step, record, zone, owner);
-        case UpdateStep::ReplaceGuarded:
-        case UpdateStep::SwapGuard:
-        case UpdateStep::RemoveGuarded:
-        case UpdateStep::RemoveGuard:
+        default:
             write_guarded_step(update, step, record, *dhcpd.guard);
             break;
     }

@@ -3,6 +3,7 @@
 
 #include "control/monitoring/metrics.h"
 #include "control/service/health.h"
+#include "dns/dhcid.h"
 #include "dns/follower.h"
 #include "tests/control/small_frontend.h"
 
@@ -47,6 +48,19 @@ class DnsCommands : public testing::Test {
     DnsStore& store = *frontend.stores.dns;
     const DutyClaim claim{"dns4", "a", 1};
 };
+
+TEST_F(DnsCommands, StatusBlamesNoLeaseForTheTroubleOfAReservedName) {
+    for (const std::string name : {"twice.example.org", "living room.example.org"}) {
+        const Bytes dhcid = dhcid_of_reserved(name);
+        const DnsRecord record{.id = {Ip::v4(0xc000020a), record_key(name, dhcid)},
+                               .name = name,
+                               .dhcid = dhcid,
+                               .forward = DnsState::Superseded};
+        ASSERT_TRUE(store.write(claim, {.put = {record}}).value());
+        EXPECT_TRUE(status().at(0).value("reason", "").starts_with("another reservation")) << name;
+        ASSERT_TRUE(store.write(claim, {.erase = {record.id}}).value());
+    }
+}
 
 TEST_F(DnsCommands, ChangedLeasesReachTheKeeper) {
     ask("lease4-add", lease("a.example.org"));

@@ -118,10 +118,11 @@ RadiusDictionary::RadiusDictionary() { read(kStandardRadiusDictionary); }
 
 std::vector<std::size_t> RadiusDictionary::read(std::string_view text) {
     if (text.starts_with("\xef\xbb\xbf")) text.remove_prefix(3);
+    const char line_end = text.find('\n') == std::string_view::npos ? '\r' : '\n';
     std::vector<std::size_t> skipped;
     std::size_t number = 0;
     bool is_of_vendor = false;
-    for (const std::string_view line : split(text, '\n')) {
+    for (const std::string_view line : split(text, line_end)) {
         ++number;
         std::istringstream in(std::string(line.substr(0, line.find('#'))));
         std::vector<std::string> words;

@@ -45,6 +45,13 @@ void read_inherited(const Section& section, GssServer& server) {
     GssPeers& peers = server.peers;
     read_text("server-principal", peers.server_principal);
     read_text("client-principal", peers.client_principal);
+    for (const std::string_view key : {"server-principal", "client-principal"}) {
+        const std::string principal = section.text(key).value_or("");
+        const std::size_t realm = principal.rfind('@');
+        if (principal.find_first_of("abcdefghijklmnopqrstuvwxyz", realm) != std::string::npos) {
+            section.note(key, "a realm is usually in capitals, and its case matters");
+        }
+    }
     peers.detects_replays = section.boolean("gss-replay-flag").value_or(peers.detects_replays);
     peers.checks_sequence = section.boolean("gss-sequence-flag").value_or(peers.checks_sequence);
     read_time("tkey-lifetime", seconds(1), server.timing.lifetime);

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "config/document/secrets.h"
+#include "config/document/text.h"
 #include "config/readers.h"
 
 namespace leasehold {
@@ -18,14 +19,24 @@ std::optional<RadiusDefinition> read_attribute_name(const Section& entry,
     const auto name = entry.text("name");
     const auto number = entry.integer("type");
     if (!name) {
-        if (number) return dictionary.find(static_cast<std::uint8_t>(*number));
-        entry.error("", "expected the 'name' or the 'type' of an attribute");
-        return std::nullopt;
+        if (!number) {
+            entry.error("", "expected the 'name' or the 'type' of an attribute");
+            return std::nullopt;
+        }
+        const RadiusDefinition definition = dictionary.find(static_cast<std::uint8_t>(*number));
+        if (!dictionary.find(definition.name) && !entry.text("data").value_or("").empty()) {
+            entry.note("data",
+                       "is sent as text, because no dictionary has this type: write a number or an "
+                       "address in 'raw'");
+        }
+        return definition;
     }
     auto definition = dictionary.find(*name);
     if (!definition) {
-        entry.error("name", "no attribute is called '" + *name +
-                                "': give its 'type' instead, or define it in a 'dictionary'");
+        entry.error("name",
+                    "no attribute is called '" + *name +
+                        "': give its 'type' and a 'raw' value, or define it in a 'dictionary' that "
+                        "this frontend can read, without $INCLUDE or vendors");
     } else if (number && *number != definition->number) {
         entry.error("type", "expected " + std::to_string(definition->number) + " for " +
                                 definition->name + ": remove 'type' or 'name'");
@@ -87,10 +98,13 @@ RadiusDictionary read_radius_dictionary(const Section& parameters, const ReadFil
         // Kea's examples name a file that only Kea's package installs.
         parameters.note("dictionary",
                         text.error().message + ": only the standard attributes have names");
+    } else if (const std::string_view why = unreadable(*text); !why.empty()) {
+        parameters.error("dictionary", path + ": " + std::string(why));
     } else if (const auto skipped = dictionary.read(*text); !skipped.empty()) {
-        parameters.note("dictionary", "expected only lines ATTRIBUTE and VALUE, without vendors: " +
-                                          counted(skipped.size(), "line") + " of " + path +
-                                          " skipped, from line " + std::to_string(skipped.front()));
+        parameters.note("dictionary",
+                        "expected only lines ATTRIBUTE and VALUE, without $INCLUDE or vendors: " +
+                            counted(skipped.size(), "line") + " of " + path +
+                            " skipped, from line " + std::to_string(skipped.front()));
     }
     return dictionary;
 }

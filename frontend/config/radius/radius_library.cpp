@@ -29,6 +29,12 @@ std::string read_radius_secret(const Section& server, const ReadFile& read_file)
         return "";
     }
     if (secret->text.empty()) server.error(key, "expected a secret, but it is empty");
+    const std::string_view text = secret->text;
+    if (trimmed(text) != text || text.find("\xc2\xa0") != std::string_view::npos) {
+        secret->doubt =
+            "the secret has a space at its start or end, or a no-break space: remove it, unless "
+            "the server's has it too";
+    }
     if (!secret->doubt.empty()) server.note(key, secret->doubt);
     return secret->text;
 }

@@ -50,10 +50,13 @@ bool is_record_of(const Lease& lease, const DnsRecord& record) {
 }
 
 Json record_status(const DnsRecord& record, bool has_lease) {
+    const bool is_of_reservation = is_reserved(record);
     std::string reason = record.error;
+    if (is_of_reservation && record.forward == DnsState::Superseded) {
+        reason = "another reservation or a lease has the same name: rename one of them";
+    }
     if (reason.empty()) reason = reason_for_state(record.forward);
     if (reason.empty()) reason = reason_for_state(record.reverse);
-    const bool is_of_reservation = is_reserved(record);
     const bool is_leaving =
         record.forward == DnsState::Removing || record.forward == DnsState::Stuck;
     if (is_of_reservation ? is_leaving : !has_lease) {

@@ -77,6 +77,7 @@ TEST(ConfigGssTsig, NotesWhatHasNoEffectOrIsRisky) {
     for (const auto& [parameters, part] : std::vector<std::pair<std::string, std::string>>{
              {kPrincipals, "has no effect until its 'parameters' list some 'servers'"},
              {whole, "this zone and 1 other zone are not signed"},
+             {std::string("server-principal: DNS/dc@a.test, ") + kOneServer, "in capitals"},
              {whole + ", tkey-protocol: UDP", "goes by TCP"},
              {whole + ", rekey-interval: 3600", "three quarters"},
              {whole + ", gss-sequence-flag: true", "sent in parallel"},

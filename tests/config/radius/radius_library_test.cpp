@@ -16,6 +16,9 @@ LoadedConfig with_radius(const std::string& parameters,
     const auto read_file = [](const std::string& path) -> Result<std::string> {
         if (path == "/secret") return "from a file\r\nfor people\n";
         if (path == "/dictionary") return "ATTRIBUTE Tariff 200 integer\nVALUE Tariff Gold 7\n";
+        if (path == "/spaced") return "sesame \n";
+        if (path == "/utf16") return "\xff\xfe#";
+        if (path == "/returns") return "# a comment\rATTRIBUTE Tariff 200 integer\r";
         return fail("no file '" + path + "'");
     };
     return parse_config("Dhcp4: {lease-database: {type: sqlite, name: /leases}, " + more +
@@ -117,6 +120,21 @@ TEST(ConfigRadius, WarnsOfSettingsThatFailOnlyLater) {
     EXPECT_NE(warnings("accounting: {" + std::string(kRadiusServer) + "}", "subnet4: []")
                   .find("each frontend would send its own NAS-IP-Address"),
               std::string::npos);
+}
+
+TEST(ConfigRadius, SaysWhenAFileOrValueMayBeReadOtherwiseThanMeant) {
+    const auto problems = [](const std::string& parameters) {
+        const LoadedConfig loaded = with_radius(parameters);
+        return lines_of_problems(loaded.errors) + lines_of_problems(loaded.notes);
+    };
+    const std::string by_type = radius_access("attributes: [{type: 200, data: '7'}]");
+    for (const auto& [parameters, part] : std::vector<std::pair<std::string, std::string>>{
+             {"access: {servers: [{name: radius, secret-file: /spaced}]}", "has a space"},
+             {"dictionary: /utf16, " + by_type, "save it as UTF-8"},
+             {by_type, "is sent as text"}}) {
+        EXPECT_NE(problems(parameters).find(part), std::string::npos) << part;
+    }
+    EXPECT_EQ(problems("dictionary: /returns, " + by_type), "");
 }
 
 TEST(ConfigRadius, ExemptsSubnetsAndWholeSharedNetworks) {

@@ -75,9 +75,11 @@ def test_the_names_come_and_go_without_a_dhcid(kind: str) -> None:
         # An operator may begin with the default mode, which Samba refuses.
         frontend = lab.serve(settings_with("check-with-dhcid", *switches))
         until(lambda: log_lines(frontend, "SERVER_FAILED" if kind == "samba" else "ADDED"), PATIENCE, "the first update")
+        expect(kind != "samba" or "Samba also has no DHCID" in frontend.output(), "the log lacks the remedy")
         lab.reload(settings_with("no-check-without-dhcid", *switches, *([named] if isinstance(realm, SambaRealm) else [])))
         wait_for_names(realm.server, entries_of(*switches))
         until(lambda: realm.server.lookup(f"_leasehold-a.switch.{DOMAIN}", "TXT"), PATIENCE, "the marker")
+        expect("ddns-publish-reservations" not in frontend.output(), "the frontend warns of a setting that works")
         relay = lab.devices()
         relay.lease(*switches)
         relay.release(*switches)
