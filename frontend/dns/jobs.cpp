@@ -77,6 +77,12 @@ bool may_be_foreign_record(const DnsJob& job, const DnsServer& server, DnsCode c
            job.record.mode == ConflictMode::NoCheckWithoutDhcid;
 }
 
+/// Samba answers so to every update with a DHCID, and if it lacks the zone. Neither is the name's
+/// fault, and in both cases there is nothing to remove.
+bool never_takes_record(const DnsServer& server, DnsCode code) {
+    return code == DnsCode::NotImp && server.gss;
+}
+
 bool is_below_apex(const DnsJob& job) {
     return job.owner.substr(job.owner.find('.') + 1) == job.zone.name;
 }
@@ -177,6 +183,8 @@ void DnsJobs::take(const DnsReply& reply, MonotonicTime now) {
 void DnsJobs::advance(std::uint64_t id, Running& running, DnsCode code, MonotonicTime now) {
     using Kind = StepResult::Kind;
     const DnsJob& job = running.job;
+    const bool is_futile = never_takes_record(*running.server, code);
+    if (is_futile && !job.adds) return finish(id, DnsJob::Outcome::Done);
     const StepResult result =
         job.through_kea ? StepResult{} : after_step(running.step, job.record.mode, code);
     if (result.kind == Kind::Failed) {
@@ -192,7 +200,8 @@ void DnsJobs::advance(std::uint64_t id, Running& running, DnsCode code, Monotoni
         // The row keeps only the text of that failure, which another frontend may have written.
         const bool failed_before =
             job.record.attempted_at > job.record.planned_at && job.record.error.ends_with(advice);
-        if (!may_be_name && failed_before && health_.works(job.zone, *running.server)) {
+        if (!may_be_name && !is_futile && failed_before &&
+            health_.works(job.zone, *running.server)) {
             return finish(id, DnsJob::Outcome::Refused, job.record.error);
         }
         health_.rejected(job.zone, *running.server, advice, now);
@@ -231,7 +240,7 @@ void DnsJobs::finish(std::uint64_t id, DnsJob::Outcome outcome, std::string erro
 void DnsJobs::note_refusals(const DnsJob& job) {
     if (!job.zone.servers.front().gss) return;
     Refusals& zone = refusals_[job.zone.name];
-    zone.has_changed = zone.has_changed || job.is_confirmed;
+    zone.has_changed = zone.has_changed || (job.adds && job.is_confirmed);
     // A record that was refused before is only being retried.
     const bool is_new = job.record.attempted_at <= job.record.planned_at;
     if (job.outcome == DnsJob::Outcome::Refused && is_new &&

@@ -282,6 +282,11 @@ void DnsPublisher::note_conflict(DnsRecord& record, WorkingSet& set, const Keepe
     record.error =
         "the name belongs to another client or to a static record: give the client another name, "
         "or delete the record and resend. For a dual-stack host, use check-exists-with-dhcid";
+    if (is_reserved(record)) {
+        record.error =
+            "the name belongs to a client or to a static record: rename the reservation, or delete "
+            "the record and run dns-repair with apply";
+    }
     events_(DnsEvent::Conflict, text_of(record, true) + ": " + record.error);
 }
 

@@ -43,6 +43,7 @@ void Deliverer::configure(DurableSubscriber subscriber, Receiver& receiver) {
 }
 
 void Deliverer::start_afresh() {
+    receiver_->forget();
     queue_ = SendQueue(subscriber_.settings->batch_max);
     read_due_ = send_due_ = {};
     backoff_.reset();

@@ -39,6 +39,9 @@ class Receiver {
     virtual Delivery deliver(std::span<const LeaseEvent> events) = 0;
     /// Called before each delivery. Only `delivery: once` knows the database's clock.
     virtual void follow_clock(ClockOffset /*of_database*/) {}
+    /// Another frontend may have delivered later events since the last call, so the receiver must
+    /// not send any earlier one again by itself.
+    virtual void forget() {}
     /// Called a few times a second between deliveries. It must not block.
     virtual void idle() {}
     /// Makes the current call and all later ones return soon. Any thread may call it.

@@ -100,6 +100,7 @@ TEST_F(KeeperReservations, NeverReplaceNorRemoveAStaticRecordInAnyMode) {
         reserve(v4, 1, "switch1");
         reserve(v6, 2, "switch2");
         EXPECT_EQ(row(v4).forward, DnsState::Conflict);
+        EXPECT_TRUE(row(v4).error.ends_with("dns-repair with apply")) << "resending needs a lease";
         EXPECT_EQ(resolve("switch2.example.org"), v6.text());
         EXPECT_EQ(pointer(v6), "static.example.org");
         EXPECT_EQ(row(v6).reverse, DnsState::Conflict);

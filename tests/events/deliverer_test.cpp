@@ -96,8 +96,10 @@ TEST_F(Delivering, SendsNothingFromItsQueueAfterAnotherFrontendHasTakenOver) {
     add(id, 2, 2, 7);
     run_for(seconds(12), second);
     second.resign(store);
+    receiver.calls_when_forgetting = 0;
     run_for(seconds(12), first);
     EXPECT_EQ(receiver.got, (Numbers{1, 2}));
+    EXPECT_EQ(receiver.calls_when_forgetting, receiver.calls);
 }
 
 TEST_F(Delivering, NeedsNoDutyForDeliveryEverywhere) {

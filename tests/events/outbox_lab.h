@@ -41,8 +41,9 @@ struct FakeReceiver : Receiver {
     std::function<void()> while_called = [] {};
     Duration retry_after;
     Numbers got;
-    unsigned calls = 0;
+    unsigned calls = 0, calls_when_forgetting = 0;
 
+    void forget() override { calls_when_forgetting = calls; }
     Delivery deliver(std::span<const LeaseEvent> events) override {
         ++calls;
         while_called();

@@ -12,7 +12,6 @@
 #include "server/dns/transport.h"
 #include "server/radius/radius_client.h"
 #include "server/runtime/clock.h"
-#include "store/duties/duty.h"
 #include "threads/loop_thread.h"
 
 namespace leasehold {
@@ -58,27 +57,37 @@ class AccountingReceiver final : public Receiver {
         }
         forget_stale_records(monotonic_now());
         Delivery delivery = send(events, *settings, kAccountingPatience);
-        if (delivery.kind == Delivery::Kind::Rejected && is_away(*settings)) {
-            delivery.kind = Delivery::Kind::Away;
+        // A server says nothing about a record that it cannot store. To tell that from an outage,
+        // the receiver repeats the last confirmed record. Without one it blames the record, so that
+        // others get their turn. The outbox drops no record before another one has arrived.
+        if (delivery.kind == Delivery::Kind::Rejected && last_confirmed_) {
+            if (confirms_again(*last_confirmed_, *settings)) {
+                delivery.error = "RADIUS answers other records, but not that of " +
+                                 events[delivery.taken].lease.address.text() +
+                                 ": see the server's log for why it cannot store it";
+            } else {
+                delivery.kind = Delivery::Kind::Away;
+            }
         }
         if (delivery.kind == Delivery::Kind::Away) {
             client_.cancel_all();
             unconfirmed_.clear();
         }
-        delivered_at_ = monotonic_now();
         return delivery;
     }
 
+    void forget() override {
+        client_.cancel_all();
+        unconfirmed_.clear();
+        confirmed_.clear();
+        last_confirmed_.reset();
+    }
     void follow_clock(ClockOffset of_database) override { database_clock_ = of_database; }
     void interrupt() override { interruption_.wake(); }
 
   private:
     void forget_stale_records(MonotonicTime now) {
-        // After such a pause another frontend may have sent these records, and their successors.
-        const bool has_paused = now >= delivered_at_ + kPauseAfterSteppingDown;
-        const auto is_stale = [&](MonotonicTime at) {
-            return has_paused || now >= at + kRecordMemory;
-        };
+        const auto is_stale = [&](MonotonicTime at) { return now >= at + kRecordMemory; };
         std::erase_if(confirmed_, [&](const auto& entry) { return is_stale(entry.second); });
         std::erase_if(unconfirmed_, [&](const auto& entry) {
             if (is_stale(entry.second.asked_at)) client_.cancel(entry.second.request);
@@ -86,14 +95,10 @@ class AccountingReceiver final : public Receiver {
         });
     }
 
-    /// A server says nothing about a record that it cannot store. To tell that from an outage, the
-    /// receiver repeats the last confirmed record. Without one it blames the record, so that others
-    /// get their turn. The outbox drops no record before another one has arrived.
-    bool is_away(const RadiusSettings& settings) {
-        if (!last_confirmed_) return false;
-        const LeaseEvent repeated = *last_confirmed_;
-        confirmed_.erase(record_key_of(repeated));
-        return send({&repeated, 1}, settings, kReceiverTimeoutMax).kind != Delivery::Kind::Done;
+    /// Takes a copy, because each answer replaces last_confirmed_.
+    bool confirms_again(LeaseEvent event, const RadiusSettings& settings) {
+        confirmed_.erase(record_key_of(event));
+        return send({&event, 1}, settings, kReceiverTimeoutMax).kind == Delivery::Kind::Done;
     }
 
     /// Returns Rejected if no server has answered a record, and Pending if one has been under way
@@ -198,7 +203,6 @@ class AccountingReceiver final : public Receiver {
     /// Records that have overtaken another, so that no delivery has reported them yet.
     std::map<RecordKey, MonotonicTime> confirmed_;
     std::optional<LeaseEvent> last_confirmed_;
-    MonotonicTime delivered_at_;
 };
 
 }  // namespace

@@ -75,6 +75,7 @@ TEST_F(AccountingReceiverTest, SendsAStopOnlyAfterItsStartIsConfirmed) {
 
 TEST_F(AccountingReceiverTest, BlamesRecordsAsLongAsTheServerAnswersAnother) {
     configure(milliseconds(500));
+    std::string error;
     // The server stores only the records of this address.
     const auto outcome_for = [&](std::uint32_t address, std::uint32_t stored) {
         auto delivery = deliver({event_of(LeaseEventKind::Assigned, address)});
@@ -85,14 +86,21 @@ TEST_F(AccountingReceiverTest, BlamesRecordsAsLongAsTheServerAnswersAnother) {
                 confirm(*request);
             }
         }
-        return delivery.get().kind;
+        const Delivery outcome = delivery.get();
+        error = outcome.error;
+        return outcome.kind;
     };
     EXPECT_EQ(outcome_for(2, 1), Delivery::Kind::Rejected) << "or it would block the others";
     EXPECT_EQ(outcome_for(1, 1), Delivery::Kind::Done);
     for (const std::uint32_t address : {2U, 3U, 4U, 5U}) {
         EXPECT_EQ(outcome_for(address, 1), Delivery::Kind::Rejected) << address;
     }
+    EXPECT_NE(error.find("but not that of 0.0.0.5"), std::string::npos) << error;
     EXPECT_EQ(outcome_for(6, 0), Delivery::Kind::Away);
+    receiver->forget();
+    const auto confirmed = counters.value(Counter::RadiusRecords);
+    EXPECT_EQ(outcome_for(7, 1), Delivery::Kind::Rejected);
+    EXPECT_EQ(counters.value(Counter::RadiusRecords), confirmed) << "it repeats no old Start";
 }
 
 TEST_F(AccountingReceiverTest, LetsOtherRecordsPassAnUnansweredOneAndSendsEachOnce) {

@@ -1,9 +1,11 @@
 """The names of reservations are in DNS without a lease."""
+import itertools
 from typing import Any
 
+from dns.test_dns_kerberos import troubles_of, wait_for_trouble
 from lab import PATIENCE, until
 from lab.cases import case
-from lab.claims import expect
+from lab.claims import expect, settled
 from lab.dns.devices import Device, device
 from lab.dns.kerberos import KerberosLab, SambaRealm, wait_for_names
 from lab.dns.servers import DOMAIN, all_zones_of
@@ -92,3 +94,30 @@ def test_the_names_come_and_go_without_a_dhcid(kind: str) -> None:
         markers = [realm.server.lookup(f"_leasehold-a.{name}.{DOMAIN}", "TXT") for name in ("switch", "core", "dc1")]
         expect(not any(markers), f"markers are left: {markers}")
         expect(set(realm.server.lookup(named.name, "A")) == static, "the controller's address has changed")
+
+
+@case(suite="soak", seconds=300)
+def test_a_mode_that_samba_lacks_shows_in_health_and_leaves_nothing_stuck() -> None:
+    with KerberosLab("sqlite") as lab:
+        realm = lab.start_realm("samba")
+        settings = lab.settings(realm.ddns_section(), [{"ddns-publish-reservations": True}, lab.mode()])
+        reserve(settings, device(4, 1, "dc1"), "dc1")
+        frontend, relay = lab.serve(settings), lab.devices()
+        numbers = itertools.count(1)
+
+        def is_impaired() -> bool:
+            """Meanwhile the same zone takes the names of another subnet."""
+            number = next(numbers)
+            relay.lease(device(4, number, f"pc{number}", subnet=2))
+            return "needs no-check-without-dhcid" in troubles_of(lab, frontend)
+
+        until(is_impaired, 60 + PATIENCE, "health to name the remedy", pause=1)
+        settings["Dhcp4"]["subnet4"][0].update(lab.mode())
+        lab.reload(settings)
+        wait_for_trouble(lab, frontend)
+
+        def check_rows() -> None:
+            rows = lab.command("dns-status", {"hostname": f"dc1.{DOMAIN}"})["names"]
+            expect([row["forward"] for row in rows] == ["conflict"], f"dns-status says {rows}")
+
+        settled(check_rows)
