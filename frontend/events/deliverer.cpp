@@ -43,7 +43,8 @@ void Deliverer::configure(DurableSubscriber subscriber, Receiver& receiver) {
 }
 
 void Deliverer::start_afresh() {
-    receiver_->forget();
+    // resign() comes here too, when the receiver may be gone.
+    receiver_should_forget_ = true;
     queue_ = SendQueue(subscriber_.settings->batch_max);
     read_due_ = send_due_ = {};
     backoff_.reset();
@@ -141,6 +142,7 @@ Result<void> Deliverer::read(EventStore& store) {
 
 void Deliverer::send(const SendQueue::Attempt& attempt) {
     const MonotonicTime begun = clock_();
+    if (std::exchange(receiver_should_forget_, false)) receiver_->forget();
     receiver_->follow_clock(database_clock_);
     const Delivery delivery = receiver_->deliver(attempt.events);
     SendQueue::Settled settled = queue_.settle(attempt, delivery, begun, clock_());

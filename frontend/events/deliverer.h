@@ -29,7 +29,7 @@ class Deliverer {
     /// next tick. If that call outlasts the duty, another thread should renew it meanwhile.
     MonotonicTime tick(const Stores& stores);
     /// Deletes the delivered events and gives up the duty, so that another frontend goes on at
-    /// once.
+    /// once. It does not use the receiver.
     void resign(const Stores& stores);
 
     /// Always false for delivery everywhere, which needs none.
@@ -59,7 +59,7 @@ class Deliverer {
     std::vector<std::uint64_t> delivered_, dropped_;  ///< still to be deleted
     Epoch epoch_ = 0;                                 ///< in which those ids were read
     ClockOffset database_clock_ = {};
-    bool read_was_full_ = false;
+    bool read_was_full_ = false, receiver_should_forget_ = false;
     MonotonicTime read_at_, read_due_, busy_at_, send_due_, store_due_;
     Backoff backoff_{milliseconds(250), seconds(10)};
     std::optional<MonotonicTime> failing_since_;

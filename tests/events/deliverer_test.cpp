@@ -99,7 +99,10 @@ TEST_F(Delivering, SendsNothingFromItsQueueAfterAnotherFrontendHasTakenOver) {
     receiver.calls_when_forgetting = 0;
     run_for(seconds(12), first);
     EXPECT_EQ(receiver.got, (Numbers{1, 2}));
-    EXPECT_EQ(receiver.calls_when_forgetting, receiver.calls);
+    EXPECT_EQ(receiver.calls_when_forgetting, 0U) << "only a delivery uses the receiver";
+    add(id, 3, 3);
+    run_for(seconds(12), first);
+    EXPECT_EQ(receiver.calls_when_forgetting + 1, receiver.calls);
 }
 
 TEST_F(Delivering, NeedsNoDutyForDeliveryEverywhere) {
