@@ -61,8 +61,8 @@ void read_inherited(const Section& section, GssServer& server) {
     server.falls_back = section.boolean("fallback").value_or(server.falls_back);
     if (section.boolean("gss-sequence-flag").value_or(false)) {
         section.note("gss-sequence-flag",
-                     "updates are sent in parallel, so a server that checks their order rejects "
-                     "some, which delays them: remove this");
+                     "a lost message leaves a gap, so a server that checks their order may reject "
+                     "the next ones, which delays them: remove this");
     }
     if (const auto rekey = section.integer("rekey-interval");
         rekey && seconds(*rekey) >= server.timing.lifetime) {

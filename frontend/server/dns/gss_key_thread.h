@@ -9,6 +9,7 @@
 
 #include "base/log_limiter.h"
 #include "dns/key_schedule.h"
+#include "server/dns/key_turn.h"
 #include "server/dns/negotiation.h"
 #include "server/observer/counters.h"
 #include "server/observer/observer_log.h"
@@ -43,6 +44,7 @@ class GssKeyThread {
     GssKeyState state() const;
     /// See KeySchedule::key_rejected(). Does nothing if `signer` has been replaced already.
     void note_rejection(const SharedSigner& signer);
+    const std::shared_ptr<KeyTurn::Queue>& turns() const { return turns_; }
     /// False: the thread has not ended within `patience`.
     bool stop(Duration patience) { return thread_.stop(patience); }
 
@@ -53,6 +55,7 @@ class GssKeyThread {
     void note_outcome(const GssServer& server, const Result<GssKey>& outcome);
 
     const GssKeySetup setup_;
+    const std::shared_ptr<KeyTurn::Queue> turns_ = std::make_shared<KeyTurn::Queue>();
     mutable std::mutex mutex_;
     GssKeyState state_;
     std::optional<KeySchedule> schedule_;

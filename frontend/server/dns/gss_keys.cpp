@@ -97,6 +97,12 @@ Result<SharedSigner> GssKeys::signer_for(const GssServer& server) const {
     return fail(kNoGssKey + (state.error.empty() ? " yet" : ": " + state.error));
 }
 
+std::unique_ptr<KeyTurn> GssKeys::queue_for(const GssServer& server, const Waker& waker) const {
+    const auto thread = thread_of(server.id);
+    return std::make_unique<KeyTurn>(thread ? thread->turns() : std::make_shared<KeyTurn::Queue>(),
+                                     waker);
+}
+
 bool GssKeys::is_awaited(const GssServer& server) const {
     const auto thread = thread_of(server.id);
     return thread && thread->state().is_awaited;

@@ -18,6 +18,13 @@ constexpr Duration kTransferPauseMax = seconds(10), kTransferMax = seconds(600);
 
 Result<void> transfer_zone(const std::string& zone, const DnsServer& server, const GssKeys* keys,
                            const std::function<bool(DnsRr)>& take) {
+    const Waker waker;
+    const auto turn = server.gss && keys != nullptr ? keys->queue_for(*server.gss, waker) : nullptr;
+    const MonotonicTime latest_start = monotonic_now() + kTransferPauseMax;
+    while (turn && !turn->has_come() && monotonic_now() < latest_start) {
+        pollfd awaited{waker.descriptor(), POLLIN, 0};
+        poll_until({&awaited, 1}, latest_start);
+    }
     const auto signer = signer_for(server, keys);
     if (!signer) return tl::unexpected(signer.error());
     auto transaction =

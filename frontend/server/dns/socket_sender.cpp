@@ -3,10 +3,17 @@
 #include <algorithm>
 
 namespace leasehold {
+namespace {
+
+/// An update without an answer gives up its turn after this, so that a silent zone stops no other.
+constexpr Duration kKeyTurnMax = milliseconds(500);
+
+}  // namespace
 
 void SocketDnsSender::send(std::uint64_t id, const DnsUpdate& update, const DnsServer& server,
                            Duration timeout) {
-    waiting_.push_back({id, update, server, timeout});
+    auto& queue = server.gss && keys_ != nullptr ? lanes_[server.gss->id].waiting : waiting_;
+    queue.push_back({id, update, server, timeout});
     start_waiting();
 }
 
@@ -14,15 +21,36 @@ bool SocketDnsSender::awaits_key(const DnsServer& server) const {
     return server.gss && keys_ != nullptr && keys_->is_awaited(*server.gss);
 }
 
+void SocketDnsSender::start(const Waiting& update) {
+    const Result<SharedSigner> signer = signer_for(update.server, keys_);
+    running_.push_back({update.id,
+                        DnsExchange(encode_dns_update(update.update, new_dns_id()), update.server,
+                                    signer, update.timeout, clock_()),
+                        update.server.gss, signer.value_or(nullptr)});
+}
+
 void SocketDnsSender::start_waiting() {
     for (; !waiting_.empty() && running_.size() < kDnsExchangesMax; waiting_.pop_front()) {
-        Waiting& next = waiting_.front();
-        const Result<SharedSigner> signer = signer_for(next.server, keys_);
-        running_.push_back({next.id,
-                            DnsExchange(encode_dns_update(next.update, new_dns_id()), next.server,
-                                        signer, next.timeout, clock_()),
-                            next.server.gss, signer.value_or(nullptr)});
+        start(waiting_.front());
     }
+    for (auto& [id, lane] : lanes_) advance(lane);
+}
+
+void SocketDnsSender::advance(GssLane& lane) {
+    if (lane.running_id) {
+        const bool is_running = std::ranges::count(running_, *lane.running_id, &Running::id) > 0;
+        if (is_running && clock_() < lane.turn_ends) return;
+        lane.running_id.reset();
+        lane.turn.reset();
+    }
+    if (lane.waiting.empty()) return;
+    const Waiting& next = lane.waiting.front();
+    if (!lane.turn) lane.turn = keys_->queue_for(*next.server.gss, turn_waker_);
+    if (!lane.turn->has_come()) return;
+    start(next);
+    lane.running_id = next.id;
+    lane.turn_ends = clock_() + kKeyTurnMax;
+    lane.waiting.pop_front();
 }
 
 void SocketDnsSender::send(std::uint64_t id, const NameChange& change, const DhcpDdnsClient& to) {
@@ -34,11 +62,16 @@ void SocketDnsSender::send(std::uint64_t id, const NameChange& change, const Dhc
 void SocketDnsSender::cancel_all() {
     waiting_.clear();
     running_.clear();
+    lanes_.clear();
+    turn_waker_.clear();
     channels_.clear();
 }
 
 void SocketDnsSender::wait(int waker, MonotonicTime deadline) const {
-    std::vector<pollfd> descriptors{{waker, POLLIN, 0}};
+    std::vector<pollfd> descriptors{{waker, POLLIN, 0}, {turn_waker_.descriptor(), POLLIN, 0}};
+    for (const auto& [id, lane] : lanes_) {
+        if (lane.running_id) deadline = std::min(deadline, lane.turn_ends);
+    }
     const auto await = [&](const auto& part) {
         part.add_awaited(descriptors);
         deadline = std::min(deadline, part.due());
@@ -50,6 +83,7 @@ void SocketDnsSender::wait(int waker, MonotonicTime deadline) const {
 
 std::vector<DnsReply> SocketDnsSender::collect() {
     const MonotonicTime now = clock_();
+    turn_waker_.clear();
     std::vector<DnsReply> replies;
     running_.remove_if([&](Running& each) {
         const auto& outcome = each.exchange.advance(now);

@@ -4,6 +4,10 @@
 #include <deque>
 #include <functional>
 #include <list>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -49,14 +53,25 @@ class SocketDnsSender final : public DnsSender {
         std::shared_ptr<const GssServer> gss;
         SharedSigner signer;
     };
+    /// The updates for one server with GSS-TSIG, which take turns with the other users of its key.
+    struct GssLane {
+        std::deque<Waiting> waiting;
+        std::unique_ptr<KeyTurn> turn;
+        std::optional<std::uint64_t> running_id;  ///< of the update that has the turn
+        MonotonicTime turn_ends;
+    };
+    void start(const Waiting& update);
     void start_waiting();
+    void advance(GssLane& lane);
 
     const std::function<MonotonicTime()> clock_;
     const GssKeys* keys_;
     std::uint64_t ignored_ = 0;
     std::deque<Waiting> waiting_;
     std::list<Running> running_;
-    std::list<KeaDdnsChannel> channels_;  ///< more than one only just after a reload
+    Waker turn_waker_;
+    std::map<std::string, GssLane> lanes_;  ///< by GssServer::id
+    std::list<KeaDdnsChannel> channels_;    ///< more than one only just after a reload
 };
 
 }  // namespace leasehold

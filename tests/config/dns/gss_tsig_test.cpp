@@ -80,7 +80,7 @@ TEST(ConfigGssTsig, NotesWhatHasNoEffectOrIsRisky) {
              {std::string("server-principal: DNS/dc@a.test, ") + kOneServer, "in capitals"},
              {whole + ", tkey-protocol: UDP", "goes by TCP"},
              {whole + ", rekey-interval: 3600", "three quarters"},
-             {whole + ", gss-sequence-flag: true", "sent in parallel"},
+             {whole + ", gss-sequence-flag: true", "leaves a gap"},
              {whole + ", client-keytab: 'MEMORY:a', credentials-cache: /c", "kept in memory"},
              {whole + ", client-keytab: 'FILE:/no/such.keytab'", "DNS updates will wait for it"},
              {std::string("server-principal: DNS/dc, ") + kOneServer, "all of them share"}}) {

@@ -179,6 +179,32 @@ TEST_F(GssTsig, AnAnswerWithOurOwnSignatureCanRefuseAnUpdateButNotConfirmIt) {
     EXPECT_NE(echo(hmac_signer(some_key()), update, DnsCode::Refused).error, "");
 }
 
+TEST_F(GssTsig, TheSendersOfBothFamiliesTakeTurnsWithAKey) {
+    reload();
+    ASSERT_TRUE(has_key());
+    fake.server.gss = std::make_shared<const GssServer>(gss);
+    MonotonicTime now{1};
+    SocketDnsSender first([&] { return now; }, &keys), second([&] { return now; }, &keys);
+    first.send(1, some_update(), fake.server, seconds(60));
+    first.send(2, some_update(), fake.server, seconds(60));
+    second.send(3, some_update(), fake.server, seconds(60));
+    fake.receive();
+    EXPECT_FALSE(fake.has_datagram());
+
+    now = now + seconds(1);
+    first.collect();
+    EXPECT_FALSE(fake.has_datagram()) << "an unanswered update has passed the turn to the other";
+    second.wait(-1, monotonic_now() + kPatience);
+    second.collect();
+    fake.receive();
+    first.collect();
+    EXPECT_FALSE(fake.has_datagram());
+
+    second.cancel_all();
+    first.collect();
+    EXPECT_TRUE(fake.has_datagram());
+}
+
 TEST_F(GssTsig, ServersShareTheRefusalOfTheirAccountUntilAReload) {
     LoginGate gate;
     unsigned logins = 0;

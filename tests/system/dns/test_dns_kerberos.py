@@ -158,6 +158,21 @@ def test_zones_and_leases_agree_after_a_minute_without_the_kdc(kind: str) -> Non
     play_bad_days(kind, outage_seconds=60)
 
 
+@case(suite="soak", seconds=300)
+def test_bind_survives_bursts_of_updates_with_new_keys(seconds: float = 120) -> None:
+    """With parallel updates, BIND 9.18 has crashed about once a minute."""
+    with KerberosLab("sqlite") as lab:
+        realm = lab.start_realm()
+        frontend = lab.serve(lab.secure_settings(tkey_lifetime=2, rekey_interval=1))
+        relay, end, rounds = lab.devices(), time.monotonic() + seconds, 0
+        while time.monotonic() < end and not log_lines(frontend, "GSS_FAILED"):
+            rounds += 1
+            relay.lease(*(device(family, number, f"pc{number}-{rounds}") for number in range(1, 31) for family in (4, 6)))
+            wait_for_empty_backlog(lab)
+        wait_for_zones(realm.server, wanted_by_leases(lab))
+        print(f"{rounds} rounds of 60 new names")
+
+
 @case("bind", soak=("samba",))
 def test_a_restarted_server_gets_a_new_key_at_once(kind: str) -> None:
     with KerberosLab("sqlite") as lab:
