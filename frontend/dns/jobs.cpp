@@ -78,7 +78,7 @@ bool may_be_foreign_record(const DnsJob& job, const DnsServer& server, DnsCode c
 }
 
 /// Samba answers so to every update with a DHCID, and if it lacks the zone. Neither is the name's
-/// fault, and in both cases there is nothing to remove.
+/// fault.
 bool never_takes_record(const DnsServer& server, DnsCode code) {
     return code == DnsCode::NotImp && server.gss;
 }
@@ -184,7 +184,10 @@ void DnsJobs::advance(std::uint64_t id, Running& running, DnsCode code, Monotoni
     using Kind = StepResult::Kind;
     const DnsJob& job = running.job;
     const bool is_futile = never_takes_record(*running.server, code);
-    if (is_futile && !job.adds) return finish(id, DnsJob::Outcome::Done);
+    // Such a server cannot have a record that was sent with a DHCID.
+    if (is_futile && !job.adds && job.record.mode != ConflictMode::NoCheckWithoutDhcid) {
+        return finish(id, DnsJob::Outcome::Done);
+    }
     const StepResult result =
         job.through_kea ? StepResult{} : after_step(running.step, job.record.mode, code);
     if (result.kind == Kind::Failed) {
