@@ -64,7 +64,8 @@ Duration GssKeyThread::tick() {
     const GssServer server = state_.server;
     const Duration left = schedule_->due() - monotonic_now();
     const bool has_failed = !state_.error.empty();
-    is_reloaded_ = false;
+    // After a reload the operator must see the new failure, however recent the last one is.
+    if (std::exchange(is_reloaded_, false)) failures_ = {};
     lock.unlock();
     if (left > Duration{} && !has_failed) return std::min(left, LoopThread::kWaitMax);
     // A new keytab is the usual remedy, so it ends the pause after a failure.

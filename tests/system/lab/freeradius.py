@@ -117,7 +117,8 @@ class FreeRadius:
         self.folder = os.path.join(host.directory, f"{host.name}.freeradius")
         os.makedirs(self.folder, mode=0o755)
         self.secret_file = self.write("secret", f"{SECRET}\n")
-        self.access, self.accounting = (RequestLog(os.path.join(self.folder, name)) for name in ("access", "accounting"))
+        # FreeRADIUS creates no file below /dev, and the lab may be in /dev/shm.
+        self.access, self.accounting = (RequestLog(self.write(name, "")) for name in ("access", "accounting"))
         self.process: Optional[Process] = None
 
     def write(self, name: str, text: str) -> str:

@@ -278,7 +278,7 @@ def test_a_wrong_name_counts_once_it_has_outlasted_a_renewal() -> None:
 
 @case()
 def test_a_dhcid_must_come_and_go_with_its_name() -> None:
-    site, zones = mock.Mock(), set[Record]()
+    site, zones = mock.Mock(is_upgraded=False), set[Record]()
     site.dns.records.return_value = zones
     audit = Audit(site, Ledger(), mock.Mock())
     audit.added_before_loss.add("192.0.2.3")
