@@ -3,7 +3,6 @@
 #include <fcntl.h>
 #include <sys/resource.h>
 #include <unistd.h>
-#include "control/configuration/named_programs.h"
 
 #include <algorithm>
 #include <array>
@@ -19,6 +18,7 @@
 #include "base/text.h"
 #include "config/document/text.h"
 #include "config/document/tree.h"
+#include "control/configuration/named_programs.h"
 #include "domain/settings/process_settings.h"
 #include "server/control/control_keys.h"
 #include "server/database/reconnecting_store.h"

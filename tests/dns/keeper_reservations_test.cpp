@@ -193,6 +193,18 @@ TEST_F(KeeperReservations, NeedNoDhcidInTheModeWithoutOne) {
     EXPECT_EQ(server.names.size(), 2U) << "only the stranger's name and PTR record";
 }
 
+TEST_F(KeeperReservations, GoOnceSambaHasTheirZoneAgain) {
+    add_zone("example.org", {{kServer, 53, std::nullopt, std::make_shared<GssServer>()}});
+    rules.conflict_mode = ConflictMode::NoCheckWithoutDhcid;
+    reserve(v4, 1, "switch1");
+    server.hidden_zones = {"example.org"};
+    unreserve_all();
+    EXPECT_EQ(resolve(switch1), v4.text());
+    server.hidden_zones.clear();
+    run(seconds(60));
+    EXPECT_TRUE(is_clean());
+}
+
 TEST_F(KeeperReservations, ChangeBetweenDhcidAndMarkerWithTheMode) {
     reserve(v4, 1, "switch1");
     for (const ConflictMode mode :

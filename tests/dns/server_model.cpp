@@ -93,6 +93,7 @@ void DnsServerModel::apply(const DnsRr& change) {
 
 DnsCode DnsServerModel::update(const DnsUpdate& update) {
     if (!zones.contains(update.zone)) return DnsCode::NotAuth;
+    if (hidden_zones.contains(update.zone)) return DnsCode::NotImp;
     if (refused_zones.contains(update.zone)) return DnsCode::Refused;
     for (const DnsRr& change : update.changes) {
         if (refused_types.contains(change.type)) return DnsCode::Refused;

@@ -33,7 +33,8 @@ class DnsServerModel {
     Node node(const std::string& name) const;
 
     std::set<std::string> zones, refused_zones, refused_names;
-    std::set<DnsType> refused_types;  ///< checked before the prerequisites, as BIND does
+    std::set<DnsType> refused_types;     ///< checked before the prerequisites, as BIND does
+    std::set<std::string> hidden_zones;  ///< NOTIMP, as Samba answers for a zone that it lacks
     std::set<std::string> failing_names, silent_zones;  ///< SERVFAIL; no answer at all
     std::map<std::string, Node> names;                  ///< no node or RRset is empty
 

@@ -38,7 +38,6 @@ std::optional<std::string> fixed_use_of_kerberos(const ConfigNode& hook);
 bool has_new_gss_peers(const Configs& wanted, const Configs& running);
 inline constexpr std::string_view kKerberosByCommand =
     "a command may not add or change the credentials, principals or servers of GSS-TSIG: write "
-    "this "
-    "into the configuration's file, and send config-reload";
+    "this into the configuration's file, and send config-reload";
 
 }  // namespace leasehold

@@ -21,6 +21,12 @@ bool may_leave_by_verdict(const Request& request, const std::string& name) {
     return found != nullptr && found->test && !found->test->classes().empty();
 }
 
+/// Hosts use both addresses of a point-to-point link (RFC 3021 §2.1, RFC 6164 §6).
+bool is_unusable_end(const Prefix& subnet, const Ip& address) {
+    const IpRange all{subnet.first(), subnet.last()};
+    return all.size() > 2 && (address == all.first || (address.is_v4() && address == all.last));
+}
+
 std::string misplacement_of(const Request& request, const Prefix& reserved, bool is_address) {
     const std::string text = is_address ? reserved.address.text() : reserved.text();
     const auto overlaps = [&](const Pool& pool) {
@@ -30,6 +36,10 @@ std::string misplacement_of(const Request& request, const Prefix& reserved, bool
     for (const std::uint32_t id : ids_of_network(*request.subnet, *request.config)) {
         const Subnet& subnet = *request.config->subnet(id);
         is_on_link = is_on_link || subnet.prefix.contains(reserved.address);
+        if (is_address && is_unusable_end(subnet.prefix, reserved.address)) {
+            return text + " is the first or last address of subnet " + subnet.text() +
+                   ", which clients cannot use: reserve another";
+        }
         if (std::ranges::any_of(is_address ? subnet.pools : subnet.pd_pools, overlaps)) {
             return text + " is in a pool of subnet " + subnet.text() +
                    ", so another client may get it first: reserve outside the pools";

@@ -40,8 +40,7 @@ GssKeyState GssKeyThread::state() const {
     if (state.error.empty() && (hangs || (!state.key && !state.is_awaited))) {
         state.error =
             "the KDC or the DNS server has not answered yet: make sure that this frontend can "
-            "reach "
-            "their ports 88 and " +
+            "reach their ports 88 and " +
             std::to_string(state.server.peers.port) + ", by TCP too";
     }
     return state;

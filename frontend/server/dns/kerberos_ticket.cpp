@@ -27,8 +27,8 @@ constexpr auto kNoKdc =
 constexpr auto kRenewCache =
     "run kinit for this cache, or use client-keytab, which needs no renewal";
 constexpr auto kNotInKeytab =
-    "the keytab has no key for this principal: compare client-principal with the output of klist "
-    "-k";
+    "the keytab has no key for this principal: compare client-principal with the output of "
+    "klist -k";
 constexpr auto kNoRealm = "write each principal with its realm, as in dhcp@EXAMPLE.ORG";
 
 constexpr KerberosAdvice kKerberosAdvice[] = {

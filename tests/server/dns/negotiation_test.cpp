@@ -145,6 +145,17 @@ TEST_F(GssTsig, AReloadKeepsTheKeyUnlessItsPeersChange) {
     EXPECT_FALSE(keys.is_worse_off());
 }
 
+TEST_F(GssTsig, AFailureIsLoggedAgainAfterEachReload) {
+    kdc_answers = false;
+    for (const unsigned reloads : {1U, 2U}) {
+        reload();
+        EXPECT_TRUE(test::eventually([&] {
+            return std::ranges::count(file.text(), '\n') == reloads;
+        })) << file.text();
+    }
+    EXPECT_NE(file.text().find("LEASEHOLD_DNS_GSS_FAILED"), std::string::npos);
+}
+
 TEST_F(GssTsig, ARevisionCausesNoLogin) {
     reload();
     ASSERT_TRUE(has_key());

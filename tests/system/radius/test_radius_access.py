@@ -107,6 +107,16 @@ def test_the_log_says_what_radius_asks_for_if_no_subnet_has_it() -> None:
 
 
 @case()
+def test_the_log_warns_of_a_framed_address_that_no_client_can_use() -> None:
+    with RadiusLab("sqlite") as lab:
+        server = lab.radius(user(hwaddr_of(1), "Framed-IP-Address = 192.0.2.255", f"Framed-IPv6-Address = {CLIENTS}")).start()
+        frontend = lab.serve(asking(lab, [server.entry()]))
+        for family, address in ((4, "192.0.2.255"), (6, CLIENTS)):
+            Relay(lab, family).tell(1)
+            frontend.process.wait_for(f"HOOK_RESERVATION .*from RADIUS: {address} is the first or last address")
+
+
+@case()
 def test_the_second_server_answers_and_health_names_the_first() -> None:
     with RadiusLab("sqlite") as lab:
         first, second = lab.radius(), lab.radius(number=19).start()
