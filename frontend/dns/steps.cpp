@@ -156,6 +156,8 @@ DnsUpdate marked_update(UpdateStep step, const DnsRecord& record, const std::str
         if (step == UpdateStep::AddMarked) {
             update.require_none(type);
         } else {
+            // The marker stays if somebody replaces the record by a static one.
+            update.require(type);
             marker.require_any(DnsType::Txt);
         }
         marker.replace(DnsType::Txt);

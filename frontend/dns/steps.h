@@ -28,7 +28,7 @@ enum class UpdateStep : std::uint8_t {
     RemovePointer,        ///< provided that it still points to this name
     // These steps write a reservation's address or PTR record together with its marker.
     AddMarked,      ///< provided that the name has no record of this type
-    ReplaceMarked,  ///< provided that the name has a marker
+    ReplaceMarked,  ///< provided that the name has a marker, and still has this record
     RemoveMarked,   ///< provided that the marker names this record
     // These steps require dhcpd's guard, and the ordinary ones follow them. The first of each pair
     // changes only addresses, so a policy that forbids TXT matters only where there is a guard.

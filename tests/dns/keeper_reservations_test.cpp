@@ -193,6 +193,41 @@ TEST_F(KeeperReservations, NeedNoDhcidInTheModeWithoutOne) {
     EXPECT_EQ(server.names.size(), 2U) << "only the stranger's name and PTR record";
 }
 
+TEST_F(KeeperReservations, SpareAStaticRecordThatHasReplacedTheirsBesideTheMarker) {
+    rules.conflict_mode = ConflictMode::NoCheckWithoutDhcid;
+    reserve(v4, 1, "switch1");
+    const auto resend = [&] {
+        const DnsRecord request{{v4}, ""};
+        EXPECT_TRUE(database.dns().request({&request, 1}));
+        run();
+    };
+    resend();
+    EXPECT_EQ(row(v4).forward, DnsState::Present);
+    server.names.erase(reverse_name(v4));
+    server.put(reverse_name(v4), DnsType::Ptr, pointer_data("static.example.org"));
+    resend();
+    EXPECT_EQ(pointer(v4), "static.example.org");
+    server.names.erase(switch1);
+    server.put(switch1, DnsType::A, to_bytes(address(7).bytes()));
+    resend();
+    EXPECT_EQ(resolve(switch1), address(7).text());
+}
+
+TEST_F(KeeperReservations, GetAMarkedNameWhenItsOtherHolderHasGone) {
+    rules.conflict_mode = ConflictMode::NoCheckWithoutDhcid;
+    reserve(v4, 1, "switch1");
+    const Lease stranger = give(address(5), 9, switch1);
+    run();
+    end(stranger);
+    run();
+    EXPECT_EQ(resolve(switch1), v4.text());
+    reserve(address(2001), 2, "switch1");
+    reservations.erase(reservations.begin());
+    reload();
+    run();
+    EXPECT_EQ(resolve(switch1), address(2001).text());
+}
+
 TEST_F(KeeperReservations, GoOnceSambaHasTheirZoneAgain) {
     add_zone("example.org", {{kServer, 53, std::nullopt, std::make_shared<GssServer>()}});
     rules.conflict_mode = ConflictMode::NoCheckWithoutDhcid;
