@@ -30,7 +30,7 @@ class GssKeys final : public Service {
 
     /// Error: there is no key now, and why.
     Result<SharedSigner> signer_for(const GssServer& server) const;
-    /// A request should be under way only while its turn has come.
+    /// A request should begin only when its turn has come.
     std::unique_ptr<KeyTurn> queue_for(const GssServer& server, const Waker& waker) const;
     /// See GssKeyState::is_awaited.
     bool is_awaited(const GssServer& server) const;
