@@ -29,6 +29,9 @@ struct Delivery {
     std::string error = {};     ///< for the log: what failed, and what to do
     bool is_exact = false;      ///< with Rejected: it refuses the first of the remaining events
     Duration retry_after = {};  ///< the pause that the receiver asks for
+    /// With Rejected: the receiver only stayed silent, and may be away. Other addresses go on, but
+    /// this never leads to a drop.
+    bool may_be_outage = false;
 };
 
 class Receiver {

@@ -54,7 +54,8 @@ std::optional<SendQueue::Attempt> SendQueue::next_retry(MonotonicTime now) const
         std::ranges::min_element(suspects_, {}, [](const auto& entry) { return entry.second.due; });
     if (first == suspects_.end() || first->second.due > now) return std::nullopt;
     const Suspect& suspect = first->second;
-    const bool is_proven = proofs_ > suspect.proofs_seen && now < proven_at_ + kProofLasts;
+    const bool is_proven = suspect.is_last_try_pending ||
+                           (proofs_ > suspect.proofs_seen && now < proven_at_ + kProofLasts);
     const bool has_had_its_tries = suspect.tries + 1 >= kTriesMax;
     if (has_had_its_tries && !is_proven && witness_ && is_jammed()) {
         return Attempt{Purpose::Proof, {*witness_}};
@@ -120,10 +121,13 @@ void SendQueue::accept(const Attempt& attempt, std::size_t count, MonotonicTime 
     }
 }
 
-void SendQueue::note_rejection(const Ip& address, std::uint64_t id, MonotonicTime now) {
+void SendQueue::note_rejection(const Ip& address, std::uint64_t id, const Delivery& delivery,
+                               MonotonicTime now) {
     Suspect& suspect = suspects_[address];
     suspect.id = id;
-    suspect.due = now + pause_after_tries(++suspect.tries);
+    ++(delivery.may_be_outage ? suspect.silences : suspect.tries);
+    suspect.due = now + pause_after_tries(suspect.tries + suspect.silences);
+    suspect.is_last_try_pending = false;
     suspect.proofs_seen = proofs_;
 }
 
@@ -168,6 +172,7 @@ SendQueue::Settled SendQueue::settle(const Attempt& attempt, const Delivery& del
         Suspect& suspect = suspects_[address];
         suspect.id = attempt.ids[taken];
         suspect.due = now + kPendingPause;
+        suspect.is_last_try_pending = attempt.purpose == Purpose::LastTry;
         return settled;
     }
     settled.failed = true;
@@ -180,12 +185,12 @@ SendQueue::Settled SendQueue::settle(const Attempt& attempt, const Delivery& del
     if (attempt.purpose == Purpose::Proof) {
         witness_.reset();
         suspects_in_a_row_ = kSuspectsInARowMax;
-    } else if (attempt.purpose == Purpose::LastTry) {
+    } else if (attempt.purpose == Purpose::LastTry && !delivery.may_be_outage) {
         settled.dropped = drop_suspect(address, now);
-    } else if (attempt.purpose == Purpose::Retry) {
-        note_rejection(address, attempt.ids.front(), now);
+    } else if (attempt.purpose != Purpose::Batch) {
+        note_rejection(address, attempt.ids.front(), delivery, now);
     } else if (left == 1 || delivery.is_exact) {
-        note_rejection(address, attempt.ids[taken], now);
+        note_rejection(address, attempt.ids[taken], delivery, now);
         ++suspects_in_a_row_;
         searched_ = 0;
         batch_size_ = 1;

@@ -6,7 +6,8 @@
 // rejections, but only if the receiver accepted a new event just before the last one. So a receiver
 // that rejects everything loses nothing. A receiver may accept a repeat without doing any work, so
 // a repeat of the last accepted event is proof only while a few addresses fill the whole queue.
-// An event whose answer is pending waits in the same way, but that counts as no try.
+// An event whose answer is pending waits in the same way, but that counts as no try. Nor does a
+// rejection that may be an outage.
 
 #include <map>
 #include <optional>
@@ -61,6 +62,8 @@ class SendQueue {
         /// After a drop, the waiting events of the same address get one try each until this time.
         /// Otherwise a client that keeps causing such events would fill the queue.
         MonotonicTime convicted_until = {};
+        unsigned silences = 0;  ///< the rejections that have counted as no try
+        bool is_last_try_pending = false;
     };
 
     bool is_held(const StoredEvent& stored) const;
@@ -70,7 +73,8 @@ class SendQueue {
     bool is_jammed() const;
     std::optional<Attempt> next_retry(MonotonicTime now) const;
     void accept(const Attempt& attempt, std::size_t count, MonotonicTime now);
-    void note_rejection(const Ip& address, std::uint64_t id, MonotonicTime now);
+    void note_rejection(const Ip& address, std::uint64_t id, const Delivery& delivery,
+                        MonotonicTime now);
     StoredEvent drop_suspect(const Ip& address, MonotonicTime now);
 
     std::size_t batch_max_, batch_size_;

@@ -175,6 +175,39 @@ TEST_F(Delivering, NeverDropsAPendingEventAndHoldsUpOnlyItsAddress) {
     EXPECT_EQ(receiver.got, (Numbers{2, 4}));
 }
 
+TEST_F(Delivering, CountsNoRejectionThatMayBeAnOutage) {
+    receiver.rejects = [](const LeaseEvent& event) { return event.write_id == 1; };
+    receiver.rejects_by_silence = true;
+    for (const std::uint64_t number : numbers_from(1, 200)) {
+        add(id, number, number);
+        run_for(seconds(1), first);
+    }
+    EXPECT_EQ(backlog(id), 1U);
+    EXPECT_LT(receiver.calls, 220U);
+
+    receiver.rejects_by_silence = false;
+    for (const std::uint64_t number : numbers_from(201, 240)) {
+        add(id, number, number);
+        run_for(seconds(1), first);
+    }
+    EXPECT_EQ(dropped(), 0U) << "the end of an outage may look like one certain rejection";
+}
+
+TEST_F(Delivering, DropsARejectedEventAlthoughItsLastTryOutlastsTheProof) {
+    const auto is_first = [](const LeaseEvent& event) { return event.write_id == 1; };
+    const auto is_none = [](const LeaseEvent&) { return false; };
+    receiver.rejects = is_first;
+    add(id, 1, 1);
+    run_for(seconds(20), first);
+    receiver.rejects = is_none;
+    receiver.is_pending = is_first;
+    add(id, 2, 2);
+    run_for(seconds(40), first);
+    receiver.rejects = is_first;
+    run_for(seconds(1), first);
+    EXPECT_EQ(dropped(), 1U);
+}
+
 TEST_F(Delivering, DropsAnAlwaysRejectedEventAndHoldsUpOnlyItsAddress) {
     receiver.rejects = [](const LeaseEvent& event) { return event.write_id == 300; };
     add(id, 1, 600);

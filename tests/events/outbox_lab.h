@@ -35,7 +35,7 @@ inline Numbers numbers_from(std::uint64_t first, std::uint64_t last) {
 
 /// Takes a batch as a whole or not at all, like a webhook.
 struct FakeReceiver : Receiver {
-    bool is_away = false;
+    bool is_away = false, rejects_by_silence = false;
     std::function<bool(const LeaseEvent&)> rejects = [](const LeaseEvent&) { return false; };
     std::function<bool(const LeaseEvent&)> is_pending = [](const LeaseEvent&) { return false; };
     std::function<void()> while_called = [] {};
@@ -49,7 +49,10 @@ struct FakeReceiver : Receiver {
         while_called();
         if (is_away) return {Delivery::Kind::Away, 0, "away", false, retry_after};
         for (const LeaseEvent& event : events) {
-            if (rejects(event)) return {Delivery::Kind::Rejected, 0, "rejected"};
+            if (!rejects(event)) continue;
+            return {.kind = Delivery::Kind::Rejected,
+                    .error = "rejected",
+                    .may_be_outage = rejects_by_silence};
         }
         for (std::size_t taken = 0; taken < events.size(); ++taken) {
             if (is_pending(events[taken])) return {Delivery::Kind::Pending, taken};

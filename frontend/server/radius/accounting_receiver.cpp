@@ -58,8 +58,9 @@ class AccountingReceiver final : public Receiver {
         forget_stale_records(monotonic_now());
         Delivery delivery = send(events, *settings, kAccountingPatience);
         // A server says nothing about a record that it cannot store. To tell that from an outage,
-        // the receiver repeats the last confirmed record. Without one it blames the record, so that
-        // others get their turn. The outbox drops no record before another one has arrived.
+        // the receiver repeats the last confirmed record. Without one it blames the record, but
+        // only so that others get their turn.
+        delivery.may_be_outage = !last_confirmed_;
         if (delivery.kind == Delivery::Kind::Rejected && last_confirmed_) {
             if (confirms_again(*last_confirmed_, *settings)) {
                 delivery.error = "RADIUS answers other records, but not that of " +
@@ -149,6 +150,14 @@ class AccountingReceiver final : public Receiver {
         unconfirmed_.erase(found);
     }
 
+    /// The outbox may repeat an event, and the later records of its address must then follow again.
+    void forget_successors_of(const LeaseEvent& event) {
+        std::erase_if(confirmed_, [&](const auto& entry) {
+            const auto& [address, kind, write_id, at] = entry.first;
+            return address == event.lease.address && at > event.at;
+        });
+    }
+
     void take_answers(MonotonicTime now) {
         for (const RadiusClient::Outcome& outcome : client_.advance(now)) {
             const auto record = std::ranges::find(
@@ -175,6 +184,7 @@ class AccountingReceiver final : public Receiver {
         if (unconfirmed_.contains(address) || !has_room()) return false;
         auto request = accounting_request_of(event, settings);
         if (!request) return true;
+        forget_successors_of(event);
         // A lease may be reclaimed long after its end.
         const bool has_expired = event.kind == LeaseEventKind::Expired;
         const Duration age =

@@ -75,7 +75,7 @@ TEST_F(AccountingReceiverTest, SendsAStopOnlyAfterItsStartIsConfirmed) {
 
 TEST_F(AccountingReceiverTest, BlamesRecordsAsLongAsTheServerAnswersAnother) {
     configure(milliseconds(500));
-    std::string error;
+    Delivery outcome;
     // The server stores only the records of this address.
     const auto outcome_for = [&](std::uint32_t address, std::uint32_t stored) {
         auto delivery = deliver({event_of(LeaseEventKind::Assigned, address)});
@@ -86,16 +86,17 @@ TEST_F(AccountingReceiverTest, BlamesRecordsAsLongAsTheServerAnswersAnother) {
                 confirm(*request);
             }
         }
-        const Delivery outcome = delivery.get();
-        error = outcome.error;
+        outcome = delivery.get();
         return outcome.kind;
     };
     EXPECT_EQ(outcome_for(2, 1), Delivery::Kind::Rejected) << "or it would block the others";
+    EXPECT_TRUE(outcome.may_be_outage);
     EXPECT_EQ(outcome_for(1, 1), Delivery::Kind::Done);
     for (const std::uint32_t address : {2U, 3U, 4U, 5U}) {
         EXPECT_EQ(outcome_for(address, 1), Delivery::Kind::Rejected) << address;
     }
-    EXPECT_NE(error.find("but not that of 0.0.0.5"), std::string::npos) << error;
+    EXPECT_NE(outcome.error.find("but not that of 0.0.0.5"), std::string::npos) << outcome.error;
+    EXPECT_FALSE(outcome.may_be_outage);
     EXPECT_EQ(outcome_for(6, 0), Delivery::Kind::Away);
     receiver->forget();
     const auto confirmed = counters.value(Counter::RadiusRecords);
@@ -115,6 +116,21 @@ TEST_F(AccountingReceiverTest, LetsOtherRecordsPassAnUnansweredOneAndSendsEachOn
     confirm(slow);
     EXPECT_EQ(receiver->deliver({events.data(), 1}).taken, 1U);
     EXPECT_FALSE(server.receive());
+}
+
+TEST_F(AccountingReceiverTest, SendsAStopAgainAfterItsStartWasRepeated) {
+    configure(seconds(300));
+    const LeaseEvent start = event_of(LeaseEventKind::Assigned, 1, seconds(60));
+    const std::vector later{event_of(LeaseEventKind::Assigned, 2),
+                            event_of(LeaseEventKind::Released, 1)};
+    EXPECT_EQ(receiver->deliver(later).kind, Delivery::Kind::Pending);
+    server.request();
+    confirm(server.request());
+    for (const LeaseEvent& event : {start, later.back()}) {
+        auto delivery = deliver({event});
+        confirm(server.request());
+        EXPECT_EQ(delivery.get().taken, 1U);
+    }
 }
 
 TEST_F(AccountingReceiverTest, GivesUpAPendingRecordThatHasLeftTheOutbox) {
