@@ -126,6 +126,8 @@ TEST_F(AccountingReceiverTest, SendsAStopAgainAfterItsStartWasRepeated) {
     EXPECT_EQ(receiver->deliver(later).kind, Delivery::Kind::Pending);
     server.request();
     confirm(server.request());
+    EXPECT_EQ(receiver->deliver(later).kind, Delivery::Kind::Pending);
+    EXPECT_EQ(counters.value(Counter::RadiusRecords), 1U);
     for (const LeaseEvent& event : {start, later.back()}) {
         auto delivery = deliver({event});
         confirm(server.request());
