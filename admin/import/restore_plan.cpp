@@ -5,6 +5,7 @@
 #include <iterator>
 #include <utility>
 
+#include "codec/context/relay_context.h"
 #include "domain/overlap.h"
 
 namespace leasehold {
@@ -143,6 +144,8 @@ void RestorePlanner::extend(Lease row) {
     // come back for this address, its next renewal asks for the records again.
     if (row.state != LeaseState::Assigned && row.state != LeaseState::Registered) {
         row.fqdn_forward = row.fqdn_reverse = false;
+        // RADIUS has the Stop of its session, which further records would stretch.
+        if (session_in(row.user_context)) row.user_context = with_session(row.user_context, {});
     }
     // Its owner may have renewed it, or come back for it, after the backup.
     if (row.owner.empty()) {

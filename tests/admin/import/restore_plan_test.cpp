@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "codec/context/relay_context.h"
 #include "domain/overlap.h"
 
 namespace leasehold {
@@ -91,6 +92,16 @@ TEST(RestorePlan, PutsNoNameOfAnEndedLeaseBackIntoDns) {
         const Lease kept = steps_for(pool_of("192.0.2.7/32", 32), {row}).at(0).lease;
         EXPECT_EQ(kept.fqdn_forward, state == LeaseState::Assigned);
         EXPECT_EQ(kept.fqdn_reverse, state == LeaseState::Assigned);
+    }
+}
+
+TEST(RestorePlan, RevivesNoAccountingSessionThatHasHadItsStop) {
+    for (const LeaseState state : {LeaseState::Assigned, LeaseState::ExpiredReclaimed}) {
+        Lease row = row_of("192.0.2.7/32", -1);
+        row.state = state;
+        row.user_context = with_session(R"({"room":7})", AccountingSession{"earlier"});
+        EXPECT_EQ(steps_for(pool_of("192.0.2.7/32", 32), {row}).at(0).lease.user_context,
+                  state == LeaseState::Assigned ? row.user_context : R"({"room":7})");
     }
 }
 
