@@ -49,6 +49,7 @@ GssKeyState GssKeyThread::state() const {
 void GssKeyThread::note_rejection(const SharedSigner& signer) {
     const std::scoped_lock lock(mutex_);
     if (!schedule_ || !state_.key || state_.key->signer != signer) return;
+    state_.is_rejected = true;
     schedule_->key_rejected(monotonic_now());
     thread_.wake();
 }
@@ -86,7 +87,10 @@ void GssKeyThread::note_outcome(const GssServer& server, const Result<GssKey>& o
     const bool was_working = state_.key && state_.error.empty();
     awaited_until_ = {};
     state_.error = outcome ? "" : outcome.error().message;
-    if (outcome) state_.key = *outcome;
+    if (outcome) {
+        state_.key = *outcome;
+        state_.is_rejected = false;
+    }
     // After a reload, the next negotiation stays due at once.
     if (!is_reloaded_ && outcome) schedule_->succeeded(now, outcome->expires - now);
     if (!is_reloaded_ && !outcome) {

@@ -32,6 +32,11 @@ struct GssKeyState {
     std::string error = {};
     /// The first negotiation has only just begun, so updates should wait instead of failing.
     bool is_awaited = false;
+    bool is_rejected = false;  ///< the DNS server has not accepted a signature of `key`
+
+    /// A server may also reject a good key, for a zone that it lacks. So updates go on using such a
+    /// key, and it counts as lost only if it cannot be replaced.
+    bool has_working_key() const { return key && (!is_rejected || error.empty()); }
 };
 
 class GssKeyThread {

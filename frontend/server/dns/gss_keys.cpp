@@ -54,14 +54,15 @@ void GssKeys::report(FrontendStatus& status) {
         const GssKeyState state = thread->state();
         const GssPeers& peers = state.server.peers;
         const std::string server = DnsServer{peers.address, peers.port}.text();
+        const bool has_key = state.has_working_key();
         status.gss_keys.push_back(
             {id, server, state.key ? state.key->client_principal : peers.client_principal,
-             state.key ? std::max(state.key->expires - monotonic_now(), Duration{}) : Duration{},
+             has_key ? std::max(state.key->expires - monotonic_now(), Duration{}) : Duration{},
              state.error});
         if (state.error.empty()) continue;
-        lacks_key = lacks_key || !state.key;
-        status.impair(state.key ? TroublePart::Dns : TroublePart::Kerberos,
-                      (state.key ? "it cannot renew its" : "it has no") +
+        lacks_key = lacks_key || !has_key;
+        status.impair(has_key ? TroublePart::Dns : TroublePart::Kerberos,
+                      (has_key ? "it cannot renew its" : "it has no") +
                           (" GSS-TSIG key for the DNS server " + server),
                       state.error);
     }

@@ -145,6 +145,18 @@ TEST_F(GssTsig, AReloadKeepsTheKeyUnlessItsPeersChange) {
     EXPECT_FALSE(keys.is_worse_off());
 }
 
+TEST_F(GssTsig, ARejectedKeyThatCannotBeReplacedCountsAsLost) {
+    reload();
+    ASSERT_TRUE(has_key());
+    kdc_answers = false;
+    keys.note_rejection(gss, keys.signer_for(gss).value());
+    EXPECT_TRUE(test::eventually([&] { return troubles().starts_with("it has no"); }));
+    FrontendStatus status;
+    keys.report(status);
+    EXPECT_EQ(status.gss_keys.at(0).valid_for, Duration{});
+    EXPECT_TRUE(keys.signer_for(gss)) << "the server may only lack one of the zones";
+}
+
 TEST_F(GssTsig, AFailureIsLoggedAgainAfterEachReload) {
     kdc_answers = false;
     for (const unsigned reloads : {1U, 2U}) {
