@@ -211,10 +211,10 @@ Result<void> DnsKeeper::report_unnoted(DnsStore& store) {
 }
 
 std::string DnsKeeper::reason_to_step_down() {
-    if (!is_worse_off_) offers_.reset();
-    if (is_worse_off_ && clock_() >= next_offer_) {
+    if (lack_.empty()) offers_.reset();
+    if (!lack_.empty() && clock_() >= next_offer_) {
         next_offer_ = clock_() + offers_.next();
-        return "this frontend lacks a GSS-TSIG key";
+        return "this frontend lacks " + std::string(lack_);
     }
     // Successes in other zones do not count, or one dead zone would move the duty twice a minute.
     if (publisher_.take_recovery()) duty_.reset_patience();

@@ -7,6 +7,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -41,8 +42,9 @@ class DnsKeeper {
     MonotonicTime due() const;
     /// Takes a reply from the sender.
     void take(const DnsReply& reply);
-    /// True: this frontend lacks a key that another one has, so it offers that one the duty.
-    void set_worse_off(bool is_worse_off) { is_worse_off_ = is_worse_off; }
+    /// Names what this frontend lacks and another one has, so the keeper offers that one the duty.
+    /// Empty: nothing. The text must outlive the keeper.
+    void set_lack(std::string_view lack) { lack_ = lack; }
     /// See DnsPublisher::on_outcome().
     void on_outcome(std::function<void(const DnsJob&)> notice) {
         publisher_.on_outcome(std::move(notice));
@@ -100,7 +102,8 @@ class DnsKeeper {
     FailoverWatch failover_;
 
     std::optional<StoreError> store_error_;
-    bool working_ = false, is_worse_off_ = false;
+    bool working_ = false;
+    std::string_view lack_;
     /// The next offer of the duty waits, in case no other frontend has taken it.
     MonotonicTime next_offer_;
     Backoff offers_{seconds(30), seconds(960)};

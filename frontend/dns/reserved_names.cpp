@@ -46,10 +46,14 @@ const ReservedName* ReservedNames::find(const Ip& address) const {
     return found == by_address.end() ? nullptr : &found->second;
 }
 
+bool publishes_reservations(const Config& config) {
+    return std::ranges::any_of(config.subnets,
+                               [](const Subnet& one) { return one.ddns.publishes_reservations; });
+}
+
 ReservedNames reserved_names_of(const Config& config, const StoredReservations* stored) {
     ReservedNames names;
-    const auto publishes = [](const Subnet& one) { return one.ddns.publishes_reservations; };
-    if (std::ranges::none_of(config.subnets, publishes)) return names;
+    if (!publishes_reservations(config)) return names;
     StoredReservations configured;
     for (const Reservation& host : config.reservations.all()) add_entries_of(host, configured);
     const bool has_stored = config.asks_hosts_databases && stored != nullptr;

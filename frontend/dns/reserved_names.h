@@ -28,6 +28,9 @@ struct ReservedNames {
     const ReservedName* find(const Ip& address) const;
 };
 
+/// True if some subnet has ddns-publish-reservations.
+bool publishes_reservations(const Config& config);
+
 /// `stored` is nullptr until the hosts databases have been read. The configuration's reservations
 /// come before theirs, and those of a subnet before global ones.
 ReservedNames reserved_names_of(const Config& config, const StoredReservations* stored);

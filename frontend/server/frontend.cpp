@@ -160,9 +160,10 @@ void Frontend::add_services() {
     housekeeping_.on_reports_tick([this] { return devices_->tick(); });
     services_.add(housekeeping_);
     services_.add_running(cluster_);
-    services_.add(std::make_unique<DnsService>(KeeperSetup{setup_.name, maker_, log_, counters_,
-                                                           &gss_keys_, &cluster_.traces(),
-                                                           &housekeeping_.stored_reservations()}));
+    services_.add(std::make_unique<DnsService>(KeeperSetup{
+        setup_.name, maker_, log_, counters_, &gss_keys_, &cluster_.traces(),
+        &housekeeping_.stored_reservations(),
+        [this] { return cluster_.health().has_member_without(TroublePart::HostsDatabase); }}));
     services_.add(workers_);
     services_.add(pinger_);
     services_.add(hooks_);

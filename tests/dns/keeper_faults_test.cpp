@@ -378,7 +378,7 @@ TEST_F(KeeperFaults, StepsDownIfItReachesNoServer) {
 }
 
 TEST_F(KeeperFaults, OffersTheDutyEverMoreRarelyIfNobodyWithAKeyTakesIt) {
-    holder.keeper.set_worse_off(true);
+    holder.keeper.set_lack("a key");
     come(1);
     run(seconds(100));
     EXPECT_EQ(events[DnsEvent::SteppedDown], 3U);

@@ -2,6 +2,7 @@
 // The reservations of the hosts databases, as other threads see them.
 
 #include <atomic>
+#include <string>
 
 #include "base/time.h"
 #include "domain/stored_reservation.h"
@@ -13,6 +14,7 @@ struct SharedReservations {
     SharedValue<StoredReservations> rows;  ///< replaced only if they have changed
     /// When the last complete read began. It is set after `rows`, so load it before them.
     std::atomic<MonotonicTime> read_from = MonotonicTime{};
+    SharedValue<std::string> error;  ///< of the last read; nullptr if that has succeeded
 };
 
 }  // namespace leasehold

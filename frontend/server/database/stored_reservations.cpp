@@ -47,6 +47,7 @@ Duration StoredReservationReader::tick(MonotonicTime now) {
             out_.rows.publish(std::make_shared<const StoredReservations>(std::move(read_)));
         }
         out_.read_from = *begun_;
+        out_.error.publish(nullptr);
         return start_again(now);
     }
     const auto config = served_[source_ % served_.size()].config.current();
@@ -55,8 +56,11 @@ Duration StoredReservationReader::tick(MonotonicTime now) {
         HostTable& table = tables_[source_ / served_.size()];
         page = table.page(config->family, {.limit = kStoredAtOnce}, from_);
     }
-    // The workers log and report a hosts database that is away.
-    if (!page) return start_again(now);
+    if (!page) {
+        out_.error.publish(std::make_shared<const std::string>(page.error().message));
+        // The time until a read fails says nothing about the size of the table.
+        return std::min(start_again(now), kStoredPauseMin);
+    }
     for (const HostRows& rows : page->hosts) add_stored(rows, *config, read_);
     from_ = page->next;
     if (page->hosts.empty()) ++source_;

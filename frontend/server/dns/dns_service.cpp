@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "control/controlled_frontend.h"
+#include "dns/reserved_names.h"
 #include "domain/settings/process_settings.h"
 #include "server/runtime/clock.h"
 
@@ -53,6 +54,29 @@ void DnsService::report(FrontendStatus& status) {
                               ": give the frontends' principal the right to update it, and reload");
         }
     }
+    if (setup_.stored_reservations != nullptr) report_reservations(status);
+}
+
+void DnsService::report_reservations(FrontendStatus& status) {
+    // Longer than the pause between two reads, so that the end of an outage is no trouble.
+    constexpr Duration kPatience = seconds(15);
+    const MonotonicTime now = monotonic_now();
+    const auto error = setup_.stored_reservations->error.current();
+    if (error == nullptr || !status.has_database || now < reservations_well_at_) {
+        reservations_well_at_ = now;
+    }
+    const bool has_lasted = now >= reservations_well_at_ + kPatience;
+    bool is_impaired = false;
+    for (const auto& [family, keeper] : keepers_) {
+        const Config& config = *configs_.of(family);
+        const bool lacks =
+            has_lasted && config.asks_hosts_databases && publishes_reservations(config);
+        keeper->set_lacks_reservations(lacks && setup_.has_peer_with_reservations());
+        is_impaired = is_impaired || lacks;
+    }
+    if (!is_impaired) return;
+    status.impair(TroublePart::HostsDatabase,
+                  "it cannot read the reservations whose names belong in DNS", *error);
 }
 
 bool DnsService::stop(Duration patience) {

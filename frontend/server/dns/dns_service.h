@@ -24,10 +24,12 @@ class DnsService final : public Service {
     using Keepers = std::map<Family, std::shared_ptr<KeeperThread>>;
     void switch_to(Keepers keepers);
     void configure_keepers();
+    void report_reservations(FrontendStatus& status);
 
     const KeeperSetup setup_;
     Configs configs_;
     bool started_ = false;
+    MonotonicTime reservations_well_at_ = MonotonicTime::never();
     Keepers keepers_;
     /// Keepers that were told to stop, and may still be waiting for the database.
     std::vector<std::shared_ptr<KeeperThread>> retired_;

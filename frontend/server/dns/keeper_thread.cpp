@@ -76,6 +76,11 @@ void KeeperThread::note_troubles(const DnsKeeper& keeper) {
     refusing_zone_ = keeper.refusing_zone();
 }
 
+std::string_view KeeperThread::lack() const {
+    if (setup_.gss_keys != nullptr && setup_.gss_keys->is_worse_off()) return "a GSS-TSIG key";
+    return lacks_reservations_ ? "the reservations of a hosts database" : "";
+}
+
 void KeeperThread::run() {
     std::optional<Settings> settings;
     while (!settings && !thread_.is_stopping()) {
@@ -96,7 +101,7 @@ void KeeperThread::run() {
     std::unique_ptr<DnsCheckThread> checker;
     for (; !thread_.is_stopping(); settings = take_new_settings()) {
         if (settings) keeper.configure(std::move(settings->config), std::move(settings->zones));
-        keeper.set_worse_off(setup_.gss_keys != nullptr && setup_.gss_keys->is_worse_off());
+        keeper.set_lack(lack());
         if (setup_.stored_reservations != nullptr) {
             const MonotonicTime read_from = setup_.stored_reservations->read_from;
             keeper.follow_reservations(setup_.stored_reservations->rows.current(), read_from);

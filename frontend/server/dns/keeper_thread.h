@@ -2,6 +2,8 @@
 // Runs the DnsKeeper of one family on a thread. Only stop() and the destructor wait for that
 // thread. Thread-safe.
 
+#include <atomic>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
@@ -32,6 +34,8 @@ struct KeeperSetup {
     const GssKeys* gss_keys = nullptr;
     ClientTraces* traces = nullptr;
     const SharedReservations* stored_reservations = nullptr;
+    /// Says whether another frontend reports no trouble with its hosts databases.
+    std::function<bool()> has_peer_with_reservations = [] { return false; };
 };
 
 class KeeperThread {
@@ -47,6 +51,8 @@ class KeeperThread {
     std::string store_error() const;
     /// See DnsKeeper::refusing_zone().
     std::string refusing_zone() const;
+    /// True: another frontend can read the hosts databases, and this one cannot.
+    void set_lacks_reservations(bool lacks) { lacks_reservations_ = lacks; }
     /// Makes the keeper resign and the thread end. False: it has not ended within `patience`.
     bool stop(Duration patience) { return thread_.stop(patience); }
 
@@ -58,6 +64,8 @@ class KeeperThread {
     void run();
     void read_backlog(DnsStore& store);
     void note_troubles(const DnsKeeper& keeper);
+    /// See DnsKeeper::set_lack().
+    std::string_view lack() const;
     std::optional<Settings> take_new_settings();
 
     const Family family_;
@@ -66,6 +74,7 @@ class KeeperThread {
     std::optional<Settings> new_settings_;
     std::optional<DnsBacklog> backlog_;
     std::string store_error_, refusing_zone_;
+    std::atomic<bool> lacks_reservations_ = false;
     LoopThread thread_;
 };
 

@@ -2,14 +2,18 @@
 import itertools
 from typing import Any
 
+from clients.test_reservations_database import READER, reader_of
+from dns.test_dns_failures import keeper_of
 from dns.test_dns_kerberos import troubles_of, wait_for_trouble
 from lab import PATIENCE, until
 from lab.cases import case
 from lab.claims import expect, settled
+from lab.control import ask_unix
 from lab.dns.devices import Device, device
 from lab.dns.kerberos import KerberosLab, SambaRealm, wait_for_names
 from lab.dns.servers import DOMAIN, all_zones_of
 from lab.dns.site import DnsLab, entries_of, forward, log_lines, pointer, wait_for_zones
+from lab.frontend import Frontend
 
 
 def reserve(settings: dict[str, Any], one: Device, name: str, subnet_index: int = 0) -> None:
@@ -58,6 +62,29 @@ def test_the_names_come_and_go_with_their_reservations_and_spare_static_records(
             del settings[f"Dhcp{family}"][f"subnet{family}"][0]["reservations"]
         lab.reload(settings)
         wait_for_zones(server, static, without_dhcid)
+
+
+@case()
+def test_a_keeper_that_cannot_read_the_hosts_database_says_so_and_hands_over() -> None:
+    with KerberosLab("postgres") as lab:
+        server, stored = lab.start_realm().server, device(4, 4, "camera")
+
+        def serve(hosts: list[dict[str, Any]]) -> Frontend:
+            settings = lab.secure_settings()
+            settings["Dhcp4"].update({"ddns-publish-reservations": True, "hosts-databases": hosts})
+            return lab.serve(settings)
+
+        cut_off = serve(reader_of(lab.database))
+        expect(keeper_of(lab, 4) is cut_off, "the only frontend is not the keeper")
+        lab.database.sql(f"REVOKE SELECT ON leasehold.reservation FROM {READER}")
+        healthy = serve([lab.database.configuration()])
+        reservation = {"subnet-id": 1, "hw-address": stored.hwaddr.hex(":"), "ip-address": stored.address, "hostname": "camera"}
+        ask_unix(lab.socket_of(2), "reservation-add", arguments={"reservation": reservation})
+        until(lambda: "cannot read the reservations" in troubles_of(lab, cut_off, asked=2), PATIENCE, "the trouble")
+        wait_for_zones(server, entries_of(stored))
+        expect(keeper_of(lab, 4) is healthy, "the keeper has kept its duty")
+        lab.database.sql(f"GRANT SELECT ON leasehold.reservation TO {READER}")
+        wait_for_trouble(lab, cut_off)
 
 
 @case("samba", "bind", suite="soak")
