@@ -40,17 +40,44 @@ std::uint16_t write_identity(const Lease& lease, Writer& out) {
     return has_duid ? kFromDuid : kFromClientId;
 }
 
-}  // namespace
-
-Bytes dhcid_of(const Lease& lease) {
-    Writer input, rdata;
-    rdata.u16(write_identity(lease, input));
-    if (!write_domain_name(lease.hostname, input)) return {};
+Bytes dhcid_over(std::uint16_t type, ByteView input) {
     std::array<std::uint8_t, SHA256_DIGEST_LENGTH> digest{};
-    SHA256(input.view().data(), input.size(), digest.data());
+    SHA256(input.data(), input.size(), digest.data());
+    Writer rdata;
+    rdata.u16(type);
     rdata.u8(kSha256);
     rdata.bytes(digest);
     return rdata.take();
+}
+
+bool has_reserved_key(const DnsRecord& record, ReservedProof proof) {
+    return record.id.key == record_key(record.name, dhcid_of_reserved(record.name, proof));
+}
+
+}  // namespace
+
+Bytes dhcid_of(const Lease& lease) {
+    Writer input;
+    const std::uint16_t type = write_identity(lease, input);
+    return write_domain_name(lease.hostname, input) ? dhcid_over(type, input.view()) : Bytes();
+}
+
+Bytes dhcid_of_reserved(std::string_view name, ReservedProof proof) {
+    Writer input;
+    // An invalid name is never sent, but its row must still count as a reservation's.
+    if (!write_domain_name(name, input)) input.bytes(as_bytes(name));
+    // A client's input ends with the name, and so with a zero.
+    input.bytes(as_bytes(proof == ReservedProof::Dhcid ? "reserved" : "marked"));
+    return dhcid_over(kFromDuid, input.view());
+}
+
+bool is_reserved(const DnsRecord& record) {
+    return has_reserved_key(record, ReservedProof::Dhcid) || is_marked(record);
+}
+
+bool is_marked(const DnsRecord& record) {
+    return record.mode == ConflictMode::NoCheckWithoutDhcid &&
+           has_reserved_key(record, ReservedProof::Marker);
 }
 
 std::optional<DhcpdGuard> interim_guard_of(const Lease& lease) {

@@ -31,8 +31,24 @@ void DnsKeeper::configure(std::shared_ptr<const Config> config,
                           std::shared_ptr<const DnsSettings> zones) {
     config_ = std::move(config);
     zones_ = std::move(zones);
-    needs_review_ = true;
+    needs_review_ = reserved_is_stale_ = true;
     duty_.reset_patience();
+}
+
+void DnsKeeper::follow_reservations(std::shared_ptr<const StoredReservations> stored,
+                                    MonotonicTime read_from) {
+    if (read_from < duty_since_) stored = nullptr;
+    reserved_is_stale_ = reserved_is_stale_ || stored != stored_;
+    stored_ = std::move(stored);
+}
+
+void DnsKeeper::update_reserved_names() {
+    if (!std::exchange(reserved_is_stale_, false)) return;
+    const ReservedNames before =
+        std::exchange(reserved_, reserved_names_of(*config_, stored_.get()));
+    follower_->plan_soon(changed_addresses(before, reserved_));
+    // The follower has passed over the records that might have been reserved.
+    needs_review_ = needs_review_ || (reserved_.is_complete && !before.is_complete);
 }
 
 MonotonicTime DnsKeeper::due() const {
@@ -95,17 +111,18 @@ Result<void> DnsKeeper::work(const Stores& stores) {
     if (clock_() >= duty_.due() || !stores.is_quiet(clock_())) follow_epoch(stores);
     if (auto reported = report_unnoted(records); !reported) return reported;
     if (auto kept = keep_duty(*stores.duties); !kept) return kept;
-    const bool may_check = working_ && !needs_review_ && follower_->has_caught_up();
+    const bool may_check =
+        working_ && !needs_review_ && reserved_.is_complete && follower_->has_caught_up();
     if (auto watched = failover_.tick(stores, may_check, clock_()); !watched || !working_) {
         return watched;
     }
-    if (should_step_down()) {
-        events_(DnsEvent::SteppedDown,
-                "no DNS server takes this frontend's updates, so it lets another frontend try");
+    if (const std::string reason = reason_to_step_down(); !reason.empty()) {
+        events_(DnsEvent::SteppedDown, reason + ", so it lets another frontend try");
         resign(stores);
         paused_until_ = clock_() + kPauseAfterSteppingDown;
         return {};
     }
+    update_reserved_names();
     const MonotonicTime now = clock_();
     const KeeperContext context{stores,
                                 records,
@@ -113,7 +130,8 @@ Result<void> DnsKeeper::work(const Stores& stores) {
                                 *config_,
                                 zones_.get(),
                                 now,
-                                renewed_at_ + (now - renewed_locally_)};
+                                renewed_at_ + (now - renewed_locally_),
+                                reserved_};
     if (std::exchange(needs_review_, false)) {
         follower_->review(context.database_now);
         publisher_.review();
@@ -154,7 +172,11 @@ Result<void> DnsKeeper::keep_duty(DutyStore& store) {
     renewed_at_ = renewal->now;
     renewed_locally_ = clock_();
     // If no other frontend has had the duty in between, the follower's position is still right.
-    if (!follower_) follower_.emplace(renewal->now);
+    if (!follower_) {
+        follower_.emplace(renewal->now);
+        duty_since_ = clock_();
+        follow_reservations(nullptr, {});
+    }
     if (!std::exchange(working_, true)) {
         events_(DnsEvent::DutyTaken, "this frontend now sends the DNS updates of the cluster");
     }
@@ -188,11 +210,17 @@ Result<void> DnsKeeper::report_unnoted(DnsStore& store) {
     return {};
 }
 
-bool DnsKeeper::should_step_down() {
+std::string DnsKeeper::reason_to_step_down() {
+    if (lack_.empty()) offers_.reset();
+    if (!lack_.empty() && clock_() >= next_offer_) {
+        next_offer_ = clock_() + offers_.next();
+        return "this frontend lacks " + std::string(lack_);
+    }
     // Successes in other zones do not count, or one dead zone would move the duty twice a minute.
     if (publisher_.take_recovery()) duty_.reset_patience();
     const auto since = publisher_.failing_since();
-    return since && duty_.loses_patience(clock_() - *since);
+    const bool gives_up = since && duty_.loses_patience(clock_() - *since);
+    return gives_up ? "no DNS server takes this frontend's updates" : "";
 }
 
 void DnsKeeper::resign(const Stores& stores) {

@@ -45,7 +45,9 @@ void give_up_forward(DnsRecord& record, DnsState state, const DnsSettings* zones
 /// The name that the job could not get may have dhcpd's guard for this very client, although no
 /// import has said so: dhcpd's fixed hosts are in no lease file.
 bool may_have_met_guard(const DnsJob& job) {
-    return job.outcome == DnsJob::Outcome::Conflict && !job.dhcpd.guard;
+    const auto& tried = job.dhcpd.guard;
+    return job.outcome == DnsJob::Outcome::Conflict && job.forward &&
+           (!tried || tried->kind == DhcpdGuard::Kind::Dhcid);
 }
 
 /// dhcpd's PTR has no DHCID, so it looks static. Removing the address has proved that it is not.
@@ -74,6 +76,7 @@ void DnsPublisher::enqueue(const DnsRecord& record, bool urgent) {
 
 void DnsPublisher::review() {
     health_.retry_all();
+    jobs_.forget_refusals();
     missed_ = true;
 }
 
@@ -99,6 +102,7 @@ Result<void> DnsPublisher::tick(const KeeperContext& context, bool may_have_dhcp
     const std::vector<DnsJob> finished = jobs_.take_finished();
     for (const DnsJob& job : finished) {
         if (job.may_have_changed_dns()) sent_.add(job, context.now);
+        if (on_outcome_) on_outcome_(job);
     }
     auto done = turn(finished, context, may_have_dhcpd_names);
     if (!done) {
@@ -224,7 +228,13 @@ void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const Keeper
     if (!job.error.empty() || !other_failed) record.error = head_of(job.error, kDnsErrorMax);
     const std::string text = text_of(record, job.forward);
     if (job.outcome == DnsJob::Outcome::Failed) return;
-    if (may_have_met_guard(job) && set.guess_guard(record)) return;
+    if (may_have_met_guard(job) && set.guess_guard(record, job.dhcpd.guard.has_value())) return;
+    if (job.outcome == DnsJob::Outcome::Conflict && !job.forward) {
+        record.reverse = DnsState::Conflict;
+        record.error =
+            "the address has a static PTR record, which stays: delete it to get this one";
+        return events_(DnsEvent::Conflict, text + ": " + record.error);
+    }
     if (job.outcome == DnsJob::Outcome::Conflict) return note_conflict(record, set, context);
     if (job.outcome == DnsJob::Outcome::Alias) return note_alias(job, record, set, context);
     if (job.outcome == DnsJob::Outcome::Refused) {
@@ -262,7 +272,7 @@ void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const Keeper
 /// its second lease borrows the DHCID of the first.
 void DnsPublisher::note_conflict(DnsRecord& record, WorkingSet& set, const KeeperContext& context) {
     const bool has_borrowed = record.id.key != record_key(record.name, record.dhcid);
-    const DnsRecord* partner = set.lender_for(record);
+    const DnsRecord* partner = is_marked(record) ? nullptr : set.lender_for(record);
     if (partner != nullptr && (!has_borrowed || is_published(partner->forward))) {
         record.dhcid = partner->dhcid;
         return;
@@ -272,6 +282,11 @@ void DnsPublisher::note_conflict(DnsRecord& record, WorkingSet& set, const Keepe
     record.error =
         "the name belongs to another client or to a static record: give the client another name, "
         "or delete the record and resend. For a dual-stack host, use check-exists-with-dhcid";
+    if (is_reserved(record)) {
+        record.error =
+            "the name belongs to a client or to a static record: rename the reservation, or delete "
+            "the record and run dns-repair with apply";
+    }
     events_(DnsEvent::Conflict, text_of(record, true) + ": " + record.error);
 }
 
@@ -377,7 +392,7 @@ bool DnsPublisher::prepare_request(DnsJob& job, const KeeperContext& context) {
 
 bool DnsPublisher::may_send(const DnsJob& job, WorkingSet& set, const KeeperContext& context) {
     if (health_.is_open(job.zone, context.now)) {
-        if (jobs_.room(job.zone) > 0) return true;
+        if (jobs_.room(job.zone) > 0 && !jobs_.awaits_key(job.zone)) return true;
         enqueue(job.record, true);
         return false;
     }

@@ -43,6 +43,8 @@ void Deliverer::configure(DurableSubscriber subscriber, Receiver& receiver) {
 }
 
 void Deliverer::start_afresh() {
+    // resign() comes here too, when the receiver may be gone.
+    receiver_should_forget_ = true;
     queue_ = SendQueue(subscriber_.settings->batch_max);
     read_due_ = send_due_ = {};
     backoff_.reset();
@@ -98,6 +100,7 @@ Result<void> Deliverer::keep_duty(DutyStore& store) {
     const bool was_held = duty_.is_held();
     const auto renewal = duty_.keep(store, clock_());
     if (!renewal) return tl::unexpected(renewal.error());
+    database_clock_ = ClockOffset::between(renewal->now, clock_());
     if (duty_.is_held() != was_held) {
         say(duty_.is_held() ? DeliveryNote::DutyTaken : DeliveryNote::DutyLost,
             duty_.is_held()
@@ -139,6 +142,8 @@ Result<void> Deliverer::read(EventStore& store) {
 
 void Deliverer::send(const SendQueue::Attempt& attempt) {
     const MonotonicTime begun = clock_();
+    if (std::exchange(receiver_should_forget_, false)) receiver_->forget();
+    receiver_->follow_clock(database_clock_);
     const Delivery delivery = receiver_->deliver(attempt.events);
     SendQueue::Settled settled = queue_.settle(attempt, delivery, begun, clock_());
     delivered_ = std::move(settled.delivered);

@@ -13,6 +13,7 @@ constexpr unsigned kSuspectsInARowMax = 8;
 constexpr Duration kProofLasts = seconds(2), kConvictionLasts = seconds(5);
 /// Batches grow only while they are this quick, so that a slow receiver stays within its timeout.
 constexpr Duration kQuickBatch = seconds(2);
+constexpr Duration kPendingPause = milliseconds(500);
 
 /// 1, 2, 4, 8, 16 and then 32 s.
 Duration pause_after_tries(unsigned tries) { return seconds(1L << std::min(tries - 1, 5U)); }
@@ -53,7 +54,8 @@ std::optional<SendQueue::Attempt> SendQueue::next_retry(MonotonicTime now) const
         std::ranges::min_element(suspects_, {}, [](const auto& entry) { return entry.second.due; });
     if (first == suspects_.end() || first->second.due > now) return std::nullopt;
     const Suspect& suspect = first->second;
-    const bool is_proven = proofs_ > suspect.proofs_seen && now < proven_at_ + kProofLasts;
+    const bool is_proven = suspect.is_last_try_pending ||
+                           (proofs_ > suspect.proofs_seen && now < proven_at_ + kProofLasts);
     const bool has_had_its_tries = suspect.tries + 1 >= kTriesMax;
     if (has_had_its_tries && !is_proven && witness_ && is_jammed()) {
         return Attempt{Purpose::Proof, {*witness_}};
@@ -119,10 +121,13 @@ void SendQueue::accept(const Attempt& attempt, std::size_t count, MonotonicTime 
     }
 }
 
-void SendQueue::note_rejection(const Ip& address, std::uint64_t id, MonotonicTime now) {
+void SendQueue::note_rejection(const Ip& address, std::uint64_t id, const Delivery& delivery,
+                               MonotonicTime now) {
     Suspect& suspect = suspects_[address];
     suspect.id = id;
-    suspect.due = now + pause_after_tries(++suspect.tries);
+    ++(delivery.may_be_outage ? suspect.silences : suspect.tries);
+    suspect.due = now + pause_after_tries(suspect.tries + suspect.silences);
+    suspect.is_last_try_pending = false;
     suspect.proofs_seen = proofs_;
 }
 
@@ -160,8 +165,17 @@ SendQueue::Settled SendQueue::settle(const Attempt& attempt, const Delivery& del
         if (now - begun < kQuickBatch) batch_size_ = std::min(2 * batch_size_, batch_max_);
         return settled;
     }
-    settled.failed = true;
     const Ip& address = attempt.events[taken].lease.address;
+    if (delivery.kind == Delivery::Kind::Pending) {
+        settled.should_pause = attempt.purpose == Purpose::Proof;
+        if (settled.should_pause) return settled;
+        Suspect& suspect = suspects_[address];
+        suspect.id = attempt.ids[taken];
+        suspect.due = now + kPendingPause;
+        suspect.is_last_try_pending = attempt.purpose == Purpose::LastTry;
+        return settled;
+    }
+    settled.failed = true;
     if (delivery.kind != Delivery::Kind::Rejected) {
         // The batch may have been too large for the receiver's timeout.
         batch_size_ = (left + 1) / 2;
@@ -171,12 +185,12 @@ SendQueue::Settled SendQueue::settle(const Attempt& attempt, const Delivery& del
     if (attempt.purpose == Purpose::Proof) {
         witness_.reset();
         suspects_in_a_row_ = kSuspectsInARowMax;
-    } else if (attempt.purpose == Purpose::LastTry) {
+    } else if (attempt.purpose == Purpose::LastTry && !delivery.may_be_outage) {
         settled.dropped = drop_suspect(address, now);
-    } else if (attempt.purpose == Purpose::Retry) {
-        note_rejection(address, attempt.ids.front(), now);
+    } else if (attempt.purpose != Purpose::Batch) {
+        note_rejection(address, attempt.ids.front(), delivery, now);
     } else if (left == 1 || delivery.is_exact) {
-        note_rejection(address, attempt.ids[taken], now);
+        note_rejection(address, attempt.ids[taken], delivery, now);
         ++suspects_in_a_row_;
         searched_ = 0;
         batch_size_ = 1;

@@ -91,9 +91,12 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, MakeStores maker
                             "housekeeping", log_, ReconnectSlot(cluster_.reconnects(), [] {})),
           maker_(SessionPurpose::commands()), served_contexts(), *lease_counts_,
           [this] { give_up_database(); }, log_),
+      gss_keys_({log, counters},
+                [this] { return cluster_.health().has_member_without(TroublePart::Kerberos); }),
       hooks_(
           setup_.name, [this](std::vector<Datagram> done) { dispatch(std::move(done)); }, log,
           counters),
+      radius_([this](std::vector<Datagram> done) { dispatch(std::move(done)); }, log, counters),
       workers_(worker_context(), workers_of(*configs.process), configs.process->lane_size),
       pinger_([this](std::vector<Datagram> done) { dispatch(std::move(done)); }, counters),
       queries_(
@@ -112,15 +115,19 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, MakeStores maker
     }
     control_ = &commands_->hand_over(
         {.configs = [this] { return families_.configs(); },
-         .actions = {
-             .reload = [this] { return reload(); },
-             .use = use,
-             .status = [this](FrontendStatus& status) { report(status); },
-             .interfaces = [this](bool look_again) { return interfaces(look_again); },
-             .clear_hook_cache = [this](Family of) { return hooks_.broker(of).clear_cache(); },
-             .revisions = [this] { return setup_.revisions; }},
+         .actions = {.reload = [this] { return reload(); },
+                     .use = use,
+                     .status = [this](FrontendStatus& status) { report(status); },
+                     .interfaces = [this](bool look_again) { return interfaces(look_again); },
+                     .clear_hook_cache =
+                         [this](Family of) {
+                             return hooks_.broker(of).clear_cache() +
+                                    radius_.broker(of).clear_cache();
+                         },
+                     .revisions = [this] { return setup_.revisions; }},
          .stores = {maker_(SessionPurpose::commands()), maker_(SessionPurpose::queries()),
-                    maker_(SessionPurpose::commands()), maker_(SessionPurpose::search())}});
+                    maker_(SessionPurpose::commands()), maker_(SessionPurpose::search()),
+                    &gss_keys_}});
     add_services();
 }
 
@@ -144,18 +151,23 @@ void Frontend::add_services() {
         devices_->sightings().note(request, grants);
     });
     services_.add(queries_);
+    services_.add(gss_keys_);
     services_.add_running(*control_);
     services_.add(std::make_unique<EventsService>(
-        EventsSetup{setup_.name, maker_, log_,
+        EventsSetup{setup_.name, maker_, log_, counters_,
                     [this](Family family) { return families_.of(family).config.current(); }}));
     services_.add(*devices_);
     housekeeping_.on_reports_tick([this] { return devices_->tick(); });
     services_.add(housekeeping_);
     services_.add_running(cluster_);
-    services_.add(std::make_unique<DnsService>(KeeperSetup{setup_.name, maker_, log_, counters_}));
+    services_.add(std::make_unique<DnsService>(KeeperSetup{
+        setup_.name, maker_, log_, counters_, &gss_keys_, &cluster_.traces(),
+        &housekeeping_.stored_reservations(),
+        [this] { return cluster_.health().has_member_without(TroublePart::HostsDatabase); }}));
     services_.add(workers_);
     services_.add(pinger_);
     services_.add(hooks_);
+    services_.add(radius_);
     services_.add([this](const Configs& wanted, const Configs& in_use) {
         return Switch{[this, wanted] { announce_identifiers(wanted); },
                       [this, in_use] { announce_identifiers(in_use); }};
@@ -198,8 +210,8 @@ WorkerContext Frontend::worker_context() {
             .unanswered = [this](const Unanswered& client) { cluster_.note(client); },
             .make_hosts = std::bind_front(&HostDatabasesMaker::make, &hosts_),
             .wait_for_ping = std::bind_front(&Pinger::wait, &pinger_),
-            .hook4 = &hooks_.broker(Family::V4),
-            .hook6 = &hooks_.broker(Family::V6),
+            .authorities4 = {&hooks_.broker(Family::V4), &radius_.broker(Family::V4)},
+            .authorities6 = {&hooks_.broker(Family::V6), &radius_.broker(Family::V6)},
             .relayed = [this](const RelayedMessage& relayed,
                               MonotonicTime arrived) { cluster_.note(relayed, arrived); }};
 }
@@ -421,9 +433,11 @@ ExitCode Frontend::leave(const Signals& signals) {
     const auto code =
         gave_up_ ? ExitCode::Failed : static_cast<ExitCode>(control_->stop_asked().value_or(0));
     if (!stopped) {
-        // A thread still waits for the database. No client has heard of its uncommitted writes
-        // (promise P2), so the process can end without it.
-        log_.warn(LogTopic::Server, "DHCP4_SHUTDOWN", "ended while the database did not answer");
+        // A thread still waits for the database or a KDC. No client has heard of its uncommitted
+        // writes (promise P2), so the process can end without it.
+        log_.warn(LogTopic::Server, "DHCP4_SHUTDOWN",
+                  gss_keys_.is_blocked() ? "ended while a GSS-TSIG key was being negotiated"
+                                         : "ended while the database did not answer");
         log_.settle();
         _exit(static_cast<int>(code));
     }

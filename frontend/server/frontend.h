@@ -15,10 +15,12 @@
 #include "server/cluster/own_health.h"
 #include "server/database/host_databases.h"
 #include "server/database/housekeeping_service.h"
+#include "server/dns/gss_keys.h"
 #include "server/hooks/hook_service.h"
 #include "server/packets/observer_packets.h"
 #include "server/packets/worker.h"
 #include "server/queries/lease_queries.h"
+#include "server/radius/radius_service.h"
 #include "server/revisions/revision_service.h"
 #include "server/runtime/service_manager.h"
 #include "server/runtime/signals.h"
@@ -130,7 +132,9 @@ class Frontend {
     std::shared_ptr<SharedValue<LeaseCounts>> lease_counts_;
     std::unique_ptr<DeviceService> devices_;
     HousekeepingService housekeeping_;
+    GssKeys gss_keys_;
     HookService hooks_;
+    RadiusService radius_;
     WorkerGroup workers_;
     Pinger pinger_;
     LeaseQueries queries_;

@@ -96,8 +96,13 @@ TEST_F(Delivering, SendsNothingFromItsQueueAfterAnotherFrontendHasTakenOver) {
     add(id, 2, 2, 7);
     run_for(seconds(12), second);
     second.resign(store);
+    receiver.calls_when_forgetting = 0;
     run_for(seconds(12), first);
     EXPECT_EQ(receiver.got, (Numbers{1, 2}));
+    EXPECT_EQ(receiver.calls_when_forgetting, 0U) << "only a delivery uses the receiver";
+    add(id, 3, 3);
+    run_for(seconds(12), first);
+    EXPECT_EQ(receiver.calls_when_forgetting + 1, receiver.calls);
 }
 
 TEST_F(Delivering, NeedsNoDutyForDeliveryEverywhere) {
@@ -151,6 +156,56 @@ TEST_F(Delivering, StepsDownForAFrontendThatReachesTheReceiver) {
     add(id, 1, 1);
     run_for(seconds(45), first, other);
     EXPECT_EQ(reached.got, Numbers{1});
+}
+
+TEST_F(Delivering, NeverDropsAPendingEventAndHoldsUpOnlyItsAddress) {
+    receiver.is_pending = [](const LeaseEvent& event) { return event.write_id == 2; };
+    add(id, 1, 3);
+    add(id, 4, 4, 2);
+    for (const std::uint64_t number : numbers_from(5, 100)) {
+        add(id, number, number);
+        run_for(seconds(1), first);
+    }
+    EXPECT_EQ(backlog(id), 2U);
+    EXPECT_LT(receiver.calls, 400U);
+    EXPECT_EQ(first.tally().failures, 0U);
+    receiver.is_pending = [](const LeaseEvent&) { return false; };
+    receiver.got.clear();
+    run_for(seconds(1), first);
+    EXPECT_EQ(receiver.got, (Numbers{2, 4}));
+}
+
+TEST_F(Delivering, CountsNoRejectionThatMayBeAnOutage) {
+    receiver.rejects = [](const LeaseEvent& event) { return event.write_id == 1; };
+    receiver.rejects_by_silence = true;
+    for (const std::uint64_t number : numbers_from(1, 200)) {
+        add(id, number, number);
+        run_for(seconds(1), first);
+    }
+    EXPECT_EQ(backlog(id), 1U);
+    EXPECT_LT(receiver.calls, 220U);
+
+    receiver.rejects_by_silence = false;
+    for (const std::uint64_t number : numbers_from(201, 240)) {
+        add(id, number, number);
+        run_for(seconds(1), first);
+    }
+    EXPECT_EQ(dropped(), 0U) << "the end of an outage may look like one certain rejection";
+}
+
+TEST_F(Delivering, DropsARejectedEventAlthoughItsLastTryOutlastsTheProof) {
+    const auto is_first = [](const LeaseEvent& event) { return event.write_id == 1; };
+    const auto is_none = [](const LeaseEvent&) { return false; };
+    receiver.rejects = is_first;
+    add(id, 1, 1);
+    run_for(seconds(20), first);
+    receiver.rejects = is_none;
+    receiver.is_pending = is_first;
+    add(id, 2, 2);
+    run_for(seconds(40), first);
+    receiver.rejects = is_first;
+    run_for(seconds(1), first);
+    EXPECT_EQ(dropped(), 1U);
 }
 
 TEST_F(Delivering, DropsAnAlwaysRejectedEventAndHoldsUpOnlyItsAddress) {

@@ -35,21 +35,29 @@ inline Numbers numbers_from(std::uint64_t first, std::uint64_t last) {
 
 /// Takes a batch as a whole or not at all, like a webhook.
 struct FakeReceiver : Receiver {
-    bool is_away = false;
+    bool is_away = false, rejects_by_silence = false;
     std::function<bool(const LeaseEvent&)> rejects = [](const LeaseEvent&) { return false; };
+    std::function<bool(const LeaseEvent&)> is_pending = [](const LeaseEvent&) { return false; };
     std::function<void()> while_called = [] {};
     Duration retry_after;
     Numbers got;
-    unsigned calls = 0;
+    unsigned calls = 0, calls_when_forgetting = 0;
 
+    void forget() override { calls_when_forgetting = calls; }
     Delivery deliver(std::span<const LeaseEvent> events) override {
         ++calls;
         while_called();
         if (is_away) return {Delivery::Kind::Away, 0, "away", false, retry_after};
         for (const LeaseEvent& event : events) {
-            if (rejects(event)) return {Delivery::Kind::Rejected, 0, "rejected"};
+            if (!rejects(event)) continue;
+            return {.kind = Delivery::Kind::Rejected,
+                    .error = "rejected",
+                    .may_be_outage = rejects_by_silence};
         }
-        for (const LeaseEvent& event : events) got.push_back(event.write_id);
+        for (std::size_t taken = 0; taken < events.size(); ++taken) {
+            if (is_pending(events[taken])) return {Delivery::Kind::Pending, taken};
+            got.push_back(events[taken].write_id);
+        }
         return {Delivery::Kind::Done, events.size()};
     }
 };

@@ -40,6 +40,12 @@ constexpr CountedMetric kCounters[] = {
     {"leasehold_hook_failures_total", {"hook-failure-*"}},
     {"leasehold_hook_stale_verdicts_total", {"hook-stale-verdicts"}},
     {"leasehold_hook_restarts_total", {"hook-restarts"}},
+    {"leasehold_radius_access_answers_total", {"radius-access-*"}},
+    {"leasehold_radius_cache_hits_total", {"radius-cache-hits"}},
+    {"leasehold_radius_failures_total", {"radius-failure-*"}},
+    {"leasehold_radius_stale_verdicts_total", {"radius-stale-verdicts"}},
+    {"leasehold_radius_answers_ignored_total", {"radius-ignored-*"}},
+    {"leasehold_radius_accounting_records_total", {"radius-accounting-records"}},
     {"leasehold_gossip_received_total", {"gossip-received"}},
     {"leasehold_gossip_sent_total", {"gossip-sent"}},
     {"leasehold_gossip_errors_total", {"gossip-*"}},
@@ -49,6 +55,9 @@ constexpr CountedMetric kCounters[] = {
     {"leasehold_dns_refused_total", {"dns-refused"}},
     {"leasehold_dns_no_zone_total", {"dns-no-zone"}},
     {"leasehold_dns_server_failures_total", {"dns-server-failures"}},
+    {"leasehold_dns_answers_ignored_total", {"dns-answers-ignored"}},
+    {"leasehold_dns_gss_keys_total", {"dns-gss-keys"}},
+    {"leasehold_dns_gss_failures_total", {"dns-gss-failures"}},
     {"leasehold_database_errors_total", {"*-failed"}},
 };
 
@@ -61,6 +70,7 @@ constexpr MeasuredMetric kHistograms[] = {
     // tidy: table
     {{"leasehold_answer_duration_seconds", {"*-sent"}}, 1e6},
     {{"leasehold_hook_answer_duration_seconds", {"hook-answers"}}, 1e6},
+    {{"leasehold_radius_answer_duration_seconds", {"radius-answers"}}, 1e6},
     {{"leasehold_batch_messages", {"batches"}}, 1},
     {{"leasehold_database_call_duration_seconds",
       {"database-reads", "database-writes", "reservation-reads"}},
@@ -173,6 +183,11 @@ void add_dns(Exposition& page, const FrontendStatus& status, const Configs& conf
     add("leasehold_dns_keeper", [](const DnsBacklog& backlog) { return !backlog.keeper.empty(); });
     page.begin("leasehold_dns_database_failing");
     page.add({}, status.dns_errors.empty() ? 0 : 1);
+    page.begin("leasehold_dns_gss_key_valid_seconds");
+    for (const GssKeyStatus& key : status.gss_keys) {
+        const std::int64_t left = key.valid_for.us / seconds(1).us;
+        page.add({{"server", key.id}}, static_cast<double>(left));
+    }
 }
 
 /// A frontend without config-control shows zeros.

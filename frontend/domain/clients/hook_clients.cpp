@@ -5,7 +5,7 @@
 
 #include "domain/clients/classify.h"
 #include "domain/clients/network.h"
-#include "domain/hooks/hook_settings.h"
+#include "domain/hooks/radius_settings.h"
 #include "domain/hooks/verdict.h"
 
 namespace leasehold {
@@ -21,6 +21,12 @@ bool may_leave_by_verdict(const Request& request, const std::string& name) {
     return found != nullptr && found->test && !found->test->classes().empty();
 }
 
+/// Hosts use both addresses of a point-to-point link (RFC 3021 §2.1, RFC 6164 §6).
+bool is_unusable_end(const Prefix& subnet, const Ip& address) {
+    const IpRange all{subnet.first(), subnet.last()};
+    return all.size() > 2 && (address == all.first || (address.is_v4() && address == all.last));
+}
+
 std::string misplacement_of(const Request& request, const Prefix& reserved, bool is_address) {
     const std::string text = is_address ? reserved.address.text() : reserved.text();
     const auto overlaps = [&](const Pool& pool) {
@@ -30,6 +36,10 @@ std::string misplacement_of(const Request& request, const Prefix& reserved, bool
     for (const std::uint32_t id : ids_of_network(*request.subnet, *request.config)) {
         const Subnet& subnet = *request.config->subnet(id);
         is_on_link = is_on_link || subnet.prefix.contains(reserved.address);
+        if (is_address && is_unusable_end(subnet.prefix, reserved.address)) {
+            return text + " is the first or last address of subnet " + subnet.text() +
+                   ", which clients cannot use: reserve another";
+        }
         if (std::ranges::any_of(is_address ? subnet.pools : subnet.pd_pools, overlaps)) {
             return text + " is in a pool of subnet " + subnet.text() +
                    ", so another client may get it first: reserve outside the pools";
@@ -42,8 +52,25 @@ std::string misplacement_of(const Request& request, const Prefix& reserved, bool
 
 }  // namespace
 
-bool is_for_hook(const Request& request, const std::optional<Event>& silence) {
-    if (!admits(request.config->hook->classes, request.classes)) return false;
+bool has_yet_to_ask(const Request& request, Authority authority) {
+    const Config& config = *request.config;
+    const bool is_configured =
+        authority == Authority::Hook ? config.hook != nullptr : config.radius != nullptr;
+    const Verdict* verdict = request.verdict.get();
+    return is_configured && (verdict == nullptr || (!verdict->drop && !verdict->is_of(authority)));
+}
+
+const FailureRules& failure_rules_of(const Config& config, Authority authority) {
+    return authority == Authority::Hook ? config.hook->failures : config.radius->access.failures;
+}
+
+bool is_up_to(Authority authority, const Request& request, const Subnet* link,
+              const std::optional<Event>& silence) {
+    const Config& config = *request.config;
+    const bool is_responsible = authority == Authority::Hook
+                                    ? admits(config.hook->classes, request.classes)
+                                    : link != nullptr && config.radius->decides_in(link->id);
+    if (!is_responsible) return false;
     if (!silence) return true;
     if (silence->kind != EventKind::Dropped) return silence->kind != EventKind::Malformed;
     const std::string name = is_in(request.classes, "DROP") ? "DROP" : "REJECT";

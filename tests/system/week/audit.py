@@ -10,11 +10,13 @@ import re
 import time
 
 from lab.dns.records import Record, address_type, reverse_name
+from lab.dns.servers import DOMAIN
 from lab.frontend import Frontend
 from lab.programs import LEASEHOLD
 from week import conditions
 from week.crowd import Crowd
 from week.ledger import Belief, Condition, Ledger
+from week.sessions import Sessions
 from week.site import BRIEF_SUBNET, LINE_LIMIT, Site
 
 ASSIGNED, RELEASED = 0, 3
@@ -153,6 +155,7 @@ class Audit:
     def __init__(self, site: Site, ledger: Ledger, crowd: Crowd) -> None:
         self.site, self.ledger, self.crowd = site, ledger, crowd
         self.subscriber, self.clients_names = Subscriber(ledger), Names(ledger)
+        self.sessions = Sessions(site)
         self.deleted: set[tuple[str, int]] = set()  # leases that a command has deleted, with their clients
         self.added: set[str] = set()  # by commands, outside the pools
         self.added_before_loss: set[str] = set()
@@ -172,7 +175,8 @@ class Audit:
         self.clients_names.compare(sent, assigned)
         self.subscriber.read(self.site.webhook.log)
         return {*self.of_table(assigned), *self.of_zones(assigned), *self.of_events(assigned), *self.of_subnets(),
-                *self.of_reservations(), *self.of_devices(assigned)}
+                *self.of_reservations(), *self.of_devices(assigned),
+                *self.sessions.differences(assigned, self.subscriber.read_all_at)}
 
     def check_row(self, lease: str, belief: Belief, row: Row | None) -> None:
         # MariaDB's views show whole seconds.
@@ -210,12 +214,27 @@ class Audit:
                 records = {(row.name, address_type(lease), lease), (reverse_name(lease), "PTR", row.name)}
                 allowed |= records
                 wanted.update(dict.fromkeys(records if row.ends > time.time() else (), lease))
+        for address, name in self.reserved_names().items() if self.site.is_upgraded else ():
+            records = {(name, address_type(address), address), (reverse_name(address), "PTR", name)}
+            allowed |= records
+            wanted.update(dict.fromkeys(records, address))
         zones = self.site.dns.records()
         found = {(one.name, one.type, one.data) for one in zones if one.type != "DHCID"}
         return [*((wanted[record], f"P9: the zones lack {record}") for record in wanted.keys() - found),
                 *((address_of(record), f"P9: no lease explains {record}") for record in found - allowed
                   if not self.is_excused_orphan(record)),
                 *self.of_dhcids(zones, {record[0]: wanted[record] for record in wanted.keys() & found})]
+
+    def reserved_names(self) -> dict[str, str]:
+        """By address, as the first frontend that answers has them. of_subnets() checks that all serve the same."""
+        names = {}
+        for family in (4, 6):
+            answers = (self.site.ask(one, "reservation-get-all", {"subnet-id": BRIEF_SUBNET}, family, seconds=2)
+                       for one in self.site.frontends)
+            hosts = next(filter(None, answers), {}).get("arguments", {}).get("hosts", [])
+            names.update({host.get("ip-address") or host["ip-addresses"][0]: f"{host['hostname']}.{DOMAIN}"
+                          for host in hosts if host.get("hostname")})
+        return names
 
     def of_dhcids(self, zones: set[Record], leases: dict[str, str]) -> list[Difference]:
         """`leases` are by name. A DHCID that is left behind keeps other clients from its name (RFC 4703 §5.5)."""

@@ -119,9 +119,27 @@ function DnsTile({ cluster }: { cluster: Cluster }) {
   if (backlogs.length === 0 || lacksDatabase(cluster))
     [value, remark] = ["–", "unknown at the moment"];
   if (!isOn) [value, remark] = ["Off", "no names are sent to DNS"];
+  const servers = cluster["gss-tsig"] ?? [];
+  const keys = servers.filter((one) => one["valid-for"] > 0).length;
   return (
     <Tile label="DNS backlog" value={value}>
       {remark}
+      {servers.length > 0 && `; GSS-TSIG keys for ${keys} of ${counted(servers.length, "server")}`}
+    </Tile>
+  );
+}
+
+function RadiusTile({ cluster }: { cluster: Cluster }) {
+  const families = Object.values(cluster.radius ?? {});
+  if (families.length === 0) return null;
+  const access = families.flatMap((one) => one.access ?? []);
+  const accounting = families.flatMap((one) => one.accounting ?? []);
+  const backlog = accounting.reduce((sum, one) => sum + one.backlog, 0);
+  let value = access.some((one) => one.error) ? "Fails" : "Decides";
+  if (access.length === 0) value = "Accounts";
+  return (
+    <Tile label="RADIUS" value={value}>
+      {accounting.length > 0 ? `${counted(backlog, "record")} waiting` : "accounting is off"}
     </Tile>
   );
 }
@@ -150,6 +168,7 @@ function Tiles({ cluster, pools }: { cluster: Cluster; pools?: PoolList }) {
           `; ${counted(cluster.failover.restored, "lease")} restored after its last failover`}
       </Tile>
       <DnsTile cluster={cluster} />
+      <RadiusTile cluster={cluster} />
     </dl>
   );
 }
