@@ -106,6 +106,9 @@ void KeeperThread::run() {
             const MonotonicTime read_from = setup_.stored_reservations->read_from;
             keeper.follow_reservations(setup_.stored_reservations->rows.current(), read_from);
         }
+        if (keeper.holds_duty() && monotonic_now() >= std::min(keeper.due(), backlog_due)) {
+            for (const DnsReply& reply : sender.suspend()) keeper.take(reply);
+        }
         keeper.tick(stores);
         trace.flush(*stores.dns);
         note_troubles(keeper);
@@ -115,6 +118,7 @@ void KeeperThread::run() {
             backlog_due = monotonic_now() + kBacklogPeriod;
         }
         events.tick(monotonic_now());
+        if (keeper.holds_duty()) sender.resume();
         sender.wait(thread_.waker().descriptor(), std::min(keeper.due(), backlog_due));
         // Nothing may be retransmitted after the duty has ended. The next tick cancels the rest.
         if (!keeper.holds_duty()) continue;

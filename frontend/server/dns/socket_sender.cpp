@@ -1,12 +1,15 @@
 #include "server/dns/socket_sender.h"
 
 #include <algorithm>
+#include <iterator>
 
 namespace leasehold {
 namespace {
 
 /// An update without an answer gives up its turn after this, so that a silent zone stops no other.
 constexpr Duration kKeyTurnMax = milliseconds(500);
+/// How long after its start suspend() waits for an update.
+constexpr Duration kSuspensionPatience = milliseconds(100);
 
 }  // namespace
 
@@ -39,17 +42,18 @@ void SocketDnsSender::start_waiting() {
 void SocketDnsSender::advance(GssLane& lane) {
     if (lane.running_id) {
         const bool is_running = std::ranges::count(running_, *lane.running_id, &Running::id) > 0;
-        if (is_running && clock_() < lane.turn_ends) return;
+        if (is_running && clock_() < lane.started_at + kKeyTurnMax) return;
         lane.running_id.reset();
         lane.turn.reset();
     }
+    if (is_suspended_) return lane.turn.reset();
     if (lane.waiting.empty()) return;
     const Waiting& next = lane.waiting.front();
     if (!lane.turn) lane.turn = keys_->queue_for(*next.server.gss, turn_waker_);
     if (!lane.turn->has_come()) return;
     start(next);
     lane.running_id = next.id;
-    lane.turn_ends = clock_() + kKeyTurnMax;
+    lane.started_at = clock_();
     lane.waiting.pop_front();
 }
 
@@ -70,7 +74,7 @@ void SocketDnsSender::cancel_all() {
 void SocketDnsSender::wait(int waker, MonotonicTime deadline) const {
     std::vector<pollfd> descriptors{{waker, POLLIN, 0}, {turn_waker_.descriptor(), POLLIN, 0}};
     for (const auto& [id, lane] : lanes_) {
-        if (lane.running_id) deadline = std::min(deadline, lane.turn_ends);
+        if (lane.running_id) deadline = std::min(deadline, lane.started_at + kKeyTurnMax);
     }
     const auto await = [&](const auto& part) {
         part.add_awaited(descriptors);
@@ -79,6 +83,24 @@ void SocketDnsSender::wait(int waker, MonotonicTime deadline) const {
     for (const Running& each : running_) await(each.exchange);
     for (const KeaDdnsChannel& each : channels_) await(each);
     poll_until(descriptors, deadline);
+}
+
+std::vector<DnsReply> SocketDnsSender::suspend() {
+    is_suspended_ = true;
+    std::vector<DnsReply> replies;
+    for (auto& [id, lane] : lanes_) advance(lane);
+    for (auto& [id, lane] : lanes_) {
+        const MonotonicTime end = lane.started_at + kSuspensionPatience;
+        while (lane.running_id && clock_() < end) {
+            wait(-1, end);
+            std::ranges::move(collect(), std::back_inserter(replies));
+        }
+    }
+    return replies;
+}
+
+void SocketDnsSender::resume() {
+    if (std::exchange(is_suspended_, false)) start_waiting();
 }
 
 std::vector<DnsReply> SocketDnsSender::collect() {

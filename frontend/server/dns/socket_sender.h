@@ -37,6 +37,11 @@ class SocketDnsSender final : public DnsSender {
     void wait(int waker, MonotonicTime deadline) const;
     /// Reads answers and retransmits requests. Returns the replies that are ready.
     std::vector<DnsReply> collect();
+    /// Call it before the thread blocks, so that others can use the GSS-TSIG keys meanwhile. It
+    /// waits briefly for the updates that have a turn, and returns as collect() does. No further
+    /// update takes a turn until resume().
+    std::vector<DnsReply> suspend();
+    void resume();
     /// Returns and resets the sum of DnsExchange::ignored() over the exchanges that have ended.
     std::uint64_t take_ignored() { return std::exchange(ignored_, 0); }
 
@@ -58,7 +63,7 @@ class SocketDnsSender final : public DnsSender {
         std::deque<Waiting> waiting;
         std::unique_ptr<KeyTurn> turn;
         std::optional<std::uint64_t> running_id;  ///< of the update that has the turn
-        MonotonicTime turn_ends;
+        MonotonicTime started_at;                 ///< of that update
     };
     void start(const Waiting& update);
     void start_waiting();
@@ -67,6 +72,7 @@ class SocketDnsSender final : public DnsSender {
     const std::function<MonotonicTime()> clock_;
     const GssKeys* keys_;
     std::uint64_t ignored_ = 0;
+    bool is_suspended_ = false;
     std::deque<Waiting> waiting_;
     std::list<Running> running_;
     Waker turn_waker_;

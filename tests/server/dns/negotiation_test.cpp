@@ -228,6 +228,26 @@ TEST_F(GssTsig, TheSendersOfBothFamiliesTakeTurnsWithAKey) {
     EXPECT_TRUE(fake.has_datagram());
 }
 
+TEST_F(GssTsig, ASuspendedSenderLeavesTheKeyToTheOther) {
+    reload();
+    ASSERT_TRUE(has_key());
+    fake.server.gss = std::make_shared<const GssServer>(gss);
+    fake.server.key = some_key();
+    const auto clock = [] { return MonotonicTime{1}; };
+    SocketDnsSender first(clock, &keys), second(clock, &keys);
+    first.send(1, some_update(), fake.server, seconds(60));
+    first.send(2, some_update(), fake.server, seconds(60));
+    fake.reply(fake.signed_answer(fake.receive()));
+    EXPECT_EQ(first.suspend().size(), 1U);
+    EXPECT_FALSE(fake.has_datagram());
+
+    second.send(3, some_update(), fake.server, seconds(60));
+    fake.reply(fake.signed_answer(fake.receive()));
+    EXPECT_EQ(second.suspend().size(), 1U);
+    first.resume();
+    EXPECT_TRUE(fake.has_datagram());
+}
+
 TEST_F(GssTsig, ServersShareTheRefusalOfTheirAccountUntilAReload) {
     LoginGate gate;
     unsigned logins = 0;

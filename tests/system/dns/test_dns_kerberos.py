@@ -173,6 +173,20 @@ def test_bind_survives_bursts_of_updates_with_new_keys(seconds: float = 120) -> 
         print(f"{rounds} rounds of 60 new names")
 
 
+@case()
+def test_a_keeper_that_waits_for_a_slow_database_does_not_hold_up_the_other() -> None:
+    with KerberosLab("postgres") as lab:
+        realm = lab.start_realm()
+        lab.serve(lab.secure_settings())
+        lab.database.sql("""SET search_path TO leasehold;
+            CREATE FUNCTION slow() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN PERFORM pg_sleep(0.2); RETURN NULL; END';
+            CREATE TRIGGER slow BEFORE INSERT ON dns_record EXECUTE FUNCTION slow()""")
+        begun = time.monotonic()
+        lab.devices().lease(*(device(family, number, f"pc{family}-{number}") for number in range(1, 201) for family in (4, 6)))
+        wait_for_zones(realm.server, wanted_by_leases(lab))
+        print(f"400 names in {time.monotonic() - begun:.1f} s")
+
+
 @case("bind", soak=("samba",))
 def test_a_restarted_server_gets_a_new_key_at_once(kind: str) -> None:
     with KerberosLab("sqlite") as lab:
@@ -234,7 +248,7 @@ def test_the_log_names_each_mistake_and_its_remedy() -> None:
             lab.reload(lab.secure_settings())
             wait_for_trouble(lab, frontend)
         frontend.stop()
-        with_a_clock(frontend, "FAKETIME=+1h", f"KRB5_CONFIG={realm.configuration}").launch()
+        with_a_clock(frontend, "FAKETIME=+30m", f"KRB5_CONFIG={realm.configuration}").launch()
         frontend.process.wait_for("LEASEHOLD_DNS_GSS_FAILED .*clock.*NTP")
 
 
