@@ -83,6 +83,10 @@ bool never_takes_record(const DnsServer& server, DnsCode code) {
     return code == DnsCode::NotImp && server.gss;
 }
 
+bool is_move(const DnsJob& job, UpdateStep step) {
+    return step == UpdateStep::ReplaceMarked && job.displaced;
+}
+
 bool is_below_apex(const DnsJob& job) {
     return job.owner.substr(job.owner.find('.') + 1) == job.zone.name;
 }
@@ -138,7 +142,9 @@ void DnsJobs::send(std::uint64_t id, Running& running) {
     }
     job.route = route_to(*running.server);
     DnsUpdate update{job.zone.name};
-    if (running.probe == Probe::None) {
+    if (running.probe == Probe::None && is_move(job, running.step)) {
+        update = marked_move(record, *job.displaced, job.zone.name);
+    } else if (running.probe == Probe::None) {
         update = update_for(running.step, record, job.dhcpd, job.zone.name, job.owner);
     } else if (running.probe == Probe::Neighbour) {
         update = neighbour_probe(record, job.forward, job.zone.name, job.owner);
@@ -225,6 +231,10 @@ void DnsJobs::advance(std::uint64_t id, Running& running, DnsCode code, Monotoni
     if (code == DnsCode::NoError && confirms_change(running.step)) running.job.is_confirmed = true;
     if (result.kind == Kind::Next && ++running.exchanges < kExchangesMax) {
         running.step = result.next;
+        return send(id, running);
+    }
+    if (result.kind == Kind::Conflict && is_move(job, running.step)) {
+        running.job.displaced.reset();  // an earlier try may have moved the name already
         return send(id, running);
     }
     if (result.kind == Kind::Alias) return finish(id, DnsJob::Outcome::Alias);

@@ -28,6 +28,8 @@ struct DnsJob {
     Duration timeout = {};
     std::optional<DhcpDdnsClient> through_kea = {};
     DhcpdName dhcpd = {};  ///< see first_step()
+    /// The address of another marked record that may have the name. Cleared if it does not.
+    std::optional<Ip> displaced = {};
 
     bool was_sent = false;
     bool is_confirmed = false;  ///< a server has added or removed the record

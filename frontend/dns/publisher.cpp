@@ -329,6 +329,7 @@ void DnsPublisher::start(const DnsRecord& record, WorkingSet& set, const KeeperC
         const bool ready = context.zones != nullptr ? prepare_update(job, set, context)
                                                     : prepare_request(job, context);
         if (!ready || !may_send(job, set, context)) continue;
+        if (job.adds && forward) job.displaced = set.marked_address_displaced_by(record);
         // This is committed before the update is sent, so it survives a crash in between.
         if (job.adds && forward) set.supersede_others(record);
         job.record = record;

@@ -139,9 +139,9 @@ void write_guarded_step(UpdateWriter& update, UpdateStep step, const DnsRecord& 
 }
 
 /// The marker has the record's name and address. Each type has its own, because a prerequisite can
-/// only match all TXT records of a name at once.
-DnsUpdate marked_update(UpdateStep step, const DnsRecord& record, const std::string& zone,
-                        const std::string& owner) {
+/// only match all TXT records of a name at once. `replaced` is what ReplaceMarked expects in DNS.
+DnsUpdate marked_update(UpdateStep step, const DnsRecord& record, const DnsRecord& replaced,
+                        const std::string& zone, const std::string& owner) {
     const bool forward = owner == record.name;
     const DnsType type = forward ? address_type_of(record) : DnsType::Ptr;
     const std::string_view suffix = !forward ? "ptr" : type == DnsType::A ? "a" : "aaaa";
@@ -157,7 +157,9 @@ DnsUpdate marked_update(UpdateStep step, const DnsRecord& record, const std::str
             update.require_none(type);
         } else {
             // The marker stays if somebody replaces the record by a static one.
-            update.require(type);
+            UpdateWriter before(replaced, zone, owner);
+            before.require(type);
+            update.include(before.take());
             marker.require_any(DnsType::Txt);
         }
         marker.replace(DnsType::Txt);
@@ -249,12 +251,17 @@ DnsUpdate update_for(UpdateStep step, const DnsRecord& record, const DhcpdName& 
         case UpdateStep::AddMarked:
         case UpdateStep::ReplaceMarked:
         case UpdateStep::RemoveMarked:
-            return marked_update(step, record, zone, owner);
+            return marked_update(step, record, record, zone, owner);
         default:
             write_guarded_step(update, step, record, *dhcpd.guard);
             break;
     }
     return update.take();
+}
+
+DnsUpdate marked_move(const DnsRecord& record, const Ip& displaced, const std::string& zone) {
+    return marked_update(UpdateStep::ReplaceMarked, record, {{displaced}, record.name}, zone,
+                         record.name);
 }
 
 DnsUpdate neighbour_probe(const DnsRecord& record, bool forward, const std::string& zone,

@@ -50,6 +50,8 @@ UpdateStep first_step(const DnsRecord& record, const DhcpdName& dhcpd, bool forw
 /// `owner` is the name that the update changes: the client's, or the reverse name of its address.
 DnsUpdate update_for(UpdateStep step, const DnsRecord& record, const DhcpdName& dhcpd,
                      const std::string& zone, const std::string& owner);
+/// ReplaceMarked for a name that has the address of another marked record instead.
+DnsUpdate marked_move(const DnsRecord& record, const Ip& displaced, const std::string& zone);
 /// An update that changes nothing: it removes the record from a name beside `owner` that no host
 /// has.
 DnsUpdate neighbour_probe(const DnsRecord& record, bool forward, const std::string& zone,

@@ -181,6 +181,17 @@ const DnsRecord* WorkingSet::lender_for(const DnsRecord& record) const {
     return nullptr;
 }
 
+std::optional<Ip> WorkingSet::marked_address_displaced_by(const DnsRecord& record) const {
+    if (!is_marked(record)) return std::nullopt;
+    auto others = namesakes(record, /*same_family=*/true);
+    std::erase_if(others, [](const DnsRecord* other) { return !is_marked(*other); });
+    // The holder is superseded before the first try, which may get no answer.
+    for (const DnsState state : {DnsState::Present, DnsState::Superseded}) {
+        if (const DnsRecord* holder = newest_in(others, state)) return holder->id.address;
+    }
+    return std::nullopt;
+}
+
 void WorkingSet::supersede_others(const DnsRecord& record) {
     for (const DnsRecord* other : namesakes(record, /*same_family=*/true)) {
         // A DNS server that has taken this address has dropped all others.

@@ -4,6 +4,7 @@
 // commit.
 
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -46,6 +47,8 @@ class WorkingSet {
     bool is_superseded(const DnsRecord& record) const;
     /// Another record of the same host that has or gets the name with another DHCID; or nullptr.
     const DnsRecord* lender_for(const DnsRecord& record) const;
+    /// For a marked record: the address of the marked namesake that had the name last, if any.
+    std::optional<Ip> marked_address_displaced_by(const DnsRecord& record) const;
 
     /// The record's address replaces those of its competitors in DNS, or is about to.
     void supersede_others(const DnsRecord& record);

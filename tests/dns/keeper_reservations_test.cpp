@@ -27,6 +27,11 @@ class KeeperReservations : public KeeperBed, public testing::Test {
         reload();
         run();
     }
+    void resend(const Ip& at) {
+        const DnsRecord request{{at}, ""};
+        EXPECT_TRUE(database.dns().request({&request, 1}));
+        run();
+    }
     void read_hosts_database(const StoredReservations& stored,
                              MonotonicTime read_from = MonotonicTime::never()) {
         for (Frontend& frontend : frontends) {
@@ -134,6 +139,23 @@ TEST_F(KeeperReservations, PointToTheLeasedOneOfTwoAddresses) {
     EXPECT_EQ(resolve(switch1), address(2001).text());
 }
 
+TEST_F(KeeperReservations, MoveAMarkedNameToTheLeasedOneOfTwoAddresses) {
+    rules.conflict_mode = ConflictMode::NoCheckWithoutDhcid;
+    reserve(v4, 1, "switch1");
+    reserve(address(2001), 2, "switch1");
+    for (const auto& [at, client] : {std::pair(address(2001), 2), std::pair(v4, 1)}) {
+        const Lease lease = give(at, static_cast<std::uint8_t>(client), switch1);
+        run();
+        EXPECT_EQ(resolve(switch1), at.text());
+        resend(at);
+        EXPECT_EQ(row(at).forward, DnsState::Present);
+        end(lease);
+        run();
+    }
+    unreserve_all();
+    EXPECT_TRUE(is_clean());
+}
+
 TEST_F(KeeperReservations, SpareAStaticPointerWhenALeasedHostIsRenamed) {
     server.put(reverse_name(v4), DnsType::Ptr, pointer_data("static.example.org"));
     reserve(v4, 1, "switch1");
@@ -196,20 +218,15 @@ TEST_F(KeeperReservations, NeedNoDhcidInTheModeWithoutOne) {
 TEST_F(KeeperReservations, SpareAStaticRecordThatHasReplacedTheirsBesideTheMarker) {
     rules.conflict_mode = ConflictMode::NoCheckWithoutDhcid;
     reserve(v4, 1, "switch1");
-    const auto resend = [&] {
-        const DnsRecord request{{v4}, ""};
-        EXPECT_TRUE(database.dns().request({&request, 1}));
-        run();
-    };
-    resend();
+    resend(v4);
     EXPECT_EQ(row(v4).forward, DnsState::Present);
     server.names.erase(reverse_name(v4));
     server.put(reverse_name(v4), DnsType::Ptr, pointer_data("static.example.org"));
-    resend();
+    resend(v4);
     EXPECT_EQ(pointer(v4), "static.example.org");
     server.names.erase(switch1);
     server.put(switch1, DnsType::A, to_bytes(address(7).bytes()));
-    resend();
+    resend(v4);
     EXPECT_EQ(resolve(switch1), address(7).text());
 }
 
