@@ -14,7 +14,7 @@ struct SharedReservations {
     SharedValue<StoredReservations> rows;  ///< replaced only if they have changed
     /// When the last complete read began. It is set after `rows`, so load it before them.
     std::atomic<MonotonicTime> read_from = MonotonicTime{};
-    SharedValue<std::string> error;  ///< of the last read; nullptr if that has succeeded
+    SharedValue<std::string> error;  ///< nullptr once a later read has got past it
 };
 
 }  // namespace leasehold

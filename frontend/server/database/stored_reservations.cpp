@@ -47,7 +47,6 @@ Duration StoredReservationReader::tick(MonotonicTime now) {
             out_.rows.publish(std::make_shared<const StoredReservations>(std::move(read_)));
         }
         out_.read_from = *begun_;
-        out_.error.publish(nullptr);
         return start_again(now);
     }
     const auto config = served_[source_ % served_.size()].config.current();
@@ -58,8 +57,14 @@ Duration StoredReservationReader::tick(MonotonicTime now) {
     }
     if (!page) {
         out_.error.publish(std::make_shared<const std::string>(page.error().message));
+        failed_at_ = {source_, from_};
         // The time until a read fails says nothing about the size of the table.
         return std::min(start_again(now), kStoredPauseMin);
+    }
+    // The rest of a large table may take minutes, in which the error would be out of date.
+    if (page->hosts.empty() ? source_ >= failed_at_.first
+                            : std::pair(source_, from_) >= failed_at_) {
+        out_.error.publish(nullptr);
     }
     for (const HostRows& rows : page->hosts) add_stored(rows, *config, read_);
     from_ = page->next;

@@ -4,6 +4,7 @@
 // delay.
 
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "domain/settings/database_settings.h"
@@ -33,6 +34,7 @@ class StoredReservationReader {
     StoredReservations read_;
     std::size_t source_ = 0;  ///< counts through the families of each table
     std::uint64_t from_ = 0;  ///< as in HostTable::page()
+    std::pair<std::size_t, std::uint64_t> failed_at_;  ///< source_ and from_ of the last error
     std::optional<MonotonicTime> begun_;
 };
 
