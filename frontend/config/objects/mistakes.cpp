@@ -7,6 +7,7 @@
 #include "base/text.h"
 #include "config/objects/names.h"
 #include "config/readers.h"
+#include "domain/clients/subnet_ends.h"
 #include "domain/config.h"
 
 namespace leasehold {
@@ -142,12 +143,10 @@ class MistakeFinder {
             warn(key_of(host), address.text() + " is the " + role + " of " + subnet->text() +
                                    ". Reserve another address" + unless);
         };
-        const IpRange all{subnet->prefix.first(), subnet->prefix.last()};
-        // Hosts use both addresses of a point-to-point link (RFC 3021 §2.1, RFC 6164 §6).
-        const bool has_special_ends = all.size() > 2;
-        if (has_special_ends && address == all.first) {
+        const bool is_end = is_unusable_end(subnet->prefix, address);
+        if (is_end && address == subnet->prefix.first()) {
             warn_of(address.is_v4() ? "network address" : "routers' anycast address");
-        } else if (has_special_ends && address.is_v4() && address == all.last) {
+        } else if (is_end) {
             warn_of("broadcast address");
         } else if (routers_of(*subnet).contains(address)) {
             warn_of("router", ", unless this device is the router");

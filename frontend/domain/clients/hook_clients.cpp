@@ -5,6 +5,7 @@
 
 #include "domain/clients/classify.h"
 #include "domain/clients/network.h"
+#include "domain/clients/subnet_ends.h"
 #include "domain/hooks/radius_settings.h"
 #include "domain/hooks/verdict.h"
 
@@ -19,12 +20,6 @@ bool may_leave_by_verdict(const Request& request, const std::string& name) {
     }
     const ClientClass* found = request.config->client_class(name);
     return found != nullptr && found->test && !found->test->classes().empty();
-}
-
-/// Hosts use both addresses of a point-to-point link (RFC 3021 §2.1, RFC 6164 §6).
-bool is_unusable_end(const Prefix& subnet, const Ip& address) {
-    const IpRange all{subnet.first(), subnet.last()};
-    return all.size() > 2 && (address == all.first || (address.is_v4() && address == all.last));
 }
 
 std::string misplacement_of(const Request& request, const Prefix& reserved, bool is_address) {
