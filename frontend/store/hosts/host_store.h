@@ -15,7 +15,7 @@ namespace leasehold {
 class HostStore {
   public:
     virtual ~HostStore() = default;
-    /// One query to each database for the whole batch, of at most kBatchMax questions; one answer
+    /// Asks each database many questions at a time, and takes any number. Returns one answer
     /// for each question, as HostQuestion says. Its addresses are, of prefixes, the first ones.
     virtual Result<std::vector<std::vector<Reservation>>> look_up(
         Family family, std::span<const HostQuestion> questions) = 0;

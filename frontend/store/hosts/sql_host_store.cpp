@@ -2,15 +2,16 @@
 
 #include <algorithm>
 
-#include "base/check.h"
 #include "domain/clients/hosts.h"
 #include "store/cells.h"
 #include "store/hosts/host_row.h"
 #include "store/hosts/host_statements.h"
-#include "store/lease_store.h"
 
 namespace leasehold {
 namespace {
+
+/// Bounds the statement's parameters, and the work of matching each row with each question.
+constexpr std::size_t kHostQuestionsAtOnce = 64;
 
 /// The parameters of kReservations for a whole batch, with the texts that they look at.
 class Asked {
@@ -92,15 +93,25 @@ SqlHostStore::SqlHostStore(SessionHandle session, HostsConfig config, TellRow te
 
 Result<std::vector<std::vector<Reservation>>> SqlHostStore::look_up(
     Family family, std::span<const HostQuestion> questions) {
-    check(questions.size() <= kBatchMax, "more questions than kBatchMax");
     std::vector<std::vector<Reservation>> found(questions.size());
+    for (std::size_t first = 0; first < questions.size(); first += kHostQuestionsAtOnce) {
+        const std::size_t count = std::min(kHostQuestionsAtOnce, questions.size() - first);
+        const auto read =
+            read_hosts(family, questions.subspan(first, count), std::span(found).subspan(first));
+        if (!read) return tl::unexpected(read.error());
+    }
+    return found;
+}
+
+Result<void> SqlHostStore::read_hosts(Family family, std::span<const HostQuestion> questions,
+                                      std::span<std::vector<Reservation>> found) {
     const Asked asked(questions);
-    if (asked.nothing()) return found;
+    if (asked.nothing()) return {};
     const bool is_v4 = family == Family::V4;
     auto answer = database_.run(is_v4 ? statements::kReservations : statements::kReservations6,
                                 asked.arguments());
     if (!answer) return tl::unexpected(answer.error());
-    if (answer->rows.empty()) return found;
+    if (answer->rows.empty()) return {};
     if (!is_v4) sort_hosts6(answer->rows);
     const std::shared_ptr<const Config> config = config_(family);
     for (const Row& row : answer->rows) {
@@ -119,7 +130,7 @@ Result<std::vector<std::vector<Reservation>>> SqlHostStore::look_up(
             if (answers(questions[i], host->reservation)) add(host->reservation, found[i]);
         }
     }
-    return found;
+    return {};
 }
 
 }  // namespace leasehold

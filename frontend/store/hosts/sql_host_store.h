@@ -27,6 +27,10 @@ class SqlHostStore final : public HostStore {
         Family family, std::span<const HostQuestion> questions) override;
 
   private:
+    /// Adds the answers of one statement to `found`.
+    Result<void> read_hosts(Family family, std::span<const HostQuestion> questions,
+                            std::span<std::vector<Reservation>> found);
+
     Database database_;
     HostsConfig config_;
     TellRow tell_;

@@ -103,6 +103,20 @@ TEST_P(HostContract, SaysAllForWhomASharedAddressIsKept) {
     EXPECT_EQ(found({{}, {1}, {address(1)}}).size(), 2U);
 }
 
+// A DHCPv6 message has a question for each of its associations.
+TEST_P(HostContract, AnswersMoreQuestionsThanABatchHasMessages) {
+    constexpr unsigned kLast = kQuestionsMax - 1;
+    std::vector<HostQuestion> questions;
+    questions.reserve(kQuestionsMax);
+    for (unsigned n = 0; n <= kLast; ++n) questions.push_back({{}, {1}, {address(n)}});
+    reserve(mac(1), 1, address(0).text());
+    reserve(mac(2), 1, address(kLast).text());
+    std::vector<Hosts> expected(kQuestionsMax);
+    expected.front() = {host(mac(1), 1, address(0))};
+    expected.back() = {host(mac(2), 1, address(kLast))};
+    EXPECT_EQ(look_up(questions), expected);
+}
+
 TEST_P(HostContract, AnswersEachQuestionOfABatchWithItsOwn) {
     std::vector<HostQuestion> questions;
     for (unsigned n = 0; n < kBatchMax; ++n) {
