@@ -42,7 +42,9 @@ def test_the_names_come_and_go_with_their_reservations_and_spare_static_records(
         frontend = lab.serve(settings)
         configured = entries_of(*switches) | {forward(pointed.name, pointed.address)} | static
         wait_for_zones(server, configured, without_dhcid)
-        until(lambda: len(log_lines(frontend, "CONFLICT")) == 2, PATIENCE, "both static records to be reported")
+        # A new keeper may try a name twice, and then reports its conflict twice.
+        until(lambda: {line.partition(" IPv4: ")[2].split()[0] for line in log_lines(frontend, "CONFLICT")}
+              == {named.name, pointed.address}, PATIENCE, "both static records to be reported")
         status, = lab.command("dns-status", {"ip-address": switches[0].address})["names"]
         expect(status["reserved"] and status["in-dns"] and "reason" not in status, f"{status}")
 
