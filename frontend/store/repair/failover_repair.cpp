@@ -17,7 +17,7 @@ constexpr Duration kBeatPeriod = milliseconds(900);
 constexpr unsigned kLedgerRoundsMax = 20;
 /// One admit() repeats at most so many batches, which keeps it well within a call's deadline.
 constexpr unsigned kRepeatBatchesMax = 8;
-/// A new session looks for so many of the latest writes: the last batch of each of several workers.
+/// A new session looks for this many of the latest writes, because a crash loses the latest first.
 constexpr std::int64_t kLastWrites = 256;
 
 /// Whether or not this frontend wins the race for the ledger, it reads the result next.
@@ -42,6 +42,15 @@ RestoreTerms terms_in(const Ledger& ledger, std::int64_t instance) {
     const bool is_awaited = owes && row->status == RepairStatus::Awaited;
     return {ledger.now, owes ? row->seen_at : ledger.state.noticed_at,
             ledger.state.barrier_ended || !is_awaited};
+}
+
+/// Two frontends may write one client's lease at once. The one that waited for the other's lock
+/// commits last, but with the earlier time.
+bool has_lost_race(const RowSwap& swap) {
+    const Lease& own = swap.after;
+    return swap.before && swap.before->owner == own.owner && swap.before->state == own.state &&
+           swap.before->valid_lifetime == own.valid_lifetime &&
+           written_at(own) - written_at(*swap.before) <= kSkewMargin;
 }
 
 }  // namespace
@@ -172,7 +181,7 @@ SessionResult<bool> FailoverRepair::misses_last_writes(RepairTables& tables, con
         const RestoreDecision decision = decide_restore(last.rows, stored, terms, last.exclusions);
         return std::ranges::any_of(decision.swaps, [&](const RowSwap& swap) {
             const bool is_older = !swap.before || written_at(*swap.before) < written_at(swap.after);
-            return is_older && swap.after.expires_at > ledger.now;
+            return is_older && swap.after.expires_at > ledger.now && !has_lost_race(swap);
         });
     });
 }

@@ -65,6 +65,18 @@ TEST_P(RepairContract, ANewSessionNoticesLostCommitsOnTheSameServerAndOtherwiseN
     EXPECT_EQ(row_at(address(1)), lease);
 }
 
+TEST_P(RepairContract, ANewSessionTakesASimultaneousWriteOfAnotherFrontendForNoLoss) {
+    Frontend one = start("one");
+    write(one, claim(1, address(1)));
+    // The other's statement began a second earlier, and waited for the lock.
+    bed_->sql(
+        "UPDATE lease SET write_id = 7, expires_at = expires_at - 1000000, "
+        "changed_at = changed_at - 1000000");
+    reconnect(one);
+    EXPECT_TRUE(one.store.all.failover->watch());
+    EXPECT_TRUE(notes_.empty());
+}
+
 TEST_P(RepairContract, ANewSessionNoticesALostLeaseEvenIfItsClientHasAnotherByNow) {
     const SubscriberId id = subscribe(Family::V4);
     Frontend one = start("one"), two = start("two");
