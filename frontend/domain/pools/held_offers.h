@@ -4,7 +4,6 @@
 // claims an address first has it. Not thread-safe; all times are the database's.
 
 #include <cstdint>
-#include <functional>
 #include <list>
 #include <optional>
 #include <unordered_map>
@@ -17,8 +16,16 @@ namespace leasehold {
 
 class HeldOffers {
   public:
+    struct Hold {
+        Ip address;
+        bool newcomer = false;
+        std::uint32_t number = 0;      ///< counts the holds, and wraps around
+        std::uint64_t owner_hash = 0;  ///< hash64() with HashSeed::Probe
+        DatabaseTime until;
+    };
+
     HeldOffers() = default;
-    /// No copies: holds_ points into order_.
+    /// No copies: the tables point into holds_.
     HeldOffers(HeldOffers&&) = default;
     HeldOffers& operator=(HeldOffers&&) = default;
 
@@ -35,30 +42,31 @@ class HeldOffers {
     /// And was that a newcomer?
     bool offered_to_newcomer(const Ip& address, const Bytes& owner, DatabaseTime now) const;
     bool held_for_other(const Ip& address, const Bytes& owner, DatabaseTime now) const;
-    /// The same for an owner's hash64() with HashSeed::Probe; 0: nobody's.
-    bool held_for_other(const Ip& address, std::uint64_t owner_hash, DatabaseTime now) const;
-    /// The address that is held longest of those that will do.
-    std::optional<Ip> oldest(const std::function<bool(const Ip&)>& will_do) const;
+    /// nullptr: the address is not held.
+    const Hold* hold_of(const Ip& address, DatabaseTime now) const;
+    /// The newest hold of the owner with this hash; nullptr: it has none.
+    const Hold* hold_for(std::uint64_t owner_hash, DatabaseTime now) const;
 
-    /// Offers outstanding at a time; further ones are not held.
-    static constexpr std::size_t kMax = 65536;
+    /// How many holds were made or extended after this one.
+    std::uint32_t age_of(const Hold& hold) const { return last_number_ - hold.number; }
+
+    /// Offers outstanding at a time, which take 150 MB. A further one displaces the oldest.
+    static constexpr std::size_t kMax = 1'000'000;
 
   private:
-    struct Hold {
-        std::uint64_t owner_hash = 0;
-        DatabaseTime until;
-        std::list<Ip>::iterator place;  ///< in order_
-        bool newcomer = false;
-    };
+    using Holds = std::list<Hold>;
 
     struct Hash {
-        std::size_t operator()(const Ip& address) const;
+        std::size_t operator()(const Ip& address) const noexcept;
     };
 
-    void drop(const Ip& address);
+    void forget_owner(Holds::iterator hold);
+    void drop(Holds::iterator hold);
 
-    std::unordered_map<Ip, Hold, Hash> holds_;
-    std::list<Ip> order_;  ///< oldest first
+    std::uint32_t last_number_ = 0;
+    Holds holds_;  ///< oldest first
+    std::unordered_map<Ip, Holds::iterator, Hash> by_address_;
+    std::unordered_map<std::uint64_t, Holds::iterator> by_owner_;
 };
 
 }  // namespace leasehold

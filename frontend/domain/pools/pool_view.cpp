@@ -87,6 +87,7 @@ bool PoolView::serve(std::span<const Subnet> subnets) {
     if (!numbers_.serve(subnets)) return false;
     taken_ = {};
     registered_ = {};
+    long_passed_ = {};
     // Misfits are kept by address, so those that still overlap a pool survive the renumbering.
     const MisfitLeases known = std::exchange(misfits_, {});
     if (const auto range = numbers_.range_of_leases(LeaseKind::Pd)) {
@@ -137,7 +138,12 @@ bool PoolView::is_unwanted_by(const ClientId& client, const Ip& address) const {
 }
 
 bool PoolView::skips(const Probing& probing, std::uint32_t number, const Ip& address) const {
-    if (held_offers_.held_for_other(address, probing.owner_hash, now_)) return true;
+    const HeldOffers::Hold* hold =
+        probing.skips_held ? held_offers_.hold_of(address, now_) : nullptr;
+    if (hold != nullptr && hold->owner_hash != probing.owner_hash) {
+        if (probing.is_long()) long_passed_.take(number, hold->until);
+        return true;
+    }
     if (!probing.skips_unwanted) return false;
     return registered_.contains(number, now_) ||
            (probing.decliner != 0 && unwanted_.contains(probing.decliner, address, now_));
@@ -185,6 +191,7 @@ void PoolView::mark_free(const Ip& address) {
     forget_misfit(address);
     numbers_.for_each_at(address, [&](std::uint32_t number) {
         taken_.free(number);
+        long_passed_.free(number);
         if (has_registered_) registered_.free(number);
     });
 }
@@ -208,9 +215,9 @@ void PoolView::search_pool(const Pool& pool, std::uint32_t first, std::uint64_t 
     // The bitmaps of reserved addresses are of IPv4.
     const bool is_v4 = pool.range.first.is_v4();
     for (std::uint64_t index = from; index < to && !probing.done();) {
-        const auto number = taken_.next_free(static_cast<std::uint32_t>(first + index),
-                                             static_cast<std::uint32_t>(first + (to - 1)),
-                                             is_v4 ? probing.reserved : kNone, now_);
+        const auto number = taken_.next_free(
+            static_cast<std::uint32_t>(first + index), static_cast<std::uint32_t>(first + (to - 1)),
+            is_v4 ? probing.reserved : kNone, now_, probing.is_long() ? &long_passed_ : nullptr);
         if (!number) return;
         const Ip address = is_v4 ? Ip::v4(*number) : pool.at(*number - first);
         const auto next = is_v4 ? std::nullopt : behind_obstacle({address, pool.length()}, probing);
@@ -269,18 +276,26 @@ std::vector<Ip> PoolView::probes(std::span<const Pool> pools, const Bytes& owner
         const ByteView identifier = ByteView(owner).subspan(kOwnerKeyHeader);
         probing.decliner = decliner_of({ClientId::Kind::Duid, to_bytes(identifier)});
     }
-    const Share share = first_searched(wish);
-    const std::uint64_t total = size_of(pools);
     // 2^64 divided by the golden ratio: later turns start far from the earlier ones, so that those
     // who lost one race do not meet in the next.
     const std::uint64_t start = probing.owner_hash + wish.turn * 0x9e3779b97f4a7c15ULL;
-    if (!risky_shares_.empty()) {
-        search_safe(pools, start, probing);
-        if (!probing.found.empty()) return std::move(probing.found);
+    if (!risky_shares_.empty()) search_safe(pools, start, probing);
+    if (probing.found.empty()) {
+        if (wish.in_order && wish.turn < kTurnsInOrder) {
+            if (auto lowest = search_in_order(pools, wish, start, probing))
+                return std::move(*lowest);
+        }
+        search_shares(pools, wish, start, probing);
+        try_sparse(pools, start, probing);
     }
-    if (wish.in_order && wish.turn < kTurnsInOrder) {
-        if (auto lowest = search_in_order(pools, wish, start, probing)) return std::move(*lowest);
-    }
+    if (probing.is_long()) put_own_hold_first(pools, probing);
+    return std::move(probing.found);
+}
+
+void PoolView::search_shares(std::span<const Pool> pools, const ProbeWish& wish,
+                             std::uint64_t start, Probing& probing) const {
+    const Share share = first_searched(wish);
+    const std::uint64_t total = size_of(pools);
     const auto search_around = [&](std::uint64_t from, std::uint64_t to) {
         if (from == to) return;
         const std::uint64_t middle = from + start % (to - from);
@@ -297,8 +312,20 @@ std::vector<Ip> PoolView::probes(std::span<const Pool> pools, const Bytes& owner
                           reserves ? other.end : other.reserve);
         }
     }
-    try_sparse(pools, start, probing);
-    return std::move(probing.found);
+}
+
+void PoolView::put_own_hold_first(std::span<const Pool> pools, Probing& probing) const {
+    const HeldOffers::Hold* hold = held_offers_.hold_for(probing.owner_hash, now_);
+    const auto position = hold != nullptr ? position_of(pools, hold->address) : std::nullopt;
+    if (!position) return;
+    Probing own = probing;
+    own.found.clear();
+    own.passed = 0;
+    search(pools, *position, *position + 1, own);
+    if (own.found.empty()) return;
+    std::erase(probing.found, hold->address);
+    probing.found.insert(probing.found.begin(), hold->address);
+    probing.found.resize(std::min(probing.found.size(), probing.count));
 }
 
 std::optional<std::vector<Ip>> PoolView::search_in_order(std::span<const Pool> pools,
@@ -342,7 +369,8 @@ void PoolView::try_sparse(std::span<const Pool> pools, std::uint64_t start,
             const auto unit =
                 random_unit(pool, hash64({bytes, sizeof seed}, HashSeed::Probe), probing);
             if (!unit) break;
-            if (held_offers_.held_for_other(*unit, probing.owner_hash, now_)) continue;
+            const HeldOffers::Hold* hold = held_offers_.hold_of(*unit, now_);
+            if (hold != nullptr && hold->owner_hash != probing.owner_hash) continue;
             if (std::ranges::find(found, *unit) == found.end()) found.push_back(*unit);
         }
     }
@@ -388,14 +416,18 @@ bool PoolView::contested(std::span<const Pool> pools, const Ip& address, Share s
 std::optional<Ip> PoolView::take_over_hold(std::span<const Pool> pools, const Bytes& owner,
                                            Duration length, const AddressSet& reserved,
                                            std::span<const ExcludedLink> links) {
-    const auto oldest = held_offers_.oldest([&](const Ip& address) {
-        const auto gives = [&](const Pool& pool) {
-            return pool.index_of(address) && counts(pool) &&
-                   !misfits_.next_unit_behind({address, pool.length()}, links);
-        };
-        return std::ranges::any_of(pools, gives) && !believed_taken(address) &&
-               !reserved.contains(address);
-    });
+    constexpr std::size_t kSampleSize = 256;
+    Probing sample{hash64(owner, HashSeed::Probe), kSampleSize, reserved, links};
+    sample.skips_held = false;
+    search_shares(pools, {}, sample.owner_hash, sample);
+    std::optional<Ip> oldest;
+    std::uint32_t age = 0;
+    for (const Ip& address : sample.found) {
+        const HeldOffers::Hold* hold = held_offers_.hold_of(address, now_);
+        if (hold == nullptr || held_offers_.age_of(*hold) < age) continue;
+        age = held_offers_.age_of(*hold);
+        oldest = address;
+    }
     if (oldest) held_offers_.hold(*oldest, owner, now_ + length);
     return oldest;
 }

@@ -121,8 +121,8 @@ class PoolView {
                    const AddressSet& reserved = {}) const;
 
     /// The last resort, when probes() finds nothing: the address of the pools that is held longest
-    /// and not believed taken is from now on held for `owner`, and so among its probes. nullopt:
-    /// there is none. Not one of `reserved`.
+    /// and not believed taken is from now on held for `owner`, and so among its probes. In large
+    /// pools it is the oldest of a sample. nullopt: there is none. Not one of `reserved`.
     std::optional<Ip> take_over_hold(std::span<const Pool> pools, const Bytes& owner,
                                      Duration length, const AddressSet& reserved = {},
                                      std::span<const ExcludedLink> links = {});
@@ -136,6 +136,8 @@ class PoolView {
     static constexpr Duration kSetbackMin = kSkewMargin;
 
   private:
+    static constexpr std::size_t kUnbounded = std::numeric_limits<std::size_t>::max();
+
     /// One search for free units, and what it has found so far.
     struct Probing {
         std::uint64_t owner_hash;
@@ -145,11 +147,14 @@ class PoolView {
         bool skips_unwanted = false;
         std::uint32_t decliner = 0;  ///< decliner_of() the client; 0: it has declined nothing
         std::vector<Ip> found = {};
+        bool skips_held = true;
         Share stripe = {};  ///< only every `parts`-th unit will do
         /// Free units that were held, unwanted or of another stripe, and how many may be.
-        std::size_t passed = 0, passed_max = std::numeric_limits<std::size_t>::max();
+        std::size_t passed = 0, passed_max = kUnbounded;
 
         bool done() const { return found.size() >= count || passed > passed_max; }
+        /// True once it is worth using and adding to long_passed_. A bounded search never does.
+        bool is_long() const { return passed >= 64 && passed_max == kUnbounded; }
     };
 
     bool skips(const Probing& probing, std::uint32_t number, const Ip& address) const;
@@ -164,6 +169,11 @@ class PoolView {
     /// Searches the positions [from, to) of the counted pools, laid end to end.
     void search(std::span<const Pool> pools, std::uint64_t from, std::uint64_t to,
                 Probing& probing) const;
+    /// Searches the counted pools share by share, as probes() describes.
+    void search_shares(std::span<const Pool> pools, const ProbeWish& wish, std::uint64_t start,
+                       Probing& probing) const;
+    /// A long search may have skipped the address that is held for its own client.
+    void put_own_hold_first(std::span<const Pool> pools, Probing& probing) const;
     /// Searches all counted pools but for the risky shares.
     void search_safe(std::span<const Pool> pools, std::uint64_t start, Probing& probing) const;
     /// Searches the units [from, to) of one pool, whose numbers begin with `first`.
@@ -186,6 +196,9 @@ class PoolView {
     unsigned setbacks_ = 0;
     std::optional<ClockOffset> offset_min_;  ///< of the database's clock, at least
     TakenAddresses taken_, registered_;
+    /// Held units that a long search has passed, so that the next passes them 64 at a time.
+    /// Otherwise each client of a large pool that is all offered would cost a look at every hold.
+    mutable TakenAddresses long_passed_;
     bool has_registered_ = false;
     MisfitLeases misfits_;
     HeldOffers held_offers_;

@@ -85,11 +85,12 @@ bool TakenAddresses::contains(std::uint32_t number, DatabaseTime now) const {
     return block != nullptr && block->is_taken(number % kBlockSize);
 }
 
-std::uint32_t TakenAddresses::next_free_in(const Block* block, const AddressSet::Words* reserved,
-                                           std::uint32_t index) {
+std::uint32_t TakenAddresses::next_free_in(const Block* block, const Block* also,
+                                           const AddressSet::Words* reserved, std::uint32_t index) {
     if (block != nullptr && block->taken_count == kBlockSize) return kBlockSize;
     while (index < kBlockSize) {
         const std::uint64_t used = (block != nullptr ? block->taken[index / 64] : 0) |
+                                   (also != nullptr ? also->taken[index / 64] : 0) |
                                    (reserved != nullptr ? (*reserved)[index / 64] : 0);
         const std::uint64_t free_bits = ~used & (~std::uint64_t{0} << (index % 64));
         if (free_bits != 0) {
@@ -101,16 +102,17 @@ std::uint32_t TakenAddresses::next_free_in(const Block* block, const AddressSet:
 }
 
 std::optional<std::uint32_t> TakenAddresses::next_free(std::uint32_t first, std::uint32_t last,
-                                                       const AddressSet& reserved,
-                                                       DatabaseTime now) const {
+                                                       const AddressSet& reserved, DatabaseTime now,
+                                                       const TakenAddresses* also) const {
     // 64 bits: the pool may end at 255.255.255.255.
     std::uint64_t number = first;
     while (number <= last) {
         const auto here = static_cast<std::uint32_t>(number);
         const Block* block = block_of(here, now);
         const AddressSet::Words* kept = reserved.block(here / kBlockSize);
-        if (block == nullptr && kept == nullptr) return here;
-        const std::uint32_t index = next_free_in(block, kept, here % kBlockSize);
+        const Block* other = also != nullptr ? also->block_of(here, now) : nullptr;
+        if (block == nullptr && other == nullptr && kept == nullptr) return here;
+        const std::uint32_t index = next_free_in(block, other, kept, here % kBlockSize);
         number = number / kBlockSize * kBlockSize + index;
         if (index < kBlockSize && number <= last) return static_cast<std::uint32_t>(number);
     }

@@ -19,9 +19,10 @@ class TakenAddresses {
     bool take(std::uint32_t number, DatabaseTime until);
     void free(std::uint32_t number);
     bool contains(std::uint32_t number, DatabaseTime now) const;
-    /// The first number in [first, last] neither taken nor reserved.
+    /// The first number in [first, last] neither taken nor reserved, nor in `also`.
     std::optional<std::uint32_t> next_free(std::uint32_t first, std::uint32_t last,
-                                           const AddressSet& reserved, DatabaseTime now) const;
+                                           const AddressSet& reserved, DatabaseTime now,
+                                           const TakenAddresses* also = nullptr) const;
 
     /// The address has a row that stands free, and was changed last at `changed_at`. Known for the
     /// next five to ten seconds.
@@ -55,8 +56,8 @@ class TakenAddresses {
     const Block* block_of(std::uint32_t number, DatabaseTime now) const;
     /// The first index of the block at or after `index` that is neither taken nor reserved;
     /// kBlockSize: none.
-    static std::uint32_t next_free_in(const Block* block, const AddressSet::Words* reserved,
-                                      std::uint32_t index);
+    static std::uint32_t next_free_in(const Block* block, const Block* also,
+                                      const AddressSet::Words* reserved, std::uint32_t index);
 
     std::unordered_map<std::uint32_t, std::unique_ptr<Block>> blocks_;
     ChangeTimes freed_lately_, freed_before_;

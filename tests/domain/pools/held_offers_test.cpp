@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/hash.h"
 #include "tests/domain/world.h"
 
 namespace leasehold {
@@ -47,17 +48,16 @@ TEST(HeldOffers, EndBeforeOlderOnesIfTheyAreShorter) {
     EXPECT_FALSE(offers.held_for_other(kTwo, kOther, kNow + seconds(20)));
 }
 
-TEST(HeldOffers, AreNoMoreThanTheirBound) {
+TEST(HeldOffers, DisplaceTheOldestBeyondTheirBound) {
     HeldOffers offers;
     const Ip first = ip("10.0.0.0");
     for (std::size_t i = 0; i < HeldOffers::kMax; ++i) {
         offers.hold(first.plus(i), kClient, kNow + seconds(10));
     }
     offers.hold(kOne, kClient, kNow + seconds(10));
-    EXPECT_FALSE(offers.held_for_other(kOne, kOther, kNow));
-    offers.expire(kNow + seconds(10));
-    offers.hold(kOne, kClient, kNow + seconds(20));
-    EXPECT_TRUE(offers.held_for_other(kOne, kOther, kNow + seconds(10)));
+    EXPECT_TRUE(offers.held_for_other(kOne, kOther, kNow));
+    EXPECT_FALSE(offers.held_for_other(first, kOther, kNow));
+    EXPECT_TRUE(offers.held_for_other(first.plus(1), kOther, kNow));
 }
 
 TEST(HeldOffers, EndWhenTheirClientLetsGo) {
@@ -70,16 +70,21 @@ TEST(HeldOffers, EndWhenTheirClientLetsGo) {
     EXPECT_FALSE(offers.held_for_other(kOne, kOther, kNow));
 }
 
-TEST(HeldOffers, AreFoundByTheirAge) {
+TEST(HeldOffers, AreFoundByTheirOwner) {
     HeldOffers offers;
-    const auto any = [](const Ip&) { return true; };
-    EXPECT_EQ(offers.oldest(any), std::nullopt);
+    const auto held_for = [&](const Bytes& owner) {
+        const HeldOffers::Hold* hold = offers.hold_for(hash64(owner, HashSeed::Probe), kNow);
+        return hold != nullptr ? hold->address : Ip();
+    };
     offers.hold(kOne, kClient, kNow + seconds(10));
-    offers.hold(kTwo, kClient, kNow + seconds(5));
-    EXPECT_EQ(offers.oldest(any), kOne);
-    EXPECT_EQ(offers.oldest([](const Ip& address) { return address != kOne; }), kTwo);
-    offers.hold(kOne, kClient, kNow + seconds(10));
-    EXPECT_EQ(offers.oldest(any), kTwo) << "offered anew, the other is the youngest";
+    offers.hold(kTwo, kClient, kNow + seconds(10));
+    offers.let_go(kOne, kClient, kNow);
+    EXPECT_EQ(held_for(kClient), kTwo);
+    offers.hold(kTwo, kOther, kNow + seconds(10));
+    EXPECT_EQ(held_for(kClient), Ip());
+    EXPECT_EQ(held_for(kOther), kTwo);
+    offers.expire(kNow + seconds(10));
+    EXPECT_EQ(held_for(kOther), Ip());
 }
 
 }  // namespace

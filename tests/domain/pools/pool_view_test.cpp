@@ -196,6 +196,14 @@ TEST(PoolView, TheOldestHoldIsTakenOverFirst) {
     }
 }
 
+TEST(PoolView, TakesOverTheOldestHoldEvenIfANewerOneEndsSooner) {
+    View view;
+    const auto pool = pools({range("192.0.2.10", "192.0.2.11")});
+    view.held_offers().hold(ip("192.0.2.11"), owner(1), kNow + seconds(75));
+    view.held_offers().hold(ip("192.0.2.10"), owner(2), kNow + seconds(10));
+    EXPECT_EQ(view.take_over_hold(pool, owner(3), seconds(10)), ip("192.0.2.11"));
+}
+
 TEST(PoolView, AHoldEndsWhenItsOwnerHasTheAddress) {
     View view;
     const Ip address = ip("192.0.2.11");
@@ -221,15 +229,29 @@ TEST(PoolView, NoHoldIsTakenOverThatLeadsNowhere) {
     EXPECT_TRUE(view.held_for_other(ip("192.0.2.9"), owner(2)));
 }
 
-TEST(PoolView, AHoldIsTakenOverEvenIfNoFurtherOneWouldBeKept) {
+// If each client looked at every hold, this would take hours.
+TEST(PoolView, OffersEachAddressOfALargePoolOnceAndThenTheOldestAgain) {
+    constexpr std::uint32_t kSize = 1U << 18;
     View view;
-    const Ip first = ip("10.0.0.0");
-    for (std::size_t i = 0; i < HeldOffers::kMax; ++i) {
-        view.hold(first.plus(i), owner(1));
+    const auto pool = pools({range("10.0.0.0", "10.3.255.255")});
+    const auto client = [](std::uint32_t number) { return to_bytes(Ip::v4(number).bytes()); };
+    std::vector<Ip> offered;
+    for (std::uint32_t n = 0; n < kSize; ++n) {
+        offered.push_back(view.probes(pool, client(n), {}).at(0));
+        ASSERT_FALSE(view.held_for_other(offered.back(), client(n)));
+        view.hold(offered.back(), client(n));
     }
-    const auto pool = pools({range("10.0.255.255", "10.0.255.255")});
-    EXPECT_EQ(view.take_over_hold(pool, owner(2), seconds(10)), ip("10.0.255.255"));
-    EXPECT_FALSE(view.held_for_other(ip("10.0.255.255"), owner(2)));
+    for (std::uint32_t n = kSize - 100; n < kSize; ++n) {
+        EXPECT_EQ(view.probes(pool, client(n), {}), std::vector{offered[n]}) << "asking again";
+    }
+    for (std::uint32_t n = kSize; n < kSize + 100; ++n) {
+        ASSERT_TRUE(view.probes(pool, client(n), {}).empty());
+        const auto taken_over = view.take_over_hold(pool, client(n), seconds(10));
+        ASSERT_TRUE(taken_over);
+        EXPECT_EQ(view.probes(pool, client(n), {}), std::vector{*taken_over});
+    }
+    view.observe(kNow + seconds(11));
+    EXPECT_FALSE(view.probes(pool, client(2 * kSize), {}).empty());
 }
 
 TEST(PoolView, FindsTheOneFreeAddressOfALargeFullPool) {
