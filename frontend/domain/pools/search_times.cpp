@@ -2,9 +2,11 @@
 
 namespace leasehold {
 
-bool SearchTimes::may_look_at_changes(DatabaseTime now) const {
-    constexpr Duration kEvery = milliseconds(10), kMemory = seconds(30);
-    return looked_in_vain_ + kEvery <= now && now <= changes_seen_ + kMemory;
+bool SearchTimes::may_look_at_changes(DatabaseTime now) {
+    constexpr Duration kEvery = milliseconds(10), kAgeMax = seconds(10);
+    if (now <= changes_seen_ + kAgeMax) return looked_in_vain_ + kEvery <= now;
+    missed_at_ = now;
+    return false;
 }
 
 bool SearchTimes::may_refresh(std::uint32_t subnet_id, DatabaseTime now, LeaseKind kind) {

@@ -15,9 +15,11 @@ namespace leasehold {
 
 class SearchTimes {
   public:
-    /// May the store be asked what has changed lately? Not for 10 ms after that was in vain, and
-    /// not if what is known is so old that the answer would be long.
-    bool may_look_at_changes(DatabaseTime now) const;
+    /// May a worker read the recent changes? Not for 10 ms after that was in vain. Nor if the known
+    /// changes are so old that the read would be long: then are_changes_missed() becomes true.
+    bool may_look_at_changes(DatabaseTime now);
+    /// True while a worker needs changes that the housekeeping has yet to read.
+    bool are_changes_missed() const { return changes_seen_ < missed_at_; }
     void looked_in_vain(DatabaseTime now) { looked_in_vain_ = now; }
     /// The time up to which changes are known, but for those that were late.
     DatabaseTime changes_seen() const { return changes_seen_; }
@@ -32,7 +34,7 @@ class SearchTimes {
                           LeaseKind kind = LeaseKind::V4);
 
   private:
-    DatabaseTime changes_seen_, looked_in_vain_;
+    DatabaseTime changes_seen_, looked_in_vain_, missed_at_;
     using Pools = std::pair<std::uint32_t, LeaseKind>;  ///< of a subnet, those of one kind
 
     std::map<Pools, DatabaseTime> refreshed_;

@@ -98,7 +98,7 @@ void Housekeeping::look_after(MonotonicTime now) {
                   "the database's clock was set back: the lease table is read again");
         filled_ = false;
     }
-    if (!filled_ || refresh_due_ <= now) {
+    if (!filled_ || refresh_due_ <= now || are_changes_missed()) {
         refresh_due_ = now + kRefresh;
         if (!(filled_ ? refresh().and_then([&] { return rescan(); }) : fill(now))) return;
     }
@@ -154,6 +154,7 @@ Result<void> Housekeeping::fill(MonotonicTime now) {
         rows += *read;
     }
     mark_ = settled_ = start;
+    unread_.reset();
     filled_ = true;
     log_.info(LogTopic::Allocation, "LEASEHOLD_FREE_MAP_FILLED",
               "read " + counted(rows, "row") + " of the lease table");
@@ -178,36 +179,54 @@ Result<std::size_t> Housekeeping::fill(const Kept& kept) {
     return rows;
 }
 
-/// Reads recent changes, with one second of overlap for slow commits. Every tenth call rereads the
-/// period of all ten, with the full overlap. In a storm of new leases that would double what every
-/// frontend reads, so slow commits are then left to rescan(). Until then they cost a probe, or are
-/// missing from a client's limits. Views that confirm leases during an outage must not miss them.
+bool Housekeeping::are_changes_missed() const {
+    return std::ranges::any_of(views_, [](SharedPoolView* each) {
+        return each->with([](PoolView& view) { return view.search_times().are_changes_missed(); });
+    });
+}
+
+/// Reads recent changes, with one second of overlap for slow commits. Every tenth pass rereads the
+/// period of all ten, with the full overlap, unless it had many changes: then slow commits are left
+/// to rescan().
+///
+/// A call reads only one page, or else every frontend would read every lease of a storm while its
+/// clients wait. An unread change costs a probe, or is missing from a client's limits. The call
+/// reads all pages if a worker finds no address without them, or if a view confirms leases during
+/// an outage.
 Result<void> Housekeeping::refresh() {
     constexpr Duration kShortOverlap = seconds(1);
     constexpr unsigned kTurns = 10;
-    const auto confirms_leases = [](const ServedFamily& each) {
+    const bool confirms_leases = std::ranges::any_of(served_, [](const ServedFamily& each) {
         return each.config.current()->renewals_in_outage;
-    };
-    const bool settles = ++turn_ % kTurns == 0;
-    const bool rereads = settles && (unsettled_rows_ <= kTurns * kRescanRows ||
-                                     std::ranges::any_of(served_, confirms_leases));
-    const auto read =
-        learn_changes(store_, views_, rereads ? settled_ : Mark{mark_.seen, kShortOverlap});
+    });
+    const bool settles = (turn_ + 1) % kTurns == 0;
+    const bool rereads = settles && (unsettled_rows_ <= kTurns * kRescanRows || confirms_leases);
+    const Mark from = unread_.value_or(rereads ? settled_ : Mark{mark_.seen, kShortOverlap});
+    const bool reads_all = confirms_leases || are_changes_missed() || (rereads && !unread_);
+    const auto read = learn_changes(store_, views_, from, reads_all);
     if (!read) return tl::unexpected(read.error());
+    unsettled_rows_ += read->rows;
+    unread_ = read->next.place ? std::optional(read->next) : std::nullopt;
+    if (unread_) return {};
+
     if (read->next.seen + PoolView::kSetbackMin < mark_.seen) {
         for (SharedPoolView* each : views_) {
             each->with([&](PoolView& view) { view.set_back(read->next.seen); });
         }
     }
     mark_ = read->next;
-    unsettled_rows_ = settles ? 0 : unsettled_rows_ + read->rows;
-    if (settles) settled_ = Mark{mark_.seen};
+    ++turn_;
+    if (settles) {
+        settled_ = Mark{mark_.seen};
+        unsettled_rows_ = 0;
+    }
     return {};
 }
 
 /// Rereads the next part of the table, to catch rows that changed_since() misses. A commit that
 /// waited long for a standby has its statement's time, which refresh() has already passed.
 Result<void> Housekeeping::rescan() {
+    if (unread_) return {};  // those changes come first
     std::size_t left = kRescanRows;
     for (std::size_t kinds = 0; kinds < kept_.size() && left > 0; ++kinds) {
         const Kept& kept = kept_[rescanned_];

@@ -73,6 +73,7 @@ class Housekeeping {
     /// Returns how many rows there are.
     Result<std::size_t> fill(const Kept& kept);
     Result<void> refresh();
+    bool are_changes_missed() const;
     /// Whether the database's clock was set back since fill(), which must then run again.
     bool was_set_back() const;
     Result<void> rescan();
@@ -98,6 +99,7 @@ class Housekeeping {
     Epoch epoch_ = 0;
     unsigned setbacks_ = 0;  ///< of all views, when they were filled
     Mark mark_, settled_;
+    std::optional<Mark> unread_;  ///< where refresh() stopped, if it left changes unread
     unsigned turn_ = 0;
     std::size_t unsettled_rows_ = 0;  ///< that refresh() has read since `settled_`
     MonotonicTime full_tick_due_, forget_slots_due_;

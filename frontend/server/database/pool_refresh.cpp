@@ -139,9 +139,9 @@ Result<void> recheck_misfits(LeaseStore& store, const IpRange& range, bool spars
 }  // namespace
 
 Result<LearntChanges> learn_changes(LeaseStore& store, std::span<SharedPoolView* const> views,
-                                    Mark mark) {
+                                    Mark mark, bool reads_all) {
     std::size_t rows = 0;
-    for (bool last = false; !last;) {
+    for (bool last = false; !last && (reads_all || rows == 0);) {
         const auto changes = store.changed_since(mark);
         if (!changes) return tl::unexpected(changes.error());
         last = changes->last;
@@ -149,10 +149,8 @@ Result<LearntChanges> learn_changes(LeaseStore& store, std::span<SharedPoolView*
         rows += changes->rows.size();
         for (SharedPoolView* view : views) {
             view->with([&](PoolView& v) {
-                if (last) {
-                    v.observe(mark.seen);
-                    v.search_times().saw_changes(mark.seen);
-                }
+                if (last) v.observe(mark.seen);
+                v.search_times().saw_changes(last ? mark.seen : mark.place->changed_at);
                 for (const Lease& row : changes->rows) {
                     if (family_of(row.address) == view->family()) v.learn(row);
                 }

@@ -14,13 +14,13 @@ void learn(PoolView& view, std::span<const Grant> grants, const Writes& writes,
            const Outcome& applied);
 
 struct LearntChanges {
-    Mark next;  ///< for the next call
+    Mark next;  ///< for the next call; it has a place if rows are left
     std::size_t rows = 0;
 };
 
-/// Reads the rows changed since `mark` into the views, page by page.
+/// Reads the rows changed since `mark` into the views, page by page, or only the first page.
 Result<LearntChanges> learn_changes(LeaseStore& store, std::span<SharedPoolView* const> views,
-                                    Mark mark);
+                                    Mark mark, bool reads_all = true);
 /// Reads the latest changes into the view, because another frontend may be getting every RELEASE.
 /// It overlaps the previous read slightly, for writes that committed meanwhile.
 Result<void> look_at_changes(LeaseStore& store, SharedPoolView& view);

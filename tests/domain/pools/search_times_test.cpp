@@ -18,7 +18,11 @@ TEST(SearchTimes, LetChangesBeLookedAtOftenButNeverFarBack) {
     times.looked_in_vain(kNow);
     EXPECT_FALSE(times.may_look_at_changes(kNow));
     EXPECT_TRUE(times.may_look_at_changes(kNow + milliseconds(10)));
-    EXPECT_FALSE(times.may_look_at_changes(kNow + seconds(31)));
+    EXPECT_FALSE(times.are_changes_missed());
+    EXPECT_FALSE(times.may_look_at_changes(kNow + seconds(11)));
+    EXPECT_TRUE(times.are_changes_missed());
+    times.saw_changes(kNow + seconds(11));
+    EXPECT_FALSE(times.are_changes_missed());
 }
 
 TEST(SearchTimes, LetTheStoreBeAskedForAWholePoolOnceASecond) {
