@@ -18,6 +18,11 @@ Result<Request4> read_request4(Packet4 packet, Arrival arrival, const Config& co
                                const Subnet* leased_in = nullptr,
                                std::shared_ptr<const Verdict> verdict = nullptr);
 
+/// Reads what the election needs: the client and its subnet. Unless they depend on it, the client
+/// is not classified, and its reservation is not looked for.
+Result<Request4> read_for_election(Packet4 packet, Arrival arrival, const Config& config,
+                                   const ServerIdentifiers& identifiers);
+
 /// Settles who the client is, once: its reservation (of the file, or among `found`, the answer to
 /// request.host_question), the classes that follow from it, and the pools that those open.
 /// read_request4 has done it where hosts databases are not asked. Error: as read_request4.

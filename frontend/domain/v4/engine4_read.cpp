@@ -8,6 +8,7 @@
 #include "domain/clients/classify.h"
 #include "domain/clients/hook_clients.h"
 #include "domain/clients/hosts.h"
+#include "domain/clients/plain_link.h"
 #include "domain/clients/radius_clients.h"
 #include "domain/v4/engine4_rules.h"
 #include "domain/v4/stashed_information.h"
@@ -189,6 +190,21 @@ bool was_unicast(const Request4& request) {
     return true;
 }
 
+Result<Request4> begin_request4(Packet4 packet, Arrival arrival, const Config& config) {
+    const auto type = type_of(packet, config);
+    if (!type) return tl::unexpected(type.error());
+    Request4 request;
+    request.type = *type;
+    request.bootp = is_bootp(packet);
+    request.raw_sockets = config.interfaces.raw_sockets;
+    request.config = &config;
+    request.options_ignored = count_ignored(packet.options);
+    request.recalls_from = subnet_to_recall(packet, request.type, config);
+    request.packet = std::move(packet);
+    request.arrival = std::move(arrival);
+    return request;
+}
+
 }  // namespace
 
 void read_server_identifier(Request4& request, const ServerIdentifiers& identifiers) {
@@ -237,29 +253,36 @@ Result<void> select_subnet(Request4& request, const ServerIdentifiers& identifie
 Result<Request4> read_request4(Packet4 packet, Arrival arrival, const Config& config,
                                const ServerIdentifiers& identifiers, bool recalled,
                                const Subnet* leased_in, std::shared_ptr<const Verdict> verdict) {
-    const auto type = type_of(packet, config);
-    if (!type) return tl::unexpected(type.error());
-    Request4 request;
-    request.type = *type;
-    request.bootp = is_bootp(packet);
-    request.raw_sockets = config.interfaces.raw_sockets;
-    request.config = &config;
-    request.options_ignored = count_ignored(packet.options);
-    request.recalls_from = subnet_to_recall(packet, request.type, config);
+    auto begun = begin_request4(std::move(packet), std::move(arrival), config);
+    if (!begun) return begun;
+    Request4& request = *begun;
     request.recalled = recalled;
     request.leased_in = leased_in;
-    request.packet = std::move(packet);
-    request.arrival = std::move(arrival);
     request.verdict = std::move(verdict);
     request.classes =
         classify(request.packet, request.arrival, config, recalled, request.verdict.get());
     if (auto placed = select_subnet(request, identifiers); !placed)
         return tl::unexpected(placed.error());
     request.host_question = first_host_question(request);
-    if (!request.host_question.empty()) return request;
+    if (!request.host_question.empty()) return begun;
     if (auto settled = settle_hosts(request, {}, identifiers); !settled) {
         return tl::unexpected(settled.error());
     }
+    return begun;
+}
+
+Result<Request4> read_for_election(Packet4 packet, Arrival arrival, const Config& config,
+                                   const ServerIdentifiers& identifiers) {
+    const auto select = [&](const Config::SubnetTest& test) {
+        select_subnet4(packet, arrival, config, {}, test);
+    };
+    if (!is_on_plain_link(config, select)) {
+        return read_request4(std::move(packet), std::move(arrival), config, identifiers);
+    }
+    auto request = begin_request4(std::move(packet), std::move(arrival), config);
+    const auto placed =
+        request.and_then([&](Request4& one) { return select_subnet(one, identifiers); });
+    if (!placed) return tl::unexpected(placed.error());
     return request;
 }
 

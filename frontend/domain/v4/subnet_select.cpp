@@ -38,7 +38,7 @@ class OpenSubnets {
 
   private:
     bool is_open(const Subnet& subnet) const {
-        return lets_in(subnet, classes_) && (!fits_ || fits_(subnet));
+        return (!fits_ || fits_(subnet)) && lets_in(subnet, classes_);
     }
 
     const Config& config_;

@@ -18,6 +18,9 @@ Result<Request6> read_request6(Packet6 packet, Arrival arrival, const Config& co
                                std::shared_ptr<const Verdict> verdict = nullptr);
 
 /// As of DHCPv4 (v4/engine4.h).
+Result<Request6> read_for_election(Packet6 packet, Arrival arrival, const Config& config,
+                                   const ServerIdentifiers& identifiers);
+/// As of DHCPv4 (v4/engine4.h).
 Result<void> settle_hosts(Request6& request, std::span<const Reservation> found,
                           const ServerIdentifiers& identifiers);
 /// Whose that is which request.ias[index] may be given, as far as the first question did not ask.

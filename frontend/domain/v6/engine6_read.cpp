@@ -9,6 +9,7 @@
 #include "domain/clients/hook_clients.h"
 #include "domain/clients/hosts.h"
 #include "domain/clients/network.h"
+#include "domain/clients/plain_link.h"
 #include "domain/clients/radius_clients.h"
 #include "domain/v6/engine6_rules.h"
 #include "domain/v6/flex_id6.h"
@@ -168,6 +169,23 @@ std::vector<Ia> ias_of(const Packet6& packet) {
     return ias;
 }
 
+Result<Request6> begin_request6(Packet6 packet, Arrival arrival, const Config& config) {
+    if (rule_of(packet.type) == nullptr) {
+        return fail("message type " + std::to_string(static_cast<int>(packet.type)) +
+                    " is none that a client sends");
+    }
+    auto client = identity_of(packet, arrival);
+    if (!client) return tl::unexpected(client.error());
+    Request6 request;
+    request.config = &config;
+    request.client = std::move(*client);
+    request.ias =
+        packet.type == MessageType6::AddrRegInform ? registered_in(packet.options) : ias_of(packet);
+    request.packet = std::move(packet);
+    request.arrival = std::move(arrival);
+    return request;
+}
+
 }  // namespace
 
 std::optional<Bytes> identifier_of(const Request6& request, IdentifierType type) {
@@ -201,19 +219,9 @@ const Ip& address_of_client(const Packet6& packet, const Arrival& arrival) {
 Result<Request6> read_request6(Packet6 packet, Arrival arrival, const Config& config,
                                const ServerIdentifiers& identifiers,
                                std::shared_ptr<const Verdict> verdict) {
-    if (rule_of(packet.type) == nullptr) {
-        return fail("message type " + std::to_string(static_cast<int>(packet.type)) +
-                    " is none that a client sends");
-    }
-    auto client = identity_of(packet, arrival);
-    if (!client) return tl::unexpected(client.error());
-    Request6 request;
-    request.config = &config;
-    request.client = std::move(*client);
-    request.ias =
-        packet.type == MessageType6::AddrRegInform ? registered_in(packet.options) : ias_of(packet);
-    request.packet = std::move(packet);
-    request.arrival = std::move(arrival);
+    auto begun = begin_request6(std::move(packet), std::move(arrival), config);
+    if (!begun) return begun;
+    Request6& request = *begun;
     request.verdict = std::move(verdict);
     request.classes = classify(request.packet, request.arrival, config, /*recalled=*/false,
                                request.verdict.get());
@@ -221,10 +229,23 @@ Result<Request6> read_request6(Packet6 packet, Arrival arrival, const Config& co
     select_subnet(request);
     read_server_identifier(request, identifiers);
     request.host_question = first_host_question(request);
-    if (!request.host_question.empty()) return request;
+    if (!request.host_question.empty()) return begun;
     if (auto settled = settle_hosts(request, {}, identifiers); !settled) {
         return tl::unexpected(settled.error());
     }
+    return begun;
+}
+
+Result<Request6> read_for_election(Packet6 packet, Arrival arrival, const Config& config,
+                                   const ServerIdentifiers& identifiers) {
+    const auto select = [&](const Config::SubnetTest& test) {
+        select_subnet6(packet, arrival, config, {}, test);
+    };
+    if (!is_on_plain_link(config, select)) {
+        return read_request6(std::move(packet), std::move(arrival), config, identifiers);
+    }
+    auto request = begin_request6(std::move(packet), std::move(arrival), config);
+    if (request) select_subnet(*request);
     return request;
 }
 

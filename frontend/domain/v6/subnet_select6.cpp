@@ -20,7 +20,7 @@ bool is_link_local(const Ip& address) {
 const Subnet* select_subnet6(const Packet6& packet, const Arrival& arrival, const Config& config,
                              const ClassSet& classes, const Config::SubnetTest& fits) {
     const auto is_open = [&](const Subnet& subnet) {
-        return lets_in(subnet, classes) && (!fits || fits(subnet));
+        return (!fits || fits(subnet)) && lets_in(subnet, classes);
     };
     const auto first = [&](ByteView name, const auto& has_name) {
         return config.first_subnet_named(
