@@ -23,7 +23,7 @@ namespace leasehold {
 struct Configs;
 
 /// Exchanges in one commit.
-inline constexpr std::size_t kBatchMax = 64;
+inline constexpr std::size_t kBatchMax = 256;
 /// Questions in one look_up: a DHCPv6 message has one for each identity association.
 inline constexpr std::size_t kQuestionsMax = 16 * kBatchMax;
 
@@ -125,8 +125,9 @@ class LeaseStore {
     /// anything is sent.
     virtual Result<std::vector<Outcome>> commit(std::span<const Writes> batch) = 0;
 
-    /// False if every extension (Claim::extends_from_age) would get a Conflict.
-    virtual bool extends_leases() const { return false; }
+    /// True if it pays to send extensions (Claim::extends_from_age) instead of reading the leases.
+    /// `among_others`: their batch has other writes too.
+    virtual bool extends_leases(Family, bool /*among_others*/) const { return false; }
 
     /// A page of rows, live or remembered.
     virtual Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) = 0;

@@ -1,5 +1,7 @@
 #include "store/session.h"
 
+#include <utility>
+
 namespace leasehold {
 
 SessionResult<Answer> Session::begin_with(std::span<const BoundStatement> steps) {
@@ -8,6 +10,7 @@ SessionResult<Answer> Session::begin_with(std::span<const BoundStatement> steps)
     for (const BoundStatement& step : steps) {
         last = run(*step.statement, step.arguments);
         if (!last) break;
+        if (step.answer != nullptr) *step.answer = std::exchange(*last, {});
     }
     return last;
 }

@@ -82,6 +82,8 @@ struct Statement;  // sql/statement.h
 struct BoundStatement {
     const Statement* statement = nullptr;
     std::vector<Argument> arguments;
+    /// If set, run_together() and begin_with() move this step's answer here.
+    Answer* answer = nullptr;
 };
 
 class Session {

@@ -63,7 +63,7 @@ class DirectedStore : public LeaseStore {
   public:
     explicit DirectedStore(LeaseStore& store) : store_(store) {}
 
-    std::size_t look_ups = 0, commits = 0, lists = 0, change_reads = 0;
+    std::size_t look_ups = 0, questions_asked = 0, commits = 0, lists = 0, change_reads = 0;
     bool fail_look_up = false, fail_commit = false, fail_list = false;
     /// Every commit is answered Conflict, as if another client were always first.
     bool always_conflict = false;
@@ -73,6 +73,7 @@ class DirectedStore : public LeaseStore {
 
     Result<std::vector<Facts>> look_up(std::span<const Question> questions) override {
         ++look_ups;
+        questions_asked += questions.size();
         if (fail_look_up) return fail("the database is away");
         return store_.look_up(questions);
     }
@@ -85,7 +86,7 @@ class DirectedStore : public LeaseStore {
         }
         return store_.commit(batch);
     }
-    bool extends_leases() const override { return extends; }
+    bool extends_leases(Family, bool) const override { return extends; }
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override {
         ++lists;
         if (fail_list) return fail("the database is away");

@@ -13,7 +13,8 @@ namespace {
 constexpr Duration kReclaimEvery = seconds(10);
 constexpr Duration kRefreshEvery = seconds(3), kRefreshOverlap = seconds(1);
 constexpr std::size_t kReclaimMax = 12;
-constexpr std::size_t kLaneSize = 256;
+/// So short that the backlogs are in use.
+constexpr std::size_t kLaneSize = 16, kBacklogBytes = 64 << 10;
 constexpr std::uint64_t kClocksDiffer = 1'000'000;  ///< in seconds
 constexpr Duration kReconnectEvery = milliseconds(500);
 constexpr Duration kDrainLook = milliseconds(50);
@@ -60,7 +61,7 @@ Node::Node(const Surroundings& surroundings, Random random, NodeIdentity identit
       identity_(std::move(identity)),
       send_(std::move(send)),
       observer_(around_.counts),
-      lanes_(kLaneSize),
+      lanes_(kLaneSize, kBacklogBytes),
       views_{ClusterHolder(ClusterView{identity_.identifiers, Election()}),
              ClusterHolder(ClusterView{identity_.identifiers, Election()})},
       process_(std::make_unique<Process>(
@@ -204,8 +205,9 @@ void Node::receive(Datagram datagram) {
         }
     }
     const Peek seen = peek(datagram.family(), datagram.wire);
-    if (const auto dropped = lanes_.push({std::move(datagram), seen})) {
-        around_.counts.add(dropped->is_copy ? "copies dropped" : "queue full");
+    lanes_.push({std::move(datagram), seen, false, process_->clock()});
+    for (const Queued& dropped : lanes_.take_dropped()) {
+        around_.counts.add(dropped.is_copy ? "copies dropped" : "queue full");
     }
     if (!waiting_since_ && !lanes_.empty()) waiting_since_ = process_->clock();
     if (idle_) server_->resume();
@@ -234,7 +236,7 @@ void Node::serve(Fiber& fiber) {
             fiber.wait();
             idle_ = false;
         }
-        const Batch batch = lanes_.take(kBatchMax);
+        const Batch batch = lanes_.take(kBatchMax, process_->clock());
         answer(batch.datagrams);
         lanes_.done(batch);
         waiting_since_.reset();

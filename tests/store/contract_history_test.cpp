@@ -88,7 +88,8 @@ TEST_P(History, CostsAStatementABatchHoweverLarge) {
     std::vector<Writes> batch;
     for (unsigned n = 0; n < kBatchMax; ++n) batch.push_back(claim(n, address(n)));
     commit(batch);
-    EXPECT_EQ(log_.statements, (Lines{"begin", "claim", "record", "commit"}));
+    const std::string record = GetParam() == BedKind::Postgres ? "record_new" : "record";
+    EXPECT_EQ(log_.statements, (Lines{"begin", "claim", record, "commit"}));
     EXPECT_EQ(events().size(), kBatchMax);
 }
 
@@ -132,10 +133,10 @@ TEST_P(History, NamesTheClientOfARowThatBelongsToNobodyAfterwards) {
 
 TEST_P(History, OfAMoveHasBothAddressesAndOneClient) {
     const Lease old = taken(1, kAddress);
+    log_.statements.clear();
     commit(move(old, kOther));
     EXPECT_EQ(log_.statements,
-              (Lines{"begin", "claim", "record", "commit",  //
-                     "begin", "record_change", "change", "claim", "record", "commit"}));
+              (Lines{"begin", "record_change", "change", "claim", "record", "commit"}));
     const std::string who = std::string(" ") + kFirst;
     EXPECT_EQ(history("event_name, hwaddr"),
               (Lines{"assigned" + who, "moved" + who, "assigned" + who}));

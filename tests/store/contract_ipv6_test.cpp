@@ -170,13 +170,9 @@ class Counted6 : public SqlContract {
     SessionLog log_;
 };
 
-TEST_P(Counted6, ALookUpIsOneStatementForTheUsualMessagesAndAFewForTheLargest) {
-    for (const auto& [questions, statements] : {std::pair(128U, 1U), {256U, 1U}, {1024U, 4U}}) {
-        log_.statements.clear();
-        look_up(std::vector<Question>(questions, question6(1, LeaseKind::Pd, 0)));
-        EXPECT_EQ(log_.statements.size(), statements) << questions;
-        EXPECT_EQ(log_.count("look_up"), statements) << questions;
-    }
+TEST_P(Counted6, ALookUpIsOneStatementForAFullBatchOfRouters) {
+    look_up(std::vector<Question>(2 * kBatchMax, question6(1, LeaseKind::Pd, 0)));
+    EXPECT_EQ(log_.statements, std::vector<std::string>{"look_up"});
 }
 
 INSTANTIATE_TEST_SUITE_P(, Counted6,

@@ -130,8 +130,34 @@ TEST_P(Counted, ABatchIsHalvedUntilTheGuiltyExchangeStandsAlone) {
     EXPECT_NE(outcomes[22].message.find("lease"), std::string::npos) << outcomes[22].message;
     EXPECT_EQ(bed_->rows().size(), kBatchMax - 1);
     // On MariaDB the first is tried at once, and then with its read-back.
-    EXPECT_EQ(log_.count("claim"), GetParam() == BedKind::MariaDb ? 14U : 13U)
-        << "two for each of six halvings, and the first";
+    EXPECT_EQ(log_.count("claim"), GetParam() == BedKind::MariaDb ? 18U : 17U)
+        << "two for each of eight halvings, and the first";
+}
+
+// MySQL takes 65,535 parameters, and a mostly reserved pool makes questions this large.
+TEST_P(Counted, AFullBatchOfLargeQuestionsIsLookedUpInParts) {
+    constexpr unsigned kCandidates = 320;
+    const Lease last = taken(9999, address(kBatchMax * kCandidates - 1));
+    std::vector<Question> questions;
+    for (unsigned n = 0; n < kBatchMax; ++n) {
+        Question& added = questions.emplace_back(question(n));
+        for (unsigned i = 0; i < kCandidates; ++i)
+            added.candidates.push_back(address(n * kCandidates + i));
+    }
+    EXPECT_EQ(look_up(questions).at(kBatchMax - 1).at_candidates, std::vector{last});
+    EXPECT_EQ(log_.count("look_up"), 20U);
+}
+
+TEST_P(Counted, AFullBatchOfRoutersIsCommittedInParts) {
+    std::vector<Writes> batch = claims(kBatchMax);
+    for (unsigned n = 0; n < kBatchMax; ++n) {
+        Lease& lease = batch[n].claims.front().lease;
+        lease.kind = LeaseKind::Pd;
+        lease.prefix_length = 56;
+        lease.address = Ip::from_text("2001:db8::").value().plus_prefixes(n, 56);
+    }
+    for (const Outcome& outcome : commit(batch)) EXPECT_EQ(outcome.kind, kApplied);
+    EXPECT_EQ(log_.count("commit"), 3U);
 }
 
 TEST_P(Counted, TwoGuiltyExchangesInATransactionAreBothFound) {

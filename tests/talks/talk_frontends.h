@@ -49,7 +49,9 @@ class Frontends {
 
         Result<std::vector<Facts>> look_up(std::span<const Question> questions) override;
         Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override;
-        bool extends_leases() const override { return store_->extends_leases(); }
+        bool extends_leases(Family family, bool among_others) const override {
+            return store_->extends_leases(family, among_others);
+        }
         Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override;
         Result<Changes> changed_since(const Mark& mark) override;
         Result<std::size_t> reclaim(Share share, std::size_t max,

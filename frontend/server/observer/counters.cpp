@@ -117,7 +117,7 @@ constexpr std::array<Names, kCounters> kNames{{
 // A row left out would shift the others.
 static_assert(!kNames.back().v4.empty());
 
-constexpr std::uint64_t kBatchSizes[] = {1, 2, 4, 8, 16, 32, 64};
+constexpr std::uint64_t kBatchSizes[] = {1, 2, 4, 8, 16, 32, 64, 128, 256};
 constexpr std::uint64_t kMicroseconds[] = {250,     500,       1'000,     2'500,     5'000,
                                            10'000,  25'000,    50'000,    100'000,   250'000,
                                            500'000, 1'000'000, 2'500'000, 5'000'000, 10'000'000};

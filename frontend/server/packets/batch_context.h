@@ -38,6 +38,7 @@ struct BatchContext {
     ReplyQueue replies{observer};
     MonotonicTime asked_at{};  ///< when the last timed call began
     MonotonicTime now{};       ///< when that call returned; before the first, when the batch began
+    Duration offer_hold{};     ///< how long this batch's offers are kept from other clients
 
     /// Calls a database, and reports the duration to the observer.
     template <class Ask>

@@ -3,6 +3,7 @@
 // decision and commit; an exchange may need several. Only its worker's thread uses it.
 
 #include <algorithm>
+#include <iterator>
 #include <optional>
 #include <string>
 #include <vector>
@@ -14,6 +15,10 @@ namespace leasehold {
 
 /// How long an offered address is kept from other clients.
 inline constexpr Duration kOfferHold = seconds(10);
+/// In a storm a REQUEST may be lost, and its client repeats it for a minute (RFC 2131 §4.4.1).
+inline constexpr Duration kOfferHoldInStorm = seconds(75);
+/// Only a storm makes a batch this large.
+inline constexpr std::size_t kStormBatchMin = 192;
 
 /// The number of rounds after which an exchange gives up.
 inline constexpr unsigned kAttemptsMax = 4;
@@ -52,6 +57,7 @@ struct Exchange {
     unsigned rounds_left = kAttemptsMax;
     unsigned searches_left = kSearchesMax;
     bool durable = false;                  ///< `writes` are committed
+    bool is_guessed = false;               ///< the decision rests on guessed facts (extensions.h)
     bool repeats_for_lack = false;         ///< this round is for a grant that found no address
     std::vector<Reservation> hosts_found;  ///< the answer to request.host_question
     std::vector<Grant> grants;             ///< never empty
@@ -101,6 +107,13 @@ using Exchanges = std::vector<Exchange<Rules>>;
 template <class Rules>
 void remove_done(Exchanges<Rules>& open) {
     std::erase_if(open, [](const Exchange<Rules>& exchange) { return exchange.is_done(); });
+}
+
+template <class Rules>
+void move_all(Exchanges<Rules>& from, Exchanges<Rules>& to) {
+    if (to.empty()) return from.swap(to);
+    std::ranges::move(from, std::back_inserter(to));
+    from.clear();
 }
 
 /// Refers to one grant of an exchange.

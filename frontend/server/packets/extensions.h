@@ -13,25 +13,36 @@
 
 namespace leasehold {
 
+/// Beside other writes, extensions take a statement of their own. Fewer would not pay for it.
+inline constexpr std::size_t kExtensionsAmongOthersMin = 8;
+
 /// A failed extension wastes a statement, as where clients renew too early to need a write. So
 /// after a batch with many failures the next batches take the usual path.
 class ExtensionBackoff {
   public:
     /// Call it once for each batch that could be extended.
     bool skips_batch() {
+        if (tried_ > 0) {
+            skips_ = failed_ * 4 > tried_ ? std::min(2 * skips_ + 1, kSkipsMax) : 0;
+            skips_left_ = skips_;
+            tried_ = 0;
+        }
         if (skips_left_ == 0) return false;
         --skips_left_;
         return true;
     }
-    void record(std::size_t tried, std::size_t failed) {
-        skips_ = failed * 4 > tried ? std::min(2 * skips_ + 1, kSkipsMax) : 0;
-        skips_left_ = skips_;
+    /// `failed` of the batch's renewals could not even be decided on a guess.
+    void begin_batch(std::size_t tried, std::size_t failed) {
+        tried_ = tried;
+        failed_ = failed;
     }
+    void note_failure() { ++failed_; }
 
   private:
     static constexpr unsigned kSkipsMax = 63;
 
     unsigned skips_ = 0, skips_left_ = 0;
+    std::size_t tried_ = 0, failed_ = 0;  ///< in the last batch that was not skipped
 };
 
 template <class Rules>
@@ -103,6 +114,8 @@ bool is_served_by(Exchange<Rules>& exchange, std::span<const Lease> rows) {
 /// Prepares the exchange for the usual path.
 template <class Rules>
 void forget_guess(Exchange<Rules>& exchange) {
+    exchange.is_guessed = false;
+    exchange.next = NextStep::LookUp;
     exchange.reply.reset();
     exchange.writes = {};
     std::ranges::fill(exchange.grants, Grant());

@@ -9,10 +9,10 @@
 namespace leasehold {
 
 template <class Rules>
-void hold_likely_address(const GrantRef<Rules>& ref, PoolView& view) {
+void hold_likely_address(const GrantRef<Rules>& ref, PoolView& view, Duration length) {
     Grant& grant = ref.grant();
     grant.held = Rules::choose_likely_address(ref, view);
-    if (grant.held) view.held_offers().hold(*grant.held, ref.owner(), view.now() + kOfferHold);
+    if (grant.held) view.held_offers().hold(*grant.held, ref.owner(), view.now() + length);
 }
 
 /// True if the client requests an address that this frontend just offered to it, and had no lease
@@ -44,7 +44,8 @@ void release_unused_holds(Exchange<Rules>& exchange, PoolView& view) {
 /// Holds the addresses that the exchange offers. Returns false at the first one that is already
 /// held for another client.
 template <class Rules>
-bool hold_offered_addresses(const Exchange<Rules>& exchange, SharedPoolView& shared) {
+bool hold_offered_addresses(const Exchange<Rules>& exchange, SharedPoolView& shared,
+                            Duration length) {
     for (std::size_t i = 0; i < exchange.grants.size(); ++i) {
         const Grant& grant = exchange.grants[i];
         if (!exchange.offers_address(grant)) continue;
@@ -55,7 +56,7 @@ bool hold_offered_addresses(const Exchange<Rules>& exchange, SharedPoolView& sha
         const bool is_held = shared.with([&](PoolView& view) {
             HeldOffers& held = view.held_offers();
             if (held.held_for_other(address, owner, view.now())) return false;
-            held.hold(address, owner, view.now() + kOfferHold, newcomer);
+            held.hold(address, owner, view.now() + length, newcomer);
             return true;
         });
         if (!is_held) return false;

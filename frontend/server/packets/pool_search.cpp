@@ -103,7 +103,8 @@ bool PoolSearch<Rules>::find_address_to_try(const GrantRef<Rules>& ref) {
             const AddressSet& unavailable =
                 unavailable_to(ref.exchange.grants, ref.index, each.subnet->reserved, scratch);
             const auto links = Rules::links_in(ref.request(), *each.subnet);
-            if (view.take_over_hold(each.pools, owner, kOfferHold, unavailable, links)) return true;
+            if (view.take_over_hold(each.pools, owner, context_.offer_hold, unavailable, links))
+                return true;
         }
         return Rules::share_offer(ref.exchange.request, subnets, owner, view);
     });

@@ -35,6 +35,7 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
     check(batch.size() <= kBatchMax, "a batch holds at most kBatchMax datagrams");
     context_.observer.batch(batch.size());
     context_.now = context_.clock();
+    context_.offer_hold = batch.size() >= kStormBatchMin ? kOfferHoldInStorm : kOfferHold;
     const std::shared_ptr<const Config> config = config_.current();
     const std::shared_ptr<const ClusterView> cluster = cluster_.current();
     ReplyQueue& replies = context_.replies;
@@ -43,14 +44,15 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
     decide_without_store(open, *cluster);
     replies.flush(send);
     remove_done(open);
-    Result<void> round = extend(open);
-    replies.flush(send);
-    Open uncounted;
-    for (remove_done(open); round && !(open.empty() && uncounted.empty()); remove_done(open)) {
-        round = look_up(open, uncounted, *cluster);  // step 2
+    Open guessed, uncounted;
+    Result<void> round = guess_renewals(open, guessed);
+    for (; round && !(open.empty() && guessed.empty() && uncounted.empty()); remove_done(open)) {
+        if (!open.empty() || guessed.empty()) round = look_up(open, uncounted, *cluster);  // step 2
         if (round) {
             decide(open);  // step 3
             replies.flush(send);
+            // They come last, so that a wrong guess costs no other exchange its address.
+            move_all(guessed, open);
             round = commit(open);  // step 4
             replies.flush(send);   // step 5
         }
@@ -58,7 +60,11 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
         replies.flush(send);
     }
     if (round) return {};
-    std::ranges::move(uncounted, std::back_inserter(open));
+    move_all(uncounted, open);
+    move_all(guessed, open);
+    for (Exchange<Rules>& exchange : open) {
+        if (exchange.is_guessed) forget_guess(exchange);
+    }
     renew_known_leases(open, *cluster, context_);
     replies.flush(send);
     report_unserved(open, round.error(), context_);
@@ -105,63 +111,61 @@ auto ResponderBy<Rules>::decode(std::span<const Datagram> batch, const Config& c
     return open;
 }
 
-/// Only for a batch of nothing but renewals: any other message would wait for the extensions'
-/// commit, or need a second one.
 template <class Rules>
-Result<void> ResponderBy<Rules>::extend(Open& open) {
-    if (open.empty() || !context_.store.extends_leases() ||
-        !std::ranges::all_of(open, may_be_extended<Rules>) || extension_backoff_.skips_batch()) {
+Result<void> ResponderBy<Rules>::guess_renewals(Open& open, Open& guessed) {
+    const auto renewals =
+        static_cast<std::size_t>(std::ranges::count_if(open, may_be_extended<Rules>));
+    const bool among_others = renewals < open.size();
+    if (renewals < (among_others ? kExtensionsAmongOthersMin : 1) ||
+        !context_.store.extends_leases(Rules::kFamily, among_others) ||
+        extension_backoff_.skips_batch()) {
         return {};
     }
     const Result<EventNeeds> needs = context_.store.event_needs(Rules::kFamily);
     if (!needs) return tl::unexpected(needs.error());
     if (*needs != EventNeeds::Nothing) return {};  // an event needs the row as it was before
 
-    std::vector<Exchange<Rules>*> guessed;
     std::vector<GrantRef<Rules>> grants;
     context_.view.with([&](const PoolView& view) {
         for (Exchange<Rules>& exchange : open) {
-            if (!guess_leases(exchange, view)) continue;
-            guessed.push_back(&exchange);
-            for (std::size_t i = 0; i < exchange.grants.size(); ++i)
+            if (!may_be_extended(exchange)) continue;
+            exchange.is_guessed = guess_leases(exchange, view);
+            if (!exchange.is_guessed) forget_guess(exchange);
+            for (std::size_t i = 0; exchange.is_guessed && i < exchange.grants.size(); ++i)
                 grants.push_back({exchange, i});
         }
     });
-    Result<void> done = HostLookup<Rules>::find_for_candidates(grants, context_).and_then([&] {
-        std::erase_if(guessed, [](Exchange<Rules>* each) { return !decide_extension(*each); });
-        return commit_extensions(guessed);
-    });
-    std::size_t failed = 0;
+    if (auto read = HostLookup<Rules>::find_for_candidates(grants, context_); !read) return read;
     for (Exchange<Rules>& exchange : open) {
-        if (exchange.is_done()) continue;
-        forget_guess(exchange);
-        ++failed;
+        if (!exchange.is_guessed) continue;
+        if (decide_extension(exchange)) {
+            exchange.next = NextStep::Commit;
+        } else {
+            forget_guess(exchange);
+        }
     }
-    extension_backoff_.record(open.size(), failed);
-    return done;
+    Open others;
+    guessed.reserve(renewals);
+    others.reserve(open.size() - renewals);
+    for (Exchange<Rules>& exchange : open) {
+        Open& destination = exchange.is_guessed ? guessed : others;
+        destination.push_back(std::move(exchange));
+    }
+    open = std::move(others);
+    extension_backoff_.begin_batch(renewals, renewals - guessed.size());
+    return {};
 }
 
 template <class Rules>
-Result<void> ResponderBy<Rules>::commit_extensions(std::span<Exchange<Rules>* const> guessed) {
-    if (guessed.empty()) return {};
-    std::vector<Writes> writes;
-    writes.reserve(guessed.size());
-    for (const Exchange<Rules>* exchange : guessed) writes.push_back(exchange->writes);
-    const auto outcomes =
-        context_.timed(DatabaseCall::Write, [&] { return context_.store.commit(writes); });
-    if (!outcomes) return tl::unexpected(outcomes.error());
-    check(outcomes->size() == guessed.size(), "commit answers every exchange");
-    for (std::size_t i = 0; i < guessed.size(); ++i) {
-        Exchange<Rules>& exchange = *guessed[i];
-        const Outcome& outcome = (*outcomes)[i];
-        if (outcome.kind != Outcome::Kind::Applied) continue;
-        // No look-up shows the view the database's clock, so the lease's new start does.
-        context_.view.with([&](PoolView& view) {
-            view.observe(begun_at(outcome.claimed.front()), context_.asked_at, context_.now);
-        });
-        if (is_served_by(exchange, outcome.claimed)) after_commit(exchange, outcome);
-    }
-    return {};
+bool ResponderBy<Rules>::after_extension(Exchange<Rules>& exchange, const Outcome& outcome) {
+    if (outcome.kind != Outcome::Kind::Applied) return false;
+    // No look-up shows the view the database's clock, so the lease's new start does.
+    context_.view.with([&](PoolView& view) {
+        view.observe(begun_at(outcome.claimed.front()), context_.asked_at, context_.now);
+    });
+    if (!is_served_by(exchange, outcome.claimed)) return false;
+    after_commit(exchange, outcome);
+    return true;
 }
 
 template <class Rules>
@@ -197,7 +201,7 @@ Result<void> ResponderBy<Rules>::read_leases(Open& open) {
                 Grant& grant = ref.grant();
                 grant.question =
                     Rules::ask(exchange.request, i, view, grant.attempt, exchange.pool_share);
-                hold_likely_address(ref, view);
+                hold_likely_address(ref, view, context_.offer_hold);
                 if (is_known_newcomer(ref, view)) {
                     grant.facts = {};
                     grant.facts.now = view.now();
@@ -312,7 +316,8 @@ void ResponderBy<Rules>::choose_next_step(Exchange<Rules>& exchange) {
         exchange.start_next_round();
     } else if (none_free && exchange.searches_left > 0) {
         exchange.next = NextStep::SearchPools;
-    } else if (!hold_offered_addresses(exchange, context_.view) && !last_round) {
+    } else if (!hold_offered_addresses(exchange, context_.view, context_.offer_hold) &&
+               !last_round) {
         exchange.start_next_round();
     } else if (Rules::leave_for_ping(exchange, context_)) {
         exchange.next = NextStep::None;
@@ -344,6 +349,12 @@ Result<void> ResponderBy<Rules>::commit(Open& open) {
     for (std::size_t i = 0; i < writing.size(); ++i) {
         Exchange<Rules>& exchange = *writing[i];
         const Outcome& outcome = (*outcomes)[i];
+        if (exchange.is_guessed) {
+            if (after_extension(exchange, outcome)) continue;
+            forget_guess(exchange);
+            extension_backoff_.note_failure();
+            continue;
+        }
         switch (outcome.kind) {
             case Outcome::Kind::Applied:
                 after_commit(exchange, outcome);

@@ -37,9 +37,8 @@ class ResponderBy {
 
     // Step 1
     Open decode(std::span<const Datagram> batch, const Config& config, const ClusterView& cluster);
-    /// The short path for a batch of renewals (extensions.h). It ends the exchanges that it serves.
-    Result<void> extend(Open& open);
-    Result<void> commit_extensions(std::span<Exchange<Rules>* const> guessed);
+    /// Decides the renewals that need no look-up (extensions.h), and moves them to `guessed`.
+    Result<void> guess_renewals(Open& open, Open& guessed);
     // Step 2
     /// Moves exchanges that need a count of their client's leases to `uncounted`, and takes them
     /// back when `open` is empty.
@@ -52,6 +51,8 @@ class ResponderBy {
     // Step 4
     Result<void> commit(Open& open);
     void after_commit(Exchange<Rules>& exchange, const Outcome& outcome);
+    /// Returns false if the guess was wrong, so that the exchange goes back to step 2.
+    bool after_extension(Exchange<Rules>& exchange, const Outcome& outcome);
     void after_conflict(Exchange<Rules>& exchange, const Outcome& outcome);
     /// Sends exchanges that found no address back to step 2 if a search finds one, or ends them.
     Result<void> retry_full_pools(Open& open);

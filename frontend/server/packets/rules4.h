@@ -23,6 +23,7 @@ struct Rules4 {
     // Decoding and encoding
     static Result<Request4> read(const Datagram& datagram, const Config& config,
                                  const ServerIdentifiers& identifiers);
+    static Result<Packet4> decode(ByteView wire) { return decode4(wire); }
     static Outgoing outgoing(const Reply4& reply);
 
     // Properties of a request

@@ -29,6 +29,7 @@ struct Rules6 {
     // Decoding and encoding
     static Result<Request6> read(const Datagram& datagram, const Config& config,
                                  const ServerIdentifiers& identifiers);
+    static Result<Packet6> decode(ByteView wire) { return decode6(wire); }
     static Outgoing outgoing(const Reply6& reply);
 
     // Properties of a request

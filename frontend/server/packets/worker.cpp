@@ -8,6 +8,23 @@
 #include "server/runtime/clock.h"
 
 namespace leasehold {
+namespace {
+
+void report_dropped(PacketObserver& observer, std::span<const Queued> all) {
+    for (const Queued& dropped : all) {
+        if (dropped.is_copy) {
+            observer.copied(dropped.datagram);
+        } else {
+            observer.queue_full(dropped);
+        }
+    }
+}
+
+/// Room for about 1.2 million DISCOVERs. A packet-queue-size below the default lowers it.
+constexpr std::size_t kBacklogBytesMax = std::size_t{256} << 20;
+constexpr std::size_t kBacklogBytesPerPlace = std::size_t{256} << 10;
+
+}  // namespace
 
 Worker::Worker(const WorkerContext& context, WorkerQueue& queue, unsigned number)
     : context_(context),
@@ -32,6 +49,7 @@ void Worker::run() {
     while (true) {
         reconnect_if_needed();
         Batch batch = next_batch();
+        report_dropped(context_.observer, batch.dropped);
         if (!batch.empty()) {
             const bool all_pools_exhausted = answer(batch);
             queue_.done(batch, all_pools_exhausted);
@@ -49,6 +67,11 @@ bool Worker::answer(Batch& batch) {
         std::stable_partition(all.begin(), all.end(), is_v4) - all.begin());
     const auto respond = [&](auto& responder, std::span<const Datagram> part) {
         if (part.empty()) return true;
+        // The service may have been disabled while they waited in a backlog.
+        if (!context_.may_serve(part.front().family())) {
+            for (const Datagram& one : part) context_.observer.service_stopped(one);
+            return false;
+        }
         // The observer has already logged any error, and the store reconnects by itself.
         (void)responder.respond(part, context_.send);
         return responder.all_pools_exhausted();
@@ -78,7 +101,9 @@ Batch Worker::next_batch() {
 }
 
 WorkerGroup::WorkerGroup(WorkerContext context, unsigned workers, std::size_t lane_size)
-    : context_(std::move(context)), queue_(workers, workers * lane_size) {
+    : context_(std::move(context)),
+      queue_(workers, workers * lane_size,
+             std::min(lane_size * kBacklogBytesPerPlace, kBacklogBytesMax)) {
     for (unsigned number = 1; number <= workers; ++number) {
         workers_.push_back(std::make_unique<Worker>(context_, queue_, number));
     }
@@ -101,7 +126,10 @@ bool WorkerGroup::another_answers(const Datagram& datagram, const ServedFamily& 
         cluster->election.size() == 1 && cluster->election.answers(0, {});
     if (is_only_candidate && !cluster->others_serve && cluster->relationships.empty()) return false;
     const std::shared_ptr<const Config> config = family.config.current();
-    auto request = Rules::read(datagram, *config, cluster->identifiers);
+    auto request = Rules::decode(datagram.wire).and_then([&](auto packet) {
+        return read_for_election(std::move(packet), datagram.arrival, *config,
+                                 cluster->identifiers);
+    });
     // The worker reports malformed datagrams.
     if (!request) return false;
     // As in elected_other().
@@ -137,13 +165,7 @@ void WorkerGroup::dispatch(std::vector<Queued> queued) {
         return true;
     });
     if (queued.empty()) return;
-    for (const Queued& dropped : queue_.push(std::move(queued))) {
-        if (dropped.is_copy) {
-            context_.observer.copied(dropped.datagram);
-        } else {
-            context_.observer.queue_full(dropped);
-        }
-    }
+    report_dropped(context_.observer, queue_.push(std::move(queued)));
 }
 
 bool WorkerGroup::any_connected() { return queue_.any_connected(); }

@@ -2,7 +2,8 @@
 // Decides when a worker may take the next batch. The fixed cost of a batch equals that of fifteen
 // datagrams, so under load datagrams accumulate while another batch is in progress. A lone datagram
 // is served at once. After a batch that found all its pools exhausted, requests for offers also
-// wait briefly. It reads no clock and takes no lock.
+// wait briefly, and a long queue waits while the reader is behind. It reads no clock and takes no
+// lock.
 
 #include <cstddef>
 
@@ -18,6 +19,11 @@ class Gathering {
     /// lock.
     static constexpr Duration kPatience = milliseconds(10);
 
+    /// The reader is behind while datagrams wait this long in their socket.
+    static constexpr Duration kReaderBehind = milliseconds(10);
+    /// The longest time between full batches meanwhile.
+    static constexpr Duration kYieldMax = milliseconds(100);
+
     /// True if no batch is in progress.
     bool idle() const { return under_way_ == 0; }
     /// When the next batch is due if no more datagrams arrive; a time in the past means now.
@@ -26,6 +32,8 @@ class Gathering {
     /// The most datagrams for the next batch, if `workers` have a database session.
     std::size_t limit(std::size_t waiting, unsigned workers) const;
 
+    /// A datagram has just been read, after it waited this long in its socket.
+    void read(Duration waited, MonotonicTime now);
     void taken(std::size_t size, MonotonicTime now);
     /// `all_pools_exhausted`: no client of the batch could get an address.
     void done(bool all_pools_exhausted, MonotonicTime now);
@@ -34,6 +42,7 @@ class Gathering {
     unsigned under_way_ = 0;
     bool all_pools_exhausted_ = false;  ///< in the last batch
     MonotonicTime taken_at_{}, done_at_{};
+    MonotonicTime yields_until_{};     ///< the reader counts as behind until then
     std::size_t average_eighths_ = 0;  ///< moving average of the batch size, times eight
 };
 

@@ -21,16 +21,25 @@ std::uint64_t hash_of_message(ByteView wire) {
     return std::hash<std::string_view>()({reinterpret_cast<const char*>(wire.data()), wire.size()});
 }
 
-bool is_urgent(std::uint8_t type) {
-    switch (static_cast<MessageType4>(type)) {
-        case MessageType4::Request:
-        case MessageType4::Decline:
-        case MessageType4::Release:
-        case MessageType4::Inform:
-            return true;
-        default:
-            return false;
+void set_stage4(Peek& peek, bool has_address) {
+    using enum MessageType4;
+    const auto type = static_cast<MessageType4>(peek.type);
+    peek.ends_lease = type == Release || type == Decline;
+    peek.subject = type == Inform ? 1 : 0;
+    if (peek.ends_lease || (type == Request && has_address)) {
+        peek.stage = ClientStage::Bound;
+    } else if (type == Request || type == Inform) {
+        peek.stage = ClientStage::Requesting;
     }
+}
+
+/// A router that has restarted sends REBIND (RFC 9915 §18.2.12), so only RENEW counts as bound.
+void set_stage6(Peek& peek) {
+    using enum MessageType6;
+    const auto type = static_cast<MessageType6>(peek.type);
+    if (!peek.client_id || type == Solicit) return;
+    peek.ends_lease = type == Release || type == Decline;
+    peek.stage = peek.ends_lease || type == Renew ? ClientStage::Bound : ClientStage::Requesting;
 }
 
 }  // namespace
@@ -40,7 +49,11 @@ Peek peek4(ByteView wire) {
     reader.skip(1);
     const std::uint8_t htype = reader.u8();
     const std::uint8_t hlen = reader.u8();
-    reader.skip(24 - 3);
+    reader.skip(1 + 4);  // hops, xid
+    const std::uint16_t secs = reader.u16();
+    reader.skip(2);  // flags
+    const bool has_address = reader.u32() != 0;
+    reader.skip(4 + 4);  // yiaddr, siaddr
     Peek peek;
     peek.client_is_certain = true;
     peek.message_hash = hash_of_message(wire);
@@ -66,7 +79,8 @@ Peek peek4(ByteView wire) {
             peek.client_id = hash64(data, HashSeed::Worker);
         }
     }
-    peek.urgent = is_urgent(peek.type);
+    peek.elapsed_s = secs;
+    set_stage4(peek, has_address);
     return peek;
 }
 
@@ -94,9 +108,14 @@ Peek peek6(ByteView wire) {
         Reader reader(wire);
         peek.type = reader.u8();
         if (static_cast<MessageType6>(peek.type) != MessageType6::RelayForward) {
-            reader.skip(3);  // the transaction id
+            const std::uint32_t transaction = Reader(wire).u32();  // with the type
+            reader.skip(3);
+            const std::uint32_t kinds = (option_in(reader, option6::kIaNa).empty() ? 0U : 1U) |
+                                        (option_in(reader, option6::kIaPd).empty() ? 0U : 2U);
+            peek.subject = kinds != 0 ? kinds : transaction;
             const ByteView duid = option_in(reader, option6::kClientId);
             if (!duid.empty()) peek.client_id = hash64(duid, HashSeed::Worker);
+            peek.elapsed_s = Reader(option_in(reader, option6::kElapsedTime)).u16() / 100;
             break;
         }
         reader.skip(1);
@@ -107,7 +126,7 @@ Peek peek6(ByteView wire) {
         }
         wire = option_in(reader, option6::kRelayMessage);
     }
-    peek.urgent = peek.client_id && static_cast<MessageType6>(peek.type) != MessageType6::Solicit;
+    set_stage6(peek);
     return peek;
 }
 

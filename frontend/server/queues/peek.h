@@ -11,15 +11,26 @@
 
 namespace leasehold {
 
+/// How far a client has come. The workers serve the stages in this order.
+enum class ClientStage : std::uint8_t {
+    Bound,       ///< it renews, releases or declines its lease
+    Requesting,  ///< any other message that is not of the next stage
+    Selecting,   ///< DISCOVER, SOLICIT, and whatever is no client's message
+};
+
 struct Peek {
     /// Option 53, or 0. In DHCPv6, the type of the client's message inside any relay messages.
     std::uint8_t type = 0;
-    /// True for the first lane: REQUEST, DECLINE, RELEASE and INFORM, and in DHCPv6 every message
-    /// with a DUID except SOLICIT.
-    bool urgent = false;
+    ClientStage stage = ClientStage::Selecting;
+    bool ends_lease = false;  ///< RELEASE or DECLINE
     /// False if only decoding can identify the client, because option 61 is split (RFC 3396) or may
     /// be in an overloaded field (RFC 2131 §4.1). Such a datagram gets a batch of its own.
     bool client_is_certain = false;
+    /// How long the client says that it has been asking: `secs`, or the Elapsed Time option.
+    std::uint16_t elapsed_s = 0;
+    /// Tells apart the messages that one client may have open at once: an INFORM beside a REQUEST,
+    /// or in DHCPv6 one for addresses beside one for prefixes.
+    std::uint32_t subject = 0;
     std::uint32_t relay = 0;  ///< giaddr, or in DHCPv6 a hash of the relay's link; 0 if not relayed
     /// A hash of the whole datagram, for detecting duplicates.
     std::uint64_t message_hash = 0;

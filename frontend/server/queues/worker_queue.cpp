@@ -1,9 +1,11 @@
 #include "server/queues/worker_queue.h"
 
 #include <algorithm>
+#include <thread>
 #include <utility>
 
 #include "server/runtime/clock.h"
+#include "store/lease_store.h"
 
 namespace leasehold {
 
@@ -17,10 +19,12 @@ std::vector<Queued> WorkerQueue::push(std::vector<Queued> queued) {
             one.queued_at = awake;
             if (one.datagram.first_seen) {
                 longest_wait_ = std::max(longest_wait_, now - one.datagram.received);
+                if (may_yield()) gathering_.read(now - one.datagram.received, now);
             }
             update_averages();
-            if (auto lost = lanes_.push(std::move(one))) dropped.push_back(std::move(*lost));
+            lanes_.push(std::move(one));
         }
+        dropped = lanes_.take_dropped();
         stuck_ = false;
         if (!waiting_since_ && !lanes_.empty()) waiting_since_ = awake;
         none_connected = connected_ == 0;
@@ -33,6 +37,12 @@ std::vector<Queued> WorkerQueue::push(std::vector<Queued> queued) {
         work_.notify_one();
     }
     return dropped;
+}
+
+/// With more cores the reader has one to itself. Renewals must never pile up for its sake.
+bool WorkerQueue::may_yield() const {
+    static const bool kHasFewCores = std::thread::hardware_concurrency() <= 4;
+    return kHasFewCores && lanes_.bound_clients() < kBatchMax;
 }
 
 void WorkerQueue::update_averages() {
@@ -49,9 +59,11 @@ std::array<double, 3> WorkerQueue::averages() const {
 }
 
 Batch WorkerQueue::pick(MonotonicTime now) {
-    Batch batch = lanes_.take(gathering_.limit(lanes_.size(), connected_));
+    Batch batch = lanes_.take(gathering_.limit(lanes_.size(), connected_), awake_now());
+    batch.dropped = lanes_.take_dropped();
     if (batch.empty()) {
-        stuck_ = !lanes_.empty();
+        stuck_ = !lanes_.empty() && batch.dropped.empty();
+        if (lanes_.empty() && under_way_ == 0) waiting_since_.reset();
     } else {
         ++under_way_;
         gathering_.taken(batch.datagrams.size(), now);
@@ -67,7 +79,7 @@ Batch WorkerQueue::take() {
         const MonotonicTime due = gathering_.due(lanes_.size(), lanes_.urgent());
         if (waits && (finishing_ || due <= now)) {
             Batch batch = pick(now);
-            if (batch.empty()) continue;
+            if (batch.empty() && batch.dropped.empty()) continue;
             if (!lanes_.empty()) work_.notify_one();  // another worker sees to the rest
             return batch;
         } else if (waits) {
@@ -155,6 +167,7 @@ void WorkerQueue::wake_disconnected() {
 void WorkerQueue::finish() {
     const std::lock_guard lock(mutex_);
     finishing_ = true;
+    lanes_.clear_backlogs();
     work_.notify_all();
     disconnected_.notify_all();
 }

@@ -16,13 +16,15 @@ namespace leasehold {
 
 class WorkerQueue {
   public:
-    WorkerQueue(unsigned workers, std::size_t lane_size) : lanes_(lane_size), workers_(workers) {}
+    /// The arguments after `workers` are those of Lanes.
+    WorkerQueue(unsigned workers, std::size_t lane_size, std::size_t backlog_bytes = 0)
+        : lanes_(lane_size, backlog_bytes), workers_(workers) {}
 
     /// Queues the datagrams, and returns those that were dropped (Lanes::push).
     std::vector<Queued> push(std::vector<Queued> queued);
 
-    /// For a worker with a database session: blocks until a batch is due. Returns an empty batch
-    /// once the queue is finished.
+    /// For a worker with a database session: blocks until a batch is due. The batch is empty once
+    /// the queue is finished, or if it only has dropped datagrams to report.
     Batch take();
     /// For a worker without a session: takes a batch only if no worker has one. Also returns,
     /// perhaps with an empty batch, at `until`, or when `called` is true after wake_disconnected().
@@ -47,7 +49,7 @@ class WorkerQueue {
     /// Wakes the workers that have no session.
     void wake_disconnected();
 
-    /// Announces that no more datagrams will come. The queued ones are still served.
+    /// Announces that no more datagrams will come. Those in the lanes are still served.
     void finish();
     bool finished() const;
     /// Each worker calls this as its thread ends.
@@ -58,6 +60,8 @@ class WorkerQueue {
   private:
     bool drained() const { return finishing_ && lanes_.empty(); }
     Batch pick(MonotonicTime now);
+    /// True if the workers may pause for a reader that is behind (Gathering::read).
+    bool may_yield() const;
     void update_averages();
     void wait_until(std::unique_lock<std::mutex>& lock, MonotonicTime until);
 

@@ -19,8 +19,9 @@ class RawSocket4 {
     static Result<RawSocket4> open(const Interface& interface, std::uint16_t port);
 
     int descriptor() const { return descriptor_.number(); }
-    /// Reads up to kBatchMax packets without blocking. Their local address is the interface's first
-    /// served one. A frame addressed to this host alone counts as a unicast to that address.
+    /// Reads up to kDatagramsAtOnce packets without blocking. Their local address is the
+    /// interface's first served one. A frame addressed to this host alone counts as a unicast to
+    /// that address.
     Received receive();
     /// Sends to outgoing.link_destination, or as an Ethernet broadcast if that is not set.
     Result<void> send(const Outgoing& outgoing) const;

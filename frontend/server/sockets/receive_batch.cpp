@@ -3,7 +3,6 @@
 #include <ctime>
 
 #include "server/runtime/clock.h"
-#include "store/lease_store.h"
 
 namespace leasehold {
 
@@ -18,21 +17,21 @@ union ControlSpace {
 }  // namespace
 
 struct ReceiveBatch::Buffers {
-    std::array<mmsghdr, kBatchMax> messages{};
-    std::array<iovec, kBatchMax> vectors{};
-    std::array<sockaddr_storage, kBatchMax> sources{};
-    std::array<ControlSpace, kBatchMax> controls{};
+    std::array<mmsghdr, kDatagramsAtOnce> messages{};
+    std::array<iovec, kDatagramsAtOnce> vectors{};
+    std::array<sockaddr_storage, kDatagramsAtOnce> sources{};
+    std::array<ControlSpace, kDatagramsAtOnce> controls{};
     std::size_t size_max;
     /// Left uninitialized, so that the system allocates only the pages that are written to.
     std::unique_ptr<std::uint8_t[]> data =
-        std::make_unique_for_overwrite<std::uint8_t[]>(kBatchMax * size_max);
+        std::make_unique_for_overwrite<std::uint8_t[]>(kDatagramsAtOnce * size_max);
 
     explicit Buffers(std::size_t max) : size_max(max) {}
     std::uint8_t* at(std::size_t i) const { return data.get() + i * size_max; }
 
     /// Resets the headers, whose lengths the kernel overwrote in the last call.
     void prepare() {
-        for (std::size_t i = 0; i < kBatchMax; ++i) {
+        for (std::size_t i = 0; i < kDatagramsAtOnce; ++i) {
             vectors[i] = {at(i), size_max};
             msghdr& header = messages[i].msg_hdr;
             header.msg_name = &sources[i];
@@ -52,7 +51,7 @@ ReceiveBatch::~ReceiveBatch() = default;
 std::size_t ReceiveBatch::receive(int socket) {
     if (buffers_ == nullptr) buffers_ = std::make_unique<Buffers>(size_max_);
     buffers_->prepare();
-    const int count = recvmmsg(socket, buffers_->messages.data(), kBatchMax, 0, nullptr);
+    const int count = recvmmsg(socket, buffers_->messages.data(), kDatagramsAtOnce, 0, nullptr);
     taken_ = monotonic_now();
     taken_by_wall_ = wall_now();
     return count > 0 ? static_cast<std::size_t>(count) : 0;

@@ -15,6 +15,9 @@
 
 namespace leasehold {
 
+/// The most datagrams that one system call reads or sends.
+inline constexpr std::size_t kDatagramsAtOnce = 64;
+
 /// More than any DHCP message that fits one Ethernet frame.
 inline constexpr std::size_t kDatagramMax = 4096;
 

@@ -15,7 +15,6 @@
 #include "server/sockets/port_check.h"
 #include "server/sockets/short_list.h"
 #include "server/sockets/socket_address.h"
-#include "store/lease_store.h"
 
 namespace leasehold {
 
@@ -256,7 +255,7 @@ std::vector<Error> Sockets::send(std::span<const Outgoing> all) const {
         // Batch consecutive packets that leave by the same socket.
         std::size_t count = 1;
         if (!leaves_on_link(all.front())) {
-            while (count < std::min(all.size(), kBatchMax) && !leaves_on_link(all[count]) &&
+            while (count < std::min(all.size(), kDatagramsAtOnce) && !leaves_on_link(all[count]) &&
                    all[count].source == all.front().source &&
                    all[count].interface == all.front().interface) {
                 ++count;

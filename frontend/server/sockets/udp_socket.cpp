@@ -13,7 +13,6 @@
 #include "codec/packet6.h"
 #include "server/runtime/family_names.h"
 #include "server/sockets/socket_address.h"
-#include "store/lease_store.h"
 
 namespace leasehold {
 
@@ -213,11 +212,11 @@ Result<Descriptor> UdpSocket::open_spare() const {
 }
 
 std::vector<Error> UdpSocket::send(std::span<const Outgoing> all, unsigned interface_index) const {
-    check(all.size() <= kBatchMax, "at most kBatchMax datagrams are sent together");
-    std::array<mmsghdr, kBatchMax> messages{};
-    std::array<SocketAddress, kBatchMax> destinations{};
-    std::array<iovec, kBatchMax> vectors{};
-    std::array<PacketInfoSpace, kBatchMax> spaces{};
+    check(all.size() <= kDatagramsAtOnce, "at most kDatagramsAtOnce datagrams are sent together");
+    std::array<mmsghdr, kDatagramsAtOnce> messages{};
+    std::array<SocketAddress, kDatagramsAtOnce> destinations{};
+    std::array<iovec, kDatagramsAtOnce> vectors{};
+    std::array<PacketInfoSpace, kDatagramsAtOnce> spaces{};
     const Ip source = on_link_ && !address_.is_v4() ? kUnspecified6 : address_;
     for (std::size_t i = 0; i < all.size(); ++i) {
         destinations[i] =

@@ -30,12 +30,12 @@ class UdpSocket {
 
     int descriptor() const { return descriptor_.number(); }
     const Ip& address() const { return address_; }
-    /// Reads up to kBatchMax datagrams without blocking.
+    /// Reads up to kDatagramsAtOnce datagrams without blocking.
     Received receive();
-    /// Sends up to kBatchMax datagrams by this interface, or by the kernel's routes if the index is
-    /// 0. Returns an error for each one that fails. The source is address(), except on an IPv6 link
-    /// socket, where the kernel chooses it (RFC 6724). Datagrams that wait for an unresponsive
-    /// neighbour never delay others.
+    /// Sends up to kDatagramsAtOnce datagrams by this interface, or by the kernel's routes if the
+    /// index is 0. Returns an error for each one that fails. The source is address(), except on an
+    /// IPv6 link socket, where the kernel chooses it (RFC 6724). Datagrams that wait for an
+    /// unresponsive neighbour never delay others.
     std::vector<Error> send(std::span<const Outgoing> all, unsigned interface_index) const;
 
   private:

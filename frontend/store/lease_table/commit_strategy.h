@@ -1,7 +1,7 @@
 #pragma once
 // Chooses how a batch of lease writes is sent to an SQL database. Every strategy writes each
-// exchange completely or not at all, and may be repeated with the same write_ids. Extensions need
-// no strategy (sql_extension.h). Pure functions.
+// exchange completely or not at all, and may be repeated with the same write_ids. A batch of
+// nothing but extensions needs none unless it is recorded (sql_extension.h). Pure functions.
 
 #include <cstdint>
 #include <optional>
@@ -22,25 +22,28 @@ struct Pending {
 };
 
 /// Each kind takes a statement of its own. A transaction runs them in this order.
-enum class WriteKind : std::uint8_t { Change, Claim, Offer };
+enum class WriteKind : std::uint8_t { Change, Extension, Claim, Offer };
 
 inline WriteKind write_kind(const Claim& claim) {
+    if (claim.extends_from_age) return WriteKind::Extension;
     return claim.offers ? WriteKind::Offer : WriteKind::Claim;
 }
 
 struct BatchShape {
     /// The kind that all writes share; empty if the batch mixes kinds.
     std::optional<WriteKind> kind = std::nullopt;
-    bool claims_ipv6 = false;
+    bool claims_ipv6 = false;  ///< other than by extensions
+    bool has_offers = false;
     bool one_write_each = true;  ///< no exchange has several writes
     bool only_renewals = false;  ///< every exchange has Pending::renews
-    /// The commit also writes to other tables, such as the history, atomically with the leases.
+    /// The commit also writes events or slots, atomically with the leases.
     bool writes_other_rows = false;
+    bool is_recorded = false;  ///< and likewise the history
     bool operator==(const BatchShape&) const = default;
 };
 
 /// `batch` is not empty.
-BatchShape shape_of(std::span<const Pending> batch, bool writes_other_rows);
+BatchShape shape_of(std::span<const Pending> batch, bool writes_other_rows, bool is_recorded);
 
 /// The first three are fast paths. They save round trips in the common case, and may leave
 /// exchanges unwritten for one of the other strategies.
@@ -60,6 +63,10 @@ enum class CommitStrategy : std::uint8_t {
     /// SingleStatement for offers on PostgreSQL: locks the owners first, in the same round trip, so
     /// that frontends with offers for one client take turns and do not violate the unique key.
     OffersWithOwnerLocks,
+    /// PostgreSQL, one write per exchange, and no IPv6 claim, offer, event or slot: the statements
+    /// of all kinds and those of the history in one round trip, since no answer calls for a
+    /// rollback. Like the fast paths, it is not tried again after an error.
+    Pipeline,
     /// Any other batch without IPv6 claims: a transaction, which is rolled back and repeated
     /// without any exchange that got only some of its writes.
     Transaction,

@@ -46,7 +46,14 @@ inline constexpr Fragment kHistoryFragments[] = {
              WHEN l.valid_lifetime < @infinite THEN @renewal
              WHEN EXISTS (SELECT 1 FROM lease_change c WHERE c.address = #
                           AND c.event IN (@assignment, @renewal) AND c.changed_at >= @since)
-             THEN @renewal ELSE @assignment END)"}};
+             THEN @renewal ELSE @assignment END)"},
+    {"record",
+     R"(INSERT INTO lease_change (@recorded)
+        SELECT v.shown::inet, l.write_id, @today, @event_of(v.shown::inet), l.kind,
+               l.prefix_length, l.subnet_id, l.pool_id, l.iaid, @hwaddr, @client, l.hostname,
+               l.state, l.valid_lifetime, l.expires_at, l.relay_id, l.remote_id, $frontend
+        FROM unnest($address, $write_id, $shown) AS v(address, write_id, shown)
+        JOIN lease l ON l.address = v.address AND l.write_id = v.write_id)", kNone, kNone}};
 
 /// Records the rows that have these write_ids, unless they are recorded already. `shown` is the
 /// address as text. With `event` 0 it tells assignments from renewals as is_first_write() does. A
@@ -55,13 +62,7 @@ inline constexpr Fragment kHistoryFragments[] = {
 inline constexpr Statement kRecord = {
     {"record", kWrites, "address:bytea[] write_id:bigint[] shown:text[] event:smallint "
      "frontend:text", kHistoryFragments},
-    R"(INSERT INTO lease_change (@recorded)
-       SELECT v.shown::inet, l.write_id, @today, @event_of(v.shown::inet),
-              l.kind, l.prefix_length, l.subnet_id, l.pool_id, l.iaid, @hwaddr, @client, l.hostname,
-              l.state, l.valid_lifetime, l.expires_at, l.relay_id, l.remote_id, $frontend
-       FROM unnest($address, $write_id, $shown) AS v(address, write_id, shown)
-       JOIN lease l ON l.address = v.address AND l.write_id = v.write_id
-       ON CONFLICT DO NOTHING)",
+    "@record ON CONFLICT DO NOTHING",
     // The columns of v are those above, in their order. WHERE TRUE: without it SQLite takes ON for
     // a part of the join.
     R"(INSERT INTO lease_change (@recorded)
@@ -80,6 +81,11 @@ inline constexpr Statement kRecord = {
              {+ UNION ALL SELECT $address, $write_id, $shown}) v
        STRAIGHT_JOIN lease l ON l.address = v.address AND l.write_id = v.write_id
        ON DUPLICATE KEY UPDATE lease_change.event = lease_change.event)"};
+
+/// kRecord for a commit's first attempt: it fails if a row is recorded already, but takes a quarter
+/// less time.
+inline constexpr Statement kRecordNew = {
+    {"record_new", kWrites, kRecord.parameters, kHistoryFragments}, "@record", kNone, kNone};
 
 /// Records what kChange is about to do, and locks the rows. Freeing a held row (is_held_after_move)
 /// gets no record unless a command does it: the move has one already.

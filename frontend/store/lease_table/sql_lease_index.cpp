@@ -226,9 +226,9 @@ SessionResult<bool> SqlLeaseIndex::write(const State& state, const PoolCounts& c
         {&statements::kIndexWrite, std::move(written)},
         {&statements::kIndexDelete, std::move(gone)},
         {&statements::kCountAdd, count_arguments(counted, state.version + 1)}};
-    for (const auto& [statement, arguments] : steps) {
-        if (arguments.front().values.empty()) continue;
-        const auto done = session_.run(*statement, arguments);
+    for (const BoundStatement& step : steps) {
+        if (step.arguments.front().values.empty()) continue;
+        const auto done = session_.run(*step.statement, step.arguments);
         if (!done) return tl::unexpected(done.error());
     }
     return true;

@@ -10,6 +10,7 @@
 #include "store/lease_table/history_statements.h"
 #include "store/lease_table/records.h"
 #include "store/lease_table/written_rows.h"
+#include "store/leases/batch_rows.h"
 #include "store/leases/claim_statements.h"
 #include "store/leases/sql_extension.h"
 #include "store/leases/sql_overlap.h"
@@ -19,31 +20,8 @@
 namespace leasehold {
 namespace {
 
-/// Rows are sorted by address, so that all writers lock them in the same order.
-std::vector<ChangeRow> change_rows(std::span<const Pending> batch) {
-    std::vector<ChangeRow> rows;
-    for (const Pending& pending : batch) {
-        for (const Change& change : pending.writes->changes) {
-            rows.push_back({&change, pending.write_id, pending.writes});
-        }
-    }
-    std::ranges::sort(rows, {}, [](const auto& row) -> const Ip& { return row.change->address; });
-    return rows;
-}
-
-std::vector<ClaimRow> claim_rows(std::span<const Pending> batch, WriteKind kind) {
-    std::vector<ClaimRow> rows;
-    for (const Pending& pending : batch) {
-        for (const Claim& claim : pending.writes->claims) {
-            if (write_kind(claim) == kind) rows.push_back({&claim.lease, pending.write_id});
-        }
-    }
-    std::ranges::sort(rows, {}, [](const auto& row) -> const Ip& { return row.lease->address; });
-    return rows;
-}
-
-/// Repeats the last row, which changes nothing, to reach one of twelve statement sizes. Preparing
-/// all 64 sizes would increase a frontend's memory by half.
+/// Repeats the last row, which changes nothing, to reach one of sixteen statement sizes. Preparing
+/// every size would multiply a frontend's memory.
 std::vector<ClaimRow> pad_to_prepared_size(std::span<const ClaimRow> rows) {
     const std::size_t power_of_two = std::bit_ceil(rows.size());
     const std::size_t three_quarters = power_of_two / 4 * 3;
@@ -56,44 +34,12 @@ std::vector<ClaimRow> pad_to_prepared_size(std::span<const ClaimRow> rows) {
 std::vector<const Claim*> claims_to_lock(std::span<const Pending> batch, bool with_renewals) {
     std::vector<const Claim*> claims;
     for (const Pending& pending : batch) {
-        if (pending.renews && !with_renewals) continue;
+        if ((pending.renews && !with_renewals) || pending.writes->extends()) continue;
         for (const Claim& claim : pending.writes->claims) {
             if (claim.lease.kind != LeaseKind::V4 || claim.offers) claims.push_back(&claim);
         }
     }
     return claims;
-}
-
-/// Sets every outcome from the rows that were written. An exchange that got only some of its writes
-/// has a Conflict, and is removed from `batch`. Returns false if there was such an exchange.
-bool set_outcomes(std::vector<Pending>& batch, const WrittenRows& changed,
-                  const WrittenRows& claimed) {
-    const std::size_t half_written = std::erase_if(batch, [&](const Pending& pending) {
-        const Writes& writes = *pending.writes;
-        Outcome outcome;
-        std::optional<Ip> lost;
-        std::size_t done = 0;
-        for (const Change& change : writes.changes) {
-            const Row* row = changed.find(change.address);
-            if (row == nullptr) continue;
-            ++done;
-            if (claimed.find(change.address) != nullptr) continue;
-            if (auto lease = read_lease(*row, 0)) outcome.changed.push_back(std::move(*lease));
-        }
-        for (const Claim& claim : writes.claims) {
-            if (const Row* row = claimed.find(claim.lease.address)) {
-                ++done;
-                outcome.claimed.push_back(claimed_lease(claim, pending.write_id, *row));
-            } else {
-                lost = claim.lease.address;
-            }
-        }
-        const bool complete = done == writes.changes.size() + writes.claims.size();
-        if (!complete) outcome = {Outcome::Kind::Conflict, {}, {}, lost};
-        *pending.outcome = std::move(outcome);
-        return !complete && done > 0;
-    });
-    return half_written == 0;
 }
 
 }  // namespace
@@ -115,13 +61,20 @@ SessionResult<void> CommitWriter::write(std::vector<Pending>& batch) {
     };
     events_.reset();
     if (std::ranges::any_of(batch, is_wanted)) events_.emplace(session_, outbox_);
-    const bool writes_other_rows = options_.recorded_as.has_value() || events_.has_value();
-    if (batch.front().writes->extends()) {
-        if (!writes_other_rows) return write_extensions(session_, batch);
-        for (const Pending& each : batch) *each.outcome = {Outcome::Kind::Conflict, {}, {}};
-        return {};
+    const bool is_recorded = options_.recorded_as.has_value();
+    if (events_) {
+        // An event needs the row as it was before, which an extension does not read.
+        std::erase_if(batch, [](const Pending& each) {
+            if (each.writes->extends()) *each.outcome = {Outcome::Kind::Conflict, {}, {}};
+            return each.writes->extends();
+        });
+        if (batch.empty()) return {};
     }
-    const BatchShape shape = shape_of(batch, writes_other_rows);
+    const BatchShape shape = shape_of(batch, events_.has_value(), is_recorded);
+    if (shape.kind == WriteKind::Extension && !is_recorded) {
+        // Each extension stands alone, so an exchange may get only some of them.
+        return run_statements(batch).map([](bool) {});
+    }
     CommitStrategy strategy = choose_strategy(session_.dialect(), shape, allow_fast_path_);
 
     if (strategy == RenewIpv6 || strategy == ClaimIpv6 || strategy == ClaimAllOrNothing) {
@@ -131,11 +84,12 @@ SessionResult<void> CommitWriter::write(std::vector<Pending>& batch) {
         allow_fast_path_ = granted.value_or(false);
         if (!granted) return tl::unexpected(granted.error());
         if (batch.empty()) return {};
-        BatchShape rest = shape_of(batch, writes_other_rows);
+        BatchShape rest = shape_of(batch, events_.has_value(), is_recorded);
         rest.claims_ipv6 = shape.claims_ipv6;
         strategy = choose_strategy(session_.dialect(), rest, false);
     }
 
+    if (strategy == Pipeline) return write_in_pipeline(batch);
     if (strategy == OffersWithOwnerLocks) return write_offers_with_owner_locks(batch);
     if (strategy == SingleStatement) {
         return run_statements(batch).map(
@@ -248,6 +202,48 @@ SessionResult<void> CommitWriter::write_offers_with_owner_locks(std::vector<Pend
     return {};
 }
 
+/// kRecordNew is sent for all claims, and skips those that did not get their rows.
+SessionResult<void> CommitWriter::write_in_pipeline(std::vector<Pending>& batch) {
+    std::vector<BoundStatement> steps;
+    std::vector<std::string> texts;
+    Answer of_changes, of_extensions, of_claims;
+    if (const auto rows = change_rows(batch); !rows.empty()) {
+        if (options_.recorded_as) {
+            steps.push_back({&statements::kRecordChange,
+                             record_change_arguments(rows, texts, *options_.recorded_as)});
+        }
+        steps.push_back({&statements::kChange, change_arguments(rows), &of_changes});
+    }
+    if (auto extension = extension_statement(batch, session_.dialect());
+        extension.statement != nullptr) {
+        extension.answer = &of_extensions;
+        steps.push_back(std::move(extension));
+    }
+    if (const auto rows = claim_rows(batch, WriteKind::Claim); !rows.empty()) {
+        steps.push_back(
+            {&statements::kClaim, claim_arguments(rows, skew_margin_, false), &of_claims});
+    }
+    HistoryRecords records;
+    for (const Pending& pending : batch) {
+        if (!options_.recorded_as) break;
+        for (const Claim& claim : pending.writes->claims)
+            records.add(claim.lease.address, pending.write_id);
+    }
+    if (!records.empty()) {
+        steps.push_back({&statements::kRecordNew, records.arguments(HistoryEvent::AssignedOrRenewed,
+                                                                    *options_.recorded_as)});
+    }
+    const auto done = session_.run_together(steps);
+    allow_fast_path_ = done.has_value();
+    if (!done) return tl::unexpected(done.error());
+    WrittenRows changed, claimed;
+    changed.add(std::move(of_changes));
+    claimed.add(std::move(of_extensions));
+    claimed.add(std::move(of_claims));
+    check(set_outcomes(batch, changed, claimed), "a pipeline did half an exchange");
+    return {};
+}
+
 /// Works on a copy of the batch: after an error, the exchanges that it dropped are tried again too.
 SessionResult<void> CommitWriter::write_in_transaction(std::vector<Pending> batch,
                                                        bool check_overlaps) {
@@ -308,6 +304,12 @@ SessionResult<bool> CommitWriter::run_statements(std::vector<Pending>& batch) {
         if (!answer) return tl::unexpected(answer.error());
         changed.add(std::move(*answer));
     }
+    if (auto extension = extension_statement(batch, session_.dialect());
+        extension.statement != nullptr) {
+        auto answer = run_extension(session_, std::move(extension));
+        if (!answer) return tl::unexpected(answer.error());
+        claimed.add(std::move(*answer));
+    }
     for (const WriteKind kind : {WriteKind::Claim, WriteKind::Offer}) {
         const auto rows = claim_rows(batch, kind);
         if (rows.empty()) continue;
@@ -328,6 +330,7 @@ SessionResult<bool> CommitWriter::check_new_leases(std::vector<Pending>& batch,
                                                    OverlapGuard& guard) {
     std::vector<const Claim*> new_claims;
     for (const Pending& pending : batch) {
+        if (pending.writes->extends()) continue;
         const std::vector<Lease>& claimed = pending.outcome->claimed;
         for (std::size_t i = 0; i < claimed.size(); ++i) {
             if (is_first_write(claimed[i])) new_claims.push_back(&pending.writes->claims[i]);

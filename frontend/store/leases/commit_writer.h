@@ -36,6 +36,7 @@ class CommitWriter {
                                   std::size_t affected);
 
     SessionResult<void> write_offers_with_owner_locks(std::vector<Pending>& batch);
+    SessionResult<void> write_in_pipeline(std::vector<Pending>& batch);
     SessionResult<void> write_in_transaction(std::vector<Pending> batch, bool check_overlaps);
     SessionResult<void> begin(std::span<const Pending> batch, OverlapGuard& guard);
     SessionResult<void> commit(std::span<const Pending> batch, OverlapGuard& guard);

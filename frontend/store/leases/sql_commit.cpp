@@ -9,8 +9,8 @@ namespace leasehold {
 namespace {
 
 /// After this many collisions in one commit, the exchanges are written one by one. Isolating one
-/// contested row by halving takes six collisions, and each of them waits for a lock.
-constexpr unsigned kSplitsMax = 12;
+/// contested row by halving takes eight collisions, and each of them waits for a lock.
+constexpr unsigned kSplitsMax = 16;
 
 /// A lock that lasts this long is hardly another frontend's commit. While a lock is known to last,
 /// most locked rows are its own, and the second pause keeps their batches quick.

@@ -5,8 +5,6 @@
 #include <utility>
 
 #include "store/cells.h"
-#include "store/lease_table/lease_row.h"
-#include "store/lease_table/written_rows.h"
 #include "store/leases/claim_statements.h"
 
 namespace leasehold {
@@ -17,13 +15,17 @@ struct ExtensionRow {
     std::uint64_t write_id;
 };
 
+}  // namespace
+
 /// Rows are sorted by address, so that all writers lock them in the same order.
-std::vector<Argument> extension_arguments(std::span<const Pending> batch, Dialect dialect) {
+BoundStatement extension_statement(std::span<const Pending> batch, Dialect dialect) {
     std::vector<ExtensionRow> rows;
     for (const Pending& pending : batch) {
+        if (!pending.writes->extends()) continue;
         for (const Claim& claim : pending.writes->claims)
             rows.push_back({&claim, pending.write_id});
     }
+    if (rows.empty()) return {};
     std::ranges::sort(rows, {},
                       [](const auto& row) -> const Ip& { return row.claim->lease.address; });
     // MySQL prepares the statement once for each number of rows. Repeating a row changes nothing.
@@ -39,37 +41,16 @@ std::vector<Argument> extension_arguments(std::span<const Pending> batch, Dialec
                         std::int64_t{lease.prefix_length}, std::int64_t{lease.valid_lifetime},
                         least_left.us, most_left.us, std::bit_cast<std::int64_t>(write_id)});
     }
-    return lists;
+    return {&statements::kExtend, std::move(lists)};
 }
 
-SessionResult<Answer> run_extension(Session& session, std::vector<Argument> arguments) {
+SessionResult<Answer> run_extension(Session& session, BoundStatement extension) {
+    std::vector<Argument>& arguments = extension.arguments;
     auto answer = session.run(statements::kExtend, arguments);
     if (!answer || session.dialect() != Dialect::MySql || answer->affected == 0) return answer;
     // A row that another writer has changed in between is missing here, and counts as a conflict.
     const Argument written[] = {std::move(arguments.front()), std::move(arguments.back())};
     return session.run(statements::kExtended, written);
-}
-
-}  // namespace
-
-SessionResult<void> write_extensions(Session& session, std::span<const Pending> batch) {
-    auto answer = run_extension(session, extension_arguments(batch, session.dialect()));
-    if (!answer) return tl::unexpected(answer.error());
-    WrittenRows written;
-    written.add(std::move(*answer));
-    for (const Pending& pending : batch) {
-        Outcome& outcome = *pending.outcome = {};
-        for (const Claim& claim : pending.writes->claims) {
-            const Row* row = written.find(claim.lease.address);
-            auto lease = row != nullptr ? read_lease(*row, 0) : fail("");
-            if (!lease) {
-                outcome = {Outcome::Kind::Conflict, {}, {}, claim.lease.address};
-                break;
-            }
-            outcome.claimed.push_back(std::move(*lease));
-        }
-    }
-    return {};
 }
 
 }  // namespace leasehold

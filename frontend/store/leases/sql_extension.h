@@ -1,5 +1,5 @@
 #pragma once
-// Writes a batch of extensions (Claim::extends_from_age) with one UPDATE. It needs no check for
+// Writes a batch's extensions (Claim::extends_from_age) with one UPDATE. It needs no check for
 // overlaps, because it only prolongs live leases, and those were checked when they were new.
 
 #include <span>
@@ -14,7 +14,9 @@ namespace leasehold {
 /// (sql_overlap.h), so only these locks make them wait for the renewal's commit.
 inline constexpr Duration kEndsSoon = seconds(30);
 
-/// Sets every outcome. After an error it may be repeated with the same write_ids.
-SessionResult<void> write_extensions(Session& session, std::span<const Pending> batch);
+/// kExtend for the batch's extensions. Without any, it has no statement.
+BoundStatement extension_statement(std::span<const Pending> batch, Dialect dialect);
+/// Runs that statement, and returns the extended rows in every dialect.
+SessionResult<Answer> run_extension(Session& session, BoundStatement extension);
 
 }  // namespace leasehold

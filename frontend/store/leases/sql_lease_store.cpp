@@ -27,9 +27,9 @@
 namespace leasehold {
 namespace {
 
-/// Questions per statement. With a few subnets and candidates each, the statement stays far below
-/// every database's limit on parameters.
-constexpr std::size_t kQuestionsAtOnce = 256;
+/// A look-up statement takes no further question once it has this many owners and addresses. That
+/// keeps it far below every database's limit on parameters; SQLite's is 32,766.
+constexpr std::size_t kLookedUpAtOnce = 4096;
 /// Rows that reclaim() scans per statement.
 constexpr std::int64_t kReclaimPage = 2048;
 /// Pages per call of reclaim(), so that its cost does not grow with the table (promise P7). Falling
@@ -83,6 +83,29 @@ Result<std::vector<Facts>> facts_per_question(std::span<const Question> question
 
 bool has_no_slots(const Pending& pending) {
     return std::ranges::none_of(pending.writes->claims, &Claim::writes_slots);
+}
+
+/// The rows that an exchange writes. A claimed prefix counts as three, for its advisory locks.
+std::size_t weight_of(const Pending& pending) {
+    std::size_t weight = pending.writes->changes.size();
+    for (const Claim& claim : pending.writes->claims) {
+        weight += claim.lease.kind == LeaseKind::Pd && !claim.extends_from_age ? 3U : 1U;
+    }
+    return weight;
+}
+
+/// DHCPv6 messages have several leases each. In one commit, those of a full batch could exceed
+/// SQLite's limit on parameters, or fill the lock table that all of PostgreSQL's sessions share.
+Result<void> commit_in_parts(SqlCommit& sql_commit, std::span<const Pending> batch) {
+    while (!batch.empty()) {
+        std::size_t count = 0;
+        for (std::size_t weight = 0; count < batch.size() && weight < kBatchMax; ++count) {
+            weight += weight_of(batch[count]);
+        }
+        if (auto done = sql_commit.commit(batch.first(count)); !done) return done;
+        batch = batch.subspan(count);
+    }
+    return {};
 }
 
 /// True if a live lease that was written with slots has none.
@@ -140,9 +163,11 @@ SessionResult<Answer> SqlLeaseStore::run_look_up(std::span<const Question> quest
     Answer all;
     std::size_t next = 0;
     do {
-        const std::size_t end = std::min(next + kQuestionsAtOnce, questions.size());
         std::vector<Argument> arguments(2, Argument::list({}));
-        for (; next < end; ++next) {
+        const auto has_room = [&] {
+            return arguments[0].values.size() + arguments[1].values.size() < kLookedUpAtOnce;
+        };
+        for (; next < questions.size() && has_room(); ++next) {
             for (const Bytes& owner : owners[next]) {
                 arguments[0].values.emplace_back(ByteView(owner));
             }
@@ -200,8 +225,8 @@ Result<std::vector<Outcome>> SqlLeaseStore::write(std::span<const Writes> batch)
     SqlCommit sql_commit(session_, options_, outbox, gate_, database_.start());
     // Slots need a transaction. They are committed apart, so that the others keep their fast paths.
     const auto limited = std::stable_partition(pending.begin(), pending.end(), has_no_slots);
-    const auto done = sql_commit.commit({pending.begin(), limited}).and_then([&] {
-        return sql_commit.commit({limited, pending.end()});
+    const auto done = commit_in_parts(sql_commit, {pending.begin(), limited}).and_then([&] {
+        return commit_in_parts(sql_commit, {limited, pending.end()});
     });
     if (!done) return tl::unexpected(done.error());
     outbox.tell_resolved();
@@ -212,6 +237,12 @@ Result<EventNeeds> SqlLeaseStore::event_needs(Family family) {
     return events_.named_subscribers().map([&](const SubscriberList& subscribers) {
         return Audience(options_, subscribers).needs(family);
     });
+}
+
+/// A second kind of write would cost other batches their single round trip (commit_strategy.h).
+bool SqlLeaseStore::extends_leases(Family family, bool among_others) const {
+    const bool has_pipeline = session_.dialect() == Dialect::Postgres && family == Family::V4;
+    return !among_others || has_pipeline || options_.recorded_as;
 }
 
 bool SqlLeaseStore::only_renews(const Writes& writes) const {

@@ -24,7 +24,7 @@ class SqlLeaseStore final : public LeaseStore {
 
     Result<std::vector<Facts>> look_up(std::span<const Question> questions) override;
     Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override;
-    bool extends_leases() const override { return !options_.recorded_as; }
+    bool extends_leases(Family family, bool among_others) const override;
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override;
     Result<Changes> changed_since(const Mark& mark) override;
     Result<std::size_t> move_leases(std::span<const LeaseMove> moves) override;

@@ -110,7 +110,7 @@ class MemoryLeaseStore : public LeaseStore {
 
     Result<std::vector<Facts>> look_up(std::span<const Question> questions) override;
     Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override;
-    bool extends_leases() const override { return true; }
+    bool extends_leases(Family, bool) const override { return true; }
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override;
     Result<Changes> changed_since(const Mark& mark) override;
     Result<std::size_t> move_leases(std::span<const LeaseMove> moves) override;

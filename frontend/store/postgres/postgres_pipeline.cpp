@@ -58,13 +58,15 @@ void start_pipeline(PGconn& connection) {
     }
 }
 
-/// Returns the last result, or throws the first error. Before that, it calls `on_command` for each
+/// Returns the results, or throws the first error. Before that, it calls `on_command` for each
 /// command without rows that has succeeded.
-PostgresResult end_pipeline(PGconn& connection, const char* statement, const auto& on_command) {
+std::vector<PostgresResult> end_pipeline(PGconn& connection, const char* statement,
+                                         const auto& on_command) {
     if (PQpipelineSync(&connection) == 0) {
         throw pqxx::broken_connection(PQerrorMessage(&connection));
     }
-    PostgresResult last(nullptr, PQclear), failed(nullptr, PQclear);
+    std::vector<PostgresResult> results;
+    PostgresResult failed(nullptr, PQclear);
     // One null ends each statement's results. A second means that libpq has stopped reading, as it
     // does after a failed write, although it may still call the connection good.
     int nulls = 0;
@@ -81,11 +83,11 @@ PostgresResult end_pipeline(PGconn& connection, const char* statement, const aut
         if (failed == nullptr && has_failed(result.get()))
             failed = std::move(result);
         else if (status != PGRES_PIPELINE_SYNC)
-            last = std::move(result);
+            results.push_back(std::move(result));
     }
     PQexitPipelineMode(&connection);
     if (failed != nullptr) throw_failure(failed.get(), statement);
-    return last;
+    return results;
 }
 
 }  // namespace
@@ -105,7 +107,7 @@ PostgresResult prepare_and_query(PGconn& connection, const std::string& name,
         throw pqxx::broken_connection(PQerrorMessage(&connection));
     }
     send_text(connection, query.c_str());
-    return end_pipeline(connection, name.c_str(), [&] { is_prepared = true; });
+    return std::move(end_pipeline(connection, name.c_str(), [&] { is_prepared = true; }).at(1));
 }
 
 PostgresResult run_prepared(PGconn& connection, const PreparedCall& call) {
@@ -113,13 +115,16 @@ PostgresResult run_prepared(PGconn& connection, const PreparedCall& call) {
     return last_result(connection, call.name);
 }
 
-PostgresResult run_pipeline(PGconn& connection, std::span<const PreparedCall> calls,
-                            PipelinePart part) {
+std::vector<PostgresResult> run_pipeline(PGconn& connection, std::span<const PreparedCall> calls,
+                                         PipelinePart part) {
     start_pipeline(connection);
     if (part == PipelinePart::Start) send_text(connection, "BEGIN");
     for (const PreparedCall& call : calls) send(connection, call);
     if (part == PipelinePart::End) send_text(connection, "COMMIT");
-    return end_pipeline(connection, calls.front().name, [] {});
+    auto results = end_pipeline(connection, calls.front().name, [] {});
+    if (part == PipelinePart::Start) results.erase(results.begin());
+    if (part == PipelinePart::End) results.pop_back();
+    return results;
 }
 
 }  // namespace leasehold

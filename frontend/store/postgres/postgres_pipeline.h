@@ -39,10 +39,10 @@ PostgresResult prepare_and_query(PGconn& connection, const std::string& name,
 
 PostgresResult run_prepared(PGconn& connection, const PreparedCall& call);
 
-/// Runs `calls`, which is not empty, in one round trip, and returns the last one's result. The
+/// Runs `calls`, which is not empty, in one round trip, and returns their results. The
 /// server treats them as one transaction, which the end of the pipeline commits, and skips what
 /// follows an error.
-PostgresResult run_pipeline(PGconn& connection, std::span<const PreparedCall> calls,
-                            PipelinePart part);
+std::vector<PostgresResult> run_pipeline(PGconn& connection, std::span<const PreparedCall> calls,
+                                         PipelinePart part);
 
 }  // namespace leasehold

@@ -102,6 +102,7 @@ std::vector<PostgresType> column_types(const PostgresResult& result) {
 
 Answer answer_of(const PostgresResult& result) {
     Answer answer;
+    if (result == nullptr) return answer;
     const std::vector<PostgresType> types = column_types(result);
     const auto read = PQbinaryTuples(result.get()) != 0 ? read_binary : read_text;
     const int rows = PQntuples(result.get());
@@ -161,23 +162,20 @@ class PostgresSession final : public Session {
         const bool commits = statement.writes && !in_transaction_;
         return proven(commits, [&](Connection& to) {
             auto result = run_prepared(to.server.raw(), call_of(to, statement, arguments));
-            bool& binary = to.prepared.at(&statement).binary_result;
-            binary = binary || std::ranges::all_of(column_types(result), can_read_binary);
+            note_columns(to, statement, result);
             return result;
         });
     }
 
     SessionResult<Answer> run_together(std::span<const BoundStatement> steps) override {
-        return proven(true, [&](Connection& to) {
-            return run_pipeline(to.server.raw(), calls_of(to, steps), PipelinePart::Whole);
-        });
+        return proven(true,
+                      [&](Connection& to) { return run_steps(to, steps, PipelinePart::Whole); });
     }
 
     SessionResult<Answer> begin_with(std::span<const BoundStatement> steps) override {
         in_transaction_ = connected();
-        return proven(false, [&](Connection& to) {
-            return run_pipeline(to.server.raw(), calls_of(to, steps), PipelinePart::Start);
-        });
+        return proven(false,
+                      [&](Connection& to) { return run_steps(to, steps, PipelinePart::Start); });
     }
 
     SessionResult<Answer> run_raw(std::string_view sql) override {
@@ -200,9 +198,8 @@ class PostgresSession final : public Session {
     SessionResult<void> commit_with(std::span<const BoundStatement> steps) override {
         if (steps.empty()) return commit();
         in_transaction_ = false;
-        const auto done = proven(true, [&](Connection& to) {
-            return run_pipeline(to.server.raw(), calls_of(to, steps), PipelinePart::End);
-        });
+        const auto done =
+            proven(true, [&](Connection& to) { return run_steps(to, steps, PipelinePart::End); });
         if (!done) rollback();
         return done.map([](const Answer&) {});
     }
@@ -215,13 +212,27 @@ class PostgresSession final : public Session {
     }
 
   private:
-    static std::vector<PreparedCall> calls_of(Connection& to,
-                                              std::span<const BoundStatement> steps) {
+    static void note_columns(Connection& to, const Statement& statement,
+                             const PostgresResult& result) {
+        bool& binary = to.prepared.at(&statement).binary_result;
+        binary = binary || std::ranges::all_of(column_types(result), can_read_binary);
+    }
+
+    /// Returns the last step's result, or none if that step takes its answer itself.
+    static PostgresResult run_steps(Connection& to, std::span<const BoundStatement> steps,
+                                    PipelinePart part) {
         std::vector<PreparedCall> calls;
         for (const BoundStatement& step : steps) {
             calls.push_back(call_of(to, *step.statement, step.arguments));
         }
-        return calls;
+        std::vector<PostgresResult> results = run_pipeline(to.server.raw(), calls, part);
+        for (std::size_t i = 0; i < steps.size(); ++i) {
+            note_columns(to, *steps[i].statement, results.at(i));
+            if (steps[i].answer == nullptr) continue;
+            *steps[i].answer = answer_of(results[i]);
+            results[i].reset();
+        }
+        return std::move(results.back());
     }
 
     static PreparedCall call_of(Connection& to, const Statement& statement,

@@ -107,6 +107,33 @@ TEST(Extensions, AMixedBatchKeepsItsSingleCommit) {
     EXPECT_EQ(lab.store.commits, 1U);
 }
 
+TEST(Extensions, ManyRenewalsAmongOtherMessagesNeedNoLookUpAndShareTheCommit) {
+    RenewalLab lab(selecting(kLeased), config_with_pool("192.0.2.10", "192.0.2.99"));
+    std::vector<Datagram> requests, renewals;
+    for (std::uint8_t n = 20; n < 30; ++n) {
+        const std::string address = "192.0.2." + std::to_string(n);
+        requests.push_back(request_of(n, address));
+        renewals.push_back(datagram(configured(message(MessageType4::Request, n), address)));
+    }
+    ASSERT_TRUE(lab.hear(requests));
+    lab.now = lab.now + seconds(500);
+    lab.sent.clear();
+    lab.store.questions_asked = lab.store.commits = 0;
+    renewals.push_back(request_of(2, "192.0.2.11"));
+    ASSERT_TRUE(lab.hear(renewals));
+    EXPECT_EQ(types_of(lab.sent), Types(11, MessageType4::Ack));
+    EXPECT_EQ(lab.store.questions_asked, 1U);
+    EXPECT_EQ(lab.store.commits, 1U);
+
+    lab.now = lab.now + seconds(500);
+    lab.sent.clear();
+    lab.store.fail_look_up = true;
+    renewals.back() = request_of(3, "192.0.2.12");
+    EXPECT_FALSE(lab.hear(renewals));
+    EXPECT_TRUE(lab.sent.empty());
+    EXPECT_EQ(lab.observer.unserved, 11U);
+}
+
 TEST(Extensions, AreHardlyTriedWhileTheyFail) {
     RenewalLab lab;
     lab.now = lab.now - seconds(400);

@@ -13,9 +13,11 @@ namespace {
 
 class ResponderOverStore : public testing::TestWithParam<test::BedKind> {};
 
+constexpr std::size_t kClients = 64;
+
 std::vector<Datagram> full_batch() {
     std::vector<Datagram> batch;
-    for (std::uint8_t n = 0; n < kBatchMax; ++n) {
+    for (std::uint8_t n = 0; n < kClients; ++n) {
         batch.push_back(datagram(naming_server(
             wishing(message(MessageType4::Request, n), "192.0.2." + std::to_string(100 + n)))));
     }
@@ -46,11 +48,11 @@ TEST_P(ResponderOverStore, OneBadHostnameAmongSixtyFourCostsOneCountedDrop) {
                         [] { return kHostNow; });
     const auto answered = responder.respond(full_batch(), into(lab.sent));
     ASSERT_TRUE(answered) << answered.error().message;
-    EXPECT_EQ(lab.sent.size(), kBatchMax - 1);
-    EXPECT_EQ(counters.value(Counter::AckSent), kBatchMax - 1);
+    EXPECT_EQ(lab.sent.size(), kClients - 1);
+    EXPECT_EQ(counters.value(Counter::AckSent), kClients - 1);
     EXPECT_EQ(counters.value(Counter::Refused), 1U);
     EXPECT_EQ(counters.value(Counter::Unserved), 0U);
-    EXPECT_EQ(bed->rows().size(), kBatchMax - 1);
+    EXPECT_EQ(bed->rows().size(), kClients - 1);
 }
 
 INSTANTIATE_TEST_SUITE_P(

@@ -64,16 +64,17 @@ TEST(Responder, AsksTheStoreNothingForInformAlone) {
 }
 
 TEST(Responder, AsksOnceAndCommitsOnceForAWholeBatch) {
+    constexpr std::size_t kClients = 100;
     Lab lab(config_with_pool("192.0.2.10", "192.0.2.200"));
     std::vector<Datagram> batch;
-    for (std::uint8_t n = 1; n <= kBatchMax; ++n) {
+    for (std::uint8_t n = 1; n <= kClients; ++n) {
         batch.push_back(request_of(n, "192.0.2." + std::to_string(100 + n)));
     }
     ASSERT_TRUE(lab.hear(batch));
     EXPECT_EQ(lab.store.look_ups, 1U);
     EXPECT_EQ(lab.store.commits, 1U);
-    EXPECT_EQ(lab.rows(), kBatchMax);
-    EXPECT_EQ(lab.sent.size(), kBatchMax);
+    EXPECT_EQ(lab.rows(), kClients);
+    EXPECT_EQ(lab.sent.size(), kClients);
 }
 
 // Who insists on an address that another one got meanwhile hears NAK.
@@ -143,6 +144,24 @@ TEST(Responder, HoldsAnOfferedAddressForTenSeconds) {
     // The view hears what time it is with this answer.
     EXPECT_EQ(offered_to(2), ip("192.0.2.11"));
     EXPECT_EQ(offered_to(3), ip("192.0.2.10"));
+}
+
+TEST(Responder, HoldsTheOffersOfAStormUntilALostRequestIsRepeated) {
+    Lab lab(config_with_pool("192.0.2.10", "192.0.2.250"));
+    std::vector<Datagram> storm;
+    for (std::uint8_t client = 1; client <= kStormBatchMin; ++client) {
+        storm.push_back(datagram(discover(client)));
+    }
+    ASSERT_TRUE(lab.hear(storm));
+    const Ip first = decoded(lab.sent.front()).yiaddr;
+    const auto is_offered_again_after = [&](Duration time) {
+        lab.now = lab.now + time;
+        EXPECT_TRUE(lab.hear({datagram(discover(254))}));  // shows the view the time
+        EXPECT_TRUE(lab.hear({datagram(wishing(discover(255), first.text()))}));
+        return decoded(lab.sent.back()).yiaddr == first;
+    };
+    EXPECT_FALSE(is_offered_again_after(seconds(64)));
+    EXPECT_TRUE(is_offered_again_after(seconds(12)));
 }
 
 // Invented clients that never send a REQUEST must not keep others from the last addresses.

@@ -143,13 +143,24 @@ TEST(Worker, NobodyIsAnsweredWhileTheServiceIsStopped) {
     EXPECT_EQ(crew.counters().value(Counter::Unserved), 8U);
 }
 
-TEST(Worker, TakesWhatWaitsAsOneBatch) {
+TEST(Worker, WhatWaitedIsNotAnsweredOnceTheServiceIsStopped) {
     Crew crew(1);
-    for (std::uint8_t n = 2; n < 2 + kBatchMax; ++n) crew.send_in(request_for(n));
+    for (std::uint8_t n = 2; n < 10; ++n) crew.send_in(request_for(n));
+    crew.may_serve = false;
     crew.group().start();
-    ASSERT_TRUE(crew.answered(kBatchMax));
+    EXPECT_TRUE(crew.group().stop(kPatience));
+    EXPECT_TRUE(crew.sent().empty());
+    EXPECT_EQ(crew.counters().value(Counter::Unserved), 8U);
+}
+
+TEST(Worker, TakesWhatWaitsAsOneBatch) {
+    constexpr std::size_t kClients = 200;
+    Crew crew(1);
+    for (std::uint8_t n = 2; n < 2 + kClients; ++n) crew.send_in(request_for(n));
+    crew.group().start();
+    ASSERT_TRUE(crew.answered(kClients));
     EXPECT_EQ(crew.counters().value(Counter::Batches), 1U);
-    EXPECT_EQ(crew.counters().value(Counter::BatchLargest), kBatchMax);
+    EXPECT_EQ(crew.counters().value(Counter::BatchLargest), kClients);
 }
 
 TEST(Worker, AnswersBothFamiliesOutOfOneBatch) {
@@ -268,6 +279,22 @@ TEST(Worker, LooksAtOnceWhenAnotherSessionHasFoundTheDatabase) {
     ReconnectSlot housekeeping(crew.reconnects, [] {});
     housekeeping.found(Proof::Answers);
     EXPECT_TRUE(until([&] { return crew.group().all_connected(); }));
+}
+
+TEST(Worker, AnswersAStormThatIsLargerThanItsLanes) {
+    constexpr std::uint32_t kClients = 5000;
+    Crew crew(1);
+    for (std::uint32_t n = 0; n < kClients; ++n) {
+        Packet4 packet = informing("192.0.2.77");
+        packet.secs = 60;  // so that no message grows stale on a busy machine
+        packet.chaddr[3] = static_cast<std::uint8_t>(n >> 8);
+        packet.chaddr[4] = static_cast<std::uint8_t>(n);
+        Bytes identifier = {packet.htype};  // as most clients have it
+        std::ranges::copy(packet.hwaddr(), std::back_inserter(identifier));
+        crew.send_in(with(packet, option4::kClientIdentifier, identifier));
+    }
+    crew.group().start();
+    EXPECT_TRUE(crew.answered(kClients));
 }
 
 TEST(Worker, AFloodForAnotherFrontendTakesNoPlaceInTheLanes) {

@@ -33,13 +33,14 @@ TEST(Gathering, ACrowdWaitsWhileABatchIsUnderWay) {
     EXPECT_LE(gathering.due(1, true), kBegin);
 }
 
-TEST(Gathering, LeavesWorkForAFreeWorkerUnlessThereIsPlenty) {
+TEST(Gathering, BatchesGrowWithTheQueueButLeaveHalfForAFreeWorker) {
     Gathering gathering;
-    EXPECT_EQ(gathering.limit(64, 2), 32U);
-    EXPECT_EQ(gathering.limit(65, 2), 64U);
-    EXPECT_EQ(gathering.limit(64, 1), 64U);
-    gathering.taken(32, kBegin);
-    EXPECT_EQ(gathering.limit(64, 2), 64U);
+    EXPECT_EQ(gathering.limit(40, 2), 32U);
+    EXPECT_EQ(gathering.limit(200, 2), 100U);
+    EXPECT_EQ(gathering.limit(100'000, 2), 256U);
+    EXPECT_EQ(gathering.limit(200, 1), 256U);
+    gathering.taken(100, kBegin);
+    EXPECT_EQ(gathering.limit(100, 2), 256U);
 }
 
 TEST(Gathering, EnoughOfThemWaitForNobody) {
@@ -69,6 +70,17 @@ TEST(Gathering, ACrowdGoneIsForgotten) {
     }
     gathering.taken(1, kBegin);
     EXPECT_LE(gathering.due(1, true), kBegin);
+}
+
+TEST(Gathering, LeavesTheProcessorToAReaderThatIsBehindButNotForEver) {
+    Gathering gathering = used_to(256);
+    gathering.read(milliseconds(1), kBegin);
+    EXPECT_LE(gathering.due(10'000, true), kBegin);
+    gathering.read(Gathering::kReaderBehind, kBegin);
+    EXPECT_EQ(gathering.due(10'000, true), kBegin + Gathering::kPatience);
+    EXPECT_LE(gathering.due(100, true), kBegin) << "a short queue is no storm";
+    gathering.read(Gathering::kReaderBehind, kBegin + seconds(1));
+    EXPECT_EQ(gathering.due(10'000, true), kBegin + Gathering::kYieldMax);
 }
 
 }  // namespace

@@ -21,15 +21,16 @@ bool has(const Heard& heard, std::uint8_t client, MessageType4 type) {
            found->second.options.u8(option4::kMessageType) == static_cast<std::uint8_t>(type);
 }
 
-/// A frontend that answers 16 datagrams a turn out of lanes that hold 128.
+/// A frontend that answers 16 datagrams a turn out of lanes that hold 128, and a small backlog.
 class Flood {
   public:
     void say(Packet4 packet, std::string_view relay) {
         packet.xid = ++said_;
         Datagram out = datagram(relayed(std::move(packet), relay));
         const Peek peek = peek4(out.wire);
-        if (const auto dropped = lanes_.push({std::move(out), peek})) {
-            ++dropped_[Ip::v4(dropped->peek.relay).text()];
+        lanes_.push({std::move(out), peek});
+        for (const Queued& dropped : lanes_.take_dropped()) {
+            ++dropped_[Ip::v4(dropped.peek.relay).text()];
         }
     }
     void invent(MessageType4 type, int count) {
@@ -65,7 +66,7 @@ class Flood {
 
   private:
     Lab lab_{config_with_pool("192.0.2.10", "192.0.2.14")};
-    Lanes lanes_{128};
+    Lanes lanes_{128, 100'000};
     std::uint32_t said_ = 0;
     Heard heard_;
     std::map<std::string, int> dropped_;

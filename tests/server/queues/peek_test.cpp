@@ -3,18 +3,50 @@
 #include <gtest/gtest.h>
 
 #include "tests/server/lab.h"
+#include "tests/server/lab6.h"
 
 namespace leasehold {
 namespace {
 
 Peek peek(const Packet4& packet) { return peek4(encode(packet, 1472)); }
 
-TEST(Peek, ReadsTheTypeAndWhatIsUrgent) {
-    for (const auto type : {MessageType4::Request, MessageType4::Decline, MessageType4::Release,
-                            MessageType4::Inform}) {
-        EXPECT_TRUE(peek(message(type)).urgent) << name_of(type);
+TEST(Peek, ReadsHowFarADhcp6ClientHasCome) {
+    using enum MessageType6;
+    const auto peek_at = [](const Packet6& packet) { return peek6(datagram(packet).wire); };
+    for (const auto type : {Renew, Release, Decline}) {
+        EXPECT_EQ(peek_at(message6(type)).stage, ClientStage::Bound);
+        EXPECT_EQ(peek_at(message6(type)).ends_lease, type != Renew);
     }
-    EXPECT_FALSE(peek(discover()).urgent);
+    for (const auto type : {Request, Confirm, Rebind}) {
+        EXPECT_EQ(peek_at(message6(type)).stage, ClientStage::Requesting);
+    }
+    Packet6 again = solicit();
+    again.options.set(option6::kElapsedTime, {0x01, 0x2c});
+    EXPECT_EQ(peek_at(again).stage, ClientStage::Selecting);
+    EXPECT_EQ(peek_at(again).elapsed_s, 3);
+}
+
+TEST(Peek, TellsADhcp6ClientsWishForAnAddressFromItsWishForAPrefix) {
+    const auto subject = [](MessageType6 type, std::uint16_t association) {
+        Packet6 packet = message6(type);
+        packet.options.set(association, Bytes(12));
+        return peek6(datagram(packet).wire).subject;
+    };
+    using enum MessageType6;
+    EXPECT_NE(subject(Solicit, option6::kIaNa), subject(Solicit, option6::kIaPd));
+    EXPECT_EQ(subject(Solicit, option6::kIaPd), subject(Request, option6::kIaPd));
+}
+
+TEST(Peek, ReadsTheTypeAndHowFarTheClientHasCome) {
+    using enum MessageType4;
+    for (const auto type : {Request, Decline, Release}) {
+        const Peek seen = peek(configured(message(type), "192.0.2.10"));
+        EXPECT_EQ(seen.stage, ClientStage::Bound) << name_of(type);
+        EXPECT_EQ(seen.ends_lease, type != Request) << name_of(type);
+    }
+    EXPECT_EQ(peek(message(Request)).stage, ClientStage::Requesting);
+    EXPECT_EQ(peek(informing("192.0.2.10")).stage, ClientStage::Requesting);
+    EXPECT_EQ(peek(discover()).stage, ClientStage::Selecting);
     EXPECT_EQ(peek(discover()).type, 1);
     EXPECT_TRUE(peek(discover()).client_is_certain);
 }

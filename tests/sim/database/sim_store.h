@@ -16,7 +16,7 @@ class SimStore : public LeaseStore {
 
     Result<std::vector<Facts>> look_up(std::span<const Question> questions) override;
     Result<std::vector<Outcome>> commit(std::span<const Writes> batch) override;
-    bool extends_leases() const override { return true; }
+    bool extends_leases(Family, bool) const override { return true; }
     Result<Page<Lease>> list(const LeaseFilter& filter, const Cursor& cursor) override;
     Result<Changes> changed_since(const Mark& mark) override;
     Result<std::size_t> reclaim(Share share, std::size_t max, std::uint32_t hold_seconds) override;

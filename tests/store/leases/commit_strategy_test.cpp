@@ -19,6 +19,7 @@ Writes writes_of_kinds(LeaseKind lease_kind, std::initializer_list<WriteKind> ki
         Claim& added = writes.claims.emplace_back();
         added.lease.kind = lease_kind;
         added.offers = kind == WriteKind::Offer;
+        if (kind == WriteKind::Extension) added.extends_from_age = 0;
     }
     return writes;
 }
@@ -40,7 +41,8 @@ std::vector<StrategyCase> strategy_cases() {
     const auto single = SingleStatement, all = ClaimAllOrNothing, locks = OffersWithOwnerLocks,
                plain = Transaction, checked = TransactionWithOverlapCheck;
     const std::array singles = {single, single, single}, plains = {plain, plain, plain},
-                     checks = {checked, checked, checked};
+                     checks = {checked, checked, checked}, piped = {Pipeline, plain, plain};
+    const auto extend = WriteKind::Extension;
     return {
         {"IPv4 claims", {v4(take), v4(take)}, {single, all, single}, singles, plain},
         {"IPv4 offers", {v4(offer)}, {locks, all, single}, {locks, single, single}, plain},
@@ -49,8 +51,11 @@ std::vector<StrategyCase> strategy_cases() {
         {"a claim and an offer", {v4(take), v4(offer)}, plains, plains, plain},
         {"releases", {v4(change), v6(change)}, singles, singles, plain},
         {"two releases in an exchange", {v6(change, change)}, plains, plains, plain},
-        {"a release, then a claim", {v4(change), v4(take)}, plains, plains, plain},
-        {"a claim, then a release", {v4(take), v4(change)}, plains, plains, plain},
+        {"a release, then a claim", {v4(change), v4(take)}, piped, plains, plain},
+        {"a claim, then a release", {v4(take), v4(change)}, piped, plains, plain},
+        {"an extension and a claim", {v4(extend), v4(take)}, piped, plains, plain},
+        {"an IPv6 extension and a release", {v6(extend), v6(change)}, piped, plains, plain},
+        {"an IPv6 extension and a claim", {v6(extend), v6(take)}, checks, checks, checked},
         {"an IPv4 move", {v4(change, take)}, plains, plains, plain},
         {"IPv6 claims", {v6(take), v6(take, take)}, {ClaimIpv6, checked, checked}, checks, checked},
         {"IPv6 offers", {v6(offer)}, {ClaimIpv6, checked, checked}, checks, checked},
@@ -69,8 +74,8 @@ TEST(ChooseStrategy, FollowsDialectFamilyAndShapeOfTheBatch) {
         for (const Writes& writes : row.batch) {
             batch.push_back({.writes = &writes, .renews = batch.size() < row.renewals});
         }
-        const BatchShape leases_only = shape_of(batch, false);
-        const BatchShape other_rows = shape_of(batch, true);
+        const BatchShape leases_only = shape_of(batch, false, false);
+        const BatchShape other_rows = shape_of(batch, true, false);
         for (std::size_t i = 0; i < dialects.size(); ++i) {
             SCOPED_TRACE(testing::Message() << row.name << ", dialect " << i);
             EXPECT_EQ(choose_strategy(dialects[i], leases_only, true), row.first_choice[i]);
@@ -79,6 +84,24 @@ TEST(ChooseStrategy, FollowsDialectFamilyAndShapeOfTheBatch) {
             EXPECT_EQ(choose_strategy(dialects[i], other_rows, false), row.with_other_rows);
         }
     }
+}
+
+TEST(ChooseStrategy, RecordsInAPipelineOnlyWhatNeedsNoLockAndNoRollback) {
+    using enum CommitStrategy;
+    const auto strategy = [](Dialect dialect, LeaseKind kind,
+                             std::initializer_list<WriteKind> kinds) {
+        const Writes writes = writes_of_kinds(kind, kinds);
+        const Pending pending{.writes = &writes};
+        return choose_strategy(dialect, shape_of({&pending, 1}, false, true), true);
+    };
+    const Dialect postgres = Dialect::Postgres;
+    EXPECT_EQ(strategy(postgres, LeaseKind::V4, {WriteKind::Claim}), Pipeline);
+    EXPECT_EQ(strategy(postgres, LeaseKind::Na, {WriteKind::Extension}), Pipeline);
+    EXPECT_EQ(strategy(postgres, LeaseKind::V4, {WriteKind::Offer}), Transaction);
+    EXPECT_EQ(strategy(postgres, LeaseKind::V4, {WriteKind::Change, WriteKind::Claim}),
+              Transaction);
+    EXPECT_EQ(strategy(postgres, LeaseKind::Na, {WriteKind::Claim}), TransactionWithOverlapCheck);
+    EXPECT_EQ(strategy(Dialect::MySql, LeaseKind::V4, {WriteKind::Claim}), Transaction);
 }
 
 }  // namespace

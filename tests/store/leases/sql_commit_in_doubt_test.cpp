@@ -73,6 +73,26 @@ TEST_P(InDoubt, AMoveWhoseAnswerWasLostIsAppliedOnce) {
     }
 }
 
+TEST_P(InDoubt, AMixedBatchWhoseAnswerWasLostIsRecordedOnce) {
+    for (const Trouble trouble : {Trouble::BeforeCommit, Trouble::AfterCommit}) {
+        const unsigned n = 10 * static_cast<unsigned>(trouble);
+        store_ = bed_->store();
+        taken(n, address(n));
+        const Lease released = taken(n + 1, address(n + 1));
+        bed_->pass(seconds(kLifetime / 2));
+        Writes extension = claim(n, address(n));
+        extension.claims.front().extends_from_age = kLifetime / 4;
+        store_ = troubled({.deadline = seconds(60), .recorded_as = "one"});
+        next_commits(trouble, 1);
+        for (const Outcome& outcome :
+             commit({extension, change(release(released)), claim(n + 2, address(n + 2))})) {
+            EXPECT_EQ(outcome.kind, kApplied);
+        }
+        EXPECT_EQ(log_.connects, 1U);
+    }
+    EXPECT_EQ(bed_->sql("SELECT 1 FROM lease_change").rows.size(), 6U);
+}
+
 TEST_P(InDoubt, AWholeBatchSurvivesSeveralLosses) {
     std::vector<Writes> batch;
     for (unsigned n = 0; n < kBatchMax; ++n) batch.push_back(claim(n, address(n)));

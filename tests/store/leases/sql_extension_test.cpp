@@ -1,5 +1,6 @@
 // An extension (Claim::extends_from_age) moves the end of its owner's live lease, and nothing else.
 
+#include "store/lease_table/records.h"
 #include "store/open/sql_stores.h"
 #include "tests/store/contract.h"
 #include "tests/store/troubled_session.h"
@@ -103,12 +104,40 @@ TEST_P(SqlContract, AnIpv6LeaseThatIsAboutToEndIsNotExtended) {
     EXPECT_EQ(kind_of(extension_of(prefix_wish(56))), kConflict);
 }
 
-TEST_P(SqlContract, NoLeaseIsExtendedWithoutItsRecordInTheHistory) {
-    const Lease before = taken(1, address(1));
+TEST_P(Contract, ExtensionsShareABatchWithOtherWrites) {
+    const Lease renewed = taken(1, address(1)), released = taken(2, address(2));
+    const Lease prefix = taken(prefix_wish(56));
+    bed_->pass(seconds(kLifetime / 2));
+    const auto outcomes =
+        commit({extension_of(wish(1, address(1))), change(release(released)), claim(3, address(3)),
+                extension_of(wish(4, address(4))), extension_of(prefix_wish(56))});
+    std::vector<Outcome::Kind> kinds;
+    std::ranges::transform(outcomes, std::back_inserter(kinds), &Outcome::kind);
+    ASSERT_EQ(kinds, (std::vector{kApplied, kApplied, kApplied, kConflict, kApplied}));
+    EXPECT_EQ(outcomes[0].claimed.at(0), row_at(address(1)));
+    EXPECT_GT(outcomes[0].claimed.at(0).expires_at, renewed.expires_at);
+    EXPECT_EQ(outcomes[1].changed.at(0).state, LeaseState::Released);
+    EXPECT_EQ(outcomes[2].claimed.at(0), row_at(address(3)));
+    EXPECT_GT(outcomes[4].claimed.at(0).expires_at, prefix.expires_at);
+    EXPECT_EQ(bed_->rows().size(), 3U);
+}
+
+TEST_P(SqlContract, TheHistoryRecordsAnExtensionOnlyIfItWasWritten) {
+    taken(1, address(1));
+    const Lease released = taken(2, address(2));
+    bed_->pass(seconds(kLifetime / 2));
     store_ = bed_->store({.recorded_as = "one"});
-    EXPECT_FALSE(store_->extends_leases());
-    EXPECT_EQ(kind_of(extension_of(wish(1, address(1)))), kConflict);
-    EXPECT_EQ(row_at(address(1)), before);
+    const auto count = [&](HistoryEvent event) {
+        const std::string number = std::to_string(static_cast<int>(event));
+        return bed_->sql("SELECT 1 FROM lease_change WHERE event = " + number).rows.size();
+    };
+    EXPECT_EQ(kind_of(extension_of(wish(1, address(1)))), kApplied);
+    commit({extension_of(wish(1, address(1))), change(release(released)), claim(3, address(3)),
+            extension_of(wish(4, address(4)))});
+    EXPECT_EQ(kind_of(extension_of(wish(1, address(1)), kLifetime / 4)), kConflict);
+    EXPECT_EQ(count(HistoryEvent::Renewed), 2U);
+    EXPECT_EQ(count(HistoryEvent::Released), 1U);
+    EXPECT_EQ(count(HistoryEvent::Assigned), 1U);
 }
 
 }  // namespace

@@ -170,13 +170,13 @@ TEST_F(MariaDbServer, BatchesOfAllSizesArePreparedInAFew) {
     for (unsigned size = 1; size <= kBatchMax; ++size) {
         std::vector<Writes> batch;
         for (unsigned n = 0; n < size; ++n) {
-            batch.push_back(claim(size * 100 + n, address(size * 100 + n)));
+            batch.push_back(claim(size * 300 + n, address(size * 300 + n)));
         }
         const auto outcomes = store->commit(batch);
         ASSERT_TRUE(outcomes) << outcomes.error().message;
         for (const Outcome& outcome : *outcomes) ASSERT_EQ(outcome.kind, kApplied) << size;
     }
-    EXPECT_EQ(count_of(*session, "Prepared_stmt_count") - before, 13);
+    EXPECT_EQ(count_of(*session, "Prepared_stmt_count") - before, 17);
     EXPECT_EQ(bed_->rows().size(), 1 + kBatchMax * (kBatchMax + 1) / 2);
 }
 

@@ -10,8 +10,7 @@
 namespace leasehold::test {
 namespace {
 
-/// More values than a batch has: those of several subnets.
-constexpr unsigned kValues = 256;
+constexpr unsigned kValues = kBatchMax;
 
 Argument one(std::int64_t value) { return Argument::scalar(value); }
 Argument one(const Bytes& value) { return Argument::scalar(ByteView(value)); }
@@ -135,6 +134,7 @@ std::vector<Argument> PlanSample::hosts(std::size_t identifiers, std::size_t add
 }
 
 std::vector<PlanSample::Call> PlanSample::calls() const {
+    constexpr std::int64_t kBatchRowsMax = 16 * kBatchMax;
     const std::int64_t second = 1'000'000;
     const Argument batch = addresses(kBatchMax);
     const auto all = [](std::int64_t value) {
@@ -143,18 +143,18 @@ std::vector<PlanSample::Call> PlanSample::calls() const {
     return {
         {&statements::kExtend,
          {batch, owners(kBatchMax), all(32), all(3600), all(1), all(second), all(9)},
-         1000},
+         kBatchRowsMax},
         {&statements::kIndexChanges,
          {one(INT64_MAX - second), one(least_), one(INT64_MAX), one(100)},
          20},
         {&statements::kLookUp, {owners(1), addresses(3)}, 20},
         {&statements::kLookUp, {owners(64), addresses(192)}, 1500},
         {&statements::kLookUp, {owners(256), addresses(256)}, 3000},
-        {&statements::kClaim, claim_arguments(claim_rows_, kSkewMargin), 1000},
-        {&statements::kChange, change_arguments(change_rows_), 1000},
-        {&statements::kAround, {batch, batch, batch, one(second), one(second)}, 1000},
-        {&statements::kEndedAround, {batch, batch, batch, one(second)}, 1000},
-        {&statements::kEndedAt, {batch, one(second)}, 1000},
+        {&statements::kClaim, claim_arguments(claim_rows_, kSkewMargin), kBatchRowsMax},
+        {&statements::kChange, change_arguments(change_rows_), kBatchRowsMax},
+        {&statements::kAround, {batch, batch, batch, one(second), one(second)}, kBatchRowsMax},
+        {&statements::kEndedAround, {batch, batch, batch, one(second)}, kBatchRowsMax},
+        {&statements::kEndedAt, {batch, one(second)}, kBatchRowsMax},
         {&statements::kList,
          {one(4), one(least_), one(least_), one(greatest_), one(-1), one(100)},
          1000},
@@ -162,17 +162,21 @@ std::vector<PlanSample::Call> PlanSample::calls() const {
         {&statements::kReclaimPage,
          {one(least_), one(2048), one(second), one(second), one(second)},
          15'000},
-        {&statements::kHeld, {batch}, 1000},
+        {&statements::kHeld, {batch}, kBatchRowsMax},
         {&statements::kRecord, records_.arguments(HistoryEvent::AssignedOrRenewed, frontend_),
-         1000},
+         kBatchRowsMax},
         {&statements::kRecordChange, record_change_arguments(change_rows_, texts_, frontend_),
-         1000},
-        {&statements::kReclaimChoose, {batch, one(second), one(second), one(second), one(7)}, 1000},
-        {&statements::kReclaimChosen, {batch, one(7)}, 1000},
-        {&statements::kReclaimMark, {batch, one(second), one(7)}, 1000},
-        {&statements::kReclaimDelete, {batch, one(second), one(second), one(second)}, 1000},
+         kBatchRowsMax},
+        {&statements::kReclaimChoose,
+         {batch, one(second), one(second), one(second), one(7)},
+         kBatchRowsMax},
+        {&statements::kReclaimChosen, {batch, one(7)}, kBatchRowsMax},
+        {&statements::kReclaimMark, {batch, one(second), one(7)}, kBatchRowsMax},
+        {&statements::kReclaimDelete,
+         {batch, one(second), one(second), one(second)},
+         kBatchRowsMax},
         {&statements::kForgetChanges, {one(1)}, 10'000},
-        {&statements::kIndexRows, {batch, one(least_), one(least_)}, 1000},
+        {&statements::kIndexRows, {batch, one(least_), one(least_)}, kBatchRowsMax},
         {&statements::kIndexBound, {one(least_), one(10)}, 20},
         {&statements::kFind,
          {one(4), one(least_), one(least_), one(greatest_), one(-1), one(100), one(-1), one(0),

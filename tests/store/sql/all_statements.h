@@ -39,6 +39,7 @@ inline std::span<const Statement* const> all() {
         &kEventsCount, &kEventsErase, &kEventsFloor, &kReservations, &kReservations6, &kReserve,
         &kReserve6, &kHostSearch, &kHostSearch6, &kHostList, &kHostList6, &kHostsOfSubnet,
         &kHostsOfSubnet6, &kHostForget, &kHostForget6, &kReservingSubnets, &kReservingSubnets6,
+        &kRecordNew,
         &kRecord, &kRecordChange, &kForgetChanges, &kIndexState, &kIndexChanges, &kIndexRows,
         &kIndexBound, &kIndexTurn, &kIndexRewind, &kIndexWrite, &kIndexDelete, &kCountAdd,
         &kCountErrors, &kFind, &kLookUp, &kAround, &kList, &kSearch, &kChangedSince, &kMove,
