@@ -18,6 +18,8 @@ from week.site import BRIEF_SUBNET, LASTING_SECONDS, LASTING_SUBNET, generation_
 from week.story import Story
 
 COMMAND_SECONDS = 8
+# Of each family. Together they overflow the lane of each of the three frontends.
+STORM_CLIENTS = 5000
 
 
 def command(story: Story, name: str, arguments: dict[str, Any],
@@ -139,6 +141,13 @@ def lease_commands(story: Story, family: int = 0) -> None:
             story.audit.deleted.add((address, host.number))
 
 
+def storm(story: Story) -> None:
+    """Far more clients than the pools have addresses ask for an offer at once, and take none."""
+    story.tell("a storm of invented clients arrives")
+    for family in (4, 6):
+        story.crowd.solicit_once([story.crowd.identify(family, LASTING_SUBNET) for _ in range(STORM_CLIENTS)])
+
+
 def reload_all(story: Story) -> None:
     story.tell("the operator changes all files, and reloads")
     story.site.reloads += 1
@@ -237,4 +246,4 @@ def add_unused_pools(story: Story) -> None:
 
 BESIDE_FAULTS = (add_or_remove_switch,
                  add_subnet, add_subnet_and_revert, add_two_subnets_and_undo_the_first, reserve_leased_address, lease_commands,
-                 reload_all, restart)
+                 reload_all, restart, storm)

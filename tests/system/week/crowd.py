@@ -130,6 +130,13 @@ class Crowd:
             if (identity.family, identity.subnet) not in self.closed:
                 self.add(identity.family, identity.subnet, identity.line)
 
+    def solicit_once(self, identities: list[Identity]) -> None:
+        """Clients that ignore their offers."""
+        for identity in identities:
+            message = Message("SOLICIT", next(self.transactions), (), f"pc{identity.number}.{DOMAIN}")
+            wire = encode4(identity, message, 0, self.relay.v4) if identity.family == 4 else encode6(identity, message, 0)
+            self.send_by_relay(identity.family, wire)
+
     def lasting_names(self) -> list[tuple[int, str]]:
         """The clients that have a long lease, each with its name."""
         with self.lock:

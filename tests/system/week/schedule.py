@@ -89,6 +89,7 @@ def play_week(database: str, seed: int, seconds: float, first: Sequence[Sequence
                 play_rolling_upgrade(story)
                 story.settle()
             acts.rehearse(story)
+            acts.storm(story)
             for family in (4, 6):
                 moved_site.import_from_dhcpd(story, family)
             story.settle()
