@@ -1,6 +1,7 @@
 // dhcpload: a relay with many clients behind it, for the benches. See --help.
 
 #include <CLI/CLI.hpp>
+#include <csignal>
 #include <fstream>
 #include <iostream>
 #include <map>
@@ -26,10 +27,9 @@ struct Arguments {
 };
 
 void define(CLI::App& program, Arguments& arguments) {
-    const std::map<std::string, Mode> modes = {{"new", Mode::New},
-                                               {"renew", Mode::Renew},
-                                               {"discover", Mode::Discover},
-                                               {"churn", Mode::Churn}};
+    const std::map<std::string, Mode> modes = {
+        {"new", Mode::New},     {"renew", Mode::Renew},   {"discover", Mode::Discover},
+        {"churn", Mode::Churn}, {"office", Mode::Office}, {"storm", Mode::Storm}};
     LoadOptions& options = arguments.options;
     program.add_option("--local", arguments.local, "the relay's address")->required();
     program.add_option("--server", arguments.servers, "a server's address; up to 16")
@@ -47,14 +47,16 @@ void define(CLI::App& program, Arguments& arguments) {
     program
         .add_option("--mode", options.mode,
                     "new: DISCOVER to ACK by new clients; renew: REQUEST of those in --held-in; "
-                    "discover: to the OFFER only; churn: new, each with the RELEASE of another")
+                    "discover: to the OFFER only; churn: new, each with the RELEASE of another; "
+                    "office: 85 % renew, 10 % new, 5 % RELEASE; storm: new, all at once, and each "
+                    "asks until it is answered")
         ->transform(CLI::CheckedTransformer(modes));
     program.add_option("--clients", options.clients, "how many there are (1000000)")
         ->check(CLI::Range(1, 1 << 24));
     program.add_option("--first", options.first, "the first client's number (0)");
     program.add_option("--skip", options.skip, "so many of the first begin nothing (0)");
     program.add_option("--series", options.series, "the second octet of their addresses (0)");
-    program.add_option("--seconds", options.seconds, "how long (10)")
+    program.add_option("--seconds", options.seconds, "how long, unless SIGINT ends it (10)")
         ->check(CLI::Range(0.01, 86400.0));
     program.add_option("--window", options.window, "exchanges under way at a time (64)")
         ->check(CLI::Range(1, 1 << 20));
@@ -83,8 +85,9 @@ Result<void> resolve(Arguments& arguments) {
         }
         arguments.options.servers.push_back(*server);
     }
-    if (arguments.options.mode == Mode::Renew && arguments.options.held_in.empty()) {
-        return fail("--mode renew needs --held-in");
+    const Mode mode = arguments.options.mode;
+    if ((mode == Mode::Renew || mode == Mode::Office) && arguments.options.held_in.empty()) {
+        return fail("--mode renew and --mode office need --held-in");
     }
     return {};
 }
@@ -103,7 +106,9 @@ Result<std::string> play(const LoadOptions& options, const Speech& speech) {
     if (!options.held_in.empty()) {
         if (auto read = run.read_held(); !read) return tl::unexpected(read.error());
     }
-    run.run();
+    static std::atomic<bool> is_interrupted = false;
+    (void)std::signal(SIGINT, [](int) { is_interrupted = true; });
+    run.run(is_interrupted);
     if (!options.held_out.empty()) {
         if (auto written = run.write_held(); !written) return tl::unexpected(written.error());
     }

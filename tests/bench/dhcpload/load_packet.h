@@ -34,6 +34,7 @@ struct Outgoing {
     Ip relay;
     std::uint32_t address = 0;            ///< offered to the client, or its own: Speech::number()
     std::uint32_t server_identifier = 0;  ///< of DHCPv4
+    std::uint16_t elapsed_s = 0;          ///< since the client first sent this message
 };
 
 struct Message {

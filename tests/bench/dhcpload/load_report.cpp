@@ -14,12 +14,12 @@ namespace {
 constexpr double kNanoseconds = 1e9, kMicrosecond = 1e3;
 
 /// Microseconds: mean, middle and the slowest of a hundred.
-nlohmann::json times(std::vector<std::uint32_t>& all) {
+nlohmann::json times(std::vector<float>& all) {
     if (all.empty()) return {{"count", 0}};
     std::ranges::sort(all);
     const auto at = [&](double part) {
-        return all[std::min(all.size() - 1, static_cast<std::size_t>(part * double(all.size())))] /
-               kMicrosecond;
+        const auto index = static_cast<std::size_t>(part * double(all.size()));
+        return double{all[std::min(all.size() - 1, index)]} / kMicrosecond;
     };
     const double sum = std::accumulate(all.begin(), all.end(), 0.0);
     return {{"count", all.size()}, {"average_us", sum / double(all.size()) / kMicrosecond},
@@ -61,8 +61,8 @@ Result<void> LoadRun::write_held() const {
 }
 
 std::string LoadRun::report() {
-    const bool ran_out = options_.mode != Mode::Renew && next_ >= options_.clients;
-    const double elapsed = ran_out ? double(last_done_ - begun_) / kNanoseconds : options_.seconds;
+    const bool has_ended = has_run_out() && (options_.mode != Mode::Storm || outstanding_ == 0);
+    const double elapsed = double((has_ended ? last_done_ : until_) - begun_) / kNanoseconds;
     const nlohmann::json said = {
         {"started", counts_.started},
         {"done", counts_.done},
@@ -72,6 +72,7 @@ std::string LoadRun::report() {
         {"discovers", counts_.discovers},
         {"requests", counts_.requests},
         {"releases", counts_.releases},
+        {"repeats", counts_.repeats},
         {"offers", counts_.offers},
         {"acks", counts_.acks},
         {"naks", counts_.naks},

@@ -20,10 +20,8 @@ std::uint64_t nanoseconds() {
         std::chrono::duration_cast<std::chrono::nanoseconds>(now).count());
 }
 
-void keep(std::vector<std::uint32_t>& times, std::uint64_t time) {
-    if (times.size() < kTimesMax) {
-        times.push_back(static_cast<std::uint32_t>(std::min<std::uint64_t>(time, UINT32_MAX)));
-    }
+void keep(std::vector<float>& times, std::uint64_t time) {
+    if (times.size() < kTimesMax) times.push_back(static_cast<float>(time));
 }
 
 }  // namespace
@@ -37,17 +35,20 @@ LoadRun::LoadRun(LoadOptions options, const Speech& speech, LoadSocket& socket)
       holder_(kBlock),
       done_by_second_(static_cast<std::size_t>(options_.seconds) + 1) {}
 
-void LoadRun::run() {
+void LoadRun::run(const std::atomic<bool>& is_interrupted) {
     begun_ = last_done_ = nanoseconds();
     until_ = begun_ + static_cast<std::uint64_t>(options_.seconds * double(kSecond));
     const std::uint64_t patience = options_.timeout_ms * kMillisecond;
     std::uint64_t over_since = 0;
-    if (options_.mode != Mode::Renew) next_ = options_.skip;
+    next_ = options_.skip;
     while (true) {
         now_ = nanoseconds();
-        const bool renews = options_.mode == Mode::Renew;
-        const bool over = now_ >= until_ || (!renews && next_ >= options_.clients);
+        if (is_interrupted) until_ = std::min(until_, now_);
+        const bool storms = options_.mode == Mode::Storm;
+        const bool over = now_ >= until_ || (has_run_out() && !(storms && outstanding_ > 0));
+        const std::uint64_t sent = counts_.started + counts_.repeats;
         if (!over) start_some(now_);
+        if (!over) repeat_some(now_);
         socket_.flush();
         const std::size_t got = socket_.receive(
             [this](const Incoming& incoming, std::size_t server) { took(incoming, server); });
@@ -58,12 +59,18 @@ void LoadRun::run() {
         const bool is_complete =
             outstanding_ == 0 && counts_.offers_missed + counts_.acks_missed == 0;
         if (over && (is_complete || now_ > over_since + 2 * patience)) break;
-        if (got == 0)
+        if (got == 0 && counts_.started + counts_.repeats < sent + kBurst) {
             socket_.wait(options_.rate > 0 && !over ? kMillisecond / 5 : 5 * kMillisecond);
+        }
     }
 }
 
+bool LoadRun::has_run_out() const {
+    return options_.mode != Mode::Renew && next_ >= options_.clients;
+}
+
 std::uint64_t LoadRun::due(std::uint64_t now) const {
+    if (options_.mode == Mode::Storm) return kBurst;
     if (options_.rate <= 0) {
         return outstanding_ < options_.window ? options_.window - outstanding_ : 0;
     }
@@ -79,34 +86,42 @@ void LoadRun::start_some(std::uint64_t now) {
 }
 
 bool LoadRun::start_next(std::uint64_t now) {
-    if (options_.mode == Mode::Renew) {
-        if (next_ >= holders_.size()) next_ = 0;
-        // The rotation caught up with one that is not answered yet.
-        if (clients_[holders_[next_]].stage == Stage::AwaitsAck) return false;
-    } else {
-        // Those who hold a lease from the beginning are not new.
-        while (next_ < options_.clients && clients_[next_].holds) ++next_;
-        if (next_ >= options_.clients) return false;
-    }
-    const std::uint32_t number = options_.mode == Mode::Renew ? holders_[next_] : next_;
-    ++next_;
+    // In an office, 19 exchanges and a release repeat: 17 renewals, and new clients at 0 and 10.
+    constexpr std::uint64_t kOfficeCycle = 19;
+    const bool is_office = options_.mode == Mode::Office;
+    const std::uint64_t place = counts_.started % kOfficeCycle;
+    const bool renews = options_.mode == Mode::Renew || (is_office && place % 10 != 0);
+    const auto number = renews ? next_holder() : next_newcomer();
+    if (!number) return false;
     ++counts_.started;
     ++outstanding_;
-    clients_[number].tries = 0;
-    begin(number, now);
+    clients_[*number].tries = 0;
+    begin(*number, now);
+    for (int tries = 0; is_office && place == 5 && tries < 16 && !release_one(*number);) ++tries;
     return true;
+}
+
+/// Nothing if the rotation has caught up with a client that is not answered yet.
+std::optional<std::uint32_t> LoadRun::next_holder() {
+    if (next_holder_ >= holders_.size()) next_holder_ = 0;
+    if (clients_[holders_[next_holder_]].stage == Stage::AwaitsAck) return std::nullopt;
+    return holders_[next_holder_++];
+}
+
+std::optional<std::uint32_t> LoadRun::next_newcomer() {
+    // Those who hold a lease from the beginning are not new.
+    while (next_ < options_.clients && clients_[next_].holds) ++next_;
+    if (next_ >= options_.clients) return std::nullopt;
+    return next_++;
 }
 
 void LoadRun::begin(std::uint32_t number, std::uint64_t now) {
     Client& client = clients_[number];
     ++client.tries;
     ++client.generation;
-    pending_.push_back({number, client.generation, now});
-    if (options_.mode == Mode::Renew) {
-        send_request(number, now);
-    } else {
-        send_discover(number, now);
-    }
+    if (options_.mode != Mode::Storm) pending_.push_back({number, client.generation, now});
+    if (client.holds) client.server = static_cast<std::uint8_t>(number % socket_.servers());
+    enter(client.holds ? Stage::AwaitsAck : Stage::AwaitsOffer, number, now);
 }
 
 Outgoing LoadRun::message(std::uint32_t number, Says says) const {
@@ -121,46 +136,64 @@ Outgoing LoadRun::message(std::uint32_t number, Says says) const {
     return outgoing;
 }
 
-void LoadRun::send_discover(std::uint32_t number, std::uint64_t now) {
-    Client& client = clients_[number];
-    client.stage = Stage::AwaitsOffer;
-    client.sent = now;
-    const Outgoing outgoing = message(number, Says::Discover);
+void LoadRun::enter(Stage stage, std::uint32_t number, std::uint64_t now) {
+    clients_[number].stage = stage;
+    clients_[number].sent = now;
+    send(number, now);
+    if (options_.mode == Mode::Storm) plan_repeat(number, 0, now);
+}
+
+void LoadRun::send(std::uint32_t number, std::uint64_t now) {
+    const Client& client = clients_[number];
+    const bool discovers = client.stage == Stage::AwaitsOffer;
+    const Says request = client.holds ? Says::Renew : Says::Request;
+    Outgoing outgoing = message(number, discovers ? Says::Discover : request);
+    outgoing.elapsed_s = static_cast<std::uint16_t>((now - client.sent) / kSecond);
+    const bool to_all = discovers ? !options_.spread : options_.request_to_all;
+    const std::size_t own = discovers ? number % socket_.servers() : client.server;
     for (std::size_t server = 0; server < socket_.servers(); ++server) {
-        if (options_.spread && server != number % socket_.servers()) continue;
+        if (!to_all && server != own) continue;
         socket_.send(outgoing, server);
-        ++counts_.discovers;
+        ++(discovers ? counts_.discovers : counts_.requests);
     }
 }
 
-void LoadRun::send_request(std::uint32_t number, std::uint64_t now) {
-    Client& client = clients_[number];
-    const bool renews = options_.mode == Mode::Renew;
-    client.stage = Stage::AwaitsAck;
-    client.sent = now;
-    const Outgoing outgoing = message(number, renews ? Says::Renew : Says::Request);
-    if (renews) client.server = static_cast<std::uint8_t>(number % socket_.servers());
-    for (std::size_t server = 0; server < socket_.servers(); ++server) {
-        if (!options_.request_to_all && server != client.server) continue;
-        socket_.send(outgoing, server);
-        ++counts_.requests;
+/// RFC 2131 §4.1: the pauses double from 4 s to 64 s, and each varies by up to a second.
+void LoadRun::plan_repeat(std::uint32_t number, std::uint8_t count, std::uint64_t now) {
+    const std::uint64_t pause_ms = (4000U << std::min<unsigned>(count, 4)) - 1000;
+    const std::uint64_t at_ms = (now - begun_) / kMillisecond + pause_ms + random_.below(2000);
+    repeats_.push({static_cast<std::uint32_t>(at_ms), number, count, clients_[number].stage});
+}
+
+void LoadRun::repeat_some(std::uint64_t now) {
+    const std::uint64_t now_ms = (now - begun_) / kMillisecond;
+    for (unsigned sent = 0; sent < kBurst && !repeats_.empty() && repeats_.top().at_ms <= now_ms;) {
+        const Repeat repeat = repeats_.top();
+        repeats_.pop();
+        if (clients_[repeat.client].stage != repeat.stage) continue;
+        send(repeat.client, now);
+        plan_repeat(repeat.client, static_cast<std::uint8_t>(repeat.count + 1), now);
+        ++counts_.repeats;
+        ++sent;
     }
 }
 
 /// RFC 2131 §4.4.6: what is given up needs no answer. The address is free to be offered at once.
-void LoadRun::release_one(std::uint32_t but) {
-    if (holders_.size() < 2) return;
+bool LoadRun::release_one(std::uint32_t but) {
+    if (holders_.size() < 2) return false;
     std::size_t at = random_.below(holders_.size());
     if (holders_[at] == but) at = (at + 1) % holders_.size();
     const std::uint32_t number = holders_[at];
+    Client& client = clients_[number];
+    if (client.stage == Stage::AwaitsAck) return false;
     holders_[at] = holders_.back();
     holders_.pop_back();
-    Client& client = clients_[number];
     socket_.send(message(number, Says::Release), client.server);
     ++counts_.releases;
     client.holds = false;
     holder_[client.address & kBlockMask] = 0;
     offered_[client.address & kBlockMask] = {};
+    return true;
 }
 
 void LoadRun::took(const Incoming& incoming, std::size_t server) {
@@ -202,7 +235,7 @@ void LoadRun::took_offer(std::uint32_t number, const Incoming& incoming, std::si
     if (options_.mode == Mode::Discover) {
         end(client, Stage::Done);
     } else {
-        send_request(number, now_);
+        enter(Stage::AwaitsAck, number, now_);
     }
 }
 

@@ -14,7 +14,8 @@
 namespace leasehold::load {
 namespace {
 
-constexpr int kBufferSize = 8 << 20;
+/// Room for the answers of a storm, while this process is busy sending.
+constexpr int kBufferSize = 256 << 20;
 
 }  // namespace
 
@@ -26,7 +27,7 @@ Result<LoadSocket> LoadSocket::open(const Speech& speech, const Ip& local,
     LoadSocket opened(socket, speech, std::move(servers));
     for (const int option : {SO_RCVBUFFORCE, SO_SNDBUFFORCE}) {
         if (setsockopt(socket, SOL_SOCKET, option, &kBufferSize, sizeof kBufferSize) != 0) {
-            return fail("a receive buffer of 8 MB: " + std::generic_category().message(errno));
+            return fail("a receive buffer of 256 MB: " + std::generic_category().message(errno));
         }
     }
     const SocketAddress own(local, speech.port());

@@ -6,7 +6,7 @@
 namespace leasehold::load {
 namespace {
 
-constexpr std::size_t kXid = 4, kCiaddr = 12, kYiaddr = 16, kGiaddr = 24, kChaddr = 28,
+constexpr std::size_t kXid = 4, kSecs = 8, kCiaddr = 12, kYiaddr = 16, kGiaddr = 24, kChaddr = 28,
                       kCookie = 236, kOptions = 240;
 constexpr std::array<std::uint8_t, 4> kMagic = {0x63, 0x82, 0x53, 0x63};
 constexpr std::array<std::uint8_t, 9> kWanted = {55, 7, 1, 28, 2, 3, 15, 6, 12};
@@ -82,6 +82,7 @@ class Speech4 final : public Speech {
         const std::array<std::uint8_t, 4> fixed = {1, 1, 6, 1};  // op, htype, hlen, hops
         std::ranges::copy(fixed, bytes.begin());
         put32(&bytes[kXid], outgoing.xid);
+        put32(&bytes[kSecs], std::uint32_t{outgoing.elapsed_s} << 16);  // and no flags
         const bool holds = outgoing.says == Says::Renew || outgoing.says == Says::Release;
         if (holds) put32(&bytes[kCiaddr], outgoing.address);
         // What is given up goes past the relay (RFC 2131 §4.4.4).

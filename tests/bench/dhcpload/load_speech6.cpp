@@ -103,7 +103,9 @@ class Speech6 final : public Speech {
         out.bytes(hardware);
         out.end(client);
         if (outgoing.says != Says::Discover) out.option(kServerId, server_duid_);
-        out.option(kElapsed, std::array<std::uint8_t, 2>{});
+        const std::size_t elapsed = out.begin(kElapsed);
+        out.u16(std::min<std::size_t>(outgoing.elapsed_s * std::size_t{100}, 0xffff));
+        out.end(elapsed);
         out.option(kWishes, kWanted);
         const std::size_t association = out.begin(prefixes_ ? kIaPd : kIaNa);
         out.u32(outgoing.xid & 0xffffff);

@@ -1,4 +1,4 @@
-"""New leases with this build and with an earlier one, in pairs on one database. The earlier program must be optimised too,
+"""A load with this build and with an earlier one, in pairs on one database. The earlier program must be optimised too,
 and must accept today's schema."""
 import argparse
 import os
@@ -9,19 +9,22 @@ from rig.bench import Bench, say
 from rig.numbers import median, ratio
 from rig.pairs import headline
 
-HELP = "new leases a second, beside an earlier build of Leasehold"
+HELP = "exchanges a second, beside an earlier build of Leasehold"
 DATABASES = ["postgresql"]
 RUNS, SECONDS = 10, 5
 
 
 def options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("program", type=os.path.abspath, help="the earlier build's leasehold")
+    parser.add_argument("--load", choices=workloads.LOADS, default="new", help="new leases, renewals, or both (new)")
+    parser.add_argument("--family", type=int, choices=(4, 6), default=4, help="DHCPv4 or DHCPv6 (4)")
+    parser.add_argument("--window", type=int, default=64, metavar="N", help="exchanges under way at a time (64)")
 
 
 def measure(chosen: argparse.Namespace, bench: Bench, kind: str, is_earlier: bool) -> float:
     settings = workloads.prepare(bench, "plain", kind) | ({"program": chosen.program} if is_earlier else {})
-    with bench.serving("ours", kind, **settings) as servers:
-        counted = workloads.new_leases(bench, "plain", servers, chosen.seconds, window=64)
+    with bench.serving("ours", kind, **settings, **(workloads.WITH_HISTORY if chosen.load == "office" else {})) as servers:
+        counted = workloads.LOADS[chosen.load](bench, "plain", servers, chosen.seconds, window=chosen.window)
     say(f"{'earlier' if is_earlier else 'now'} on {kind}: {headline(counted)}")
     return float(counted["per_second"])
 

@@ -17,10 +17,11 @@ from lab import kea_install
 from lab.dns import kea_ddns
 from lab.dns.devices import Addresses, Devices, device
 from lab.dns.servers import DOMAIN, Bind, DnsServer, all_zones_of
-from lab.process import PATIENCE, LabError, text_of, until
+from lab.process import PATIENCE, LabError, until
 from named import leases
 from rig import table
 from rig.bench import Bench, say
+from rig.meter import peak_mb
 from rig.numbers import median, ratio
 
 HELP = "DNS updates: delay, backlog, memory, renewals, and their cost"
@@ -41,8 +42,10 @@ def options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--window", type=int, default=64, metavar="N", help="exchanges under way at a time (64)")
 
 
-def peak_mb(pid: int) -> float:
-    return int(text_of(f"/proc/{pid}/status").partition("VmHWM:")[2].split()[0]) / 1024
+def make_bind(bench: Bench) -> DnsServer:
+    bind = Bind(bench.wire.servers[1], bench.family.server_address(1), (DOMAIN, REVERSE))
+    bench.stack.callback(bind.clean_up)
+    return bind
 
 
 def names_in(bind: DnsServer) -> int:
@@ -90,7 +93,7 @@ class DnsBench:
         self.bind.start()
 
     @contextlib.contextmanager
-    def serving(self, updates: bool = True, replace_name: str = "always") -> Iterator[Any]:
+    def serving(self, updates: bool = True, replace_name: str = "always", **more: Any) -> Iterator[Any]:
         """dhcpload sends no names, so the frontend generates them."""
         self.empty_zones()
         self.bench.empty(self.kind)
@@ -98,7 +101,7 @@ class DnsBench:
             self.bench.database(self.kind).sql(f"TRUNCATE {self.schema}dns_record; TRUNCATE {self.schema}dns_request")
         settings = {"dhcp_ddns": {"enable-updates": True, "config-file": self.ddns.file},
                     "ddns_qualifying_suffix": DOMAIN, "ddns_replace_client_name": replace_name}
-        with self.bench.serving("ours", self.kind, **(settings if updates else {})) as servers:
+        with self.bench.serving("ours", self.kind, **(settings if updates else {}), **more) as servers:
             yield servers
 
     def wait_for_records(self, condition: str, count: int) -> None:
@@ -181,8 +184,7 @@ class DnsBench:
 
 
 def run(chosen: argparse.Namespace, bench: Bench) -> tuple[Figures, str]:
-    bind = Bind(bench.wire.servers[1], bench.family.server_address(1), (DOMAIN, REVERSE))
-    bench.stack.callback(bind.clean_up)
+    bind = make_bind(bench)
     with_kea = not chosen.no_kea and kea_install.has(kea_ddns.PROGRAM)
     found: dict[str, Figures] = {}
     for kind in (kind for kind in chosen.db if kind != "memfile"):

@@ -2,6 +2,7 @@
 slowed down by a delay before each commit. What was dropped is told by reason."""
 from rig import table
 from rig.bench import say
+from rig.meter import socket_drops
 from rig.numbers import median, ratio
 
 HELP = "three times the peak on a slow database"
@@ -27,12 +28,6 @@ def delay(database, milliseconds):
     for name, value in (("commit_delay", int(milliseconds * 1000)), ("commit_siblings", 0 if milliseconds else 5)):
         database.sql(f"ALTER SYSTEM SET {name} = {value}")
     database.sql("SELECT pg_reload_conf()")
-
-
-def socket_drops(host):
-    """Datagrams that the kernel threw away because a socket of this host was full."""
-    lines = [line.split() for line in host.run("cat", "/proc/net/snmp").splitlines() if line.startswith("Udp:")]
-    return int(dict(zip(*lines))["RcvbufErrors"])
 
 
 def run(chosen, bench):

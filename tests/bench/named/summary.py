@@ -1,6 +1,6 @@
 """The main figures in one table. The sides take turns, and every second round goes backwards. Each ratio is the median of
-the ratios within a round. Kea's memfile runs on the machine's Kea if there is one, and Kea on SQL on that of
-LEASEHOLD_KEA. --json is written after each run."""
+the ratios within a round. The sides that end in "kea-memfile" run on the machine's Kea if there is one, and Kea's
+other sides on that of LEASEHOLD_KEA. --json is written after each run."""
 import argparse
 import contextlib
 import dataclasses
@@ -13,7 +13,7 @@ from rig import chart, table, workloads
 from rig.bench import Bench, say
 from rig.numbers import median, ratio, spread
 from rig.pairs import headline
-from rig.servers import machines_kea
+from rig.servers import kea_for_window, machines_kea
 
 HELP = "the main figures beside Kea's, in one table and one chart"
 HOSTS, SECONDS = 8, 30
@@ -25,31 +25,35 @@ class Side:
     """Its figure `compared` is divided by that of each side in `peers`."""
     who: str = "ours"
     kind: str = "postgresql"
-    renews: bool = False
+    load: str = "new"  # or "renew", or "office"
     peers: tuple[str, ...] = ()
     compared: str = "per_second"
     workload: str = "plain"
     family: int = 4
     frontends: int = 1
+    is_machines_kea: bool = False
+
+
+def beside_kea(load: str) -> dict[str, Side]:
+    peers = {f"{load}-kea-memfile": Side("kea", "memfile", load, is_machines_kea=True),
+             f"{load}-kea3-memfile": Side("kea", "memfile", load), f"{load}-kea": Side("kea", load=load)}
+    return {load: Side(load=load, peers=tuple(peers)), **peers}
 
 
 SIDES = {
-    "new": Side(peers=("new-kea-memfile", "new-kea")),
-    "new-kea-memfile": Side("kea", "memfile"),
-    "new-kea": Side("kea"),
-    "renew": Side(renews=True, peers=("renew-kea-memfile", "renew-kea")),
-    "renew-kea-memfile": Side("kea", "memfile", renews=True),
-    "renew-kea": Side("kea", renews=True),
-    "renew-mariadb": Side("ours", "mariadb", renews=True, peers=("renew-kea-mariadb",)),
-    "renew-kea-mariadb": Side("kea", "mariadb", renews=True),
+    **beside_kea("office"), **beside_kea("new"), **beside_kea("renew"),
+    "office-mariadb": Side("ours", "mariadb", "office", peers=("office-kea-memfile",)),
+    "new-mariadb": Side("ours", "mariadb", peers=("new-kea-memfile",)),
+    "renew-mariadb": Side("ours", "mariadb", "renew", peers=("renew-kea-memfile", "renew-kea-mariadb")),
+    "renew-kea-mariadb": Side("kea", "mariadb", "renew"),
     "8-frontends": Side(frontends=8, peers=("new",), compared="cpu_per_1000"),
     "addresses6": Side(family=6, peers=("new",)),
     "prefixes": Side(workload="prefixes", peers=("new",)),
     "full-prefixes": Side(workload="full-prefixes", peers=("new",)),
     "realistic": Side(workload="realistic", peers=("new",)),
 }
-CHARTED = {"New leases per second": ("new", "new-kea-memfile", "new-kea"),
-           "Renewals per second": ("renew", "renew-kea-memfile", "renew-kea")}
+CHARTED = {"An office, exchanges per second": tuple(beside_kea("office")),
+           "New leases per second": tuple(beside_kea("new")), "Renewals per second": tuple(beside_kea("renew"))}
 
 
 def side_names(text: str) -> list[str]:
@@ -62,7 +66,7 @@ def side_names(text: str) -> list[str]:
 def options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--only", type=side_names, default=list(SIDES), metavar="LIST", help=f"of {', '.join(SIDES)} (all)")
     parser.add_argument("--window", type=int, default=64, metavar="N", help="exchanges under way at a time (64)")
-    parser.add_argument("--chart", metavar="FILE", help="write new leases and renewals as a bar chart in SVG")
+    parser.add_argument("--chart", metavar="FILE", help="write the rates beside Kea's as a bar chart in SVG")
     parser.add_argument("--from", dest="saved", metavar="FILE", help="measure nothing: show this file of --json")
 
 
@@ -71,11 +75,14 @@ def measure(chosen: argparse.Namespace, bench: Bench, side: Side) -> dict[str, A
     settings, flags = workloads.prepare(bench, side.workload, side.kind), {"window": chosen.window}
     if side.frontends > 1:
         settings["relay_sends_to"], flags["spread"] = "one", True
-    load = workloads.renewals if side.renews else workloads.new_leases
-    with machines_kea() if side.kind == "memfile" else contextlib.nullcontext():
+    if side.who == "kea":
+        settings |= kea_for_window(side.kind, chosen.window)
+    elif side.load == "office":
+        settings |= workloads.WITH_HISTORY
+    with machines_kea() if side.is_machines_kea else contextlib.nullcontext():
         server = "Leasehold" if side.who == "ours" else f"Kea {'.'.join(map(str, kea_install.series()))}"
         with bench.serving(side.who, side.kind, side.frontends, **settings) as servers:
-            counted = load(bench, side.workload, servers, chosen.seconds, **flags)
+            counted = workloads.LOADS[side.load](bench, side.workload, servers, chosen.seconds, **flags)
     bench.empty(side.kind)  # or the database would clean up these rows during the next side's run
     if not counted["done"]:
         raise LabError("no client got a lease")
@@ -151,7 +158,7 @@ def present(chosen: argparse.Namespace, result: dict[str, Any]) -> str:
         groups = {heading: group for heading, group in groups.items() if group}
         if groups:
             with open(chosen.chart, "w", encoding="utf-8") as file:
-                file.write(chart.bars("New leases and renewals per second of Leasehold and Kea", groups))
+                file.write(chart.bars("Exchanges per second of Leasehold and Kea", groups))
         else:
             lines.append("There is no chart, because none of its sides has run.")
     return "\n".join(lines + [f"FAILED: {one}" for one in result["failed"]])

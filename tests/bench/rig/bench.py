@@ -9,6 +9,7 @@ import time
 from lab import kea_install
 from lab.process import LabError
 from rig import profile, table
+from rig.buffers import enlarge_buffer
 from rig.databases import DATABASES
 from rig.families import FAMILIES
 from rig.load import Load, read_held
@@ -90,7 +91,7 @@ class Bench:
         self.held = {}
 
     @contextlib.contextmanager
-    def serving(self, who, kind, count=1, **more):
+    def serving(self, who, kind, count=1, large_buffer=False, **more):
         """`count` servers of `who` on this database, in use. Ends with their counters in `.told`."""
         database = self.database(kind)
         if who == "kea":
@@ -102,6 +103,8 @@ class Bench:
         try:
             for server in servers:
                 server.start()
+                if large_buffer:
+                    enlarge_buffer(server.pid)
             for server in servers:
                 server.knows(servers)
             yield servers

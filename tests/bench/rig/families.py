@@ -29,9 +29,12 @@ class Family:
         first = ipaddress.ip_address(self.first_server)
         return str(first - (number << (first.max_prefixlen - self.network_length)))
 
+    def relay_address(self, number: int) -> str:
+        return str(ipaddress.ip_address(self.server_address(number)) + 1)
+
     @property
     def relay(self) -> str:
-        return str(ipaddress.ip_address(self.first_server) + 1)
+        return self.relay_address(0)
 
     @property
     def program(self) -> str:

@@ -10,9 +10,10 @@ DHCPLOAD = os.path.join(BIN, "dhcpload")
 
 
 class Load:
-    """Runs of dhcpload, each with clients that no run before has played."""
-    def __init__(self, host, family):
-        self.host, self.family, self.runs, self.series = host, family, 0, 0
+    """Runs of dhcpload, each with clients that no run before has played. The relay has an address beside each server,
+    and `relay` is the number of the one that these clients use."""
+    def __init__(self, host, family, relay=0):
+        self.host, self.family, self.relay, self.runs, self.series = host, family, relay, 0, 0
 
     def arguments(self, servers, seconds, flags, series):
         named = [word for server in servers for word in ("--server", server.address)]
@@ -20,7 +21,8 @@ class Load:
                    for word in (["--" + name.replace("_", "-")] + ([] if value is True else [value]))]
         if self.family.number == 6:
             named += ["--server-duid", SERVER_DUID]
-        return [DHCPLOAD, "--local", self.family.relay, *named, "--seconds", seconds, "--series", series, *options]
+        return [DHCPLOAD, "--local", self.family.relay_address(self.relay), *named, "--seconds", seconds, "--series", series,
+                *options]
 
     def next_series(self):
         """Of clients that no run before has played, up to 255 runs."""
@@ -29,7 +31,7 @@ class Load:
 
     def start(self, servers, seconds, series, **flags):
         self.runs += 1
-        return self.host.start(f"dhcpload{self.runs}", self.arguments(servers, seconds, flags, series))
+        return self.host.start(f"dhcpload{self.relay}.{self.runs}", self.arguments(servers, seconds, flags, series))
 
     def end(self, process, seconds):
         """What it counted; LabError when it fails or does not end."""

@@ -45,13 +45,24 @@ def machine_seconds():
     return (sum(words) - idle) / TICKS, idle / TICKS
 
 
-def resident_mb(pid):
+def resident_mb(pid, field="VmRSS"):
     """Memory of one process, in MB."""
     with open(f"/proc/{pid}/status", encoding="ascii", errors="replace") as lines:
         for line in lines:
-            if line.startswith("VmRSS:"):
+            if line.startswith(f"{field}:"):
                 return int(line.split()[1]) / 1024
     return 0.0
+
+
+def peak_mb(pid: int) -> float:
+    return resident_mb(pid, "VmHWM")
+
+
+def socket_drops(host) -> int:
+    """Datagrams of both families that the kernel threw away because a socket of this host was full."""
+    lines = [line.split() for line in host.run("cat", "/proc/net/snmp", "/proc/net/snmp6").splitlines()]
+    of_ipv4 = dict(zip(*(words for words in lines if words[0] == "Udp:")))["RcvbufErrors"]
+    return int(of_ipv4) + sum(int(words[1]) for words in lines if words[0] == "Udp6RcvbufErrors")
 
 
 class Meter:

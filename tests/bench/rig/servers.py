@@ -4,6 +4,7 @@ import json
 import os
 import re
 import signal
+from typing import Any
 from unittest import mock
 
 from lab import kea_install
@@ -14,6 +15,16 @@ from lab.programs import BIN, LEASEHOLD
 
 # Threads and queue that served Kea 2.2 best on two cores, of those tried.
 KEA_THREADS = {"memfile": (2, 64), "postgresql": (4, 64), "mysql": (12, 792)}
+
+
+def kea_threading(threads: int, queue: int) -> dict[str, Any]:
+    return {"multi_threading": {"enable-multi-threading": True, "thread-pool-size": threads, "packet-queue-size": queue}}
+
+
+def kea_for_window(kind: str, window: int) -> dict[str, Any]:
+    """Settings with which Kea loses no message: it has room for each client that waits, and for releases besides."""
+    threads, queue = KEA_THREADS["mysql" if kind == "mariadb" else kind]
+    return {**kea_threading(threads, max(queue, 2 * window)), "large_buffer": True}
 
 
 @contextlib.contextmanager

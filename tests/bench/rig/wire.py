@@ -47,3 +47,4 @@ class Wire:
             address = ipaddress.ip_address(FAMILIES[6].server_address(number))
             give_ipv6(host, "eth0", address)
             give_ipv6(self.client, f"to{number}", address + 1)
+            host.run("ip", "-6", "route", "add", "default", "via", str(address + 1))

@@ -6,7 +6,7 @@ import os
 import random
 import shutil
 import time
-from typing import Any, Optional
+from typing import Any, Callable, Optional
 
 from lab.process import run
 from lab.programs import LEASEHOLD_ADMIN
@@ -16,6 +16,7 @@ from rig.bench import Bench
 # Every run starts from a known database, so all can use the same clients. Prefilled rows name these.
 SERIES = 1
 RENEWERS = 20_000
+WITH_HISTORY = {"lease_history": {"enabled": True}}
 FIRST_PREFIX = int(ipaddress.ip_address("3fff::"))
 FULL_POOL_LENGTH, DELEGATED_LENGTH = 38, 56
 FULL_POOL = 1 << (DELEGATED_LENGTH - FULL_POOL_LENGTH)
@@ -128,3 +129,15 @@ def renewals(bench: Bench, name: str, servers: list[Any], seconds: float, leases
     else:
         held_in = first_leases(bench, servers, leases, window=flags["window"], **own)
     return bench.measure(servers, seconds, SERIES, mode="renew", clients=leases, held_in=held_in, **own, **flags)
+
+
+def office(bench: Bench, name: str, servers: list[Any], seconds: float, settle: Callable[[], object] = lambda: None,
+           **flags: Any) -> dict[str, Any]:
+    """As renewals(), with new clients and releases in between. `settle` is called once the renewers have their leases."""
+    flags |= WORKLOADS[name].flags
+    held_in = first_leases(bench, servers, RENEWERS, window=flags["window"], **WORKLOADS[name].flags)
+    settle()
+    return bench.measure(servers, seconds, SERIES, mode="office", clients=RENEWERS + clients(seconds), held_in=held_in, **flags)
+
+
+LOADS: dict[str, Callable[..., dict[str, Any]]] = {"new": new_leases, "renew": renewals, "office": office}

@@ -4,6 +4,7 @@ import os
 import sys
 import tempfile
 import types
+from typing import Any
 from xml.etree import ElementTree
 
 from lab.cases import case
@@ -15,7 +16,7 @@ from lab.programs import BIN, ROOT, SYSTEM_TESTS
 BENCH = os.path.join(ROOT, "tests", "bench")
 sys.path.append(BENCH)
 
-from named import floor, frontends, leases, memory, overload, pools, summary  # noqa: E402 (the path comes first)
+from named import floor, frontends, leases, memory, overload, pools, storm, summary  # noqa: E402 (the path comes first)
 from rig import numbers, prefill, profile, realistic, table  # noqa: E402
 from rig.pairs import in_turn, pick, ratios, sides  # noqa: E402
 from rig.promises import broken, lease_line  # noqa: E402
@@ -247,3 +248,36 @@ def test_a_short_bench_of_each_family_on_sqlite_checks_its_promises_and_writes_j
         expect(written["ours"]["sqlite"] > 0, said)
         expect("P1-P4 hold, looked at after" in said and "synchronous = 3" in said, said)
         equal((written["broken"], written["kea"], written["kea_version"]), ([], {}, None))
+
+
+def bench_json(name: str, *arguments: object) -> Any:
+    """Runs a bench once without Kea. The bench itself fails if a promise is broken."""
+    with tempfile.TemporaryDirectory() as directory:
+        path = os.path.join(directory, "result.json")
+        run(sys.executable, os.path.join(BENCH, "bench.py"), name, "--runs", 1, "--no-kea", "--json", path, *arguments,
+            seconds=10 * PATIENCE)
+        with open(path, encoding="utf-8") as file:
+            return json.load(file)
+
+
+@case()
+def test_a_storm_larger_than_the_lanes_ends_without_a_nak_in_each_family() -> None:
+    for load, family, frontends_count in (("dhcpload", 4, 3), ("perfdhcp", 6, 1)):
+        ours = bench_json("storm", "--db", "postgresql", "--clients", 15_000, "--load", load, "--family", family,
+                          "--frontends", frontends_count)["ours on postgresql"]
+        equal((ours["without a lease"], ours["NAKs"]), (0, 0))
+
+
+@case()
+def test_an_office_gets_every_kind_of_answer_and_no_nak() -> None:
+    counted, = bench_json("office", "--db", "postgresql", "--seconds", 2)["runs"]["ours"]["postgresql"]
+    expect(counted["acks"] > 5 * counted["offers"] > 0 and counted["releases"] > 0 and counted["naks"] == 0, str(counted))
+
+
+@case()
+def test_a_storm_is_compared_with_the_faster_kea_of_each_round() -> None:
+    def runs(*seconds: float) -> list[dict[str, Any]]:
+        return [{"elapsed_s": one, "done": 99, "naks": 1} for one in seconds]
+
+    found, _ = storm.result({"ours": runs(1, 6, 9), "Kea 2": runs(10, 40, 10), "Kea 3": runs(20, 20, 90)}, 100)
+    equal([found["ours"][key] for key in ("seconds", "of Kea's time", "without a lease", "NAKs")], [6, 0.3, 3, 3])
