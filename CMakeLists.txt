@@ -1,11 +1,12 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(leasehold VERSION 0.4.0 LANGUAGES CXX
         DESCRIPTION "A cluster of DHCP frontends over one SQL database")
 
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
     set(CMAKE_BUILD_TYPE Release CACHE STRING "Release, Debug" FORCE)
 endif()
-set(CMAKE_CXX_STANDARD 20)
+include(packaging/toolchain.cmake)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(LEASEHOLD_SANITIZE "" CACHE STRING "Sanitizers for every target, such as address,undefined")
@@ -76,6 +77,7 @@ if(CMAKE_BUILD_TYPE STREQUAL Release)
         list(APPEND LEASEHOLD_HARDENING -fcf-protection)
     endif()
     add_link_options(LINKER:-z,relro,-z,now)
+    add_link_options(LINKER:--build-id)  # pairs a program with its debug symbols; not every GCC adds it
 endif()
 
 find_package(Threads REQUIRED)

@@ -1,18 +1,26 @@
 # The image of Leasehold: the frontend (leasehold, kea-dhcp4 and kea-dhcp6, which are links to it) and
 # leasehold-admin, run by a user without rights. See docs/operate/compose.md.
-# Plain Dockerfile syntax: the classic builder and BuildKit both build it. A mirror or proxy for apt and npm comes
-# in by Docker's own build arguments (--build-arg http_proxy=…), never by this file.
+# Plain Dockerfile syntax: the classic builder and BuildKit both build it. A mirror or proxy for apt, npm and
+# micromamba comes in by Docker's own build arguments (--build-arg http_proxy=…), never by this file.
 
 # Debian 12 or 13: --build-arg BASE=debian:trixie-slim
 ARG BASE=debian:bookworm-slim
+# Debian's GCC, CMake and Node.js are too old, so the build stage takes them from conda-forge.
+ARG MICROMAMBA=mambaorg/micromamba:2.10.0
+
+FROM $MICROMAMBA AS micromamba
 
 FROM $BASE AS build
 WORKDIR /src
-# The packages first: they change seldom, and their layer is then not made again.
+COPY --from=micromamba /bin/micromamba /usr/local/bin/
+COPY --from=micromamba /etc/ssl/certs/ca-certificates.crt /etc/micromamba-authorities.crt
+ENV MAMBA_SSL_VERIFY=/etc/micromamba-authorities.crt
+# The packages and tools first: they change seldom, and their layer is then not made again.
 COPY dev ./
+COPY packaging/install_tool.sh packaging/
 RUN ./dev programs --setup
 COPY . .
-RUN ./dev programs && ./dev runtime-packages >runtime-packages
+RUN ./dev programs && ./dev runtime-packages >runtime-packages && ./dev runtime-libraries runtime
 
 FROM $BASE
 COPY --from=build /src/runtime-packages /tmp/
@@ -35,9 +43,10 @@ RUN mkdir /usr/share/leasehold \
         >/usr/share/leasehold/leasehold.yaml \
  && rm /tmp/*.yaml && chmod 755 /usr/local/bin/start-leasehold
 COPY --from=build /src/build/bin/ /usr/local/bin/
+COPY --from=build /src/runtime/lib/leasehold/ /usr/local/lib/
 # Port 67 and raw sockets, without root: the file brings what the user lacks. A container that is not allowed
 # both capabilities cannot start it ("operation not permitted"); with no-new-privileges it starts without them.
-RUN setcap cap_net_bind_service,cap_net_raw=ep /usr/local/bin/leasehold
+RUN ldconfig && setcap cap_net_bind_service,cap_net_raw=ep /usr/local/bin/leasehold
 USER leasehold
 EXPOSE 67/udp 547/udp 7946/udp
 STOPSIGNAL SIGTERM

@@ -95,7 +95,7 @@ void ReservationCheck::name(const std::string& problem) {
 Result<void> ReservationCheck::check_table(HostTable& table, Family family) {
     for (std::uint64_t from = 0;;) {
         const auto page = table.page(family, {}, from);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         if (page->hosts.empty()) return {};
         for (const HostRows& rows : page->hosts) {
             for (const Row& row : rows) check_row(row, family);

@@ -66,12 +66,12 @@ class Converter {
     Result<Conversion> run(const std::vector<std::string>& paths, const std::string& base) {
         if (!base.empty()) {
             const auto file = sources_.open(base);
-            if (!file) return tl::unexpected(file.error());
+            if (!file) return std::unexpected(file.error());
             root_ = read_own_configuration(*file, sources_);
         }
         for (const std::string& path : paths) {
             const auto file = sources_.open(path);
-            if (!file) return tl::unexpected(file.error());
+            if (!file) return std::unexpected(file.error());
             if (sources_.ok()) read(*file, !base.empty());
         }
         for (auto& [family, site] : sites_) {

@@ -99,7 +99,7 @@ Result<std::vector<std::string>> files_of_folder(const std::string& path) {
 
 Result<convert::Surroundings> surroundings_of(const AdminOptions& options) {
     const auto read = [](const std::string& path) {
-        return read_text_file(path).map([](TextFile file) { return std::move(file.text); });
+        return read_text_file(path).transform([](TextFile file) { return std::move(file.text); });
     };
     convert::Surroundings around{read, files_of_folder, NameCache()};
     if (options.move.server_addresses.empty()) around.addresses = addresses_of_this_host();
@@ -125,7 +125,7 @@ Result<void> check_convert_arguments(const AdminOptions& options) {
     if (options.family != LeaseFamily::Unsaid)
         return fail("convert takes the families from its files: leave out -4 and -6");
     const auto target = output_target(output);
-    if (!target) return tl::unexpected(target.error());
+    if (!target) return std::unexpected(target.error());
     std::error_code missing;
     for (const std::string& input : options.config.operands) {
         if (std::filesystem::equivalent(input, output, missing))

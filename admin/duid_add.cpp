@@ -39,7 +39,7 @@ Result<Bytes> wanted_duid(const AdminOptions& options) {
     }
     const auto text =
         options.input.empty() ? Result<std::string>(options.duid) : read_whole_file(options.input);
-    if (!text) return tl::unexpected(text.error());
+    if (!text) return std::unexpected(text.error());
     if (const auto duid = duid_of_dhcpd(*text)) return checked(*duid);
     const std::string_view digits = trimmed(*text);
     if (digits.size() > kDuidTextMax) {

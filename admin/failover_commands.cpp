@@ -20,7 +20,7 @@ Result<Ledger> change_ledger(const DatabaseConfig& database,
     const auto session = read_schema_version(database).and_then(check_schema).and_then([&] {
         return open_session(database);
     });
-    if (!session) return tl::unexpected(session.error());
+    if (!session) return std::unexpected(session.error());
     if (database.type == DatabaseType::Sqlite || !(*session)->sees_all_locks()) {
         return fail("SQLite and Galera have no failovers to repair; nothing was done");
     }

@@ -64,7 +64,7 @@ struct Arguments {
         if (serves4 != serves6) options.families = {serves4 ? Family::V4 : Family::V6};
         if (lacks_ipv6) options.families = {Family::V4};
         if (as_kea) options.families = {*as_kea};
-        return built_in_config(options).map([&](ConfigTree tree) {
+        return built_in_config(options).transform([&](ConfigTree tree) {
             ConfigSource made = source(kBuiltInName);
             made.built_in = std::make_shared<const ConfigTree>(std::move(tree));
             return made;

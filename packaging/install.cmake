@@ -1,5 +1,10 @@
 # What `cmake --install` puts where. What depends on the prefix is made then: install_service.cmake.
 install(TARGETS leasehold leasehold-admin RUNTIME DESTINATION bin)
+foreach(library ${LEASEHOLD_RUNTIME})
+    cmake_path(GET library FILENAME name)
+    file(REAL_PATH ${library} file)
+    install(FILES ${file} DESTINATION lib/leasehold RENAME ${name} COMPONENT runtime)
+endforeach()
 install(FILES ${CMAKE_CURRENT_LIST_DIR}/sysusers.conf DESTINATION lib/sysusers.d RENAME leasehold.conf)
 install(FILES ${CMAKE_CURRENT_LIST_DIR}/tmpfiles.conf DESTINATION lib/tmpfiles.d RENAME leasehold.conf)
 install(FILES ${CMAKE_CURRENT_LIST_DIR}/sysctl.conf DESTINATION lib/sysctl.d RENAME 50-leasehold.conf)

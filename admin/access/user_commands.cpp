@@ -19,7 +19,7 @@ namespace {
 constexpr std::int64_t kRetentionDaysMax = 36'500;
 
 Result<Stores> open_access_stores(const DatabaseConfig& database) {
-    return read_schema_version(database).and_then(check_schema).map([&] {
+    return read_schema_version(database).and_then(check_schema).transform([&] {
         return store_maker(database, Random(0))(SessionPurpose::commands());
     });
 }
@@ -29,12 +29,12 @@ Result<std::string> account_name_in(const AdminOptions& options) {
         return fail("expected: " + options.command + " BACKEND NAME");
     }
     const std::string& name = options.config.operands[0];
-    if (const auto valid = check_account_name(name); !valid) return tl::unexpected(valid.error());
+    if (const auto valid = check_account_name(name); !valid) return std::unexpected(valid.error());
     return name;
 }
 
 Result<Role> role_option(const AdminOptions& options) {
-    return role_named(options.config.role).map_error([](const Error& wrong) {
+    return role_named(options.config.role).transform_error([](const Error& wrong) {
         return Error{"--role: " + wrong.message};
     });
 }
@@ -44,9 +44,9 @@ Result<std::string> new_password_hash(const AdminOptions& options, const std::st
                                       std::ostream& error) {
     if (!options.input.empty()) {
         const auto secret = read_secret(options.input, [](const std::string& path) {
-            return read_text_file(path).map([](const TextFile& file) { return file.text; });
+            return read_text_file(path).transform([](const TextFile& file) { return file.text; });
         });
-        if (!secret) return tl::unexpected(secret.error());
+        if (!secret) return std::unexpected(secret.error());
         if (!secret->doubt.empty()) error << "WARNING/leasehold-admin: " << secret->doubt << "\n";
         return hash_new_password(name, trimmed(secret->text));  // as in a password-file
     }
@@ -100,7 +100,7 @@ int user_password(const AdminOptions& options, std::ostream& out, std::ostream& 
     const auto change = [&](AccountStore& store, const Account& account) {
         return new_password_hash(options, account.name, error)
             .and_then([&](const std::string& hash) {
-                return store.update(account, {.password_hash = hash}).map([](const auto&) {});
+                return store.update(account, {.password_hash = hash}).transform([](const auto&) {});
             });
     };
     return change_account(
@@ -112,7 +112,7 @@ int user_role(const AdminOptions& options, std::ostream& out, std::ostream& erro
     if (!options.input.empty()) return refuse(error, {"user role takes no -i; user password does"});
     const auto change = [&](AccountStore& store, const Account& account) {
         return role_option(options).and_then(
-            [&](Role role) { return store.update(account, {role}).map([](const auto&) {}); });
+            [&](Role role) { return store.update(account, {role}).transform([](const auto&) {}); });
     };
     const bool is_admin = options.config.role == name_of(Role::Admin);
     return change_account(

@@ -108,7 +108,7 @@ Result<OutputTarget> output_target(const std::string& output) {
 
 Result<void> write_output_file(const std::string& output, std::string_view text) {
     const auto target = output_target(output);
-    if (!target) return tl::unexpected(target.error());
+    if (!target) return std::unexpected(target.error());
     const int error = (target->streams ? write_stream : replace_regular_file)(target->path, text);
     if (error == 0) return {};
     return fail("cannot write the file " + output + ": " + std::generic_category().message(error));

@@ -13,9 +13,9 @@ namespace leasehold {
 
 Result<std::unique_ptr<ConfigStore>> open_config_store(const AdminOptions& options) {
     const auto fits = read_schema_version(options.database).and_then(check_schema);
-    if (!fits) return tl::unexpected(fits.error());
+    if (!fits) return std::unexpected(fits.error());
     auto session = open_session(options.database);
-    if (!session) return tl::unexpected(session.error());
+    if (!session) return std::unexpected(session.error());
     return std::make_unique<SqlConfigStore>(std::move(*session), seconds(60));
 }
 

@@ -48,17 +48,17 @@ Result<void> check_tag_is_chosen(const ConfigNode& root, const AdminOptions& opt
 /// An empty `path` stands for Kea's database.
 Result<ImportSource> read_import_source(const AdminOptions& options, const std::string& path) {
     auto frontend_file = read_frontend_file(options);
-    if (!frontend_file) return tl::unexpected(frontend_file.error());
+    if (!frontend_file) return std::unexpected(frontend_file.error());
     ImportSource source{{}, std::move(*frontend_file)};
     if (path.empty()) {
         auto wanted = read_from_kea(options, source.frontend_file);
-        if (!wanted) return tl::unexpected(wanted.error());
+        if (!wanted) return std::unexpected(wanted.error());
         source.wanted = std::move(*wanted);
     } else {
         auto file = read_config_file(path);
-        if (!file) return tl::unexpected(file.error());
+        if (!file) return std::unexpected(file.error());
         if (auto chosen = check_tag_is_chosen(file->whole.root, options); !chosen) {
-            return tl::unexpected(chosen.error());
+            return std::unexpected(chosen.error());
         }
         source.wanted = std::move(file->shared);
         if (options.config_file.empty()) {
@@ -95,7 +95,7 @@ ProposeChange propose_import(const AdminOptions& options, const ImportSource& so
                              ConfigStore& store) {
     return [&](Draft& draft, const ConfigObjects& before) -> Result<ImportRemarks> {
         const auto tag = chosen_tag(options);
-        if (!tag) return tl::unexpected(tag.error());
+        if (!tag) return std::unexpected(tag.error());
         // Kea's configuration tables have no reservations, and no settings from Kea's file.
         const bool from_kea = reads_from_kea(options);
         ImportMarks marks(store);
@@ -107,7 +107,7 @@ ProposeChange propose_import(const AdminOptions& options, const ImportSource& so
             [&](std::uint64_t one) { return !from_kea && marks.is_import(one); },
             &source.frontend_file.shared.objects};
         auto remarks = reconcile(draft, before, source.wanted, rules);
-        if (marks.error()) return tl::unexpected(*marks.error());
+        if (marks.error()) return std::unexpected(*marks.error());
         return remarks;
     };
 }
@@ -118,10 +118,10 @@ Result<std::optional<LeaseImpact>> read_lease_impact(const AdminOptions& options
     if (!may_take_leases(changes)) return LeaseImpact{};
     const auto leases = open_leases(options.database, Random(0), seconds(60));  // it only reads
     auto impact = find_lease_impact(*leases, changes);
-    if (!impact) return tl::unexpected(impact.error());
+    if (!impact) return std::unexpected(impact.error());
     if (!impact->lost.empty()) return std::move(*impact);
     // Unlike list(), this reads one page whichever family the rows have.
-    return leases->changed_since({}).map([](const Changes& page) {
+    return leases->changed_since({}).transform([](const Changes& page) {
         return page.rows.empty() ? std::nullopt : std::optional(LeaseImpact{});
     });
 }
@@ -183,7 +183,7 @@ std::string author_of_change(const AdminOptions& options) {
 Result<ChangeRequest> change_request(const AdminOptions& options,
                                      const std::string& usual_comment) {
     auto dice = system_dice();
-    if (!dice) return tl::unexpected(dice.error());
+    if (!dice) return std::unexpected(dice.error());
     const std::string& comment = options.config.comment;
     ChangeRequest request{author_of_change(options), comment.empty() ? usual_comment : comment,
                           dice->next(), options.config.base, options.dry_run};
@@ -225,7 +225,7 @@ Result<ChangeResult> write_proposed(const AdminOptions& options, ConfigStore& st
     const auto edit = [&](Draft& draft, const ConfigState& base) -> Result<void> {
         review = {};
         auto remarks = propose(draft, base.objects);
-        if (!remarks) return tl::unexpected(remarks.error());
+        if (!remarks) return std::unexpected(remarks.error());
         review = review_change(options, store, frontend_file, base.objects, draft,
                                std::move(*remarks), ChangeDetail::Brief);
         if (review.fails_lease_protection) review.objections.emplace_back(kLeasesUnprotected);
@@ -239,21 +239,21 @@ Result<ChangeResult> write_proposed(const AdminOptions& options, ConfigStore& st
         write_change(store, nullptr, request, edit, frontend_file.whole, compile_anywhere);
     const bool is_valid = result && result->kind != ChangeResult::Kind::Outdated;
     if (is_valid || !review.objections.empty()) review.print(out, error);
-    if (!result) return tl::unexpected(result.error());
+    if (!result) return std::unexpected(result.error());
     for (const std::string& note : result->findings.notes) print_warning(error, note);
-    return print_outcome(*result, request, review.summary, out).map([&] { return *result; });
+    return print_outcome(*result, request, review.summary, out).transform([&] { return *result; });
 }
 
 Result<void> import_config(const AdminOptions& options, std::ostream& out, std::ostream& error) {
     const auto path = source_path(options, options.config.operands);
-    if (!path) return tl::unexpected(path.error());
+    if (!path) return std::unexpected(path.error());
     const auto source = read_import_source(options, *path);
-    if (!source) return tl::unexpected(source.error());
+    if (!source) return std::unexpected(source.error());
     const auto store = open_config_store(options);
-    if (!store) return tl::unexpected(store.error());
+    if (!store) return std::unexpected(store.error());
     const std::string name = path->empty() ? "Kea's database" : *path == "-" ? "stdin" : *path;
     auto request = change_request(options, "import of " + name);
-    if (!request) return tl::unexpected(request.error());
+    if (!request) return std::unexpected(request.error());
     // A revision has one mark for all its objects, so a mixed import marks its own ones afterwards.
     const std::uint64_t marked_id = marked_as_import(request->write_id);
     const std::set<ObjectKey>& protected_keys = source->wanted.protected_keys;
@@ -261,7 +261,7 @@ Result<void> import_config(const AdminOptions& options, std::ostream& out, std::
     print_source_remarks(source->wanted, out, error);
     const auto result = write_proposed(options, **store, *request, source->frontend_file,
                                        propose_import(options, *source, **store), out, error);
-    if (!result) return tl::unexpected(result.error());
+    if (!result) return std::unexpected(result.error());
     if (protected_keys.empty() || result->kind != ChangeResult::Kind::Written) return {};
     const auto marked = mark_imported_reservations(**store, *result, protected_keys, marked_id);
     if (!marked) {
@@ -286,26 +286,26 @@ void restore_objects(const AdminOptions& options, Draft& draft, const ConfigObje
 
 Result<void> revert_config(const AdminOptions& options, std::ostream& out, std::ostream& error) {
     const auto number = revision_operand(options);
-    if (!number) return tl::unexpected(number.error());
+    if (!number) return std::unexpected(number.error());
     if (number->value_or(0) == 0) {
         return fail(
             "config revert needs the revision to return to, from 1 on: `leasehold-admin "
             "config log` lists them");
     }
     const auto frontend_file = read_frontend_file(options);
-    if (!frontend_file) return tl::unexpected(frontend_file.error());
+    if (!frontend_file) return std::unexpected(frontend_file.error());
     const auto store = open_config_store(options);
-    if (!store) return tl::unexpected(store.error());
+    if (!store) return std::unexpected(store.error());
     const auto target = read_state(**store, nullptr, *number);
-    if (!target) return tl::unexpected(target.error());
+    if (!target) return std::unexpected(target.error());
     const auto request = change_request(options, "revert to revision " + std::to_string(**number));
-    if (!request) return tl::unexpected(request.error());
+    if (!request) return std::unexpected(request.error());
     const auto propose = [&](Draft& draft, const ConfigObjects&) -> Result<ImportRemarks> {
         restore_objects(options, draft, (*target)->objects);
         return ImportRemarks{};
     };
     return write_proposed(options, **store, *request, *frontend_file, propose, out, error)
-        .map([](const ChangeResult&) {});
+        .transform([](const ChangeResult&) {});
 }
 
 Result<void> print_diff(const AdminOptions& options, const ChangeReview& review, bool differs,
@@ -327,9 +327,9 @@ Result<void> diff_revisions(const AdminOptions& options, ConfigStore& store, con
         return fail("--tag and --prune apply to a file. Two revisions are compared for all tags");
     }
     const auto frontend_file = read_frontend_file(options);
-    if (!frontend_file) return tl::unexpected(frontend_file.error());
+    if (!frontend_file) return std::unexpected(frontend_file.error());
     const auto target = read_state(store, from, to);
-    if (!target) return tl::unexpected(target.error());
+    if (!target) return std::unexpected(target.error());
     Draft draft(from->objects);
     restore_objects(options, draft, (*target)->objects);
     const ChangeReview review =
@@ -340,12 +340,12 @@ Result<void> diff_revisions(const AdminOptions& options, ConfigStore& store, con
 Result<void> diff_source(const AdminOptions& options, ConfigStore& store, const ConfigObjects& from,
                          const std::string& path, std::ostream& out, std::ostream& error) {
     const auto source = read_import_source(options, path);
-    if (!source) return tl::unexpected(source.error());
+    if (!source) return std::unexpected(source.error());
     Draft draft(from);
     auto remarks = propose_import(options, *source, store)(draft, from);
-    if (!remarks) return tl::unexpected(remarks.error());
+    if (!remarks) return std::unexpected(remarks.error());
     const auto findings = check_change(source->frontend_file.whole, from, draft, compile_anywhere);
-    if (!findings) return tl::unexpected(findings.error());
+    if (!findings) return std::unexpected(findings.error());
     for (const auto* warnings : {&source->wanted.warnings, &findings->notes}) {
         for (const std::string& warning : *warnings) print_warning(error, warning);
     }
@@ -368,11 +368,11 @@ Result<void> diff_config(const AdminOptions& options, std::ostream& out, std::os
         return fail("config diff needs a file, a revision and a file, or one or two revisions");
     }
     const auto path = has_source ? source_path(options, rest) : "";
-    if (!path) return tl::unexpected(path.error());
+    if (!path) return std::unexpected(path.error());
     const auto store = open_config_store(options);
-    if (!store) return tl::unexpected(store.error());
+    if (!store) return std::unexpected(store.error());
     const auto from = read_state(**store, nullptr, from_number);
-    if (!from) return tl::unexpected(from.error());
+    if (!from) return std::unexpected(from.error());
     if (has_source) return diff_source(options, **store, (*from)->objects, *path, out, error);
     return diff_revisions(options, **store, *from, to_number, out, error);
 }

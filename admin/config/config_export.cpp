@@ -22,14 +22,14 @@ namespace {
 Result<ConfigObjects> objects_to_export(const AdminOptions& options, ConfigStore* store,
                                         std::optional<std::uint64_t> number, std::ostream& error) {
     if (store != nullptr) {
-        return read_state(*store, nullptr, number).map([](const StatePtr& state) {
+        return read_state(*store, nullptr, number).transform([](const StatePtr& state) {
             return state->objects;
         });
     }
     if (number) return fail("Kea's database has no revisions: leave out the number");
     auto kea = read_frontend_file(options).and_then(
         [&](const ConfigFile& file) { return read_from_kea(options, file); });
-    if (!kea) return tl::unexpected(kea.error());
+    if (!kea) return std::unexpected(kea.error());
     for (const std::string& warning : kea->warnings) print_warning(error, warning);
     for (const std::string& setting : kea->local_settings) {
         print_warning(error, "this setting belongs in each frontend's file: " + setting);
@@ -62,7 +62,7 @@ void warn_about_omissions(const ConfigObjects& stored, const ConfigObjects& expo
 Result<ConfigNode> configuration_of_tag(const AdminOptions& options, const ConfigObjects& stored,
                                         std::ostream& error) {
     const auto tag = chosen_tag(options);
-    if (!tag) return tl::unexpected(tag.error());
+    if (!tag) return std::unexpected(tag.error());
     ConfigTree tree{{NodeKind::Map}, Origins("the export")};
     ConfigObjects exported;
     for (const Family family : {Family::V4, Family::V6}) {
@@ -79,9 +79,9 @@ Result<ConfigNode> configuration_of_tag(const AdminOptions& options, const Confi
                     "'. --all-tags shows all that it has");
     }
     warn_about_omissions(stored, exported, options.config.tag.has_value(), error);
-    return merge(std::move(tree), exported).map_error(plain_error).map([](ConfigTree merged) {
-        return std::move(merged.root);
-    });
+    return merge(std::move(tree), exported)
+        .transform_error(plain_error)
+        .transform([](ConfigTree merged) { return std::move(merged.root); });
 }
 
 /// An earlier release stored a NUL in a server's description, which no configuration file may have.
@@ -108,7 +108,7 @@ Result<ConfigNode> list_of_all_tags(const AdminOptions& options, ConfigStore* st
     if (store == nullptr) return object_list_of(stored, families);
     ImportMarks marks(*store);
     auto list = object_list_of(stored, families, std::bind_front(&ImportMarks::is_import, &marks));
-    if (marks.error()) return tl::unexpected(*marks.error());
+    if (marks.error()) return std::unexpected(*marks.error());
     return list;
 }
 
@@ -129,17 +129,17 @@ Result<void> write_export(const AdminOptions& options, const ConfigNode& root, s
 
 Result<void> export_config(const AdminOptions& options, std::ostream& out, std::ostream& error) {
     const auto number = revision_operand(options);
-    if (!number) return tl::unexpected(number.error());
+    if (!number) return std::unexpected(number.error());
     Result<std::unique_ptr<ConfigStore>> store;
     if (!reads_from_kea(options)) store = open_config_store(options);
-    if (!store) return tl::unexpected(store.error());
+    if (!store) return std::unexpected(store.error());
     auto all = objects_to_export(options, store->get(), *number, error);
-    if (!all) return tl::unexpected(all.error());
+    if (!all) return std::unexpected(all.error());
     ConfigObjects stored = of_chosen_families(options, std::move(*all));
     const auto root = options.config.all_tags
                           ? list_of_all_tags(options, store->get(), std::move(stored), error)
                           : configuration_of_tag(options, stored, error);
-    if (!root) return tl::unexpected(root.error());
+    if (!root) return std::unexpected(root.error());
     return write_export(options, *root, out, error);
 }
 

@@ -52,7 +52,7 @@ Result<std::string> read_bounded_file(const std::string& path) {
     return read_bounded(file, "the file " + path);
 }
 
-tl::unexpected<Error> first_errors(ConfigProblems& problems) {
+std::unexpected<Error> first_errors(ConfigProblems& problems) {
     constexpr std::size_t kListedMax = 10;
     const std::vector<ConfigProblem> errors = problems.take_errors();
     const std::span listed(errors.data(), std::min(errors.size(), kListedMax));
@@ -217,7 +217,7 @@ Result<ConfigFile> read_config_file(const std::string& path) {
     const bool is_piped = path == "-";
     const auto text =
         is_piped ? read_bounded(std::cin, "the standard input") : read_bounded_file(path);
-    if (!text) return tl::unexpected(text.error());
+    if (!text) return std::unexpected(text.error());
     return parse_config_file(*text, is_piped ? "stdin" : path, read_bounded_file);
 }
 

@@ -49,7 +49,7 @@ void print_log_table(LogTable table, std::ostream& out) {
 /// The objects before a revision. nullptr: housekeeping has deleted the revision before it.
 Result<StatePtr> state_before(ConfigStore& store, std::uint64_t number) {
     const auto earlier = store.revisions(number - 1, 1);
-    if (!earlier) return tl::unexpected(earlier.error());
+    if (!earlier) return std::unexpected(earlier.error());
     if (number > 1 && earlier->empty()) return nullptr;
     return read_state(store, nullptr, number - 1);
 }
@@ -59,7 +59,7 @@ Result<StatePtr> state_before(ConfigStore& store, std::uint64_t number) {
 Result<LogTable> revisions_table(const AdminOptions& options, ConfigStore& store,
                                  const std::vector<Revision>& revisions) {
     const auto start = state_before(store, revisions.back().number);
-    if (!start) return tl::unexpected(start.error());
+    if (!start) return std::unexpected(start.error());
     ConfigObjects objects = *start == nullptr ? ConfigObjects() : (*start)->objects;
     LogTable table(revisions.size() + 1);
     table.front() = {"Revision", "Time (UTC)", "Author", "Objects", "Comment"};
@@ -67,7 +67,7 @@ Result<LogTable> revisions_table(const AdminOptions& options, ConfigStore& store
         const Revision& revision = revisions[row - 1];
         const bool has_no_past = *start == nullptr && row == revisions.size();
         const auto changes = store.changes(has_no_past ? 0 : revision.number - 1, revision.number);
-        if (!changes) return tl::unexpected(changes.error());
+        if (!changes) return std::unexpected(changes.error());
         const std::string summary =
             has_no_past ? "the oldest that is kept"
                         : summary_of_changes(objects, of_chosen_families(options, *changes));
@@ -97,16 +97,16 @@ LogTable frontends_table(const std::vector<ConfigUse>& uses) {
 Result<void> list_revisions(const AdminOptions& options, ConfigStore& store, std::ostream& out) {
     const auto revisions =
         store.revisions(std::numeric_limits<std::uint64_t>::max(), options.config.count);
-    if (!revisions) return tl::unexpected(revisions.error());
+    if (!revisions) return std::unexpected(revisions.error());
     if (revisions->empty()) {
         out << "The database has no revision yet. `leasehold-admin config import` makes one.\n";
     } else {
         auto table = revisions_table(options, store, *revisions);
-        if (!table) return tl::unexpected(table.error());
+        if (!table) return std::unexpected(table.error());
         print_log_table(std::move(*table), out);
     }
     const auto uses = store.uses();
-    if (!uses) return tl::unexpected(uses.error());
+    if (!uses) return std::unexpected(uses.error());
     out << "\n";
     if (uses->empty()) {
         out << "No frontend has reported that it reads its configuration from this database.\n";
@@ -120,9 +120,9 @@ Result<void> show_revision(const AdminOptions& options, ConfigStore& store, std:
                            std::ostream& out) {
     if (number == 0) return fail("revisions are numbered from 1");
     const auto state = read_state(store, nullptr, number);
-    if (!state) return tl::unexpected(state.error());
+    if (!state) return std::unexpected(state.error());
     const auto before = state_before(store, number);
-    if (!before) return tl::unexpected(before.error());
+    if (!before) return std::unexpected(before.error());
     const Revision& revision = (*state)->revision;
     out << "Revision " << number << "\nTime:    " << utc_text(revision.made_at)
         << " UTC\nAuthor:  " << safe_line(revision.author)
@@ -142,9 +142,9 @@ Result<void> show_revision(const AdminOptions& options, ConfigStore& store, std:
 
 Result<void> log_config(const AdminOptions& options, std::ostream& out) {
     const auto number = revision_operand(options);
-    if (!number) return tl::unexpected(number.error());
+    if (!number) return std::unexpected(number.error());
     const auto store = open_config_store(options);
-    if (!store) return tl::unexpected(store.error());
+    if (!store) return std::unexpected(store.error());
     return *number ? show_revision(options, **store, **number, out)
                    : list_revisions(options, **store, out);
 }

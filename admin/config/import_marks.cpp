@@ -31,7 +31,7 @@ Result<std::size_t> mark_imported_reservations(ConfigStore& store, const ChangeR
         base.author,
         "marks the reservations that revision " + std::to_string(base.number) + " has imported"};
     const auto written = store.append(base, marking, own);
-    if (!written) return tl::unexpected(written.error());
+    if (!written) return std::unexpected(written.error());
     if (!*written) return fail("another writer was first");
     return own.size();
 }

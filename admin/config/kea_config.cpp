@@ -44,13 +44,13 @@ class KeaFamilyReader {
         read_classes();
         read_networks();
         read_subnets();
-        if (error_) return tl::unexpected(*error_);
+        if (error_) return std::unexpected(*error_);
         for (const auto& [owner, rows] : options_) {
             settings_.leave_out(
                 "options with the scope_id " + owner.first + " for '" + owner.second + "'",
                 "nothing of that name or id exists");
         }
-        if (settings_.error()) return tl::unexpected(*settings_.error());
+        if (settings_.error()) return std::unexpected(*settings_.error());
         wanted.warnings.insert(wanted.warnings.end(), settings_.left_out().begin(),
                                settings_.left_out().end());
         return {};
@@ -303,14 +303,14 @@ class KeaFamilyReader {
 }  // namespace
 
 Result<WantedObjects> read_kea_config(Session& session, const ConfigObjects& file) {
-    if (auto begun = begin_kea_snapshot(session); !begun) return tl::unexpected(begun.error());
+    if (auto begun = begin_kea_snapshot(session); !begun) return std::unexpected(begun.error());
     const ConfigObjects none;
     Draft draft(none);
     WantedObjects wanted;
     wanted.has_tags = true;
     for (const Family family : {Family::V4, Family::V6}) {
         const auto read = KeaFamilyReader(session, family, file, draft).run(wanted);
-        if (!read) return tl::unexpected(read.error());
+        if (!read) return std::unexpected(read.error());
     }
     wanted.objects = draft.objects();
     for (const auto& object : wanted.objects) wanted.families.insert(object.first.family);

@@ -56,7 +56,7 @@ Result<Tags> tags_of_entry(const ConfigNode& entry) {
     std::set<std::string> tags;
     for (const ConfigNode& item : entry.items("server-tags")) {
         auto tag = server_tag_of(item.text);
-        if (!tag) return tl::unexpected(tag.error());
+        if (!tag) return std::unexpected(tag.error());
         tags.insert(std::move(*tag));
     }
     return Tags(tags.begin(), tags.end());
@@ -81,7 +81,7 @@ Result<void> add_listed_object(const ConfigNode& entry, Family family, WantedObj
         return fail(key.text() + ": expected the name '" + name + "', as its value says");
     }
     auto tags = tags_of_entry(entry);
-    if (!tags) return tl::unexpected(tags.error());
+    if (!tags) return std::unexpected(tags.error());
     if (key.kind == ObjectKind::ClassOrder && *tags != all_servers()) {
         return fail(key.text() + ": expected the server tag 'all'");
     }

@@ -9,7 +9,7 @@ namespace leasehold::convert {
 
 Result<SourceFile> Sources::open(const std::string& path) {
     auto text = around_.read_file(path);
-    if (!text) return tl::unexpected(text.error());
+    if (!text) return std::unexpected(text.error());
     files_.push_back(path);
     size_ += text->size();
     if (size_ > kInputSizeMax || files_.size() > kInputFilesMax) {
@@ -41,7 +41,7 @@ Result<SourceFile> Sources::open_included(const std::string& path, Origin statem
     }
     gap(statement, first.message, "Everything in that file is missing.",
         "Convert as root on the old server, or copy that file beside this one.");
-    return tl::unexpected(first);
+    return std::unexpected(first);
 }
 
 Origin Sources::add(std::size_t file, int line) {

@@ -120,7 +120,7 @@ Result<SiteHost> host_in(const Cells& cells, const Columns& columns, Origin orig
         return column < cells.size() ? cells[column] : "";
     };
     const auto address = any_address_in(cell(columns.address));
-    if (!address) return tl::unexpected(address.error());
+    if (!address) return std::unexpected(address.error());
     const std::string state = lower_case(cell(columns.state));
     if (!state.empty() && state.find("reserv") == state.npos)
         return fail("a lease, which import windows-leases brings");

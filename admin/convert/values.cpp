@@ -91,7 +91,7 @@ Result<Ip> address_in(std::string_view text, Family family) {
 
 Result<Prefix> network_in(std::string_view address, std::string_view netmask) {
     const auto first = address_in(address, Family::V4), mask = address_in(netmask, Family::V4);
-    if (!first || !mask) return tl::unexpected(first ? mask.error() : first.error());
+    if (!first || !mask) return std::unexpected(first ? mask.error() : first.error());
     const Prefix network =
         network_around(*first, static_cast<std::uint8_t>(std::popcount(mask->number())));
     if (netmask_of(network) == *mask) return network;

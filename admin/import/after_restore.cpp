@@ -140,7 +140,7 @@ Result<void> RestoredTable::each_row(const IpRange& range, const std::function<v
     Cursor cursor;
     for (bool last = false; !last && written_;) {
         auto page = store_.list(filter, cursor);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         last = page->last || page->rows.empty();
         if (!last) cursor.after = page->rows.back().address;
         for (Lease& row : page->rows) take(std::move(row));
@@ -158,7 +158,7 @@ Result<Facts> RestoredTable::rows_around(const RestoredPool& pool) {
         }
     }
     auto facts = store_.look_up({&question, 1});
-    if (!facts) return tl::unexpected(facts.error());
+    if (!facts) return std::unexpected(facts.error());
     std::ranges::sort(facts->front().at_candidates, {}, &Lease::address);
     return std::move(facts->front());
 }
@@ -182,7 +182,7 @@ void RestoredTable::flush() {
 
 Result<RestoreCounts> RestoredTable::hold(const RestoredPool& pool) {
     const auto around = rows_around(pool);
-    if (!around) return tl::unexpected(around.error());
+    if (!around) return std::unexpected(around.error());
     RestoreCounts counts;
     RestorePlanner planner(pool, around->now, [&](RestoreStep step) {
         counts.add(step);
@@ -191,10 +191,10 @@ Result<RestoreCounts> RestoredTable::hold(const RestoredPool& pool) {
     });
     for (const Lease& row : around->at_candidates) planner.add(row);
     const auto read = each_row(pool.range, [&](Lease row) { planner.add(std::move(row)); });
-    if (!read) return tl::unexpected(read.error());
+    if (!read) return std::unexpected(read.error());
     planner.finish();
     flush();
-    return written_.map([&] { return counts; });
+    return written_.transform([&] { return counts; });
 }
 
 Result<void> RestoredTable::find_outside(std::span<const IpRange> ranges, Examples& found) {
@@ -238,7 +238,7 @@ Result<void> hold_pools(RestoredTable& table, const SubnetPlan& plan, bool dry_r
     for (const RestoredPool& pool : pools) {
         out << text_of(pool) << ", for " << pool.lifetime << " s: " << std::flush;
         const auto counts = table.hold(pool);
-        if (!counts) return tl::unexpected(counts.error());
+        if (!counts) return std::unexpected(counts.error());
         out << text_of(*counts, pool, dry_run) << std::endl;
         if (pool.is_too_large()) {
             out << "Left out: the rest of this pool, which gives more than " << kRestorePoolMax
@@ -274,7 +274,7 @@ Result<void> hold_all(const AdminOptions& options, const SubnetPlan& plan, std::
     // All steps must use one server.
     const std::shared_ptr<SharedDatabase> shared = share_database(options.database);
     const auto schema = read_schema_version(options.database);
-    if (!schema) return tl::unexpected(schema.error());
+    if (!schema) return std::unexpected(schema.error());
     inspect_servers(options.database);
     if (!shared->choice().refusal().empty()) {
         out << "WARNING: several servers take writes. This command uses the one with the newest "
@@ -284,14 +284,14 @@ Result<void> hold_all(const AdminOptions& options, const SubnetPlan& plan, std::
     }
     if (auto fits = check_schema(*schema); !fits) return fits;
     const auto session = open_session(options.database);
-    if (!session) return tl::unexpected(session.error());
+    if (!session) return std::unexpected(session.error());
     if (!options.dry_run) {
         // The step back was deliberate, so no frontend may undo it.
         if (auto done = cancel_repair(**session); !done) return fail(done.error().message);
     }
     // The search for leases outside the pools may pass over all rows of the other family.
     auto random = system_dice();
-    if (!random) return tl::unexpected(random.error());
+    if (!random) return std::unexpected(random.error());
     const Stores stores = store_maker(options.database, random->split(),
                                       {.deadline = seconds(120)})(SessionPurpose::commands());
     RestoredTable table(*stores.leases, **session, *random, options.dry_run);

@@ -54,7 +54,7 @@ Result<ImportReport> ComparedImport::run(const ImportProgress& progress) {
         done =
             each_page(ImportStage::Comparing, progress, [&](const Page& p) { return compare(p); });
     }
-    if (!done) return tl::unexpected(done.error());
+    if (!done) return std::unexpected(done.error());
     refresh_statistics(session_);
     return report_;
 }
@@ -62,12 +62,12 @@ Result<ImportReport> ComparedImport::run(const ImportProgress& progress) {
 Result<void> ComparedImport::each_page(ImportStage stage, const ImportProgress& progress,
                                        const std::function<Result<void>(const Page&)>& handle) {
     const auto total = source_.count();
-    if (!total) return tl::unexpected(total.error());
+    if (!total) return std::unexpected(total.error());
     std::uint64_t done = 0;
     for (;;) {
         progress(stage, done, std::max(*total, done));
         const auto page = source_.next_page();
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         if (page->empty()) return {};
         if (auto handled = handle(*page); !handled) return handled;
         done += page->size();
@@ -92,7 +92,7 @@ Result<void> ComparedImport::bring(const Page& page) {
     }
     const std::vector<Lease> leases = wanted(page);
     const auto outcomes = load(leases);
-    if (!outcomes) return tl::unexpected(outcomes.error());
+    if (!outcomes) return std::unexpected(outcomes.error());
     for (std::size_t i = 0; i < leases.size(); ++i) count(leases[i], (*outcomes)[i]);
     return {};
 }
@@ -109,7 +109,7 @@ Result<std::vector<LoadOutcome>> ComparedImport::load(const std::vector<Lease>& 
 Result<void> ComparedImport::compare(const Page& page) {
     const std::vector<Lease> leases = wanted(page);
     auto rows = rows_of(leases);
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     std::vector<Lease> late;
     for (const Lease& lease : leases) {
         const auto verdict = compare_lease(lease, at(*rows, lease.address), now_);
@@ -118,11 +118,11 @@ Result<void> ComparedImport::compare(const Page& page) {
     }
     if (!late.empty()) {
         const auto outcomes = load(late);
-        if (!outcomes) return tl::unexpected(outcomes.error());
+        if (!outcomes) return std::unexpected(outcomes.error());
         for (const LoadOutcome& one : *outcomes)
             report_.late += one.kind == Loaded::Added || one.kind == Loaded::Extended ? 1 : 0;
         rows = rows_of(leases);
-        if (!rows) return tl::unexpected(rows.error());
+        if (!rows) return std::unexpected(rows.error());
     }
     for (const Lease& lease : leases)
         note(lease, compare_lease(lease, at(*rows, lease.address), now_));
@@ -140,7 +140,7 @@ Result<ComparedImport::Rows> ComparedImport::rows_of(const std::vector<Lease>& l
         now_ = {number_of(row.at(0))};
         if (std::holds_alternative<std::monostate>(row.at(1))) continue;
         auto lease = read_lease(row, 1);
-        if (!lease) return tl::unexpected(lease.error());
+        if (!lease) return std::unexpected(lease.error());
         rows.insert_or_assign(lease->address, std::move(*lease));
     }
     return rows;

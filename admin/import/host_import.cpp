@@ -156,7 +156,7 @@ class HostImport {
     Result<void> bring(const HostTable& table, std::vector<SourceHost> page) {
         if (page.empty()) return {};
         const auto here = Here::read(session_, table, page);
-        if (!here) return tl::unexpected(here.error());
+        if (!here) return std::unexpected(here.error());
         std::erase_if(page, [&](const SourceHost& host) { return stands(*here, host); });
         // Together, unless one of them is refused.
         if (page.empty() || insert(session_, table, page)) {
@@ -198,7 +198,7 @@ class HostImport {
         if (kind != SessionError::Kind::Refused && kind != SessionError::Kind::Retry)
             return fail(done.error().message);
         const auto here = Here::read(session_, table, {&host, 1});
-        if (!here) return tl::unexpected(here.error());
+        if (!here) return std::unexpected(here.error());
         if (stands(*here, host)) return {};
         const std::string holder = here->holder(host.columns);
         miss(host, holder.empty() ? "is refused by the database: " + done.error().message
@@ -226,9 +226,9 @@ Result<HostReport> import_hosts(HostSource& source, Session& session) {
     HostImport import(session, source.server());
     for (;;) {
         auto page = source.next_page();
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         if (page->empty()) return import.take();
-        if (auto done = import.bring(*page); !done) return tl::unexpected(done.error());
+        if (auto done = import.bring(*page); !done) return std::unexpected(done.error());
     }
 }
 

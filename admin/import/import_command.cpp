@@ -47,9 +47,9 @@ class StageBars {
 Result<ImportReport> import_into(LeaseSource& source, const DatabaseConfig& database,
                                  std::ostream& out) {
     auto session = open_session(database);
-    if (!session) return tl::unexpected(session.error());
+    if (!session) return std::unexpected(session.error());
     auto random = system_dice();
-    if (!random) return tl::unexpected(random.error());
+    if (!random) return std::unexpected(random.error());
     StageBars bars(out);
     auto report = ComparedImport(source, **session, *random)
                       .run([&](ImportStage stage, std::uint64_t done, std::uint64_t total) {
@@ -63,7 +63,7 @@ Result<ImportReport> import_into(LeaseSource& source, const DatabaseConfig& data
 
 Result<Random> system_dice() {
     const auto secret = new_secret(sizeof(std::uint64_t));
-    if (!secret) return tl::unexpected(secret.error());
+    if (!secret) return std::unexpected(secret.error());
     return Random(Reader(*secret).u64());
 }
 

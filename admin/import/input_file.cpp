@@ -22,7 +22,7 @@ std::shared_ptr<const int> owned(int descriptor) {
             }};
 }
 
-tl::unexpected<Error> cannot(const std::string& what) {
+std::unexpected<Error> cannot(const std::string& what) {
     return fail("cannot " + what + ": " + std::generic_category().message(errno));
 }
 
@@ -57,7 +57,7 @@ Result<std::shared_ptr<const int>> copied(int from, const std::string& path) {
 
 Result<void> check_form(const InputFile& file) {
     const auto start = file.read(0, kBuffer);
-    if (!start) return tl::unexpected(start.error());
+    if (!start) return std::unexpected(start.error());
     if (start->starts_with("\x1f\x8b"))
         return fail(file.path() + " is compressed: zcat " + file.path() +
                     " | leasehold-admin … -i /dev/stdin");
@@ -81,12 +81,12 @@ Result<InputFile> InputFile::open(const std::string& path) {
     if (S_ISDIR(found.st_mode)) return fail(path + " is a folder: name the file in it");
     if (!S_ISREG(found.st_mode)) {
         auto copy = copied(*file.descriptor_, path);
-        if (!copy) return tl::unexpected(copy.error());
+        if (!copy) return std::unexpected(copy.error());
         file.descriptor_ = std::move(*copy);
         if (fstat(*file.descriptor_, &found) != 0) return cannot("read the copy of " + path);
     }
     file.size_ = static_cast<std::uint64_t>(found.st_size);
-    if (auto fine = check_form(file); !fine) return tl::unexpected(fine.error());
+    if (auto fine = check_form(file); !fine) return std::unexpected(fine.error());
     return file;
 }
 
@@ -120,7 +120,7 @@ Result<bool> FileLineReader::next() {
             buffer_offset_ += buffer_.size();
             at_ = 0;
             auto more = file_.read(buffer_offset_, buffer_max_);
-            if (!more) return tl::unexpected(more.error());
+            if (!more) return std::unexpected(more.error());
             buffer_ = std::move(*more);
             if (buffer_.empty()) break;
         }

@@ -13,7 +13,7 @@ constexpr std::size_t kSaidMax = 200;
 /// Two imports at once must not make the same write_ids.
 Result<Random> seeded() {
     const auto secret = new_secret(sizeof(std::uint64_t));
-    if (!secret) return tl::unexpected(secret.error());
+    if (!secret) return std::unexpected(secret.error());
     return Random(Reader(*secret).u64());
 }
 
@@ -55,12 +55,12 @@ LeaseImport::LeaseImport(std::unique_ptr<Session> session, Random random, LoadMo
 Result<LeaseImport> LeaseImport::open(const DatabaseConfig& database, LoadMode mode,
                                       std::ostream& error) {
     const auto version = read_schema_version(database);
-    if (!version) return tl::unexpected(version.error());
-    if (auto fits = check_schema(*version); !fits) return tl::unexpected(fits.error());
+    if (!version) return std::unexpected(version.error());
+    if (auto fits = check_schema(*version); !fits) return std::unexpected(fits.error());
     auto session = open_session(database);
-    if (!session) return tl::unexpected(session.error());
+    if (!session) return std::unexpected(session.error());
     const auto random = seeded();
-    if (!random) return tl::unexpected(random.error());
+    if (!random) return std::unexpected(random.error());
     return LeaseImport(std::move(*session), *random, mode, error);
 }
 
@@ -84,7 +84,7 @@ void LeaseImport::add_wrong(const std::string& where, const std::string& why) {
 Result<void> LeaseImport::finish() {
     if (batch_.empty()) return {};
     const auto outcomes = loader_->load(batch_, mode_);
-    if (!outcomes) return tl::unexpected(outcomes.error());
+    if (!outcomes) return std::unexpected(outcomes.error());
     for (std::size_t i = 0; i < outcomes->size(); ++i) {
         const LoadOutcome& outcome = (*outcomes)[i];
         ++counts_[static_cast<std::size_t>(outcome.kind)];

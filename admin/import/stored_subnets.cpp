@@ -64,7 +64,7 @@ Result<SubnetPlan> plan_with_stored_subnets(const AdminOptions& options, const R
     auto file = read_file(options.config_file).and_then([&](const std::string& text) {
         return parse_plan_tree(text, options.config_file, read_file);
     });
-    if (!file) return tl::unexpected(file.error());
+    if (!file) return std::unexpected(file.error());
     auto plan = subnet_plan_of(*file);
     const FollowedFamilies followed = followed_families(file->root, options.database);
     if (plan && followed.elsewhere) {
@@ -81,7 +81,7 @@ Result<SubnetPlan> plan_with_stored_subnets(const AdminOptions& options, const R
         .and_then([&](const StatePtr& state) {
             return merge(WrittenConfig(std::move(*file)).tree(),
                          with_other_tags(state->objects, followed.here, out))
-                .map_error(plain_error);
+                .transform_error(plain_error);
         })
         .and_then(subnet_plan_of);
 }

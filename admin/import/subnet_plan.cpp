@@ -167,7 +167,7 @@ class PlanReader {
     std::vector<Prefix> reserved_;
 };
 
-tl::unexpected<Error> first_of(ConfigProblems& problems) {
+std::unexpected<Error> first_of(ConfigProblems& problems) {
     return fail("the configuration " + problems.take_errors().at(0).text());
 }
 

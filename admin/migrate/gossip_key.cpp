@@ -11,7 +11,7 @@ Result<void> ensure_gossip_key(Session& session, const Progress& progress) {
     if (!keys->rows.empty()) return {};
     progress("Making the key that frontends authenticate each other with...");
     const auto secret = new_secret(kGossipKeySize);
-    if (!secret) return tl::unexpected(secret.error());
+    if (!secret) return std::unexpected(secret.error());
     // As a parameter, so that no error message quotes it.
     const std::vector<Argument> arguments = {Argument::scalar(ByteView(*secret))};
     const auto made = session.run(statements::kMakeGossipKey, arguments);

@@ -32,7 +32,7 @@ int number_in(const Cell& cell) {
     return number == nullptr ? 0 : static_cast<int>(*number);
 }
 
-tl::unexpected<Error> session_failed(const SessionError& error) { return fail(error.message); }
+std::unexpected<Error> session_failed(const SessionError& error) { return fail(error.message); }
 
 /// Other errors of the kind Retry, such as a violated key or a cancelled statement, end the step.
 bool is_about_a_lock(const SessionError& error) {
@@ -59,13 +59,13 @@ Result<SchemaFound> Migration::inspect() {
 Result<SchemaFound> Migration::look() {
     if (auto set = execute(statements_.on_connect); !set) return session_failed(set.error());
     const auto tables = rows(statements_.list_tables);
-    if (!tables) return tl::unexpected(tables.error());
+    if (!tables) return std::unexpected(tables.error());
     SchemaFound found;
     for (const Row& row : *tables) found.tables.push_back(text_in(row.at(0)));
     found.ours = contains(found.tables, "schema_statement");
     if (!found.ours || !contains(found.tables, "schema_version")) return found;
     const auto version = rows(statements_.read_version);
-    if (!version) return tl::unexpected(version.error());
+    if (!version) return std::unexpected(version.error());
     if (!version->empty())
         found.version = {number_in(version->at(0).at(0)), number_in(version->at(0).at(1))};
     return found;
@@ -73,8 +73,8 @@ Result<SchemaFound> Migration::look() {
 
 Result<std::vector<std::string>> Migration::plan(MigrationKind kind) {
     const auto found = inspect();
-    if (!found) return tl::unexpected(found.error());
-    if (auto fit = refuse_unfit(kind, *found); !fit) return tl::unexpected(fit.error());
+    if (!found) return std::unexpected(found.error());
+    if (auto fit = refuse_unfit(kind, *found); !fit) return std::unexpected(fit.error());
     std::vector<std::string> all;
     if (found->version.version == steps_.back().version) return all;
     if (!found->ours) {
@@ -88,7 +88,7 @@ Result<std::vector<std::string>> Migration::plan(MigrationKind kind) {
     for (const Step& step : steps_) {
         if (step.version <= found->version.version || step.version == 0) continue;
         const auto statements = plan_step(step, found->ours);
-        if (!statements) return tl::unexpected(statements.error());
+        if (!statements) return std::unexpected(statements.error());
         all.insert(all.end(), statements->begin(), statements->end());
     }
     return all;
@@ -98,7 +98,7 @@ Result<std::vector<std::string>> Migration::plan_step(const Step& step, bool beg
     std::vector<int> done_before;
     if (begun) {
         const auto records = rows(read_statements_done(step.name));
-        if (!records) return tl::unexpected(records.error());
+        if (!records) return std::unexpected(records.error());
         for (const Row& row : *records) done_before.push_back(number_in(row.at(0)));
     }
     std::vector<std::string> all = {"-- " + step.path + "\n" +
@@ -118,10 +118,10 @@ Result<SchemaVersion> Migration::run(MigrationKind kind) {
     if (kind == MigrationKind::AtStart) {
         // The usual start of a frontend, which must not wait for its neighbours' writes.
         const auto found = inspect();
-        if (!found) return tl::unexpected(found.error());
+        if (!found) return std::unexpected(found.error());
         if (is_left_at_start(found->version.version)) return finished(found->version);
     }
-    if (auto locked = lock(); !locked) return tl::unexpected(locked.error());
+    if (auto locked = lock(); !locked) return std::unexpected(locked.error());
     Result<SchemaVersion> result = run_locked(kind);
     const auto released = execute(result ? statements_.unlock : statements_.abandon_lock);
     if (!result) return result;
@@ -148,23 +148,23 @@ Result<void> Migration::lock() {
 
 Result<SchemaVersion> Migration::run_locked(MigrationKind kind) {
     const auto found = look();
-    if (!found) return tl::unexpected(found.error());
-    if (auto fit = refuse_unfit(kind, *found); !fit) return tl::unexpected(fit.error());
+    if (!found) return std::unexpected(found.error());
+    if (auto fit = refuse_unfit(kind, *found); !fit) return std::unexpected(fit.error());
     const int version = found->version.version;
     const Step& newest = steps_.back();
     if (version == newest.version) {
-        if (auto whole = complete(); !whole) return tl::unexpected(whole.error());
+        if (auto whole = complete(); !whole) return std::unexpected(whole.error());
         return found->version;
     }
     if (kind == MigrationKind::AtStart) {
         if (is_left_at_start(version)) return found->version;
         if (version > 0) kind = MigrationKind::Upgrade;
     }
-    if (auto created = create_schema(); !created) return tl::unexpected(created.error());
-    if (auto begun = begin_bookkeeping(); !begun) return tl::unexpected(begun.error());
+    if (auto created = create_schema(); !created) return std::unexpected(created.error());
+    if (auto begun = begin_bookkeeping(); !begun) return std::unexpected(begun.error());
     for (const Step& step : steps_) {
         if (step.version <= version) continue;
-        if (auto done = run_step(step, kind); !done) return tl::unexpected(done.error());
+        if (auto done = run_step(step, kind); !done) return std::unexpected(done.error());
     }
     return SchemaVersion{newest.version, newest.oldest_compatible};
 }
@@ -200,7 +200,7 @@ Result<void> Migration::refuse_unfit(MigrationKind kind, const SchemaFound& foun
 Result<void> Migration::create_schema() {
     if (statements_.schema_missing.empty()) return {};
     const auto missing = rows(statements_.schema_missing);
-    if (!missing) return tl::unexpected(missing.error());
+    if (!missing) return std::unexpected(missing.error());
     if (missing->empty()) return {};
     if (auto created = execute(statements_.create_schema); !created) {
         const auto grant = rows(statements_.grant_needed);
@@ -225,7 +225,7 @@ Result<void> Migration::run_step(const Step& step, MigrationKind kind) {
     progress_(kind == MigrationKind::Upgrade ? "Processing " + step.path + " file..."
                                              : "Initializing database using script " + step.path);
     const auto records = rows(read_statements_done(step.name));
-    if (!records) return tl::unexpected(records.error());
+    if (!records) return std::unexpected(records.error());
     std::vector<std::size_t> done_before;
     for (const Row& row : *records)
         done_before.push_back(static_cast<std::size_t>(number_in(row.at(0))));
@@ -327,17 +327,17 @@ Result<SchemaVersion> Migration::finished(const SchemaVersion& version) {
 SessionResult<void> Migration::execute(std::string_view sql) {
     if (sql.empty()) return {};
     auto answer = session_.run_raw(sql);
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     return {};
 }
 
 SessionResult<void> Migration::take_lock() {
     auto answer = session_.run_raw(statements_.lock);
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     if (statements_.lock_answer.empty()) return {};
     if (!answer->rows.empty() && text_in(answer->rows[0].at(0)) == statements_.lock_answer)
         return {};
-    return tl::unexpected(
+    return std::unexpected(
         SessionError{SessionError::Kind::Retry, "another migration holds the lock"});
 }
 

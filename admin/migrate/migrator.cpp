@@ -34,7 +34,7 @@ Result<void> make_what_is_missing(Session& session, const Progress& progress) {
 Result<SchemaVersion> migrate(const DatabaseConfig& database, MissingFile missing_file,
                               MigrationKind kind, const Progress& progress) {
     const auto session = open_session(database, missing_file);
-    if (!session) return tl::unexpected(session.error());
+    if (!session) return std::unexpected(session.error());
     const std::vector<Step> steps = embedded_steps((*session)->dialect());
     auto version = Migration(**session, steps, progress, make_what_is_missing).run(kind);
     if (version && database.type == DatabaseType::Sqlite) {
@@ -54,7 +54,7 @@ Result<SchemaFound> inspect_schema(const std::unique_ptr<Session>& session) {
 
 Result<SchemaVersion> read_own_version(const std::unique_ptr<Session>& session) {
     const auto found = inspect_schema(session);
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     if (is_foreign(*found))
         return fail("the database is not Leasehold's, it holds " + found->tables.front() +
                     (found->tables.size() > 1 ? " and more" : "") +
@@ -86,7 +86,7 @@ Result<std::vector<std::string>> planned_statements(const DatabaseConfig& databa
     if (missing) looked_at.name = ":memory:";
     const auto session =
         open_session(looked_at, missing ? MissingFile::Create : MissingFile::Refuse);
-    if (!session) return tl::unexpected(session.error());
+    if (!session) return std::unexpected(session.error());
     const std::vector<Step> steps = embedded_steps((*session)->dialect());
     return Migration(**session, steps, [](const std::string&) {}).plan(kind);
 }
@@ -98,7 +98,7 @@ Result<SchemaVersion> ensure_schema(const DatabaseConfig& database, const Progre
                      ? migrate(database, MissingFile::Create, MigrationKind::AtStart, progress)
                      : open_startup_session(database).and_then(read_own_version);
     if (!found) return found;
-    if (auto fits = check_schema(*found); !fits) return tl::unexpected(fits.error());
+    if (auto fits = check_schema(*found); !fits) return std::unexpected(fits.error());
     return found;
 }
 

@@ -11,7 +11,7 @@ Result<void> ensure_server_duid(Session& session, const Progress& progress) {
     if (!duids->rows.empty()) return {};
     progress("Making the DUID by which DHCPv6 clients know the frontends...");
     const auto duid = new_server_duid();
-    if (!duid) return tl::unexpected(duid.error());
+    if (!duid) return std::unexpected(duid.error());
     const std::vector<Argument> arguments = {Argument::scalar(ByteView(*duid))};
     const auto made = session.run(statements::kAddServerDuid, arguments);
     if (!made) return fail(made.error().message);

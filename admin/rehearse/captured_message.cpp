@@ -116,8 +116,8 @@ std::vector<Ip> CapturedMessage::addresses() const {
 
 Result<CapturedMessage> decode_captured(const CapturedDatagram& datagram) {
     const Bytes& wire = datagram.udp.payload;
-    return datagram.family() == Family::V4 ? decode4(wire).map(captured4)
-                                           : decode6(wire).map(captured6);
+    return datagram.family() == Family::V4 ? decode4(wire).transform(captured4)
+                                           : decode6(wire).transform(captured6);
 }
 
 }  // namespace leasehold

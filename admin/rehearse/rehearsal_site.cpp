@@ -57,7 +57,7 @@ Result<Configs> load_rehearsed_configs(const AdminOptions& options, std::ostream
     const auto state = make_config_store(options.database).and_then([](const auto& store) {
         return read_state(*store, nullptr);
     });
-    if (!state) return tl::unexpected(state.error());
+    if (!state) return std::unexpected(state.error());
     const ConfigObjects stored = objects_for((*state)->objects, tags_in_use(file.configs));
     out << "Using revision " << (*state)->revision.number << " of the configuration database.\n";
     if (const auto keys = overridden_objects(file.configs.written->tree(), stored); !keys.empty()) {
@@ -66,7 +66,7 @@ Result<Configs> load_rehearsed_configs(const AdminOptions& options, std::ostream
             << ". To rehearse a change, edit the output of `config export --merged`.\n";
     }
     auto tree = merge(file.configs.written->tree(), stored);
-    if (!tree) return tl::unexpected(plain_error(tree.error()));
+    if (!tree) return std::unexpected(plain_error(tree.error()));
     const LoadedConfig merged = compile_config(std::move(*tree), rehearsal_load_context());
     if (!merged.errors.empty()) return fail(text_of_merged(merged.errors.front()));
     return merged.configs;
@@ -82,7 +82,7 @@ Result<void> RehearsalSite::read(const DatabaseConfig& database, std::ostream& o
     Question clock;
     clock.candidates = {Ip()};
     const auto facts = store->look_up({&clock, 1});
-    if (!facts) return tl::unexpected(facts.error());
+    if (!facts) return std::unexpected(facts.error());
     read_at_ = facts->front().now;
     ProgressBar progress(out, output_is_terminal(), 0);
     std::uint64_t count = 0;
@@ -90,7 +90,7 @@ Result<void> RehearsalSite::read(const DatabaseConfig& database, std::ostream& o
         Cursor cursor;
         for (bool is_last = false; !is_last;) {
             auto page = store->list({kind, std::nullopt, std::nullopt}, cursor);
-            if (!page) return tl::unexpected(page.error());
+            if (!page) return std::unexpected(page.error());
             is_last = page->last;
             for (Lease& row : page->rows) {
                 cursor.after = row.address;
@@ -105,11 +105,11 @@ Result<void> RehearsalSite::read(const DatabaseConfig& database, std::ostream& o
 
 Result<void> RehearsalSite::read_hosts(const DatabaseConfig& database) {
     auto session = open_session(database);
-    if (!session) return tl::unexpected(session.error());
+    if (!session) return std::unexpected(session.error());
     HostTable table(std::move(*session), /*readonly=*/true);
     for (std::uint64_t from = 0;;) {
         const auto page = table.page(config_.family, {}, from);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         if (page->hosts.empty()) return {};
         for (const HostRows& rows : page->hosts) {
             const auto host = whole_host(rows, config_.option_schema);

@@ -67,7 +67,7 @@ Result<std::unique_ptr<RehearsalSite>> open_site(const AdminOptions& options,
     auto site = std::make_unique<RehearsalSite>(configs, family);
     if (options.has_database) {
         const auto read = site->read(options.database, out);
-        if (!read) return tl::unexpected(read.error());
+        if (!read) return std::unexpected(read.error());
     }
     const Config& config = site->config();
     std::vector<std::string> features = unrehearsed_features(config);
@@ -115,16 +115,16 @@ void print_client_report(const ClientReport& report, std::ostream& out) {
 Result<int> rehearse_one(const AdminOptions& options, const Configs& configs,
                          std::span<const Prefix> own, std::ostream& out) {
     const auto client = described_client(options, own);
-    if (!client) return tl::unexpected(client.error());
+    if (!client) return std::unexpected(client.error());
     const Family family = client->family(chosen_family(options, configs.main_family()));
     if (chosen_family(options, family) != family) {
         return fail(numbered("this is a client of DHCPv", family) + ": leave out -4 or -6");
     }
     const auto site = open_site(options, configs, family, out);
-    if (!site) return tl::unexpected(site.error());
+    if (!site) return std::unexpected(site.error());
     const OldExchange now{(*site)->read_at().value_or(DatabaseTime()), {}, {}};
     const auto report = rehearse_client(*client, (*site)->stage(now));
-    if (!report) return tl::unexpected(report.error());
+    if (!report) return std::unexpected(report.error());
     print_client_report(*report, out);
     return 0;
 }
@@ -145,23 +145,23 @@ Result<int> rehearse_capture(const AdminOptions& options, const Configs& configs
                              const CaptureSettings& settings, std::ostream& out,
                              std::ostream& error) {
     const auto known = check_ignored_names(settings.ignored, configs);
-    if (!known) return tl::unexpected(known.error());
+    if (!known) return std::unexpected(known.error());
     std::vector<Family> families = configs.families();
     if (options.family != LeaseFamily::Unsaid) families = {chosen_family(options, Family::V4)};
     std::vector<std::unique_ptr<RehearsalSite>> sites;
     CaptureRehearsal rehearsal;
     for (const Family family : families) {
         auto site = open_site(options, configs, family, out);
-        if (!site) return tl::unexpected(site.error());
+        if (!site) return std::unexpected(site.error());
         rehearsal.add_family(*sites.emplace_back(std::move(*site)), settings);
     }
     const auto read =
         read_capture(options.input, out, [&](const CapturedFrame& frame) { rehearsal.add(frame); });
-    if (!read && read.error().kind != Error::Kind::Damaged) return tl::unexpected(read.error());
+    if (!read && read.error().kind != Error::Kind::Damaged) return std::unexpected(read.error());
     if (!read) error << "WARNING/leasehold-admin: " << printable(read.error().message) << '\n';
     if (!options.has_database) out << "Without BACKEND, the imported leases are not checked.\n";
     const auto causes = rehearsal.finish(out);
-    if (!causes) return tl::unexpected(causes.error());
+    if (!causes) return std::unexpected(causes.error());
     const bool lacks_family = rehearsal.has_other_family() && options.family == LeaseFamily::Unsaid;
     if (lacks_family) {
         out << "\nThe old server also answers in the family that this configuration lacks. Add "

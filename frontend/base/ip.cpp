@@ -21,7 +21,7 @@ Result<Ip> Ip::from_bytes(ByteView bytes) {
     return ip;
 }
 
-static tl::unexpected<Error> no_ip_address(std::string_view text) {
+static std::unexpected<Error> no_ip_address(std::string_view text) {
     return fail("expected an IP address, got '" + std::string(text) + "'");
 }
 

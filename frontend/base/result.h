@@ -3,8 +3,8 @@
 // what came and what to do. Our own mistakes are not errors but failed checks (check.h).
 
 #include <cstdint>
+#include <expected>
 #include <string>
-#include <tl/expected.hpp>
 #include <utility>
 
 namespace leasehold {
@@ -26,10 +26,10 @@ struct Error {
 };
 
 template <class T>
-using Result = tl::expected<T, Error>;
+using Result = std::expected<T, Error>;
 
-inline tl::unexpected<Error> fail(std::string message, Error::Kind kind = Error::Kind::Other) {
-    return tl::unexpected<Error>(Error{std::move(message), kind});
+inline std::unexpected<Error> fail(std::string message, Error::Kind kind = Error::Kind::Other) {
+    return std::unexpected<Error>(Error{std::move(message), kind});
 }
 
 }  // namespace leasehold

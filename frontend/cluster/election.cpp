@@ -100,12 +100,8 @@ Election::Election(std::string_view self, std::vector<Candidate> candidates,
       one_active_(rules.one_active),
       max_ack_delay_(rules.max_ack_delay) {
     std::ranges::sort(candidates_, {}, &Candidate::name);
-    // Not ranges::unique: clang 14 cannot compile the subrange that it returns.
-    candidates_.erase(std::unique(candidates_.begin(), candidates_.end(),
-                                  [](const Candidate& left, const Candidate& right) {
-                                      return left.name == right.name;
-                                  }),
-                      candidates_.end());
+    const auto repeated = std::ranges::unique(candidates_, {}, &Candidate::name);
+    candidates_.erase(repeated.begin(), repeated.end());
     const auto found = std::ranges::lower_bound(candidates_, self, {}, &Candidate::name);
     counted_ = found != candidates_.end() && found->name == self;
     position_ = counted_ ? static_cast<std::size_t>(found - candidates_.begin()) : 0;

@@ -121,8 +121,8 @@ GossipSeal::Window* GossipSeal::window_of(const WindowKey& key, DatabaseTime now
     return windows_.size() >= kGossipSendersMax ? nullptr : &windows_[key];
 }
 
-tl::expected<GossipMessage, GossipRefusal> GossipSeal::open(ByteView datagram, DatabaseTime now) {
-    const auto refused = [](GossipRefusal why) { return tl::unexpected<GossipRefusal>(why); };
+std::expected<GossipMessage, GossipRefusal> GossipSeal::open(ByteView datagram, DatabaseTime now) {
+    const auto refused = [](GossipRefusal why) { return std::unexpected<GossipRefusal>(why); };
     if (datagram.size() < kDatagramMin || datagram.size() > kGossipDatagramMax ||
         !equal(datagram.first(3), as_bytes("LHG")))
         return refused(GossipRefusal::Malformed);

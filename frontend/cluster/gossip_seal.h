@@ -55,7 +55,7 @@ class GossipSeal {
     /// are accepted, and have a window of their own. A datagram from the future can therefore be
     /// replayed once, when its time has come. A window starts anew after a silence of
     /// kGossipAgeMax, and if its sender was heard last at a time that is in the future now.
-    tl::expected<GossipMessage, GossipRefusal> open(ByteView datagram, DatabaseTime now);
+    std::expected<GossipMessage, GossipRefusal> open(ByteView datagram, DatabaseTime now);
 
   private:
     class Mac;  // OpenSSL's types stop in the .cpp

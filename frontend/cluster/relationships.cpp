@@ -89,7 +89,7 @@ std::vector<HaNews> Relationships::take_news() {
 Result<Relationship*> Relationships::find(const std::string& server_name) {
     std::vector<const HaRelationship*> configs;
     for (const Relationship& each : all_) configs.push_back(&each.config());
-    return which_is_meant(configs, server_name).map([this](std::size_t place) {
+    return which_is_meant(configs, server_name).transform([this](std::size_t place) {
         return &all_[place];
     });
 }

@@ -134,17 +134,17 @@ Result<Packet4> decode4(ByteView wire) {
     OptionMap& options = packet.options;
     auto read = read_field(reader.rest(), "the options field", kFixedSize4, options);
     const std::uint8_t overload = overload_of(options);
-    if (!read) return tl::unexpected(read.error());
+    if (!read) return std::unexpected(read.error());
     if (overload & kOverloadFile) {
         read = read_field(file, "the file field", kFixedSize4 - 4 - kFileSize4, options);
-        if (!read) return tl::unexpected(read.error());
+        if (!read) return std::unexpected(read.error());
     } else {
         packet.file = text_of(file);
     }
     if (overload & kOverloadSname) {
         read = read_field(sname, "the sname field", kFixedSize4 - 4 - kFileSize4 - kSnameSize4,
                           options);
-        if (!read) return tl::unexpected(read.error());
+        if (!read) return std::unexpected(read.error());
     } else {
         packet.sname = text_of(sname);
     }

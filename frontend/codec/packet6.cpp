@@ -44,14 +44,14 @@ std::string place_of(ByteView part, ByteView wire) {
     return " at byte " + std::to_string(part.data() - wire.data());
 }
 
-tl::unexpected<Error> too_short(std::string_view what, std::size_t least, ByteView message,
-                                ByteView wire) {
+std::unexpected<Error> too_short(std::string_view what, std::size_t least, ByteView message,
+                                 ByteView wire) {
     return fail(std::string(what) + " has at least " + std::to_string(least) + " bytes, got " +
                 std::to_string(message.size()) + place_of(message, wire));
 }
 
 /// Why the first option of this field cannot be taken.
-tl::unexpected<Error> overrun(ByteView field, ByteView wire) {
+std::unexpected<Error> overrun(ByteView field, ByteView wire) {
     if (field.size() < kOptionHeadSize6) {
         return too_short("an option", kOptionHeadSize6, field, wire);
     }
@@ -176,7 +176,7 @@ Result<Packet6> decode6(ByteView wire) {
     }
     Packet6 packet;
     const Result<ByteView> message = read_relays(wire, packet.relays);
-    if (!message) return tl::unexpected(message.error());
+    if (!message) return std::unexpected(message.error());
     Reader reader(*message);
     packet.type = static_cast<MessageType6>(reader.u8());
     const std::uint32_t first = reader.u8();

@@ -36,7 +36,7 @@ Result<DatabaseHost> read_host(std::string_view text, std::uint16_t port) {
     if (!rest.starts_with(':')) {
         return fail("expected ':' and a port after ']' in '" + std::string(text) + "'");
     }
-    return read_port(rest.substr(1), name).map([&](std::uint16_t given) {
+    return read_port(rest.substr(1), name).transform([&](std::uint16_t given) {
         return DatabaseHost{std::string(name), given};
     });
 }
@@ -48,7 +48,7 @@ Result<std::vector<DatabaseHost>> database_hosts(std::string_view hosts, std::ui
     for (std::size_t start = 0; start <= hosts.size();) {
         const std::size_t end = std::min(hosts.find(',', start), hosts.size());
         auto host = read_host(trimmed(hosts.substr(start, end - start)), port);
-        if (!host) return tl::unexpected(host.error());
+        if (!host) return std::unexpected(host.error());
         all.push_back(std::move(*host));
         start = end + 1;
     }

@@ -12,7 +12,7 @@ namespace {
 constexpr std::string_view kCharSet = "[^A-Za-z0-9.-]";  // Kea's
 
 Result<std::bitset<256>> octets_in(const std::string& set) {
-    return ExpressionPattern::parse(set).map([](const auto& pattern) {
+    return ExpressionPattern::parse(set).transform([](const auto& pattern) {
         std::bitset<256> found;
         for (unsigned octet = 0; octet < found.size(); ++octet) {
             found.set(octet, pattern->matches(std::string(1, static_cast<char>(octet))));

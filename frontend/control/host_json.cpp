@@ -196,9 +196,9 @@ Result<void> check_host_size(const Json& reservation) {
 }
 
 Result<WantedHost> wanted_host(const Json& reservation, const Configs& configs, Family family) {
-    if (const auto fits = check_host_size(reservation); !fits) return tl::unexpected(fits.error());
+    if (const auto fits = check_host_size(reservation); !fits) return std::unexpected(fits.error());
     const auto read = read_as_file(reservation, configs, family);
-    if (!read) return tl::unexpected(read.error());
+    if (!read) return std::unexpected(read.error());
     // The table numbers the rows of one client from 1 to 999.
     constexpr std::size_t kStoredPrefixesMax = 999;
     if (read->prefixes.size() > kStoredPrefixesMax) {

@@ -13,7 +13,7 @@ inline Result<void> for_each_stored_host(HostTable& table, Family family, std::u
     const HostSearch search{subnet_id};
     for (std::uint64_t from = 0;;) {
         const auto page = table.page(family, search, from);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         std::ranges::for_each(page->hosts, take);
         if (page->hosts.size() < search.limit) return {};
         from = page->next;

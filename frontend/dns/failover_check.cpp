@@ -53,18 +53,18 @@ std::optional<CheckOutcome> FailoverCheck::step(const Stores& stores) {
 Result<bool> FailoverCheck::resend_page(DnsStore& store) {
     pause_ = kResendPause;
     const auto waiting = store.requests(family_, 1);
-    if (!waiting) return tl::unexpected(waiting.error());
+    if (!waiting) return std::unexpected(waiting.error());
     const auto pending = store.list(family_, DnsRows::Pending, {}, kResendPage);
-    if (!pending) return tl::unexpected(pending.error());
+    if (!pending) return std::unexpected(pending.error());
     if (!waiting->empty() || pending->size() == kResendPage) return false;
     const auto page = store.list(family_, DnsRows::All, resent_until_, kResendPage);
-    if (!page) return tl::unexpected(page.error());
+    if (!page) return std::unexpected(page.error());
     std::vector<DnsRecord> requests;
     for (const DnsRecord& record : *page) {
         requests.push_back({{record.id.address}, ""});
         resent_until_ = record.id;
     }
-    return store.request(requests).map([&] { return page->size() < kResendPage; });
+    return store.request(requests).transform([&] { return page->size() < kResendPage; });
 }
 
 }  // namespace leasehold

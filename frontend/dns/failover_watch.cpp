@@ -29,21 +29,21 @@ bool FailoverWatch::enter(Epoch epoch) {
 Result<void> FailoverWatch::tick(const Stores& stores, bool may_check, MonotonicTime now) {
     if (stage_ == Stage::Entered) {
         const auto state = stores.duties->take_duty(row("-epoch"), {});
-        if (!state) return tl::unexpected(state.error());
+        if (!state) return std::unexpected(state.error());
         // The row's term counts the epochs that keepers have seen.
         const bool is_first = state->held && state->term == 1 && !saw_failover_;
         stage_ = is_first ? Stage::Idle : Stage::Waiting;
         check_due_ = now + kCheckPause;
     }
     if (stage_ == Stage::Checked) {
-        return stores.duties->take_duty(row("-checked"), {}).map([&](const DutyState&) {
+        return stores.duties->take_duty(row("-checked"), {}).transform([&](const DutyState&) {
             stage_ = Stage::Idle;
         });
     }
     if (!may_check) check_due_ = std::max(check_due_, now + kCheckPause);
     if (stage_ != Stage::Waiting || now < check_due_) return {};
     // A write without changes only asks whether the row has this instance.
-    return stores.dns->write(row("-checked"), {}).map([&](bool is_checked) {
+    return stores.dns->write(row("-checked"), {}).transform([&](bool is_checked) {
         stage_ = is_checked ? Stage::Idle : Stage::Due;
     });
 }

@@ -49,7 +49,7 @@ Result<std::vector<DnsRecord>> dual_stack_requests(DnsStore& store,
     std::vector<DnsRecord> requests;
     if (names.empty()) return requests;
     const auto namesakes = store.records_named(names);
-    if (!namesakes) return tl::unexpected(namesakes.error());
+    if (!namesakes) return std::unexpected(namesakes.error());
     for (const DnsRecord& winner : *namesakes) {
         if (winner.forward != DnsState::Present) continue;
         for (auto [at, end] = losers.equal_range(winner.name); at != end; ++at) {
@@ -157,7 +157,7 @@ Result<void> LeaseFollower::follow_changes(const KeeperContext& context, Mark& m
                                            Duration overlap, std::vector<DnsRecord>& pending) {
     mark.overlap = overlap;
     const auto page = context.stores.leases->changed_since(mark);
-    if (!page) return tl::unexpected(page.error());
+    if (!page) return std::unexpected(page.error());
     std::vector<Ip> addresses;
     std::vector<std::uint64_t> writes;
     for (const Lease& row : page->rows) {
@@ -178,7 +178,7 @@ Result<void> LeaseFollower::follow_changes(const KeeperContext& context, Mark& m
 /// kSentUpdatesMax of them, mostly for records that are right, so they are not urgent.
 Result<void> LeaseFollower::follow_requests(const KeeperContext& context, Planned& planned) {
     const auto requests = context.records.requests(context.config.family, kRequestsAtOnce);
-    if (!requests) return tl::unexpected(requests.error());
+    if (!requests) return std::unexpected(requests.error());
     if (requests->empty()) return {};
     DnsChanges changes;
     std::vector<Ip> addresses;
@@ -196,7 +196,7 @@ Result<void> LeaseFollower::follow_requests(const KeeperContext& context, Planne
     }
     // An update that the keeper did not know of may have displaced the name's rightful address.
     const auto namesakes = context.records.records_named(names);
-    if (!namesakes) return tl::unexpected(namesakes.error());
+    if (!namesakes) return std::unexpected(namesakes.error());
     for (const DnsRecord& other : *namesakes) {
         const bool same_family = other.id.address.is_v4() == (context.config.family == Family::V4);
         if (same_family && is_published(other.forward)) addresses.push_back(other.id.address);
@@ -218,15 +218,15 @@ Result<void> LeaseFollower::walk(const KeeperContext& context, std::vector<DnsRe
     Walk next{walk_.in_records};
     if (walk_.in_records) {
         const auto page = context.records.list(family, DnsRows::All, walk_.after, kWalkPage);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         for (const DnsRecord& record : *page) addresses.push_back(record.id.address);
         if (page->size() == kWalkPage) next.after = page->back().id;
         auto requests = dual_stack_requests(context.records, *page);
-        if (!requests) return tl::unexpected(requests.error());
+        if (!requests) return std::unexpected(requests.error());
         changes.new_requests = *std::move(requests);
     } else {
         const auto page = context.stores.leases->changed_since(walk_.leases);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         for (const Lease& row : page->rows) {
             if (row.kind == named_kind(family) && is_live(row)) addresses.push_back(row.address);
         }
@@ -264,9 +264,9 @@ Result<void> LeaseFollower::reconcile(const KeeperContext& context, std::vector<
         const auto some =
             std::span(addresses).subspan(at, std::min(kDnsKeysMax, addresses.size() - at));
         auto leases = context.records.leases_at(some);
-        if (!leases) return tl::unexpected(leases.error());
+        if (!leases) return std::unexpected(leases.error());
         auto records = context.records.records_at(some);
-        if (!records) return tl::unexpected(records.error());
+        if (!records) return std::unexpected(records.error());
         for (Lease& lease : *leases) rows[lease.address].lease = std::move(lease);
         for (DnsRecord& record : *records) rows[record.id.address].records.push_back(record);
     }

@@ -163,7 +163,7 @@ void DnsKeeper::follow_epoch(const Stores& stores) {
 Result<void> DnsKeeper::keep_duty(DutyStore& store) {
     if (clock_() < duty_.due()) return {};
     const auto renewal = duty_.keep(store, clock_());
-    if (!renewal) return tl::unexpected(renewal.error());
+    if (!renewal) return std::unexpected(renewal.error());
     if (!renewal->is_unbroken) {
         if (working_) lose_duty();
         follower_.reset();

@@ -131,7 +131,7 @@ Result<void> DnsPublisher::scan(const KeeperContext& context) {
     if (!is_due || backlog_.size() >= kScanPage) return {};
     const auto page =
         context.records.list(context.config.family, DnsRows::Pending, scanned_, kScanPage);
-    if (!page) return tl::unexpected(page.error());
+    if (!page) return std::unexpected(page.error());
     if (!scanned_) {
         missed_ = false;
         scanned_rows_ = 0;
@@ -188,7 +188,7 @@ Result<void> DnsPublisher::turn(const std::vector<DnsJob>& finished, const Keepe
     for (const DnsRecord& record : candidates) all.push_back(&record);
     if (all.empty()) return {};
     auto set = WorkingSet::read(context.records, all);
-    if (!set) return tl::unexpected(set.error());
+    if (!set) return std::unexpected(set.error());
     std::vector<const DnsRecord*> blocked;
     for (const DnsJob& job : finished) {
         if (may_have_met_guard(job)) blocked.push_back(&job.record);

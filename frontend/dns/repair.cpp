@@ -30,9 +30,9 @@ Result<std::map<Ip, RepairRows>> read_repair_rows(DnsStore& store, const std::se
     for (std::size_t at = 0; at < keys.size(); at += kDnsKeysMax) {
         const auto some = std::span(keys).subspan(at, std::min(kDnsKeysMax, keys.size() - at));
         auto leases = store.leases_at(some);
-        if (!leases) return tl::unexpected(leases.error());
+        if (!leases) return std::unexpected(leases.error());
         auto records = store.records_at(some);
-        if (!records) return tl::unexpected(records.error());
+        if (!records) return std::unexpected(records.error());
         for (Lease& lease : *leases) rows[lease.address].lease = std::move(lease);
         for (DnsRecord& record : *records) rows[record.id.address].records.push_back(record);
     }
@@ -162,12 +162,12 @@ Result<bool> DnsRepair::step(const Stores& stores) {
         done = store.request(requests);
         if (done) report_.requests += requests.size();
     }
-    return done.map([&] { return phase_ == Phase::Done; });
+    return done.transform([&] { return phase_ == Phase::Done; });
 }
 
 Result<void> DnsRepair::begin(DnsStore& store) {
     const Family family = families_.at(0)->family;
-    return store.backlog(family, dns_duty(family)).map([&](const DnsBacklog& backlog) {
+    return store.backlog(family, dns_duty(family)).transform([&](const DnsBacklog& backlog) {
         begun_ = backlog.now - kAttemptTimeMargin;
         phase_ = Phase::Transfer;
     });
@@ -184,7 +184,7 @@ Result<void> DnsRepair::count_unseen_leases(const Stores& stores) {
     const LeaseKind kind = config.family == Family::V4 ? LeaseKind::V4 : LeaseKind::Na;
     const auto after = after_ ? std::optional(after_->address) : std::nullopt;
     const auto page = stores.leases->list({kind, {}, {}}, {after, kRepairPage});
-    if (!page) return tl::unexpected(page.error());
+    if (!page) return std::unexpected(page.error());
     std::map<Ip, const Lease*> unseen;
     std::vector<Ip> addresses;
     for (const Lease& lease : page->rows) {
@@ -193,7 +193,7 @@ Result<void> DnsRepair::count_unseen_leases(const Stores& stores) {
         addresses.push_back(lease.address);
     }
     const auto records = stores.dns->records_at(addresses);
-    if (!records) return tl::unexpected(records.error());
+    if (!records) return std::unexpected(records.error());
     for (const DnsRecord& record : *records) {
         const auto own = unseen.find(record.id.address);
         if (own == unseen.end()) continue;
@@ -216,7 +216,7 @@ Result<void> DnsRepair::count_unseen_leases(const Stores& stores) {
 Result<void> DnsRepair::compare_records(DnsStore& store) {
     if (page_.empty()) {
         const auto page = store.list(families_[family_]->family, DnsRows::All, after_, kRepairPage);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         if (page->empty()) {
             end_family(Phase::Orphans);
             return {};
@@ -260,7 +260,7 @@ Result<void> DnsRepair::confirm(DnsStore& store, std::vector<Suspect> suspects) 
     std::set<Ip> addresses, to_resend;
     for (const Suspect& suspect : suspects) addresses.insert(suspect.record.id.address);
     auto rows = read_repair_rows(store, addresses);
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     for (Suspect& suspect : suspects) {
         const RepairRows& now = (*rows)[suspect.record.id.address];
         const bool is_wanted =
@@ -301,7 +301,7 @@ Result<void> DnsRepair::take_unknown_records(DnsStore& store) {
     std::set<Ip> addresses;
     for (const FoundRecord& found : unknown_) addresses.insert(found.record.id.address);
     auto rows = read_repair_rows(store, addresses);
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     for (FoundRecord& found : unknown_) {
         const std::vector<DnsRecord>& known = (*rows)[found.record.id.address].records;
         found.is_misplaced = !found.forward && std::ranges::any_of(known, wants_pointer);

@@ -45,9 +45,9 @@ Result<WorkingSet> WorkingSet::read(DnsStore& store, const std::vector<const Dns
         names.insert(record->name);
     }
     auto at = store.records_at(std::vector(addresses.begin(), addresses.end()));
-    if (!at) return tl::unexpected(at.error());
+    if (!at) return std::unexpected(at.error());
     auto named = store.records_named(std::vector(names.begin(), names.end()));
-    if (!named) return tl::unexpected(named.error());
+    if (!named) return std::unexpected(named.error());
     WorkingSet set;
     for (const auto* rows : {&*at, &*named}) {
         for (const DnsRecord& row : *rows) {
@@ -91,7 +91,7 @@ Result<void> WorkingSet::read_leases(DnsStore& store,
     std::set<Ip> addresses;
     for (const DnsRecord* record : records) addresses.insert(record->id.address);
     const auto leases = store.leases_at(std::vector(addresses.begin(), addresses.end()));
-    if (!leases) return tl::unexpected(leases.error());
+    if (!leases) return std::unexpected(leases.error());
     for (const Lease& lease : *leases) leases_.emplace(lease.address, lease);
     return {};
 }

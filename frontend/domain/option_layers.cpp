@@ -5,13 +5,10 @@
 
 namespace leasehold {
 
-/// The values of one option. (clang 14 does not take std::ranges::equal_range.)
+/// The values of one option.
 static std::span<const OptionValue> same_in(const OptionSet& set, std::uint16_t code,
                                             std::uint32_t enterprise) {
-    const auto key = std::pair(enterprise, code);
-    const auto first = std::ranges::lower_bound(set, key, {}, order_of);
-    const auto end = std::ranges::upper_bound(first, set.end(), key, {}, order_of);
-    return {first, end};
+    return std::ranges::equal_range(set, std::pair(enterprise, code), {}, order_of);
 }
 
 OptionLayers::OptionLayers(const Request& request, const PoolPlace& place, const ClassSet& classes,

@@ -59,14 +59,14 @@ MonotonicTime BacklogWatch::tick(const Stores& stores) {
 Result<void> BacklogWatch::work(const Stores& stores) {
     EventStore& events = *stores.events;
     auto rows = events.subscriptions();
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     const auto has_no_row = [&](const SubscriberId& id) {
         return std::ranges::count(*rows, id, &Subscription::id) == 0;
     };
     const bool is_due = !own_.empty() && clock_() >= subscribe_due_;
     if (is_due || std::ranges::any_of(own_, has_no_row, &DurableSubscriber::id)) {
         rows = subscribe(events, *rows);
-        if (!rows) return tl::unexpected(rows.error());
+        if (!rows) return std::unexpected(rows.error());
     }
     std::erase_if(watched_, [&](const auto& entry) { return has_no_row(entry.first); });
     Round round{clock_()};
@@ -75,7 +75,7 @@ Result<void> BacklogWatch::work(const Stores& stores) {
         if (round.begun < watched.due) continue;
         if (!round.holders && frontend_of(row.id).empty()) {
             auto holders = stores.duties->holders();
-            if (!holders) return tl::unexpected(holders.error());
+            if (!holders) return std::unexpected(holders.error());
             round.holders = *std::move(holders);
         }
         if (auto measured = measure(stores, round, row, watched); !measured) return measured;
@@ -88,7 +88,7 @@ Result<std::vector<Subscription>> BacklogWatch::subscribe(EventStore& store,
                                                           const std::vector<Subscription>& rows) {
     for (const DurableSubscriber& subscriber : own_) {
         const auto done = store.subscribe(subscriber.subscription());
-        if (!done) return tl::unexpected(done.error());
+        if (!done) return std::unexpected(done.error());
     }
     subscribe_due_ = clock_() + kSubscribePeriod;
     auto renewed = store.subscriptions();
@@ -113,7 +113,7 @@ Result<void> BacklogWatch::measure(const Stores& stores, Round& round, const Sub
     const auto backlog = round.holders && stores.is_quiet(clock_())
                              ? EventBacklog{round.holders->now}
                              : stores.events->backlog(row.id);
-    if (!backlog) return tl::unexpected(backlog.error());
+    if (!backlog) return std::unexpected(backlog.error());
     SubscriberStatus& status = watched.status;
     status = {row.id.family, std::string(configured_name_of(row.id)),
               std::string(frontend_of(row.id)), own(row.id) != nullptr};
@@ -170,10 +170,10 @@ Result<void> BacklogWatch::trim(EventStore& store, const Subscription& row,
                    " (events-status counts all), because its backlog may have " +
                    counted(count_max, "event") + " of at most " + whole_seconds_text(age_max));
     }
-    if (!count) return tl::unexpected(count.error());
+    if (!count) return std::unexpected(count.error());
     if (*count > 0) watched.due = clock_();
     if (!removes || *count > 0) return {};
-    return store.unsubscribe(row.id).map([&] {
+    return store.unsubscribe(row.id).transform([&] {
         notes_(DeliveryNote::Removed, text_of(row.id),
                " and its backlog were removed, because no frontend has named it for " +
                    whole_seconds_text(watched.status.unnamed_for));

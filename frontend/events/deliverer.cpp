@@ -99,7 +99,7 @@ Result<void> Deliverer::keep_duty(DutyStore& store) {
     if (clock_() < duty_.due()) return {};
     const bool was_held = duty_.is_held();
     const auto renewal = duty_.keep(store, clock_());
-    if (!renewal) return tl::unexpected(renewal.error());
+    if (!renewal) return std::unexpected(renewal.error());
     database_clock_ = ClockOffset::between(renewal->now, clock_());
     if (duty_.is_held() != was_held) {
         say(duty_.is_held() ? DeliveryNote::DutyTaken : DeliveryNote::DutyLost,
@@ -122,7 +122,7 @@ Result<void> Deliverer::read(EventStore& store) {
     if (clock_() < read_due_) return {};
     const std::size_t limit = queue_.read_limit();
     auto events = store.read(subscriber_.id, limit, 0);
-    if (!events) return tl::unexpected(events.error());
+    if (!events) return std::unexpected(events.error());
     read_at_ = clock_();
     read_was_full_ = events->size() == limit;
     if (events->empty()) {

@@ -1,8 +1,9 @@
 # Bundles the web page, and compiles its files into leasehold_control. npm works on a copy in the build folder, and
 # installs only the versions that package-lock.json pins.
 find_program(NPM_PROGRAM npm)
-if(NOT NPM_PROGRAM)
-    message(FATAL_ERROR "The web page is built with npm and Node.js 18 or later: install them, or run ./dev setup")
+execute_process(COMMAND node --print process.versions.node OUTPUT_VARIABLE node_version)
+if(NOT NPM_PROGRAM OR NOT node_version VERSION_GREATER_EQUAL 26)
+    message(FATAL_ERROR "The web page is built with npm and Node.js 26 or later: install them, or run ./dev setup")
 endif()
 
 set(page_source ${CMAKE_CURRENT_LIST_DIR})

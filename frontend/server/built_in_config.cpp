@@ -68,7 +68,7 @@ Result<Json> server_of_url(std::string_view type, std::string_view rest) {
         database["host"] = list->size() == 1 ? list->front().name : hosts;
         if (list->size() == 1 && list->front().port != 0) database["port"] = list->front().port;
     }
-    return add_url_query(rest, database).map([&] { return database; });
+    return add_url_query(rest, database).transform([&] { return database; });
 }
 
 /// As for leasehold-admin, a relative name is in the current folder.
@@ -78,7 +78,7 @@ Result<Json> sqlite_of_url(std::string_view rest) {
     std::error_code no_folder;
     const std::string full = std::filesystem::absolute(path, no_folder).string();
     Json database{{"type", "sqlite"}, {"name", no_folder ? path : full}};
-    return add_url_query(rest, database).map([&] { return database; });
+    return add_url_query(rest, database).transform([&] { return database; });
 }
 
 Result<Json> database_of_url(std::string_view url) {

@@ -286,7 +286,7 @@ Result<void> check_free(const std::string& path, const UsedFiles& files) {
 Result<void> check_is_configuration(const std::string& path, const UsedFiles& files) {
     if (!is_plain(path)) return {};
     const auto text = files.read_plain(path);
-    if (!text) return tl::unexpected(text.error());
+    if (!text) return std::unexpected(text.error());
     if (trimmed(*text).empty()) return {};
     ConfigProblems ignored(path);
     const ReadFile include = [&](const std::string& name) { return files.read_plain(name); };

@@ -30,7 +30,7 @@ void start_afresh(char** arguments, const ConfigSource& source, const Log& log) 
     close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_CLOEXEC);
     execv("/proc/self/exe", arguments);
     log.error(LogTopic::Server, "DHCP4_CONFIG_LOAD_FAIL",
-              system_error("cannot start anew with " + source.file).value().message);
+              system_error("cannot start anew with " + source.file).error().message);
 }
 
 }  // namespace leasehold

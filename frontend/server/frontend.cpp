@@ -61,7 +61,7 @@ Result<std::unique_ptr<Frontend>> Frontend::make(FrontendSetup setup, const Conf
     frontend->services_.add(std::move(failover));
     frontend->services_.add(std::make_unique<ObstacleWatch>(options.obstacles));
     if (auto ready = frontend->services_.switch_to(configs, {}); !ready) {
-        return tl::unexpected(ready.error());
+        return std::unexpected(ready.error());
     }
     return frontend;
 }
@@ -177,7 +177,7 @@ void Frontend::add_services() {
     services_.add([this](const Configs& wanted, const Configs& in_use) -> Result<Switch> {
         // main() has opened the log, and a revision does not change it.
         if (in_use.empty() || wanted.process == in_use.process) return Switch{};
-        return log_.prepare(wanted.process->loggers).map([](auto apply) {
+        return log_.prepare(wanted.process->loggers).transform([](auto apply) {
             return Switch{std::move(apply)};
         });
     });

@@ -90,7 +90,7 @@ Result<std::shared_ptr<ControlServer::Opened>> FrontendControl::open(
 Result<Switch> FrontendControl::prepare(const Configs& wanted, const Configs& in_use) {
     // A revision changes no socket, and must not close HTTPS connections.
     if (wanted.process == in_use.process) return Switch{[this] { configured_ = monotonic_now(); }};
-    return open(*wanted.process).map([this](const auto& opened) {
+    return open(*wanted.process).transform([this](const auto& opened) {
         return Switch{[this, opened] {
             server_->use(opened);
             configured_ = monotonic_now();

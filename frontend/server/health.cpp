@@ -20,7 +20,7 @@ constexpr std::uint32_t kConnectSeconds = 2;
 Result<Registered> ask(DatabaseConfig database, SchemaProblem schema_problem) {
     database.connect_timeout_s = std::min(database.connect_timeout_s, kConnectSeconds);
     const auto registry = make_registry(database);
-    if (!registry) return tl::unexpected(registry.error());
+    if (!registry) return std::unexpected(registry.error());
     auto table = (*registry)->read();
     if (table) return table;
     // Before db-init, the driver's error only names a missing table.

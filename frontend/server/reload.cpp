@@ -17,7 +17,7 @@ namespace leasehold {
 
 namespace {
 
-tl::unexpected<Error> refused(const std::vector<std::string>& errors, const Log& log) {
+std::unexpected<Error> refused(const std::vector<std::string>& errors, const Log& log) {
     for (const std::string& error : errors) {
         log.error(LogTopic::Server, "DHCP4_CONFIG_LOAD_FAIL", error);
     }
@@ -160,7 +160,7 @@ Result<std::string> test_sent_tree(ConfigTree tree, const ConfigSource& source,
     }
     if (!errors.empty()) return fail(join(errors, "; "));
     if (const auto keys = check_control_keys(*wanted.process); !keys) {
-        return tl::unexpected(keys.error());
+        return std::unexpected(keys.error());
     }
     std::vector<std::string> fixed = needs_restart(running, wanted);
     std::ranges::transform(fixed, fixed.begin(), needs_start);

@@ -33,7 +33,7 @@ Result<Switch> ServedFamilies::prepare(const Configs& wanted, const Configs& in_
     };
     if (const auto opened = within_memory([&] { return listen(wanted); }); !opened) {
         undo();
-        return tl::unexpected(opened.error());
+        return std::unexpected(opened.error());
     }
     return Switch{apply, undo};
 }

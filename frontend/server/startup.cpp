@@ -135,7 +135,7 @@ Result<std::vector<Interface>> gossip_interfaces6(std::vector<Interface> served)
         std::erase_if(one.addresses, is_link_local);
         names.push_back({one.name, std::nullopt});
     }
-    return read_interfaces(Family::V4).map([&](const std::vector<Interface>& all) {
+    return read_interfaces(Family::V4).transform([&](const std::vector<Interface>& all) {
         auto found = choose_interfaces(all, names).value_or(std::vector<Interface>{});
         if (!ips_of(found).empty()) return found;
         const bool settles = std::ranges::any_of(served, &Interface::settles);
@@ -299,7 +299,7 @@ Result<std::optional<std::vector<Ip>>> wait_for_addresses(
     std::uint32_t left = config.interfaces.socket_retries_max;
     while (true) {
         const auto chosen = look();
-        if (!chosen) return tl::unexpected(chosen.error());
+        if (!chosen) return std::unexpected(chosen.error());
         std::vector<Ip> addresses = ips_of(*chosen);
         const bool settles = std::ranges::any_of(*chosen, &Interface::settles);
         if (!addresses.empty() || configs.process->cluster.address || (left == 0 && !settles)) {

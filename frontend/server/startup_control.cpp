@@ -64,7 +64,7 @@ void StartupControl::report_missing_revision() {
 }
 
 Result<void> StartupControl::open() {
-    return control_.prepare(target_.current()->configs(), {}).map([](const Switch& sockets) {
+    return control_.prepare(target_.current()->configs(), {}).transform([](const Switch& sockets) {
         sockets.apply();
     });
 }

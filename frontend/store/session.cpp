@@ -5,7 +5,7 @@
 namespace leasehold {
 
 SessionResult<Answer> Session::begin_with(std::span<const BoundStatement> steps) {
-    if (auto begun = begin(); !begun) return tl::unexpected(begun.error());
+    if (auto begun = begin(); !begun) return std::unexpected(begun.error());
     SessionResult<Answer> last;
     for (const BoundStatement& step : steps) {
         last = run(*step.statement, step.arguments);
@@ -19,7 +19,7 @@ SessionResult<void> Session::commit_with(std::span<const BoundStatement> steps) 
     for (const BoundStatement& step : steps) {
         if (const auto done = run(*step.statement, step.arguments); !done) {
             rollback();
-            return tl::unexpected(done.error());
+            return std::unexpected(done.error());
         }
     }
     return commit();
@@ -27,7 +27,7 @@ SessionResult<void> Session::commit_with(std::span<const BoundStatement> steps) 
 
 SessionResult<Answer> Session::run_together(std::span<const BoundStatement> steps) {
     auto last = begin_with(steps);
-    if (last) return commit().map([&] { return std::move(*last); });
+    if (last) return commit().transform([&] { return std::move(*last); });
     rollback();
     return last;
 }

@@ -5,11 +5,11 @@
 
 #include <chrono>
 #include <cstdint>
+#include <expected>
 #include <initializer_list>
 #include <span>
 #include <string>
 #include <string_view>
-#include <tl/expected.hpp>
 #include <variant>
 #include <vector>
 
@@ -45,7 +45,7 @@ struct SessionError {
 };
 
 template <class T>
-using SessionResult = tl::expected<T, SessionError>;
+using SessionResult = std::expected<T, SessionError>;
 
 /// A value that goes to the database: NULL, number, bytes or text. Views: what they look at must
 /// outlive the call.
@@ -135,9 +135,9 @@ class Session {
 /// behind the workers.
 template <class Work>
 SessionResult<bool> in_transaction(Session& session, Work work) {
-    if (auto begun = session.begin(); !begun) return tl::unexpected(begun.error());
+    if (auto begun = session.begin(); !begun) return std::unexpected(begun.error());
     SessionResult<bool> done = work();
-    if (done && *done) done = session.commit().map([] { return true; });
+    if (done && *done) done = session.commit().transform([] { return true; });
     if (!done || !*done) session.rollback();
     return done;
 }

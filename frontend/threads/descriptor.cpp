@@ -12,7 +12,7 @@ Descriptor::~Descriptor() {
     if (number_ >= 0) close(number_);
 }
 
-tl::unexpected<Error> system_error(const std::string& what) {
+std::unexpected<Error> system_error(const std::string& what) {
     return fail(what + ": " + std::generic_category().message(errno));
 }
 

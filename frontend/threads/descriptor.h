@@ -24,7 +24,7 @@ class Descriptor {
 };
 
 /// "what: Permission denied", from errno.
-tl::unexpected<Error> system_error(const std::string& what);
+std::unexpected<Error> system_error(const std::string& what);
 
 bool set_option(const Descriptor& socket, int level, int option, int value);
 

@@ -24,7 +24,7 @@ class Task {
     /// Returns the call's result, or the system's refusal of a thread, once. Returns nothing if the
     /// call still runs after `patience`.
     std::optional<Result<T>> wait(Duration patience) {
-        if (!started_) return Result<T>(tl::unexpected(started_.error()));
+        if (!started_) return Result<T>(std::unexpected(started_.error()));
         if (!thread_.ends_within(patience)) return std::nullopt;
         thread_.join();  // an exit must not tear OpenSSL down while the thread is still ending
         return outcome_.get();

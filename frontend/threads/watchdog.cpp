@@ -68,7 +68,7 @@ struct Alarm::Watchdog {
 Result<std::unique_ptr<Alarm>> Alarm::make(std::function<void()> ring) {
     std::unique_ptr<Alarm> alarm;
     const auto started = try_starting_threads([&] { alarm.reset(new Alarm(std::move(ring))); });
-    return started.map([&] { return std::move(alarm); });
+    return started.transform([&] { return std::move(alarm); });
 }
 
 Result<std::unique_ptr<Alarm>> Alarm::for_socket(int socket) {

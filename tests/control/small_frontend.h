@@ -159,7 +159,7 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
         if (relationships.empty()) return fail("this frontend has not joined its cluster yet");
         const HaRelationship* const one[] = {&relationship_of(family).config()};
         const auto meant = which_is_meant(one, server_name);
-        if (!meant) return tl::unexpected(meant.error());
+        if (!meant) return std::unexpected(meant.error());
         HaAnswer answer = what(relationship_of(family), now);
         look();
         return answer;
@@ -190,7 +190,8 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
         return tables;
     }
     Result<std::string> write_leases(const LeaseFile& wanted) override {
-        return wanted.next_lines().map([&](const std::string&) { return "/data/" + wanted.name; });
+        return wanted.next_lines().transform(
+            [&](const std::string&) { return "/data/" + wanted.name; });
     }
     DnsLookup& dns_lookup() override { return dns_servers; }
     std::vector<SharedLine> own_lines(const LineQuery&) override { return {}; }
@@ -316,7 +317,7 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
     Result<void> serve(std::shared_ptr<const ConfigTree> own, StatePtr state) {
         if (!cannot_follow.empty()) return fail(cannot_follow);
         auto merged = merge(*own, objects_for(state->objects, tags_));
-        if (!merged) return tl::unexpected(merged.error());
+        if (!merged) return std::unexpected(merged.error());
         const LoadedConfig loaded = compile(std::move(*merged));
         if (!loaded.errors.empty()) return fail(text_of_merged(loaded.errors.front()));
         configs_ = with_tags(loaded.configs);

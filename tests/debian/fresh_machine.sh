@@ -16,6 +16,12 @@ else
 fi
 cd "$(dirname "$(readlink -f "$0")")/../.."
 tests/debian/make_root.sh "$release" "$machine"
+# ./dev needs micromamba for the tools that are too old in Debian.
+if micromamba=$(command -v micromamba); then
+    install "$micromamba" "$machine/usr/bin/"
+    cp /etc/ssl/certs/ca-certificates.crt "$machine/etc/micromamba-authorities.crt"
+    echo "ssl_verify: /etc/micromamba-authorities.crt" >"$machine/root/.mambarc"
+fi
 rm -rf "$machine/root/leasehold"
 git -c safe.directory='*' clone --quiet --no-hardlinks . "$machine/root/leasehold"
 

@@ -18,7 +18,7 @@ extern "C" int LLVMFuzzerTestOneInput(  // NOLINT(readability-identifier-naming)
         packet[header + 2] = static_cast<std::uint8_t>(sum >> 8);
         packet[header + 3] = static_cast<std::uint8_t>(sum);
     }
-    decode_icmp_echo({data, size});
+    std::ignore = decode_icmp_echo({data, size});
     const Result<IcmpEcho> echo = decode_icmp_echo(packet);
     if (!echo) {
         check(!echo.error().message.empty(), "errors say something");

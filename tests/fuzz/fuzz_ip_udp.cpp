@@ -17,7 +17,7 @@ extern "C" int LLVMFuzzerTestOneInput(  // NOLINT(readability-identifier-naming)
         wire[10] = static_cast<std::uint8_t>(sum >> 8);
         wire[11] = static_cast<std::uint8_t>(sum);
     }
-    decode_ip_udp({data, size}, UdpChecksum::Filled);
+    std::ignore = decode_ip_udp({data, size}, UdpChecksum::Filled);
     const Result<UdpPacket> packet = decode_ip_udp(wire, UdpChecksum::Unfilled);
     if (!packet) {
         check(!packet.error().message.empty(), "errors say something");

@@ -71,7 +71,7 @@ extern "C" int LLVMFuzzerTestOneInput(  // NOLINT(readability-identifier-naming)
         check_to_text(def, rest);
     } else {
         check_from_text(def, to_string(rest));
-        option_from_hex(to_string(rest));
+        std::ignore = option_from_hex(to_string(rest));
     }
     return 0;
 }

@@ -24,7 +24,7 @@ class QueriedServer {
     std::unique_ptr<LeaseStore> store() const {
         return std::make_unique<MemoryLeaseStore>(database, Random(1));
     }
-    tl::expected<LeaseQuery, Event> read(ByteView wire, bool bulk) const {
+    std::expected<LeaseQuery, Event> read(ByteView wire, bool bulk) const {
         return read_lease_query(wire, arrival, bulk, config, identifiers);
     }
     /// All messages that answer the query, when the store is read `page_size` leases at a time.

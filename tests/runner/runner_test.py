@@ -82,24 +82,33 @@ class Choosing(unittest.TestCase):
 
 
 class WithoutApt(unittest.TestCase):
-    def setup_with(self, *tools: str, flags: str = "") -> subprocess.CompletedProcess[str]:
+    def setup_with(self, *tools: str, flags: str = "", node: str = "v26.0.0") -> subprocess.CompletedProcess[str]:
         """Runs `./dev setup` on a system that has only these tools, and those of any Unix."""
         with tempfile.TemporaryDirectory() as folder:
             for tool in ("bash", "dirname", "readlink", "sort", "c++", "pkg-config", *tools):
                 os.symlink(str(shutil.which(tool)), f"{folder}/{tool}")
-            return subprocess.run([ROOT / "dev", "setup"], env={"PATH": folder, "CXXFLAGS": flags}, capture_output=True,
-                                  text=True, check=False)
+            stub = pathlib.Path(folder, "node")
+            stub.write_text(f"#!/bin/sh\necho {node}\n")
+            stub.chmod(0o755)
+            environment = {"PATH": folder, "CXXFLAGS": flags, "LEASEHOLD_TOOLCHAIN": folder}
+            return subprocess.run([ROOT / "dev", "setup"], env=environment, capture_output=True, text=True, check=False)
 
     def test_it_goes_on_if_the_libraries_are_there(self) -> None:
-        done = self.setup_with("cmake", "ninja", "npm")
+        done = self.setup_with("cmake", "ninja")
         self.assertEqual(done.returncode, 0, done.stderr)
+
+    def test_it_names_a_tool_that_is_too_old_or_missing(self) -> None:
+        for done, complaint in ((self.setup_with("cmake", "ninja", node="v9.11.2"), "nodejs 26 or later, and found 9.11.2"),
+                                (self.setup_with("ninja"), "cmake 4.4 or later, and found none")):
+            self.assertEqual(done.returncode, 1)
+            self.assertIn(complaint, done.stderr)
 
     def test_it_names_what_is_missing(self) -> None:
         done = self.setup_with("cmake", flags="-nostdinc")
         self.assertEqual(done.returncode, 1)
         self.assertIn("ninja (Debian's package: ninja-build)", done.stderr)
         self.assertIn("<pqxx/pqxx> (Debian's package: libpqxx-dev)", done.stderr)
-        self.assertNotIn("cmake", done.stderr)
+        self.assertNotIn("pkg-config", done.stderr)
 
 
 class Package(unittest.TestCase):

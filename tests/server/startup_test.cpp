@@ -71,9 +71,8 @@ struct WaitForAddresses {
         };
         const Configs configs{std::make_shared<const Config>(config), nullptr,
                               std::make_shared<const ProcessSettings>(process)};
-        return wait_for_addresses(look, configs, stop_asked, file.log()).map([](const auto& found) {
-            return found.value_or(std::vector<Ip>{});
-        });
+        return wait_for_addresses(look, configs, stop_asked, file.log())
+            .transform([](const auto& found) { return found.value_or(std::vector<Ip>{}); });
     }
 };
 

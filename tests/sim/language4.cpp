@@ -65,7 +65,7 @@ Message say4(const Saying& saying) {
 }
 
 Result<Answer> hear4(ByteView wire) {
-    return decode4(wire).map([](const Packet4& packet) {
+    return decode4(wire).transform([](const Packet4& packet) {
         const OptionMap& options = packet.options;
         const auto type = static_cast<MessageType4>(options.u8(option4::kMessageType).value_or(0));
         Answer answer;

@@ -71,7 +71,7 @@ Message say6(const Saying& saying) {
 }
 
 Result<Answer> hear6(ByteView wire) {
-    return decode6(wire).map([](const Packet6& packet) {
+    return decode6(wire).transform([](const Packet6& packet) {
         Answer answer;
         answer.name = name_of(packet.type);
         answer.transaction = packet.transaction;

@@ -25,7 +25,7 @@ struct Hosts {
                 tried.push_back(target.text());
                 patience.push_back(std::chrono::round<minutes>(until - Clock::now()));
                 if (target.host.name == good) return {};
-                return tl::unexpected(SessionError{SessionError::Kind::Lost, target.text() + "?"});
+                return std::unexpected(SessionError{SessionError::Kind::Lost, target.text() + "?"});
             });
     }
 };

@@ -28,15 +28,15 @@ Trouble TroubledSession::next_trouble() {
     return log_.trouble;
 }
 
-tl::unexpected<SessionError> TroubledSession::in_doubt() {
+std::unexpected<SessionError> TroubledSession::in_doubt() {
     up_ = false;
     in_transaction_ = false;
-    return tl::unexpected(SessionError{SessionError::Kind::InDoubt, "the cable was pulled"});
+    return std::unexpected(SessionError{SessionError::Kind::InDoubt, "the cable was pulled"});
 }
 
 SessionResult<Answer> TroubledSession::run(const Statement& statement,
                                            std::span<const Argument> arguments) {
-    if (!up_) return tl::unexpected(SessionError{SessionError::Kind::Lost, "no cable"});
+    if (!up_) return std::unexpected(SessionError{SessionError::Kind::Lost, "no cable"});
     log_.statements.emplace_back(statement.name);
     if (log_.before_statement) log_.before_statement(statement.name);
     if (!statement.writes || in_transaction_) return inner_->run(statement, arguments);
@@ -48,7 +48,7 @@ SessionResult<Answer> TroubledSession::run(const Statement& statement,
 }
 
 SessionResult<void> TroubledSession::begin() {
-    if (!up_) return tl::unexpected(SessionError{SessionError::Kind::Lost, "no cable"});
+    if (!up_) return std::unexpected(SessionError{SessionError::Kind::Lost, "no cable"});
     log_.statements.emplace_back("begin");
     auto begun = inner_->begin();
     in_transaction_ = begun.has_value();

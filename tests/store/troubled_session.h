@@ -50,7 +50,7 @@ class TroubledSession final : public Session {
 
   private:
     Trouble next_trouble();
-    tl::unexpected<SessionError> in_doubt();
+    std::unexpected<SessionError> in_doubt();
 
     std::unique_ptr<Session> inner_;
     SessionLog& log_;

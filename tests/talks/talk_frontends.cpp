@@ -48,7 +48,7 @@ Result<void> Frontends::Frontend::respond(std::span<const Datagram> batch, const
 
 namespace {
 
-tl::unexpected<Error> lost() { return fail("the database is away"); }
+std::unexpected<Error> lost() { return fail("the database is away"); }
 
 }  // namespace
 

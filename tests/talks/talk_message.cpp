@@ -32,11 +32,11 @@ Result<Datagram> message_of(Family family, const Step& step, const Variables& va
 
 Result<Speaker> speaker_of(const Datagram& datagram) {
     if (datagram.family() == Family::V4) {
-        return decode4(datagram.wire).map([](const Packet4& packet) {
+        return decode4(datagram.wire).transform([](const Packet4& packet) {
             return Speaker{bucket_of(packet), !packet.giaddr.is_unspecified()};
         });
     }
-    return decode6(datagram.wire).map([](const Packet6& packet) {
+    return decode6(datagram.wire).transform([](const Packet6& packet) {
         return Speaker{bucket_of(packet), !packet.relays.empty()};
     });
 }

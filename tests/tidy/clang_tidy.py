@@ -84,6 +84,12 @@ def version() -> str:
     return subprocess.run([PROGRAM, "--version"], capture_output=True, text=True, check=True).stdout
 
 
+def gcc_folder() -> pathlib.Path:
+    """By itself, clang finds only the standard library of the system's GCC."""
+    said = subprocess.run(["g++", "-print-libgcc-file-name"], capture_output=True, text=True, check=True).stdout
+    return pathlib.Path(said.strip()).resolve().parent
+
+
 def output_of(unit: Unit, tool: list[str]) -> tuple[str, bool]:
     """What clang-tidy prints, and whether it ran to its end."""
     cached = cache_file(unit, tool)
@@ -172,6 +178,7 @@ def main() -> int:
     all_units = list(units_of(preset))
     units = [unit for unit in all_units if (is_all or unit.files & wanted) and any(map(code.has_file, unit.files))]
     tool = [PROGRAM, "--quiet", "-p", f"build/{preset}", "--extra-arg=-w", "--extra-arg=-Qunused-arguments",
+            f"--extra-arg=--gcc-install-dir={gcc_folder()}",
             *([] if options.analyzer else ["--checks=-clang-analyzer-*"])]
     tally = check(units, tool, code, options.jobs)
     for file in unread({*git_lines("ls-files"), *wanted} if is_all else wanted, all_units, code):

@@ -1,5 +1,7 @@
 #include "admin/convert/dhcpd/classes.h"
 
+#include <ranges>
+
 #include "admin/convert/dhcpd/expressions.h"
 
 namespace leasehold::convert {
@@ -120,9 +122,9 @@ std::map<std::string, std::string> read_classes(const std::vector<const Statemen
         if (read->lease_limit != 0) context.site.library("limits");
     }
     // The first class takes precedence.
-    for (auto read = in_order.rbegin(); read != in_order.rend(); ++read) {
-        overlay(context.site.overrides, (*read)->scope.settings, {tests[(*read)->name]});
-        overlay(context.site.overrides, (*read)->of_subclasses);
+    for (const auto* read : std::views::reverse(in_order)) {
+        overlay(context.site.overrides, read->scope.settings, {tests[read->name]});
+        overlay(context.site.overrides, read->of_subclasses);
     }
     return tests;
 }

@@ -1,6 +1,7 @@
 #include "admin/convert/dhcpd/parameters.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "admin/convert/dhcpd/expressions.h"
 #include "base/text.h"
@@ -100,8 +101,8 @@ class ParameterReader {
 
     /// Branches exclude each other. The first is read last, so that it comes first in the result.
     void read_branches(const std::vector<Branch>& branches) {
-        for (auto branch = branches.rbegin(); branch != branches.rend(); ++branch) {
-            ParameterReader(scope_, context_, branch->first).read(branch->second);
+        for (const auto& branch : std::views::reverse(branches)) {
+            ParameterReader(scope_, context_, branch.first).read(branch.second);
         }
     }
 

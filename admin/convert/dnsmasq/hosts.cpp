@@ -58,7 +58,8 @@ Result<void> read_host_field(const DnsmasqField& field, const DnsmasqTags& tags,
     const std::string& text = field.text;
     SiteHost& host = into.host;
     const auto identify = [&](IdentifierType type, const Result<Bytes>& value) {
-        return value.map([&](const Bytes& octets) { into.identifiers.push_back({type, octets}); });
+        return value.transform(
+            [&](const Bytes& octets) { into.identifiers.push_back({type, octets}); });
     };
     // A reservation by hardware address ignores the client identifier anyway.
     if (text.empty() || text == "id:*") return {};
@@ -80,7 +81,7 @@ Result<void> read_host_field(const DnsmasqField& field, const DnsmasqTags& tags,
                                  ? address_in(text.substr(1, text.size() - 2), Family::V6)
                                  : address_in(text, Family::V4);
         if (!address && family == Family::V4) return {};  // it concerns only DHCPv6
-        return address.map([&](const Ip& valid) { into.addresses.push_back(valid); });
+        return address.transform([&](const Ip& valid) { into.addresses.push_back(valid); });
     } else if (text.find('*') != text.npos) {
         into.wildcard = text;
     } else if (text.find(':') != text.npos) {

@@ -97,7 +97,7 @@ class DataReader {
         option_.form = OptionLine::Form::Hex;
         option_.hex = text_;
         if (text_.find('*') != text_.npos) return {};
-        return from_hex(text_).map([&](const Bytes& data) { option_.data = data; });
+        return from_hex(text_).transform([&](const Bytes& data) { option_.data = data; });
     }
 
     bool read_number() {
@@ -121,7 +121,7 @@ class DataReader {
             std::erase_if(text, [](char c) { return c == '[' || c == ']'; });
             const std::size_t slash = text.find('/');
             const auto address = address_in(text.substr(0, slash), option_.family);
-            if (!address) return tl::unexpected(address.error());
+            if (!address) return std::unexpected(address.error());
             if (slash == text.npos) {
                 add_server(address->bytes(), address->bytes()[0] == 0xff ? 2 : 1);
                 continue;
@@ -177,7 +177,7 @@ Result<OptionLine> parse_option_line(DnsmasqFields fields) {
                 return fail("the option " + shown(text) + " is unknown");
             option.family = is_v6 ? Family::V6 : Family::V4;
             option.code = static_cast<std::uint16_t>(*number);
-            return DataReader(option, fields.subspan(1)).read().map([&] { return option; });
+            return DataReader(option, fields.subspan(1)).read().transform([&] { return option; });
         } else {
             option.tags.push_back(tag_in(text));
         }

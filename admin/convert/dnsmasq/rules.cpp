@@ -55,7 +55,8 @@ void DnsmasqRules::add(Rule rule) {
 
 Result<void> DnsmasqRules::read_option(const DnsmasqLine& line) {
     const auto option = parse_option_line(line.fields);
-    if (!option || option->family != site_.family) return option.map([](const OptionLine&) {});
+    if (!option || option->family != site_.family)
+        return option.transform([](const OptionLine&) {});
     const bool is_v4 = site_.family == Family::V4;
     const std::string code = std::to_string(option->code);
     Rule rule{option_key(option->code), {option->data, line.origin}, option->tags};

@@ -10,7 +10,7 @@ namespace {
 
 Result<std::string> test_of_match(const DnsmasqLine& line, Family family) {
     const auto option = parse_option_line(line.fields);
-    if (!option) return tl::unexpected(option.error());
+    if (!option) return std::unexpected(option.error());
     if (option->enterprise) return fail("vi-encap cannot be converted");
     if (option->family != family) return kNever;
     const std::string subject = option_data(option->code);

@@ -1,6 +1,7 @@
 #include "admin/convert/output/choices.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "base/text.h"
 
@@ -35,15 +36,14 @@ class ChoiceSearch {
         for (const Settings* layer : layers_) {
             const auto found = layer->find(keys_[level]);
             if (found == layer->end()) continue;
-            for (auto setting = found->second.rbegin(); setting != found->second.rend();
-                 ++setting) {
-                origin_ = setting->origin;
-                if (!sources_.spend((1 + guard.size()) * (1 + setting->guard.size()), origin_))
+            for (const auto& setting : std::views::reverse(found->second)) {
+                origin_ = setting.origin;
+                if (!sources_.spend((1 + guard.size()) * (1 + setting.guard.size()), origin_))
                     return;
-                if (exclude_each_other(guard, setting->guard)) continue;
+                if (exclude_each_other(guard, setting.guard)) continue;
                 Guard both = guard;
-                both.insert(setting->guard.begin(), setting->guard.end());
-                if (!is_covered(both)) pick(level, *setting, both);
+                both.insert(setting.guard.begin(), setting.guard.end());
+                if (!is_covered(both)) pick(level, setting, both);
                 if (both.size() == guard.size()) return;
             }
         }

@@ -1,6 +1,7 @@
 // Writes option-data and option-def. In Leasehold a subnet's option takes precedence over a
 // class's, so a scope that sets an option repeats the values of the classes that override it.
 #include <algorithm>
+#include <ranges>
 
 #include "admin/convert/output/draft.h"
 #include "base/text.h"
@@ -119,11 +120,11 @@ class OptionWriter {
         const std::string usual = netmask_of(prefix).text();
         bool is_changed = false;
         // In flex_option, the last matching entry wins.
-        for (auto choice = choices.rbegin(); choice != choices.rend(); ++choice) {
-            const std::string mask(choice->keywords.text_at("data"));
+        for (const auto& choice : std::views::reverse(choices)) {
+            const std::string mask(choice.keywords.text_at("data"));
             is_changed = is_changed || mask != usual;
             if (!is_changed) continue;
-            Choice marker{choice->guard, map_node(choice->keywords.origin)};
+            Choice marker{choice.guard, map_node(choice.keywords.origin)};
             marker.keywords.set("comment",
                                 text_node("gets the netmask " + mask + " in " + prefix.text()));
             site_.compute_option(option4::kSubnetMask, "supersede", mask,

@@ -51,7 +51,8 @@ Result<Bytes> windows_value(OptionType type, const std::string& text) {
     if (type == Binary || (type == Uint8 && text.starts_with("0x") && text.size() > 4))
         return option_from_hex(text);
     if (type == Ipv4Address || type == Ipv6Address) {
-        return Ip::from_text(text).map([](const Ip& address) { return to_bytes(address.bytes()); });
+        return Ip::from_text(text).transform(
+            [](const Ip& address) { return to_bytes(address.bytes()); });
     }
     const auto number = integer_in(text);
     if (!number) return fail("expected a number, got " + shown(text));
@@ -63,7 +64,7 @@ Result<Bytes> windows_value(OptionType type, const std::string& text) {
 Result<std::string> matches_windows_pattern(const std::string& subject, std::string_view pattern) {
     std::string digits = without_stars(pattern);
     std::erase_if(digits, [](char c) { return c == '-' || c == ':'; });
-    return from_hex(digits).map(
+    return from_hex(digits).transform(
         [&](const Bytes& value) { return matches_with_stars(subject, pattern, value); });
 }
 
@@ -87,7 +88,7 @@ Result<std::string> WindowsOptions::test_of_class(const std::string& name, bool 
     if (name == "Default BOOTP Class") return kNever;
     if (tests_.contains(name)) return tests_.at(name);
     const auto data = data_of_class(name);
-    if (!data) return tl::unexpected(data.error());
+    if (!data) return std::unexpected(data.error());
     std::string test = contains(option_data(is_vendor ? 16 : 15), *data);
     if (site_.family == Family::V4) test = equals(option_data(is_vendor ? 60 : 77), *data);
     // This class is for all versions of Windows.
@@ -101,7 +102,7 @@ Result<std::string> WindowsOptions::test_of_class(const std::string& name, bool 
 Result<std::string> WindowsOptions::test_of_condition(const Element& value) {
     const std::string& subject = kPolicySubjects.at(value.name);
     if (!value.name.ends_with("class")) return matches_windows_pattern(subject, value.text);
-    return data_of_class(without_stars(value.text)).map([&](const Bytes& data) {
+    return data_of_class(without_stars(value.text)).transform([&](const Bytes& data) {
         return matches_with_stars(subject, value.text, data);
     });
 }
@@ -182,12 +183,12 @@ Result<void> WindowsOptions::add(const Element& option, Settings& into) {
     const auto code = static_cast<std::uint16_t>(*number);
     const auto vendor = test_of_class(option["vendorclass"], true),
                user = test_of_class(option["userclass"], false);
-    if (!vendor || !user) return tl::unexpected(vendor ? user.error() : vendor.error());
+    if (!vendor || !user) return std::unexpected(vendor ? user.error() : vendor.error());
     // Windows keeps its settings for DNS updates under the code of the client's name.
     if (*user == kNever || *vendor == kNever || (is_standard && code == (is_v4 ? 81 : 39)))
         return {};
     const auto value = value_of(option, code);
-    if (!value) return tl::unexpected(value.error());
+    if (!value) return std::unexpected(value.error());
     const auto set = [&](const Key& key, const Bytes& data) {
         into[key].push_back({data, option.origin, with(with({}, *vendor), *user)});
     };

@@ -1,6 +1,7 @@
 #include "admin/convert/windows/read_windows.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "admin/convert/windows/options.h"
 #include "admin/import/lists/windows_leases.h"
@@ -157,9 +158,9 @@ class WindowsReader {
     Settings settings_of(const Element& parent, const std::vector<WindowsPolicy>& policies,
                          bool of_user_classes) {
         Settings settings = options_.settings_of(parent, of_user_classes);
-        for (auto policy = policies.rbegin(); policy != policies.rend(); ++policy) {
-            overlay(settings, options_.settings_of(*policy->element, of_user_classes),
-                    {policy->test});
+        for (const auto& policy : std::views::reverse(policies)) {
+            overlay(settings, options_.settings_of(*policy.element, of_user_classes),
+                    {policy.test});
         }
         return settings;
     }
@@ -169,7 +170,7 @@ class WindowsReader {
         for (const Element* element : elements) {
             const auto first = address_in((*element)["startrange"], site_.family),
                        last = address_in((*element)["endrange"], site_.family);
-            if (!first || !last) return tl::unexpected(first ? last.error() : first.error());
+            if (!first || !last) return std::unexpected(first ? last.error() : first.error());
             ranges.push_back({std::min(*first, *last), std::max(*first, *last)});
         }
         return ranges;
@@ -183,7 +184,7 @@ class WindowsReader {
             is_v4() ? ranges_in({&scope})
                     : std::vector{IpRange{subnet.prefix.first().plus(1), subnet.prefix.last()}};
         auto holes = ranges_in(scope.all("exclusionranges/iprange"));
-        if (!whole || !holes) return tl::unexpected(whole ? holes.error() : whole.error());
+        if (!whole || !holes) return std::unexpected(whole ? holes.error() : whole.error());
         const auto add = [&](const IpRange& range, const Guard& guard, Origin origin) {
             if (!sources_.spend(holes->size() * (1 + guard.size()), origin)) return;
             for (const IpRange& part : without(range, *holes))
@@ -193,7 +194,7 @@ class WindowsReader {
         Guard others;
         for (const WindowsPolicy& policy : policies) {
             const auto ranges = ranges_in(policy.element->all("ipranges/iprange"));
-            if (!ranges) return tl::unexpected(ranges.error());
+            if (!ranges) return std::unexpected(ranges.error());
             for (const IpRange& range : *ranges) add(range, {policy.test}, policy.element->origin);
             if (!ranges->empty()) others = with(std::move(others), negated(policy.test));
         }
@@ -236,10 +237,10 @@ class WindowsReader {
     Result<void> add_scope(const Element& scope) {
         const std::string id = scope["scopeid"] + scope["prefix"];
         const auto prefix = is_v4() ? network_in(id, scope["subnetmask"])
-                                    : address_in(id, Family::V6).map([](const Ip& address) {
+                                    : address_in(id, Family::V6).transform([](const Ip& address) {
                                           return network_around(address, 64);
                                       });
-        if (!prefix) return tl::unexpected(prefix.error());
+        if (!prefix) return std::unexpected(prefix.error());
         if (is_off(scope["state"]) || scope["state"] == "2") {
             sources_.gap(scope.origin, "the inactive scope " + prefix->text(),
                          "Its clients get no answer, as now.",

@@ -45,7 +45,7 @@ SourceLease source_lease(IscLease read, const SubnetPlan& plan) {
 
 Result<IscSource> IscSource::open(InputFile file, const SubnetPlan& plan) {
     IscSource source(std::move(file), plan);
-    if (auto found = source.find_places(); !found) return tl::unexpected(found.error());
+    if (auto found = source.find_places(); !found) return std::unexpected(found.error());
     const auto foreign = std::ranges::find(source.problems_, true, &IscProblem::foreign);
     const bool is_foreign = foreign != source.problems_.end();
     // A configuration declares hosts as well, but those of its groups and subnets would be missed.
@@ -64,7 +64,7 @@ Result<void> IscSource::find_places() {
     Piece piece;
     for (;;) {
         const auto more = lines.next();
-        if (!more) return tl::unexpected(more.error());
+        if (!more) return std::unexpected(more.error());
         if (!*more || lines.number() == 1 || begins_entry(lines.text())) {
             take(piece);
             if (!*more) break;
@@ -125,7 +125,7 @@ std::vector<Ip> IscSource::addresses_with(IscDnsName name) const {
 
 Result<SourceLease> IscSource::read(const Place& place) const {
     const auto text = file_.read(place.offset, place.size);
-    if (!text) return tl::unexpected(text.error());
+    if (!text) return std::unexpected(text.error());
     IscEntries entries = parse_isc_entries(*text, place.order);
     std::ranges::reverse(entries.leases);
     for (IscLease& one : entries.leases) {
@@ -141,7 +141,7 @@ Result<std::vector<SourceLease>> IscSource::next_page() {
     page.reserve(end - next_);
     for (; next_ < end; ++next_) {
         auto lease = read(places_[next_]);
-        if (!lease) return tl::unexpected(lease.error());
+        if (!lease) return std::unexpected(lease.error());
         page.push_back(std::move(*lease));
     }
     if (page.empty()) next_ = 0;

@@ -65,14 +65,14 @@ Result<std::unique_ptr<KeaDatabase>> KeaDatabase::open(std::unique_ptr<Session> 
                                                        std::int64_t shift_seconds) {
     std::unique_ptr<KeaDatabase> kea(
         new KeaDatabase(std::move(session), std::move(plan), shift_seconds));
-    if (auto known = kea->inspect(); !known) return tl::unexpected(known.error());
-    if (auto measured = kea->measure_age(); !measured) return tl::unexpected(measured.error());
+    if (auto known = kea->inspect(); !known) return std::unexpected(known.error());
+    if (auto measured = kea->measure_age(); !measured) return std::unexpected(measured.error());
     return kea;
 }
 
 Result<std::string> KeaDatabase::recognise(std::unique_ptr<Session> session) {
     KeaDatabase kea(std::move(session), SubnetPlan(), 0);
-    return kea.inspect().map([&] { return kea.schema_version_; });
+    return kea.inspect().transform([&] { return kea.schema_version_; });
 }
 
 Result<void> KeaDatabase::inspect() {
@@ -94,7 +94,7 @@ Result<void> KeaDatabase::add_table(bool v6) {
     const Dialect dialect = session_->dialect();
     const std::string name = v6 ? "lease6" : "lease4";
     auto found = kea_columns(*session_, name);
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     if (found->empty()) return {};
     ColumnTypes& types = *found;
     for (const std::string_view needed : {"address", "valid_lifetime", "expire", "subnet_id"})
@@ -128,7 +128,7 @@ Result<void> KeaDatabase::measure_age() {
         const std::string name = table.v6 ? "lease6" : "lease4";
         const auto age = kea_rows(
             *session_, "SELECT " + now + " - max(" + expire + " - " + lifetime + ") FROM " + name);
-        if (!age) return tl::unexpected(age.error());
+        if (!age) return std::unexpected(age.error());
         const auto* value = std::get_if<std::int64_t>(&age->at(0).at(0));
         if (value == nullptr) continue;
         const std::int64_t shifted = *value - reading_.shift_seconds;
@@ -142,7 +142,7 @@ Result<std::uint64_t> KeaDatabase::count() {
     for (const Table& table : tables_) {
         const auto counted = kea_rows(
             *session_, std::string("SELECT count(*) FROM ") + (table.v6 ? "lease6" : "lease4"));
-        if (!counted) return tl::unexpected(counted.error());
+        if (!counted) return std::unexpected(counted.error());
         if (const auto* value = std::get_if<std::int64_t>(&counted->at(0).at(0)))
             total += static_cast<std::uint64_t>(*value);
     }
@@ -153,7 +153,7 @@ Result<std::vector<SourceLease>> KeaDatabase::next_page() {
     while (table_ < tables_.size()) {
         const Table& table = tables_[table_];
         const auto page = kea_rows(*session_, page_statement(table));
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         if (page->empty()) {
             after_.reset();
             ++table_;

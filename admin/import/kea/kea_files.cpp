@@ -36,7 +36,7 @@ Result<KeaCsvReader> read_header(FileLineReader& lines, const InputFile& file,
     std::optional<Error> first;
     for (std::size_t i = 0; i < kTitleLinesMax; ++i) {
         const auto more = lines.next();
-        if (!more) return tl::unexpected(more.error());
+        if (!more) return std::unexpected(more.error());
         if (!*more) break;
         auto reader =
             lines.is_too_long() ? fail(kTooLong) : KeaCsvReader::from_header(lines.text(), plan);
@@ -78,7 +78,7 @@ Result<std::vector<InputFile>> open_all(const std::vector<NamedFile>& named, con
     std::vector<InputFile> files;
     for (const NamedFile& one : named) {
         auto file = open(one.path);
-        if (!file) return tl::unexpected(file.error());
+        if (!file) return std::unexpected(file.error());
         files.push_back(std::move(*file));
     }
     return files;
@@ -111,7 +111,7 @@ Result<KeaFiles> KeaFiles::read(std::vector<InputFile> opened, SubnetPlan plan) 
         if (has_any_header && has_lost_header(file)) continue;
         FileLineReader lines(file);
         const auto reader = read_header(lines, file, {});
-        if (!reader) return tl::unexpected(reader.error());
+        if (!reader) return std::unexpected(reader.error());
         files.spare_header_ = lines.text();
         if (family && *family != reader->family())
             return fail(file.path() + " holds leases of " + name_of(reader->family()) + ", " +
@@ -121,10 +121,10 @@ Result<KeaFiles> KeaFiles::read(std::vector<InputFile> opened, SubnetPlan plan) 
     if (!family) return fail("there is no lease file to read");
     files.family_ = *family;
     const auto ascending = files.addresses_ascend();
-    if (!ascending) return tl::unexpected(ascending.error());
+    if (!ascending) return std::unexpected(ascending.error());
     files.ascending_ = *ascending;
     if (!files.ascending_) {
-        if (auto found = files.find_last_lines(); !found) return tl::unexpected(found.error());
+        if (auto found = files.find_last_lines(); !found) return std::unexpected(found.error());
     }
     return files;
 }
@@ -139,10 +139,10 @@ Result<void> KeaFiles::each_line(const Lines& lines) const {
         const InputFile& file = files_[number];
         FileLineReader line(file);
         const auto reader = reader_for(line, file);
-        if (!reader) return tl::unexpected(reader.error());
+        if (!reader) return std::unexpected(reader.error());
         for (;;) {
             const auto more = line.next();
-            if (!more) return tl::unexpected(more.error());
+            if (!more) return std::unexpected(more.error());
             if (!*more) break;
             if (reader->is_blank(line.text())) continue;
             if (auto done = lines(*reader, line, static_cast<std::uint8_t>(number)); !done)
@@ -166,7 +166,7 @@ Result<bool> KeaFiles::addresses_ascend() const {
             if (!ascend) return fail("");
             return {};
         });
-    if (!looked && ascend) return tl::unexpected(looked.error());
+    if (!looked && ascend) return std::unexpected(looked.error());
     return ascend;
 }
 
@@ -223,14 +223,14 @@ Result<void> KeaFiles::visit(const Visitor& visitor) const {
     for (const InputFile& file : files_) {
         FileLineReader lines(file);
         auto reader = reader_for(lines, file);
-        if (!reader) return tl::unexpected(reader.error());
+        if (!reader) return std::unexpected(reader.error());
         readers.push_back(std::move(*reader));
     }
     std::uint64_t octets = 0;
     for (const Place& place : last_) {
         FileLineReader line(files_[place.file], place.offset);
         const auto more = line.next();
-        if (!more) return tl::unexpected(more.error());
+        if (!more) return std::unexpected(more.error());
         auto read = readers[place.file].read(line.text());
         if (!read || read->lease.address != place.address)
             return fail(files_[place.file].path() + " was changed while it was read");

@@ -208,7 +208,7 @@ std::string list_of(const std::map<std::int64_t, std::size_t>& places) {
 
 Result<KeaHosts> KeaHosts::open(std::unique_ptr<Session> session) {
     KeaHosts kea(std::move(session));
-    if (auto set = only_read_kea(*kea.session_); !set) return tl::unexpected(set.error());
+    if (auto set = only_read_kea(*kea.session_); !set) return std::unexpected(set.error());
     struct Source {
         const char* table;
         std::span<const TableColumn> columns;
@@ -225,7 +225,7 @@ Result<KeaHosts> KeaHosts::open(std::unique_ptr<Session> session) {
         {"dhcp6_options", kOptions, " FROM dhcp6_options t WHERE t.host_id IN ("}};
     for (const auto& [table, columns, rest] : sources) {
         const auto types = kea_columns(*kea.session_, table);
-        if (!types) return tl::unexpected(types.error());
+        if (!types) return std::unexpected(types.error());
         if (types->empty()) {
             return fail("Kea's reservations cannot be read: there is no table " +
                         std::string(table) +
@@ -244,7 +244,7 @@ Result<std::vector<SourceHost>> KeaHosts::next_page() {
         const auto rows =
             kea_rows(*session_, selects_["hosts"] + std::to_string(after_) +
                                     " ORDER BY t.host_id LIMIT " + std::to_string(kPage));
-        if (!rows) return tl::unexpected(rows.error());
+        if (!rows) return std::unexpected(rows.error());
         if (rows->empty()) break;
         Places v4, v6;
         for (const Row& row : *rows) {
@@ -262,7 +262,7 @@ Result<std::vector<SourceHost>> KeaHosts::next_page() {
         auto added = add_options(hosts, v4, Family::V4)
                          .and_then([&] { return add_options(hosts, v6, Family::V6); })
                          .and_then([&] { return add_prefixes(hosts, v6); });
-        if (!added) return tl::unexpected(added.error());
+        if (!added) return std::unexpected(added.error());
     }
     return hosts;
 }
@@ -272,7 +272,7 @@ Result<void> KeaHosts::add_prefixes(std::vector<SourceHost>& hosts, const Places
     if (places.empty()) return {};
     const auto rows = kea_rows(
         *session_, selects_["ipv6_reservations"] + list_of(places) + ") ORDER BY t.reservation_id");
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     std::map<std::int64_t, int> counts;
     for (const Row& row : *rows) {
         const std::int64_t id = number_of(row[kPrefixHost]);
@@ -301,7 +301,7 @@ Result<void> KeaHosts::add_options(std::vector<SourceHost>& hosts, const Places&
     const bool v4 = family == Family::V4;
     const auto rows = kea_rows(*session_, selects_[v4 ? "dhcp4_options" : "dhcp6_options"] +
                                               list_of(places) + ") ORDER BY t.option_id");
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     const auto column4 = std::ranges::find(kHostColumns, "option_data") - kHostColumns.begin();
     const std::size_t column = v4 ? static_cast<std::size_t>(column4) : column6("option_data");
     for (const Row& row : *rows) {

@@ -31,7 +31,7 @@ Result<void> only_read_kea(Session& session) {
                                ? "SET search_path TO DEFAULT; SET enable_seqscan TO on;"
                                  "SET default_transaction_read_only TO on"
                                : "SET SESSION TRANSACTION READ ONLY";
-    if (auto set = kea_rows(session, settings); !set) return tl::unexpected(set.error());
+    if (auto set = kea_rows(session, settings); !set) return std::unexpected(set.error());
     return {};
 }
 
@@ -49,7 +49,7 @@ Result<ColumnTypes> kea_columns(Session& session, const std::string& table) {
         kea_rows(session, "SELECT column_name" + as_text + ", data_type" + as_text +
                               " FROM information_schema.columns WHERE table_schema = " + schema +
                               " AND table_name = '" + table + "'");
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     ColumnTypes types;
     for (const Row& row : *found) types[text_of(row.at(0))] = text_of(row.at(1));
     return types;
@@ -76,7 +76,7 @@ std::string text_of(const Cell& cell) {
 
 Result<void> begin_kea_snapshot(Session& session) {
     const auto run = [&](const char* sql) {
-        return kea_rows(session, sql).map([](const auto&) {});
+        return kea_rows(session, sql).transform([](const auto&) {});
     };
     if (auto set = only_read_kea(session); !set) return set;
     if (session.dialect() == Dialect::Postgres) return run("BEGIN ISOLATION LEVEL REPEATABLE READ");
@@ -88,7 +88,7 @@ Result<void> begin_kea_snapshot(Session& session) {
 Result<std::vector<KeaRecord>> kea_records(Session& session, const std::string& table,
                                            const std::string& clauses) {
     const auto types = kea_columns(session, table);
-    if (!types) return tl::unexpected(types.error());
+    if (!types) return std::unexpected(types.error());
     std::vector<std::string> names;
     std::string select;
     for (const auto& [name, type] : *types) {
@@ -105,7 +105,7 @@ Result<std::vector<KeaRecord>> kea_records(Session& session, const std::string& 
             "--from-name, or run kea-admin db-upgrade");
     }
     const auto rows = kea_rows(session, select + " FROM " + table + " t " + clauses);
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     std::vector<KeaRecord> records;
     records.reserve(rows->size());
     for (const Row& row : *rows) {

@@ -38,7 +38,7 @@ class DumpedRows {
             }
             if (!page_.rows.empty()) cursor_.after = page_.rows.back().address;
             auto page = store_.list(filter_, cursor_);
-            if (!page) return tl::unexpected(page.error());
+            if (!page) return std::unexpected(page.error());
             page_ = std::move(*page);
             started_ = true;
         } while (page_.rows.empty());
@@ -95,7 +95,7 @@ Result<std::size_t> write_leases(LeaseStore& store, KeaFamily family, std::ostre
         all.emplace_back(store, LeaseKind::Pd);
     }
     for (DumpedRows& rows : all)
-        if (auto stepped = rows.step(); !stepped) return tl::unexpected(stepped.error());
+        if (auto stepped = rows.step(); !stepped) return std::unexpected(stepped.error());
     file << kea_csv_header(family) << '\n';
     for (std::size_t written = 0;; progress.at(0, ++written)) {
         DumpedRows* next = nullptr;
@@ -106,7 +106,7 @@ Result<std::size_t> write_leases(LeaseStore& store, KeaFamily family, std::ostre
         if (next == nullptr) return written;
         too_long.look_at(*next->row());
         file << kea_csv_line(*next->row()) << '\n';
-        if (auto stepped = next->step(); !stepped) return tl::unexpected(stepped.error());
+        if (auto stepped = next->step(); !stepped) return std::unexpected(stepped.error());
     }
 }
 
@@ -133,7 +133,7 @@ Result<std::size_t> replace_file(const AdminOptions& options, KeaFamily family,
     const std::string part = path + ".part";
     std::error_code failed;
     std::filesystem::remove(part, failed);  // of a dump that was interrupted
-    if (auto made = make_private_file(part); !made) return tl::unexpected(made.error());
+    if (auto made = make_private_file(part); !made) return std::unexpected(made.error());
     auto written = write_file(options, family, part, out, error);
     if (written) {
         std::filesystem::rename(part, path, failed);

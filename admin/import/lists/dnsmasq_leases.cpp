@@ -50,9 +50,9 @@ Result<std::uint8_t> read_dnsmasq_client4(const DnsmasqWords& words, Lease& leas
         hardware.remove_prefix(dash + 1);
     }
     const auto hwaddr = dnsmasq_octets(hardware, "a hardware address", 20);
-    if (!hwaddr) return tl::unexpected(hwaddr.error());
+    if (!hwaddr) return std::unexpected(hwaddr.error());
     const auto id = dnsmasq_octets(words[4], "a client identifier", 255);
-    if (!id) return tl::unexpected(id.error());
+    if (!id) return std::unexpected(id.error());
     lease.hwaddr = *hwaddr;
     lease.client_id = *id;
     return type;
@@ -61,9 +61,9 @@ Result<std::uint8_t> read_dnsmasq_client4(const DnsmasqWords& words, Lease& leas
 Result<std::uint8_t> read_dnsmasq_client6(const DnsmasqWords& words, Lease& lease) {
     // A negative IAID stands for the same 32 bits.
     const auto iaid = dnsmasq_number<std::int64_t>(words[1], "an IAID");
-    if (!iaid) return tl::unexpected(iaid.error());
+    if (!iaid) return std::unexpected(iaid.error());
     const auto duid = dnsmasq_octets(words[4], "a DUID", kDuidSizeMax);
-    if (!duid) return tl::unexpected(duid.error());
+    if (!duid) return std::unexpected(duid.error());
     lease.kind = LeaseKind::Na;
     lease.iaid = static_cast<std::uint32_t>(*iaid);
     lease.client_id = *duid;
@@ -74,14 +74,14 @@ Result<void> read_dnsmasq_lease(const DnsmasqWords& words, std::size_t line, Lea
     if (words.size() != 5)
         return fail("expected five words: end, hardware address or IAID, address, name, client");
     const auto end = dnsmasq_number<std::uint32_t>(words[0], "the lease's end in seconds");
-    if (!end) return tl::unexpected(end.error());
+    if (!end) return std::unexpected(end.error());
     const auto address = Ip::from_text(words[2].substr(0, 64));
-    if (!address) return tl::unexpected(address.error());
+    if (!address) return std::unexpected(address.error());
     Lease lease;
     lease.address = *address;
     const auto type =
         (address->is_v4() ? read_dnsmasq_client4 : read_dnsmasq_client6)(words, lease);
-    if (!type) return tl::unexpected(type.error());
+    if (!type) return std::unexpected(type.error());
     lease.expires_at = (*end <= kTimeLeftMax ? list.written() : DatabaseTime{}) + seconds(*end);
     if (*end == 0) lease.expires_at = DatabaseTime::never();
     if (words[3] != "*")
@@ -106,9 +106,10 @@ void read_dnsmasq_leases(std::string_view text, LeaseList& list) {
         if (words[0] == "vendorclass" || words[0] == "agent-info") continue;
         Result<void> read;
         if (words[0] == "duid" && words.size() == 2) {
-            read = dnsmasq_octets(words[1], "a DUID", kDuidSizeMax).map([&](const Bytes& duid) {
-                list.set_server_duid(duid);
-            });
+            read =
+                dnsmasq_octets(words[1], "a DUID", kDuidSizeMax).transform([&](const Bytes& duid) {
+                    list.set_server_duid(duid);
+                });
         } else if (words.size() == 5 && words[1].starts_with('T')) {
             ++temporary;
         } else {

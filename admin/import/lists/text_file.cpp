@@ -29,7 +29,7 @@ Result<std::string> from_utf16(std::string text, const std::string& path) {
     return converted;
 }
 
-tl::unexpected<Error> too_large_a_list(const std::string& path) {
+std::unexpected<Error> too_large_a_list(const std::string& path) {
     return fail(path + " is larger than the limit of " + std::to_string(kTextFileMax >> 20) +
                 " MiB: export and import a few subnets at a time");
 }
@@ -56,7 +56,7 @@ Result<TextFile> read_text_file(const std::string& path) {
     if (file.text.starts_with("\xef\xbb\xbf")) file.text.erase(0, 3);
     if (file.text.starts_with("\xff\xfe") || file.text.starts_with("\xfe\xff")) {
         auto converted = from_utf16(std::move(file.text), path);
-        if (!converted) return tl::unexpected(converted.error());
+        if (!converted) return std::unexpected(converted.error());
         file.text = std::move(*converted);
     }
     return file;

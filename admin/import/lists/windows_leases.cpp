@@ -44,7 +44,7 @@ Result<Bytes> windows_octets(std::string_view text, const std::string& column, s
 
 Result<void> read_windows_client(const WindowsRecord& record, Lease& lease) {
     if (lease.kind == LeaseKind::V4) {
-        return windows_octets(record["clientid"], "ClientId", 254).map([&](const Bytes& id) {
+        return windows_octets(record["clientid"], "ClientId", 254).transform([&](const Bytes& id) {
             name_windows_client(id, lease);
         });
     }
@@ -52,7 +52,7 @@ Result<void> read_windows_client(const WindowsRecord& record, Lease& lease) {
     if (std::from_chars(iaid.data(), iaid.data() + iaid.size(), lease.iaid).ec != std::errc())
         return fail("expected a number as Iaid, got '" + std::string(iaid.substr(0, 40)) + "'");
     return windows_octets(record["clientduid"], "ClientDuid", kDuidSizeMax)
-        .map([&](const Bytes& duid) { lease.client_id = duid; });
+        .transform([&](const Bytes& duid) { lease.client_id = duid; });
 }
 
 /// A client with a hardware address gets the key of that address. A frontend recognises it by that
@@ -234,7 +234,7 @@ Result<void> read_windows_leases(std::string_view text, std::optional<Duration> 
                                  LeaseList& list) {
     WindowsLeases leases(list, utc_offset);
     return read_windows_records(text, [&](const WindowsRecord& record) { leases.take(record); })
-        .map([&] { leases.finish(); });
+        .transform([&] { leases.finish(); });
 }
 
 }  // namespace leasehold

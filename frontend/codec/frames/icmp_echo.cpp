@@ -94,9 +94,9 @@ Bytes ip_packet(const Ip& source, const Ip& destination, ByteView payload) {
 Result<IcmpEcho> decode_icmp_echo(ByteView packet) {
     static constexpr std::size_t kUnreachableHeader = 8;
     const auto outer = read_ip(packet);
-    if (!outer) return tl::unexpected(outer.error());
+    if (!outer) return std::unexpected(outer.error());
     auto message = read_message(outer->payload);
-    if (!message) return tl::unexpected(message.error());
+    if (!message) return std::unexpected(message.error());
     if (internet_checksum(outer->payload) != 0) return fail("the ICMP checksum is wrong");
     IcmpEcho echo;
     echo.kind = static_cast<IcmpEcho::Kind>(message->type);
@@ -109,9 +109,9 @@ Result<IcmpEcho> decode_icmp_echo(ByteView packet) {
             break;
         case IcmpEcho::Kind::Unreachable: {
             const auto quoted = read_ip(outer->payload.subspan(kUnreachableHeader));
-            if (!quoted) return tl::unexpected(quoted.error());
+            if (!quoted) return std::unexpected(quoted.error());
             message = read_message(quoted->payload);
-            if (!message) return tl::unexpected(message.error());
+            if (!message) return std::unexpected(message.error());
             if (message->type != static_cast<std::uint8_t>(IcmpEcho::Kind::Request)) {
                 return fail("what could not be delivered is no echo request");
             }

@@ -100,7 +100,7 @@ Result<UdpPacket> decode_ip_udp(ByteView packet, UdpChecksum checksum) {
     if (is_no_host(read.source)) return fail("sent from " + read.source.text() + ", no host's");
     const ByteView udp = packet.subspan(header, length - header);
     if (const auto rest = read_udp(addresses, udp, checksum, read); !rest) {
-        return tl::unexpected(rest.error());
+        return std::unexpected(rest.error());
     }
     return read;
 }

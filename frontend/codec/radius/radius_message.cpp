@@ -173,9 +173,9 @@ Bytes encode_radius_request(const RadiusMessage& request, std::uint8_t identifie
     return wire;
 }
 
-tl::expected<RadiusMessage, RadiusFault> read_radius_answer(ByteView answer, ByteView request,
-                                                            std::string_view secret,
-                                                            bool requires_message_authenticator) {
+std::expected<RadiusMessage, RadiusFault> read_radius_answer(ByteView answer, ByteView request,
+                                                             std::string_view secret,
+                                                             bool requires_message_authenticator) {
     Reader in(answer);
     const auto code = static_cast<RadiusCode>(in.u8());
     in.skip(1);
@@ -183,20 +183,20 @@ tl::expected<RadiusMessage, RadiusFault> read_radius_answer(ByteView answer, Byt
     const ByteView authenticator = in.bytes(Md5().size());
     if (size < kRadiusHeaderSize || size > std::min(answer.size(), kRadiusMessageSizeMax) ||
         !is_answer_to(static_cast<RadiusCode>(request.front()), code)) {
-        return tl::unexpected(RadiusFault::Malformed);
+        return std::unexpected(RadiusFault::Malformed);
     }
     // RFC 2865 §3: what follows the length is padding.
     auto attributes = decode_attributes(in.bytes(size - kRadiusHeaderSize));
-    if (!attributes) return tl::unexpected(RadiusFault::Malformed);
+    if (!attributes) return std::unexpected(RadiusFault::Malformed);
     Bytes signed_text = to_bytes(answer.first(size));
     overwrite_at(signed_text, kAuthenticatorAt, request.subspan(kAuthenticatorAt, Md5().size()));
     if (!is_digest(authenticator, md5_of(signed_text, as_bytes(secret)))) {
-        return tl::unexpected(RadiusFault::Forged);
+        return std::unexpected(RadiusFault::Forged);
     }
     if (code != RadiusCode::AccountingResponse) {
         const auto fault = fault_of_signature(*attributes, std::move(signed_text), secret);
         if (fault && (fault != RadiusFault::Unsigned || requires_message_authenticator)) {
-            return tl::unexpected(*fault);
+            return std::unexpected(*fault);
         }
     }
     return RadiusMessage{code, std::move(*attributes)};

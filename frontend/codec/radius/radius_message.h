@@ -82,8 +82,8 @@ enum class RadiusFault : std::uint8_t {
 };
 /// `request` is what was sent under the answer's identifier. An Accounting-Response needs no
 /// Message-Authenticator: servers send none, and it has no content that the frontend uses.
-tl::expected<RadiusMessage, RadiusFault> read_radius_answer(ByteView answer, ByteView request,
-                                                            std::string_view secret,
-                                                            bool requires_message_authenticator);
+std::expected<RadiusMessage, RadiusFault> read_radius_answer(ByteView answer, ByteView request,
+                                                             std::string_view secret,
+                                                             bool requires_message_authenticator);
 
 }  // namespace leasehold

@@ -50,7 +50,7 @@ Result<Bytes> secret_in_file(const std::string& path, const ReadFile& read_file)
         return fail("expected the name of a file: to give the secret itself, use 'secret'");
     }
     const auto line = read_secret(path, [&](const std::string&) { return text; });
-    if (!line) return tl::unexpected(line.error());
+    if (!line) return std::unexpected(line.error());
     const bool may_be_wrapped = line->text.size() == 64 || line->text.size() == 76;
     auto secret = decode_secret(may_be_wrapped ? text->substr(text->find(line->text)) : line->text);
     if (!secret) secret = decode_secret(line->text);

@@ -8,7 +8,7 @@ namespace leasehold {
 Result<Secret> read_secret(const std::string& path, const ReadFile& read_file) {
     constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
     const auto text = read_file(path);
-    if (!text) return tl::unexpected(text.error());
+    if (!text) return std::unexpected(text.error());
     if (const auto why = unreadable(*text); !why.empty()) {
         return fail(path + ": " + std::string(why));
     }

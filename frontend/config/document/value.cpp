@@ -113,8 +113,8 @@ Result<IpRange> pool_range(const std::string& typed) {
     const std::string from = typed.substr(0, dash), to = typed.substr(dash + 1);
     const auto first = typed_ip(without_blanks(from), trimmed(from));
     const auto last = typed_ip(without_blanks(to), trimmed(to));
-    if (!first) return tl::unexpected(first.error());
-    if (!last) return tl::unexpected(last.error());
+    if (!first) return std::unexpected(first.error());
+    if (!last) return std::unexpected(last.error());
     if (first->is_v4() != last->is_v4() || *last < *first) {
         return fail("expected the first address of the range to be the lower one");
     }

@@ -106,7 +106,7 @@ class ChangeCheck {
         if (errors.size() > kProblemsShownMax) {
             all.message += "; and " + counted(errors.size() - kProblemsShownMax, "more error");
         }
-        return tl::unexpected(std::move(all));
+        return std::unexpected(std::move(all));
     }
 
     ChangeFindings findings() const {
@@ -191,7 +191,7 @@ ObjectResult<ChangeFindings> check_change(const ConfigTree& file, const ConfigOb
                 family, untagged, [&] { return objects_for(before, {{family, ""}}); }, "");
         }
     }
-    return valid.map([&] { return checker.findings(); });
+    return valid.transform([&] { return checker.findings(); });
 }
 
 }  // namespace leasehold

@@ -94,7 +94,7 @@ ObjectResult<ConfigTree> overlay(ConfigTree tree, const ConfigObjects& objects,
         });
         replace_pieces(all, std::move(pieces));
         if (auto done = put_together(dhcp, family, std::move(all)); !done) {
-            return tl::unexpected(done.error());
+            return std::unexpected(done.error());
         }
     }
     return tree;
@@ -154,7 +154,7 @@ ObjectResult<ConfigTree> merge(ConfigTree file, const ConfigObjects& objects) {
 }
 
 Result<ConfigTree> with_changes(ConfigTree tree, const ConfigObjects& changes) {
-    return overlay(std::move(tree), changes, ObjectSource::Command).map_error(plain_error);
+    return overlay(std::move(tree), changes, ObjectSource::Command).transform_error(plain_error);
 }
 
 }  // namespace leasehold

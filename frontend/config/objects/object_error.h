@@ -20,10 +20,10 @@ struct ObjectError {
 inline Error plain_error(const ObjectError& error) { return error; }
 
 template <class T>
-using ObjectResult = tl::expected<T, ObjectError>;
+using ObjectResult = std::expected<T, ObjectError>;
 
-inline tl::unexpected<ObjectError> bad_object(const std::string& name, const std::string& why) {
-    return tl::unexpected(ObjectError{name + ": " + why, {name}});
+inline std::unexpected<ObjectError> bad_object(const std::string& name, const std::string& why) {
+    return std::unexpected(ObjectError{name + ": " + why, {name}});
 }
 
 }  // namespace leasehold

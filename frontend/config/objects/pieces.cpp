@@ -121,7 +121,7 @@ class Disassembly {
     std::vector<Piece> pieces_;
 };
 
-tl::unexpected<ObjectError> bad_piece(const Piece& piece, const std::string& why) {
+std::unexpected<ObjectError> bad_piece(const Piece& piece, const std::string& why) {
     return bad_object(piece.key.text(), why);
 }
 

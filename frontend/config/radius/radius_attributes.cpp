@@ -65,7 +65,7 @@ Result<Bytes> attribute_value_in(const Section& entry, std::string_view key,
         if (!value) return fail("expected hexadecimal digits");
     }
     return value.and_then([&](const Bytes& bytes) {
-        return check_radius_value(definition, bytes).map([&] { return bytes; });
+        return check_radius_value(definition, bytes).transform([&] { return bytes; });
     });
 }
 

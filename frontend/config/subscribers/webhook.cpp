@@ -153,7 +153,7 @@ Result<HttpUrl> parse_http_url(std::string_view text) {
     }
     text.remove_prefix(url.authority.size());
     url.target = (text.starts_with('/') ? "" : "/") + std::string(text);
-    return read_url_authority(url.authority, url).map([&] { return url; });
+    return read_url_authority(url.authority, url).transform([&] { return url; });
 }
 
 std::string read_trust_anchor(const Section& entry, const ReadFile& read_file) {

@@ -21,10 +21,10 @@ Result<AccountRecords> read_account_records(AccountStore* store, const std::set<
     if (store == nullptr) return records;
 
     const auto credentials = store->valid_credentials(digests);
-    if (!credentials) return tl::unexpected(credentials.error());
+    if (!credentials) return std::unexpected(credentials.error());
     for (const Credential& credential : *credentials) names.push_back(credential.user);
     const auto accounts = store->accounts_named(names);
-    if (!accounts) return tl::unexpected(accounts.error());
+    if (!accounts) return std::unexpected(accounts.error());
 
     for (const Account& account : *accounts) records[account.name].account = account;
     for (const Credential& credential : *credentials) {

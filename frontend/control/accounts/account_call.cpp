@@ -129,7 +129,7 @@ CommandAnswer AccountCall::update(const Account& account, const AccountChange& c
                                   std::string success) {
     if (wrong()) return *wrong();
     const auto made = store().update(account, change);
-    if (!made) return changed(tl::unexpected(made.error()), {}, "");
+    if (!made) return changed(std::unexpected(made.error()), {}, "");
     return changed({}, {.changed = {*made}}, std::move(success));
 }
 

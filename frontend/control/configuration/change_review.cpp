@@ -43,7 +43,7 @@ Result<std::set<std::uint32_t>> subnet_ids_of_leases(const Stores& stores, Famil
         Cursor cursor;
         for (bool more = true; more;) {
             const auto page = stores.leases->list(filter, cursor);
-            if (!page) return tl::unexpected(page.error());
+            if (!page) return std::unexpected(page.error());
             for (const Lease& row : page->rows) ids.insert(row.subnet_id);
             more = !page->last && !page->rows.empty();
             if (more) cursor.after = page->rows.back().address;
@@ -56,14 +56,14 @@ Result<void> count_hosts_left(const StoreAccess& access, Family family,
                               std::map<std::uint32_t, LeftBehind>& deleted) {
     for (HostTable* table : access.topic.host_tables()) {
         const auto ids = table->subnet_ids(family);
-        if (!ids) return tl::unexpected(ids.error());
+        if (!ids) return std::unexpected(ids.error());
         std::size_t searches = 0;
         for (auto& [id, left] : deleted) {
             if (!ids->contains(id)) continue;
             HostSearch search{id};
             search.limit = ++searches > kCountedSubnetsMax ? 1 : kCountedHostsMax;
             const auto hosts = table->find(family, search);
-            if (!hosts) return tl::unexpected(hosts.error());
+            if (!hosts) return std::unexpected(hosts.error());
             left.reservations += hosts->size();
         }
     }

@@ -104,9 +104,9 @@ class SentComparison {
 
     Result<SentChanges> run() {
         add_changed_objects();
-        if (auto deleted = add_deleted_objects(); !deleted) return tl::unexpected(deleted.error());
+        if (auto deleted = add_deleted_objects(); !deleted) return std::unexpected(deleted.error());
         for (const auto& [family, tag] : tags_) complete_classes(family, tag);
-        return edited_file().map([&](std::optional<ConfigTree> file) {
+        return edited_file().transform([&](std::optional<ConfigTree> file) {
             return SentChanges{std::move(file), std::move(changes_)};
         });
     }

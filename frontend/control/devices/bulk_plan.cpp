@@ -157,11 +157,11 @@ Result<void> BulkPlan::merge(Entry& entry, const Json& sent) const {
             return works;
     }
     auto whole = with_stored_secrets(std::move(host), entry.before);
-    if (!whole) return tl::unexpected(whole.error());
+    if (!whole) return std::unexpected(whole.error());
     entry.after = std::move(*whole);
     if (!entry.changes()) return {};
     auto wanted = wanted_host(entry.after, context_.served, context_.config.family);
-    if (!wanted) return tl::unexpected(wanted.error());
+    if (!wanted) return std::unexpected(wanted.error());
     entry.wanted = std::move(*wanted);
     if (may_reserve_all(context_, entry.wanted.host)) return {};
     return fail("you may reserve only addresses and prefixes that belong to your subnets alone");

@@ -173,7 +173,7 @@ Json device_json(const Device& row) {
 Result<Json> devices_json(DeviceStore& store, const std::vector<Device>& rows) {
     std::set<Ip> addresses;
     for (const Device& row : rows) addresses.insert(address_in_key(row.key).value_or(Ip()));
-    return store.leases_at(addresses).map([&](const std::vector<Lease>& leases) {
+    return store.leases_at(addresses).transform([&](const std::vector<Lease>& leases) {
         std::map<Bytes, DatabaseTime> ends;
         std::set<Bytes> released;
         for (const Lease& lease : leases) {
@@ -223,7 +223,7 @@ Result<Json> device_page(const CommandContext& context, const DeviceFilter& filt
     DeviceStore& store = *context.store().stores.devices;
     ++paging.limit;
     auto rows = visible_devices(context, filter, paging);
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     const bool has_more = rows->size() == paging.limit, has_begun = !paging.from.key.empty();
     if (has_more) rows->pop_back();
     if (paging.backwards) std::ranges::reverse(*rows);

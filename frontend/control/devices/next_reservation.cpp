@@ -61,7 +61,7 @@ Result<AddressWish> wish_in(const CommandContext& context) {
 Result<std::vector<Ip>> free_addresses(const StoreAccess& access, const AddressWish& wish) {
     const Subnet& subnet = *wish.subnet;
     const auto addresses = SubnetAddresses::read(access, *wish.config, subnet);
-    if (!addresses) return tl::unexpected(addresses.error());
+    if (!addresses) return std::unexpected(addresses.error());
     const auto fits = [&](const AddressUse& use) {
         return use.is_reservable &&
                !(subnet.reservation_modes.out_of_pool && use.state == AddressUse::State::Free) &&
@@ -72,7 +72,7 @@ Result<std::vector<Ip>> free_addresses(const StoreAccess& access, const AddressW
     for (IpRange rest : wish.ranges) {
         while (found.size() < kFreeCandidates && searched < kAddressesSearchedMax) {
             const auto uses = addresses->uses(rest, kAddressesAtOnce);
-            if (!uses) return tl::unexpected(uses.error());
+            if (!uses) return std::unexpected(uses.error());
             searched += uses->size();
             for (const AddressUse& use : *uses) {
                 if (found.size() < kFreeCandidates && fits(use)) found.push_back(use.address);

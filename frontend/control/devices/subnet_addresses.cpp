@@ -43,7 +43,7 @@ Result<SubnetAddresses> SubnetAddresses::read(const StoreAccess& access, const C
         auto done = for_each_stored_host(*table, config.family, subnet.id, take);
         if (done && subnet.reservation_modes.global)
             done = for_each_stored_host(*table, config.family, kGlobalReservations, take);
-        if (!done) return tl::unexpected(done.error());
+        if (!done) return std::unexpected(done.error());
     }
     return read;
 }
@@ -108,7 +108,7 @@ Result<std::vector<AddressUse>> SubnetAddresses::uses(const IpRange& range,
     Question question;
     for (std::uint64_t i = 0; i < std::min<std::uint64_t>(range.size(), limit); ++i)
         question.candidates.push_back(range.first.plus(i));
-    return leases_.look_up({&question, 1}).map([&](const std::vector<Facts>& facts) {
+    return leases_.look_up({&question, 1}).transform([&](const std::vector<Facts>& facts) {
         std::vector<AddressUse> all;
         all.reserve(question.candidates.size());
         for (const Ip& address : question.candidates) all.push_back(use_of(address, facts.front()));

@@ -120,7 +120,7 @@ const Config* config_of_address(const Ip& address, const Configs& configs) {
 Result<std::vector<Ip>> addresses_named(const std::string& name, const CommandContext& context) {
     LeaseStore& leases = context.store().leases;
     auto records = context.store().stores.dns->records_named({&name, 1});
-    if (!records) return tl::unexpected(records.error());
+    if (!records) return std::unexpected(records.error());
     std::ranges::stable_sort(*records, {}, [](auto& one) { return !is_published(one.forward); });
     std::vector<Ip> addresses;
     const auto add = [&](const Ip& address) {
@@ -134,7 +134,7 @@ Result<std::vector<Ip>> addresses_named(const std::string& name, const CommandCo
         LeaseWalk walk{kinds_of(family)};
         walk.filter.key = LeaseKey{LeaseKey::By::Hostname, to_bytes(as_bytes(name))};
         const auto read = for_each_lease(leases, walk, [&](auto& row) { return add(row.address); });
-        if (!read) return tl::unexpected(read.error());
+        if (!read) return std::unexpected(read.error());
     }
     return addresses;
 }

@@ -110,7 +110,7 @@ Result<ListedEdit> read_listed(const Json& entry, const Configs& asked) {
     }
     const Json& arguments = entry.contains("arguments") ? entry["arguments"] : kNone;
     const auto config = config_for(*row, entry, arguments, asked);
-    if (!config) return tl::unexpected(config.error());
+    if (!config) return std::unexpected(config.error());
     if (row->variant != nullptr) row = row->variant(row->name, arguments, **config);
     if (row == nullptr) {
         return fail(
@@ -130,7 +130,7 @@ Result<ListedEdit> read_listed(const Json& entry, const Configs& asked) {
         }
     }
     ListedEdit listed{row, &arguments, *config};
-    return check_entry_keys(entry, asked, listed).map([&] { return listed; });
+    return check_entry_keys(entry, asked, listed).transform([&] { return listed; });
 }
 
 CommandAnswer failed_at(const Json& commands, std::size_t place, const std::string& why) {

@@ -28,9 +28,9 @@ Result<Json> take_maps(Json& body, const std::string& key) {
 /// A network's subnets may bring reservations, so that the answer of network4-get can be added.
 Result<void> add_member(const Edit& edit, Json& subnet, const std::string& network) {
     const auto hosts = take_maps(subnet, "reservations");
-    if (!hosts) return tl::unexpected(hosts.error());
+    if (!hosts) return std::unexpected(hosts.error());
     if (const auto added = add_subnet(edit, subnet, network); !added) {
-        return tl::unexpected(added.error());
+        return std::unexpected(added.error());
     }
     std::set<ObjectKey> seen;
     for (const Json& host : *hosts) {
@@ -125,7 +125,7 @@ struct NetworkMember {
 };
 
 Result<NetworkMember> membership_in(const Edit& edit) {
-    if (const auto valid = check_arguments(edit); !valid) return tl::unexpected(valid.error());
+    if (const auto valid = check_arguments(edit); !valid) return std::unexpected(valid.error());
     Arguments arguments(edit.arguments);
     const ObjectKey network{edit.family(), ObjectKind::Network, arguments.text("name")};
     const ObjectKey subnet = subnet_key(edit.family(), arguments.number("id"));

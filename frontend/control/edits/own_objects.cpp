@@ -16,7 +16,7 @@ std::vector<ObjectKey> classes_in(const ConfigObjects& of_file, Family family) {
     return keys;
 }
 
-tl::unexpected<Error> stays_in_file(const ObjectKey& key) {
+std::unexpected<Error> stays_in_file(const ObjectKey& key) {
     return fail(key.text() +
                 " is in this frontend's file, and the database cannot delete it: move it to the "
                 "database with `leasehold-admin config import`, or remove it from each frontend's "

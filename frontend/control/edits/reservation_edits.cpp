@@ -26,7 +26,7 @@ Result<SentHost> sent_host(const Edit& edit, bool needs_subnet_id) {
     if (id != kGlobalReservations && edit.own().find(subnet_key(edit.family(), id)) == nullptr) {
         return fail(no_subnet(id, edit.family()));
     }
-    if (const auto fits = check_host_size(sent); !fits) return tl::unexpected(fits.error());
+    if (const auto fits = check_host_size(sent); !fits) return std::unexpected(fits.error());
     Json body = as_body(sent);
     body.erase("subnet-id");
     ObjectKey key = reservation_key(edit.family(), id, tree_of(body));

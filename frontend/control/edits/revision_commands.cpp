@@ -36,7 +36,9 @@ std::size_t page_limit(Arguments& arguments, std::uint32_t otherwise) {
 /// knows what this one has replaced.
 Result<bool> has_predecessor(ConfigStore& store, std::uint64_t number) {
     if (number == 1) return true;
-    return store.revisions(number - 1, 1).map([](const auto& found) { return !found.empty(); });
+    return store.revisions(number - 1, 1).transform([](const auto& found) {
+        return !found.empty();
+    });
 }
 
 /// `listed` has the entries of config-log, newest first.
@@ -44,10 +46,10 @@ Result<void> add_summaries(ConfigStore& store, Json& listed) {
     for (Json& entry : listed) {
         const auto number = entry["revision"].get<std::uint64_t>();
         const auto is_known = &entry == &listed.back() ? has_predecessor(store, number) : true;
-        if (!is_known) return tl::unexpected(is_known.error());
+        if (!is_known) return std::unexpected(is_known.error());
         if (!*is_known) break;
         const auto summary = store.summary_of(number);
-        if (!summary) return tl::unexpected(summary.error());
+        if (!summary) return std::unexpected(summary.error());
         entry["summary"] = summary_json(*summary);
     }
     return {};

@@ -97,8 +97,9 @@ CommandAnswer change_memory(const CommandContext& context, const ChangeRequest& 
     ControlledFrontend& frontend = context.frontend();
     const bool checks_first = request.dry_run || review.protects_leases();
     auto done = with_changes(tree, draft.changes()).and_then([&](ConfigTree changed) {
-        return checks_first ? frontend.check(std::move(changed)).map([](const std::string&) {})
-                            : frontend.use(std::move(changed));
+        return checks_first
+                   ? frontend.check(std::move(changed)).transform([](const std::string&) {})
+                   : frontend.use(std::move(changed));
     });
     if (done) {
         const auto accepted = review.check(address_changes({}, base, draft.objects()));

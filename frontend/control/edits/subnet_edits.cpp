@@ -92,7 +92,7 @@ Result<void> check_removal(const Json& delta, Scope scope) {
             if (!item.is_object()) return fail(key + ": expected " + expected(*keyword));
             if (key == "pools" || key == "pd-pools") {
                 const auto label = key == "pools" ? pool_label(item) : pd_pool_label(item);
-                if (!label) return tl::unexpected(label.error());
+                if (!label) return std::unexpected(label.error());
             }
             if (key == "pd-pools" && !item.contains("delegated-len")) {
                 return fail("pd-pools: a pool of prefixes needs 'delegated-len'");
@@ -117,14 +117,16 @@ Result<void> apply_delta(const Edit& edit, SubnetUpdate update, OpenBody& body, 
     }
     sent.erase("subnet");
     return check_removal(sent, edit.family() == Family::V4 ? Scope::Subnet4 : Scope::Subnet6)
-        .map([&] { body.remove(sent, own_option_names(edit)); });
+        .transform([&] { body.remove(sent, own_option_names(edit)); });
 }
 
 /// Turns the present body into the new one.
 Result<void> update_body(const Edit& edit, SubnetUpdate update, Json& body, Json sent) {
     if (update != SubnetUpdate::Replace) {
         OpenBody open(std::exchange(body, Json()));
-        return apply_delta(edit, update, open, std::move(sent)).map([&] { body = open.whole(); });
+        return apply_delta(edit, update, open, std::move(sent)).transform([&] {
+            body = open.whole();
+        });
     }
     if (body.contains(kNetworkOfSubnet)) sent[kNetworkOfSubnet] = body[kNetworkOfSubnet];
     body = std::move(sent);
@@ -244,7 +246,7 @@ Result<std::uint32_t> id_of_subnet(const Json& subnet) {
 
 Result<ObjectKey> add_subnet(const Edit& edit, Json& subnet, const std::string& network) {
     const auto sent_id = id_of_subnet(subnet);
-    if (!sent_id) return tl::unexpected(sent_id.error());
+    if (!sent_id) return std::unexpected(sent_id.error());
     const OwnObjects own = edit.own();
     const auto same_prefix = own.labelled(edit.family(), ObjectKind::Subnet, prefix_label(subnet));
     if (!network.empty()) subnet[kNetworkOfSubnet] = network;
@@ -269,7 +271,7 @@ Result<ObjectKey> add_subnet(const Edit& edit, Json& subnet, const std::string& 
         return fail("subnet with the prefix of '" + prefix_text(subnet) + "' already exists");
     }
     subnet["id"] = id;
-    return own.put(key, subnet).map([&] { return key; });
+    return own.put(key, subnet).transform([&] { return key; });
 }
 
 Json subnet_summary(const Json& subnet) {

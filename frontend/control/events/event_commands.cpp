@@ -64,25 +64,25 @@ CommandAnswer events_status(const CommandContext& context) {
 }
 
 /// The backlogs that the arguments `name` and `frontend` select, or the answer if there is none.
-tl::expected<std::vector<Subscription>, CommandAnswer> chosen_backlogs(
+std::expected<std::vector<Subscription>, CommandAnswer> chosen_backlogs(
     const CommandContext& context) {
     Arguments arguments(context.arguments);
     const std::string name = arguments.text("name"), frontend = arguments.text("frontend", "");
-    if (arguments.wrong()) return tl::unexpected(*arguments.wrong());
+    if (arguments.wrong()) return std::unexpected(*arguments.wrong());
     EventStore* const store = context.store().stores.events;
     auto rows = store->subscriptions();
-    if (!rows) return tl::unexpected(failed(rows.error().message));
+    if (!rows) return std::unexpected(failed(rows.error().message));
     std::erase_if(*rows, [&](const Subscription& row) {
         return context.asked.configs.of(row.id.family) == nullptr ||
                configured_name_of(row.id) != name ||
                (!frontend.empty() && frontend_of(row.id) != frontend);
     });
     if (!rows->empty()) return std::move(*rows);
-    return tl::unexpected(CommandAnswer{CommandResult::Empty,
-                                        "No subscriber '" + name + "' has a backlog" +
-                                            (frontend.empty() ? "" : " on '" + frontend + "'") +
-                                            ": events-status lists the subscribers.",
-                                        nullptr});
+    return std::unexpected(CommandAnswer{CommandResult::Empty,
+                                         "No subscriber '" + name + "' has a backlog" +
+                                             (frontend.empty() ? "" : " on '" + frontend + "'") +
+                                             ": events-status lists the subscribers.",
+                                         nullptr});
 }
 
 Json backlog_json(const SubscriberId& id) {
@@ -160,7 +160,7 @@ class DiscardList final : public LongList {
 
     Result<void> begin(EventStore& store, Subscription row) {
         const auto backlog = store.backlog(row.id);
-        if (!backlog) return tl::unexpected(backlog.error());
+        if (!backlog) return std::unexpected(backlog.error());
         progress_ = {backlog->now, backlog->now - row.named_at >= kUnnamedAfter};
         if (!progress_->is_abandoned) return {};
         // The frontends stop writing for it now, and remove it when none can be writing any more.
@@ -174,7 +174,7 @@ class DiscardList final : public LongList {
         const Subscription& row = rows_[next_];
         if (!progress_) return begin(store, row);
         const auto count = store.drop(row.id, progress_->begun + Duration{1}, kAnyNumber);
-        if (!count) return tl::unexpected(count.error());
+        if (!count) return std::unexpected(count.error());
         progress_->discarded += *count;
         total_ += *count;
         if (*count > 0) return {};

@@ -21,7 +21,7 @@ Result<RemoteTarget> global_target(const RemoteCommand& command) {
 }
 
 Result<RemoteTarget> option_target(const RemoteCommand& command, const Json& entry) {
-    return option_name_in(entry, command.family).map([&](const std::string& name) {
+    return option_name_in(entry, command.family).transform([&](const std::string& name) {
         const Json parts = code_and_space(name);
         return RemoteTarget{
             per_tag_key(command.family, command.kind.kind, name, command.tags.at(0)),
@@ -41,7 +41,7 @@ Result<RemoteTarget> subnet_target(const RemoteCommand& command, const Json& ent
     if (const auto prefix = network_of(text); !prefix) {
         return fail("subnet: " + prefix.error().message);
     }
-    return stored_subnet(command, prefix_label(entry)).map([&](const auto& key) {
+    return stored_subnet(command, prefix_label(entry)).transform([&](const auto& key) {
         // No subnet has the id 0.
         return RemoteTarget{key.value_or(subnet_key(command.family, 0)),
                             command.noun() + " " + text};
@@ -94,11 +94,11 @@ Result<RemoteTarget> remote_target(const RemoteCommand& command) {
     const ObjectKind kind = command.kind.kind;
     if (kind == ObjectKind::Global) return global_target(command);
     const auto entry = only_map(command.arguments, command.list());
-    if (!entry) return tl::unexpected(entry.error());
+    if (!entry) return std::unexpected(entry.error());
     if (is_per_tag(kind)) return option_target(command, *entry);
     if (kind == ObjectKind::Subnet) return subnet_target(command, *entry);
     return (kind == ObjectKind::Server ? server_name_in(*entry) : object_name_in(*entry))
-        .map([&](const std::string& name) {
+        .transform([&](const std::string& name) {
             return RemoteTarget{{command.family, kind, name}, command.noun() + " '" + name + "'"};
         });
 }

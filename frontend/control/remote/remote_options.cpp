@@ -24,8 +24,8 @@ Result<OptionPlace> pool_place(const RemoteCommand& command, const std::string& 
     // Kea's manual has both spellings.
     if (pool && pool->contains("length")) pool->emplace("prefix-len", (*pool)["length"]);
     const auto label = pool.and_then([&](const Json& entry) { return label_in(pools, entry); });
-    if (!label) return tl::unexpected(label.error());
-    return stored_subnet(command, *label).map([&](const std::optional<ObjectKey>& key) {
+    if (!label) return std::unexpected(label.error());
+    return stored_subnet(command, *label).transform([&](const std::optional<ObjectKey>& key) {
         return OptionPlace{key, *label, pools};
     });
 }
@@ -35,7 +35,7 @@ Result<OptionPlace> place_of_option(const RemoteCommand& command) {
     if (command.selector == RemoteSelector::PdPool) return pool_place(command, "pd-pools");
     const bool in_subnet = command.selector == RemoteSelector::Subnet;
     const auto entry = only_map(command.arguments, in_subnet ? "subnets" : "shared-networks");
-    if (!entry) return tl::unexpected(entry.error());
+    if (!entry) return std::unexpected(entry.error());
     Arguments fields(*entry);
     const ObjectKey key = in_subnet
                               ? subnet_key(command.family, fields.number("id"))
@@ -85,7 +85,7 @@ Result<ChangedOption> change_option(const RemoteCommand& command, const Json& op
                                     ChangeOptions change) {
     if (command.selector == RemoteSelector::Name) return change_global(command, option, change);
     const auto place = place_of_option(command);
-    if (!place) return tl::unexpected(place.error());
+    if (!place) return std::unexpected(place.error());
     Workspace& workspace = command.workspace;
     const ObjectPtr object = place->key ? workspace.find(*place->key) : nullptr;
     if (object == nullptr) return ChangedOption{"", 0, place->text};

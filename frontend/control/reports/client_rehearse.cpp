@@ -50,7 +50,7 @@ Result<std::vector<Reservation>> ask_host_tables(const std::vector<HostTable*>& 
     for (HostTable* table : tables) {
         for (const HostSearch& search : searches) {
             const auto found = table->find(config.family, search);
-            if (!found) return tl::unexpected(found.error());
+            if (!found) return std::unexpected(found.error());
             for (const HostRows& rows : *found) {
                 auto host = whole_host(rows, config.option_schema);
                 if (host && std::ranges::count(question.subnet_ids, host->subnet_id) > 0) {
@@ -76,7 +76,9 @@ CommandAnswer client_rehearse(const CommandContext& context) {
     }
     const StoreAccess& store = context.store();
     const auto leases = [&](const Question& question) {
-        return store.leases.look_up({&question, 1}).map([](const auto& all) { return all[0]; });
+        return store.leases.look_up({&question, 1}).transform([](const auto& all) {
+            return all[0];
+        });
     };
     const auto hosts = [&](const HostQuestion& question) {
         return ask_host_tables(store.topic.host_tables(), *config, question);

@@ -183,7 +183,7 @@ void DeviceFinder::scan_leases(LeaseScan scan) {
 }
 
 Result<Json> DeviceFinder::result() const {
-    if (error_) return tl::unexpected(*error_);
+    if (error_) return std::unexpected(*error_);
     Json leases = Json::array();
     for (const auto& [address, lease] : leases_) leases.push_back(lease_summary(lease));
     return Json{{"leases", std::move(leases)},

@@ -162,7 +162,7 @@ Result<const RelationshipStatus*> find_relationship(const ClusterStatus& cluster
                                                     const std::string& server_name) {
     std::vector<const HaRelationship*> configs;
     for (const RelationshipStatus& each : cluster.relationships) configs.push_back(&each.config);
-    return which_is_meant(configs, server_name).map([&cluster](std::size_t place) {
+    return which_is_meant(configs, server_name).transform([&cluster](std::size_t place) {
         return &cluster.relationships[place];
     });
 }

@@ -107,7 +107,7 @@ Result<void> add_user_info(const SignOnSettings& settings, const HttpUrl& url,
     }
     const auto info =
         ask_provider(http, {url, {{"Authorization", "Bearer " + access_token}}}, "UserInfo");
-    if (!info) return tl::unexpected(info.error());
+    if (!info) return std::unexpected(info.error());
     if (claim_text(*info, "sub") != claim_text(claims, "sub")) {
         return fail("the provider's UserInfo is about another user than its ID token");
     }
@@ -151,7 +151,7 @@ Result<ProviderFacts> discover_provider(const SignOnSettings& settings, const Pr
             .and_then([&](const HttpUrl& url) {
                 return ask_provider(http, {url}, "the metadata of 'issuer'");
             });
-    if (!metadata) return tl::unexpected(metadata.error());
+    if (!metadata) return std::unexpected(metadata.error());
     if (const std::string named = claim_text(*metadata, "issuer"); named != settings.issuer) {
         return fail("the provider calls itself '" + escaped_line(named, kProviderTextMax) +
                         "', but 'issuer' is '" + settings.issuer + "': they must be equal",
@@ -167,7 +167,7 @@ Result<ProviderFacts> discover_provider(const SignOnSettings& settings, const Pr
         endpoints.emplace_back("userinfo_endpoint", &facts.user_info_url.emplace());
     for (const auto& [key, place] : endpoints) {
         const auto url = provider_endpoint(*metadata, key, settings);
-        if (!url) return tl::unexpected(url.error());
+        if (!url) return std::unexpected(url.error());
         *place = *url;
     }
     facts.scopes = settings.scopes.empty() ? usual_scopes(*metadata) : settings.scopes;
@@ -214,20 +214,20 @@ Result<std::string> code_of_redirect(const SignOnSettings& settings, const Provi
 Result<SignedOnUser> redeem_code(const SignOnSettings& settings, const ProviderFacts& provider,
                                  const CodeGrant& grant, const ProviderHttp& http, WallTime now) {
     const auto tokens = ask_provider(http, token_request(settings, provider, grant), "an ID token");
-    if (!tokens) return tl::unexpected(tokens.error());
+    if (!tokens) return std::unexpected(tokens.error());
     const std::string id_token = claim_text(*tokens, "id_token");
     if (id_token.empty()) return fail("the provider has sent no ID token: allow the scope openid");
     auto claims =
         ask_provider(http, {provider.keys_url}, "its keys").and_then([&](const Json& keys) {
             return verified_claims(id_token, keys);
         });
-    if (!claims) return tl::unexpected(claims.error());
+    if (!claims) return std::unexpected(claims.error());
     if (const auto checked = check_id_claims(*claims, settings, grant.secrets.nonce, now); !checked)
-        return tl::unexpected(checked.error());
+        return std::unexpected(checked.error());
     if (provider.user_info_url && needs_user_info(*claims, settings)) {
         const auto completed = complete_claims(settings, *provider.user_info_url,
                                                claim_text(*tokens, "access_token"), http, *claims);
-        if (!completed) return tl::unexpected(completed.error());
+        if (!completed) return std::unexpected(completed.error());
     }
     return user_of_claims(*claims, settings);
 }

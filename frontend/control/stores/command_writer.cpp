@@ -23,14 +23,14 @@ Result<bool> overlaps_other_lease(LeaseStore& leases, const Claim& claim, Databa
     Question around;
     for (const Prefix& outer : prefixes_around(space)) around.candidates.push_back(outer.address);
     const auto facts = leases.look_up({&around, 1});
-    if (!facts) return tl::unexpected(facts.error());
+    if (!facts) return std::unexpected(facts.error());
     if (std::ranges::any_of(facts->front().at_candidates, blocks)) return true;
 
     LeaseFilter inside{LeaseKind::Na, std::nullopt, IpRange{space.first(), space.last()}};
     inside.with_prefixes = true;
     for (Cursor cursor{space.first()};;) {
         const auto page = leases.list(inside, cursor);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         if (std::ranges::any_of(page->rows, blocks)) return true;
         if (page->last) return false;
         cursor.after = page->rows.back().address;
@@ -51,7 +51,9 @@ Result<std::vector<Outcome>> CommandWriter::commit(std::vector<Writes> batch) co
 }
 
 Result<Outcome> CommandWriter::commit_one(Writes writes) const {
-    return commit({std::move(writes)}).map([](const auto& outcomes) { return outcomes.front(); });
+    return commit({std::move(writes)}).transform([](const auto& outcomes) {
+        return outcomes.front();
+    });
 }
 
 Result<Outcome> CommandWriter::put(Writes writes, const Facts& facts) const {
@@ -72,7 +74,7 @@ Result<Outcome> CommandWriter::shrink(Writes writes, const Lease& larger, Databa
         return Outcome{Outcome::Kind::Refused, {}, storable.error().message};
     }
     const auto overlaps = overlaps_other_lease(leases_, writes.claims.front(), now);
-    if (!overlaps) return tl::unexpected(overlaps.error());
+    if (!overlaps) return std::unexpected(overlaps.error());
     if (*overlaps) return Outcome{Outcome::Kind::Conflict, {}, {}};
 
     auto outcome = commit_one({{hold_until_end(larger, now)}, {}});

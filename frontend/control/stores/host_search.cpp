@@ -84,7 +84,7 @@ Result<std::vector<Json>> find_hosts(const HostCommand& command, const HostSearc
     complete_hosts(hosts, command.config);
     for (HostTable* table : target.database ? command.tables : std::vector<HostTable*>()) {
         const auto stored = table->find(command.config.family, search);
-        if (!stored) return tl::unexpected(stored.error());
+        if (!stored) return std::unexpected(stored.error());
         add_stored_hosts(command.config, *stored, hosts);
     }
     std::erase_if(hosts, [&](const Json& host) {

@@ -42,24 +42,24 @@ enum class WriteMode : std::uint8_t { Add, Replace, AddOrReplace };
 
 /// The writes that store the lease. They also release the client's other rows, and the address's
 /// previous row. Fails with a conflict if the mode or a running lease forbids that.
-tl::expected<Writes, CommandAnswer> plan(const WantedLease& wanted, const Facts& facts,
-                                         WriteMode mode) {
+std::expected<Writes, CommandAnswer> plan(const WantedLease& wanted, const Facts& facts,
+                                          WriteMode mode) {
     const Lease& lease = wanted.lease;
     const Lease* existing = facts.at(lease.address);
     if (mode == WriteMode::Add && existing != nullptr && is_taken(*existing, facts)) {
-        return tl::unexpected(conflict((lease.kind == LeaseKind::V4 ? "IPv4" : "IPv6") +
-                                       std::string(" lease already exists.")));
+        return std::unexpected(conflict((lease.kind == LeaseKind::V4 ? "IPv4" : "IPv6") +
+                                        std::string(" lease already exists.")));
     }
     if (mode == WriteMode::Replace && (existing == nullptr || !is_lease(*existing))) {
-        return tl::unexpected(conflict("there is no lease of " + text_of(lease) +
-                                       " to update: add it, or set 'force-create'"));
+        return std::unexpected(conflict("there is no lease of " + text_of(lease) +
+                                        " to update: add it, or set 'force-create'"));
     }
     Writes writes;
     if (existing != nullptr) writes.changes.push_back(release_now(*existing));
     for (const Lease& row : facts.mine) {
         if (row.address == lease.address) continue;
         if (is_taken(row, facts) && row.expires_at > facts.now) {
-            return tl::unexpected(
+            return std::unexpected(
                 conflict("the client already has " + text_of(row) +
                          " in this subnet or shared network: delete that lease first"));
         }
@@ -101,12 +101,12 @@ Result<void> mark_ended(const CommandWriter& writer, const WantedLease& wanted) 
     Question question;
     question.candidates.push_back(wanted.lease.address);
     const auto facts = writer.leases().look_up({&question, 1});
-    if (!facts) return tl::unexpected(facts.error());
+    if (!facts) return std::unexpected(facts.error());
     const Lease* row = facts->front().at(wanted.lease.address);
     if (row == nullptr || row->owner != wanted.lease.owner || row->valid_lifetime != 0) return {};
     const Writes mark{{{row->address, row->write_id, *wanted.ended_as, /*keep_owner=*/true, 0}},
                       {}};
-    return writer.commit({mark}).map([](const auto&) {});
+    return writer.commit({mark}).transform([](const auto&) {});
 }
 
 /// Puts the passwords of the row that the lease replaces where its user-context has "*****".
@@ -116,7 +116,7 @@ Result<void> keep_secrets(Lease& lease, const Lease* replaced) {
         return Json{{"user-context", stored_json(one.user_context)}};
     };
     return with_stored_secrets(context_of(lease), replaced ? context_of(*replaced) : Json())
-        .map([&](const Json& whole) { lease.user_context = to_text(whole["user-context"]); });
+        .transform([&](const Json& whole) { lease.user_context = to_text(whole["user-context"]); });
 }
 
 /// As wanted_lease(), whose errors would tell a limited caller about other subnets.
@@ -207,7 +207,7 @@ Result<std::size_t> remove(const CommandWriter& writer, std::vector<Lease> rows)
         batch.reserve(rows.size());
         for (const Lease& row : rows) batch.push_back({{release_now(row)}, {}});
         const auto outcomes = writer.commit(std::move(batch));
-        if (!outcomes) return tl::unexpected(outcomes.error());
+        if (!outcomes) return std::unexpected(outcomes.error());
         Question left;
         for (std::size_t i = 0; i < rows.size(); ++i) {
             const Outcome& outcome = (*outcomes)[i];
@@ -221,7 +221,7 @@ Result<std::size_t> remove(const CommandWriter& writer, std::vector<Lease> rows)
         removed += rows.size() - left.candidates.size();
         if (left.candidates.empty()) break;
         const auto facts = writer.leases().look_up({&left, 1});
-        if (!facts) return tl::unexpected(facts.error());
+        if (!facts) return std::unexpected(facts.error());
         std::vector<Lease> again = facts->front().at_candidates;
         std::erase_if(again, [&](const Lease& row) {
             const auto before = std::ranges::find(rows, row.address, &Lease::address);
@@ -257,7 +257,7 @@ Result<void> keep_identifier(const CommandContext& context, WantedLease& wanted)
     Question question;
     question.candidates.push_back(wanted.lease.address);
     const auto facts = context.store().leases.look_up({&question, 1});
-    if (!facts) return tl::unexpected(facts.error());
+    if (!facts) return std::unexpected(facts.error());
     const Lease* row = facts->front().at(wanted.lease.address);
     if (row == nullptr || row->hwaddr != wanted.lease.hwaddr) return {};
     wanted.lease.client_id = row->client_id;
@@ -286,7 +286,7 @@ CommandAnswer update(const CommandContext& context) {
 Result<std::optional<Lease>> held_row_at(LeaseStore& leases, const Ip& address) {
     Question question;
     question.candidates.push_back(address);
-    return leases.look_up({&question, 1}).map([&](const std::vector<Facts>& facts) {
+    return leases.look_up({&question, 1}).transform([&](const std::vector<Facts>& facts) {
         const Lease* row = facts.front().at(address);
         const bool found = row != nullptr && is_held_after_move(*row, facts.front().now);
         return found ? std::optional(*row) : std::nullopt;
@@ -337,7 +337,7 @@ CommandAnswer wipe(const CommandContext& context) {
     const auto flush = [&] {
         const auto removed = remove({context, "wipe"}, std::exchange(rows, {}));
         if (removed) count += *removed;
-        if (!removed) done = tl::unexpected(removed.error());
+        if (!removed) done = std::unexpected(removed.error());
         return removed.has_value();
     };
     const auto read = for_each_lease(context.store().leases, walk, [&](const Lease& lease) {

@@ -208,7 +208,7 @@ CommandAnswer write_lease_file(const CommandContext& context) {
             lines += kea_csv_line(lease) + ',' + std::to_string(lease.pool_id) + '\n';
             return ++count < kPageMax;
         });
-        if (!walked) return tl::unexpected(walked.error());
+        if (!walked) return std::unexpected(walked.error());
         return lines;
     };
     const std::string header(kea_csv_header(family == Family::V4 ? KeaFamily::V4 : KeaFamily::V6));
@@ -280,7 +280,7 @@ Result<void> for_each_lease(LeaseStore& leases, const LeaseWalk& walk,
     // Read full pages even for a small limit, because many rows may not be leases.
     for (Cursor cursor{walk.from.after, kPageMax};;) {
         const auto page = leases.list(filter, cursor);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         for (const Lease& row : page->rows) {
             if (is_lease(row) && !next(row)) return {};
         }

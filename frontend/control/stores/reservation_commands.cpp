@@ -104,7 +104,7 @@ struct HostWalk {
         if (page.empty()) source = std::max(source, 1U);
         while (page.empty() && target.database && source <= tables.size()) {
             const auto stored = tables[source - 1]->page(family, search, from);
-            if (!stored) return tl::unexpected(stored.error());
+            if (!stored) return std::unexpected(stored.error());
             add_stored_hosts(*served.of(family), stored->hosts, page);
             from = stored->next;
             if (page.empty()) ++source;
@@ -237,13 +237,13 @@ Result<std::string> find_duplicate(const HostCommand& command, const WantedHost&
     const Family family = command.config.family;
     if (!replaces) {
         const auto own = command.table->find(family, {host.subnet_id, host.identifier});
-        if (!own) return tl::unexpected(own.error());
+        if (!own) return std::unexpected(own.error());
         if (!own->empty()) return duplicate_host(host.identifier.text());
     }
     if (wanted.is_shared) return "";
     for (const Ip& address : addresses_of(host)) {
         const auto others = command.table->find(family, {host.subnet_id, std::nullopt, address});
-        if (!others) return tl::unexpected(others.error());
+        if (!others) return std::unexpected(others.error());
         for (const HostRows& rows : *others) {
             const Json other = host_to_json(rows, family);
             const std::string type(name_of(host.identifier.type));
@@ -336,7 +336,7 @@ Result<WantedHost> updated_host(const HostCommand& command, const Json& reservat
     auto host = wanted_host(reservation, command.served, family);
     if (!host || !has_hidden_secrets(reservation)) return host;
     const auto stored = visible_rows(command, {host->host.subnet_id, host->host.identifier});
-    if (!stored) return tl::unexpected(stored.error());
+    if (!stored) return std::unexpected(stored.error());
     return with_stored_secrets(reservation,
                                stored->empty() ? Json() : host_to_json(stored->front(), family))
         .and_then([&](const Json& whole) { return wanted_host(whole, command.served, family); });

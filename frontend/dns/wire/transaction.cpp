@@ -6,7 +6,7 @@ namespace leasehold {
 
 Result<DnsTransaction> DnsTransaction::begin(Result<Bytes> request, SharedSigner signer,
                                              WallTime now) {
-    if (!request) return tl::unexpected(request.error());
+    if (!request) return std::unexpected(request.error());
     auto decoded = decode_dns_message(*request);
     if (!decoded) return fail("the request has a malformed record");
     DnsTransaction made;
@@ -14,12 +14,12 @@ Result<DnsTransaction> DnsTransaction::begin(Result<Bytes> request, SharedSigner
     made.signer_ = std::move(signer);
     (made.signer_ ? made.unsigned_ : made.wire_) = std::move(*request);
     if (!made.signer_) return made;
-    return made.sign(now).map([&] { return std::move(made); });
+    return made.sign(now).transform([&] { return std::move(made); });
 }
 
 Result<void> DnsTransaction::sign(WallTime now) {
     TsigSession session(signer_);
-    return session.sign(unsigned_, now).map([&](Bytes wire) {
+    return session.sign(unsigned_, now).transform([&](Bytes wire) {
         wire_ = std::move(wire);
         sessions_.push_back(std::move(session));
     });

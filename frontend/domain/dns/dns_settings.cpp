@@ -1,6 +1,7 @@
 #include "domain/dns/dns_settings.h"
 
 #include <iterator>
+#include <ranges>
 
 namespace leasehold {
 namespace {
@@ -35,11 +36,11 @@ std::string reverse_name(const Ip& address) {
     constexpr std::string_view kDigits = "0123456789abcdef";
     std::string name;
     const ByteView octets = address.bytes();
-    for (auto octet = octets.rbegin(); octet != octets.rend(); ++octet) {
+    for (const std::uint8_t octet : std::views::reverse(octets)) {
         if (address.is_v4()) {
-            name += std::to_string(*octet) + ".";
+            name += std::to_string(octet) + ".";
         } else {
-            name += {kDigits[*octet & 15U], '.', kDigits[*octet >> 4U], '.'};
+            name += {kDigits[octet & 15U], '.', kDigits[octet >> 4U], '.'};
         }
     }
     return name + (address.is_v4() ? "in-addr.arpa" : "ip6.arpa");

@@ -42,7 +42,7 @@ bool concerns(const LeaseQuery& query, const Lease& row, DatabaseTime now) {
 
 }  // namespace
 
-tl::unexpected<Event> discard_stranger(const Ip& requester) {
+std::unexpected<Event> discard_stranger(const Ip& requester) {
     return discard(EventKind::Dropped,
                    requester.text() + " is not among the 'requesters' of libdhcp_lease_query");
 }
@@ -96,19 +96,19 @@ bool may_ask(const LeaseQueryConfig& config, const Ip& requester) {
                                [&](const Prefix& one) { return one.contains(requester); });
 }
 
-tl::expected<LeaseQuery, Event> read_lease_query(ByteView wire, const Arrival& arrival, bool bulk,
-                                                 std::shared_ptr<const Config> config,
-                                                 const ServerIdentifiers& identifiers) {
+std::expected<LeaseQuery, Event> read_lease_query(ByteView wire, const Arrival& arrival, bool bulk,
+                                                  std::shared_ptr<const Config> config,
+                                                  const ServerIdentifiers& identifiers) {
     LeaseQuery query;
     query.config = std::move(config);
     query.bulk = bulk;
     const bool v4 = family_of(query) == Family::V4;
     const auto take = [&](auto packet) { query.packet = std::move(packet); };
-    const Result<void> decoded = v4 ? decode4(wire).map(take) : decode6(wire).map(take);
+    const Result<void> decoded = v4 ? decode4(wire).transform(take) : decode6(wire).transform(take);
     if (!decoded) return discard(EventKind::Malformed, decoded.error().message);
     const auto read =
         v4 ? read_query4(arrival, identifiers, query) : read_query6(arrival, identifiers, query);
-    if (!read) return tl::unexpected(read.error());
+    if (!read) return std::unexpected(read.error());
     return query;
 }
 

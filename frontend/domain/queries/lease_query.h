@@ -58,9 +58,9 @@ bool may_ask(const LeaseQueryConfig& config, const Ip& requester);
 
 /// `bulk`: it came over TCP, from arrival.source. Error: it is discarded. The kind says why:
 /// Dropped, its sender may not ask; NotForUs, it names another server; Malformed.
-tl::expected<LeaseQuery, Event> read_lease_query(ByteView wire, const Arrival& arrival, bool bulk,
-                                                 std::shared_ptr<const Config> config,
-                                                 const ServerIdentifiers& identifiers);
+std::expected<LeaseQuery, Event> read_lease_query(ByteView wire, const Arrival& arrival, bool bulk,
+                                                  std::shared_ptr<const Config> config,
+                                                  const ServerIdentifiers& identifiers);
 
 /// What is to be looked for behind the first search: RFC 5007 §4.1.2.2, who asks for an address
 /// hears of all leases that its client has on the link.

@@ -175,8 +175,8 @@ Packet4 single_answer(const LeaseQuery& query, const FoundLeases& found) {
 
 }  // namespace
 
-tl::expected<void, Event> read_query4(const Arrival& arrival, const ServerIdentifiers& identifiers,
-                                      LeaseQuery& query) {
+std::expected<void, Event> read_query4(const Arrival& arrival, const ServerIdentifiers& identifiers,
+                                       LeaseQuery& query) {
     const Packet4& asked = question4(query);
     const MessageType4 wanted =
         query.bulk ? MessageType4::BulkLeaseQuery : MessageType4::LeaseQuery;

@@ -34,8 +34,8 @@ constexpr TypeRow kTypes[] = {
     {QueryType6::RemoteId, By::RemoteId, option6::kRemoteId, true},
 };
 
-tl::unexpected<Status> refuse(StatusCode6 code, std::string why) {
-    return tl::unexpected(Status{code, std::move(why)});
+std::unexpected<Status> refuse(StatusCode6 code, std::string why) {
+    return std::unexpected(Status{code, std::move(why)});
 }
 
 /// The address, and wherever a delegated prefix with it may begin.
@@ -47,7 +47,7 @@ std::vector<Ip> beginnings_of(const Ip& address) {
     return all;
 }
 
-tl::expected<LeaseSearch, Status> search_for(const LeaseQuery& query, const QueryOption6& asked) {
+std::expected<LeaseSearch, Status> search_for(const LeaseQuery& query, const QueryOption6& asked) {
     const auto* row = std::ranges::find(kTypes, asked.type, &TypeRow::type);
     if (row == std::end(kTypes)) {
         return refuse(StatusCode6::UnknownQueryType, "there is no such type of query here");
@@ -202,8 +202,8 @@ Packet6 reply_of(const LeaseQuery& query, const FoundLeases& found,
 
 }  // namespace
 
-tl::expected<void, Event> read_query6(const Arrival& arrival, const ServerIdentifiers& identifiers,
-                                      LeaseQuery& query) {
+std::expected<void, Event> read_query6(const Arrival& arrival, const ServerIdentifiers& identifiers,
+                                       LeaseQuery& query) {
     const Packet6& asked = question6(query);
     const auto& relays = asked.relays;
     if (asked.type != MessageType6::LeaseQuery) {

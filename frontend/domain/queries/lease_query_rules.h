@@ -6,11 +6,11 @@
 namespace leasehold {
 
 /// Why a query is discarded.
-inline tl::unexpected<Event> discard(EventKind kind, std::string why) {
-    return tl::unexpected(Event{kind, {}, std::move(why)});
+inline std::unexpected<Event> discard(EventKind kind, std::string why) {
+    return std::unexpected(Event{kind, {}, std::move(why)});
 }
 /// Of a requester that is not configured.
-tl::unexpected<Event> discard_stranger(const Ip& requester);
+std::unexpected<Event> discard_stranger(const Ip& requester);
 
 /// Does its client have the lease now? Nobody has what only keeps an offer.
 bool is_held(const Lease& row, DatabaseTime now);
@@ -25,10 +25,10 @@ std::uint32_t seconds_since_heard(const Lease& lease, DatabaseTime now);
 std::uint32_t seconds_left(std::uint32_t lifetime, const Lease& lease, DatabaseTime now);
 
 // The packet of the query is of their family; the rest of it is what they read.
-tl::expected<void, Event> read_query4(const Arrival& arrival, const ServerIdentifiers& identifiers,
-                                      LeaseQuery& query);
-tl::expected<void, Event> read_query6(const Arrival& arrival, const ServerIdentifiers& identifiers,
-                                      LeaseQuery& query);
+std::expected<void, Event> read_query4(const Arrival& arrival, const ServerIdentifiers& identifiers,
+                                       LeaseQuery& query);
+std::expected<void, Event> read_query6(const Arrival& arrival, const ServerIdentifiers& identifiers,
+                                       LeaseQuery& query);
 std::vector<QueryAnswer> answers4(const LeaseQuery& query, const FoundLeases& found);
 std::vector<QueryAnswer> answers6(const LeaseQuery& query, const FoundLeases& found);
 QueryAnswer broken_off4(const LeaseQuery& query, bool first, std::string_view why);

@@ -44,11 +44,11 @@ std::string ClientReport::summary() const {
 Result<ClientReport> rehearse_client(const SampleClient& client, const RehearsalStage& stage) {
     const Config& config = stage.config;
     const auto message = sample_message(client, config.option_schema);
-    if (!message) return tl::unexpected(message.error());
+    if (!message) return std::unexpected(message.error());
     PoolView view = rehearsal_view(config);
     const auto rehearsal =
         rehearse_message(*message, sample_arrival(client, config.family), stage, view);
-    if (!rehearsal) return tl::unexpected(rehearsal.error());
+    if (!rehearsal) return std::unexpected(rehearsal.error());
     ClientReport report;
     if (rehearsal->reply) report.reply = rehearsal->reply->type;
     if (rehearsal->reply && !rehearsal->reply->refuses) {

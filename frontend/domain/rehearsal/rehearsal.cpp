@@ -79,7 +79,7 @@ class Rehearser {
     }
 
     Result<Rehearsal> take() {
-        if (error_) return tl::unexpected(*error_);
+        if (error_) return std::unexpected(*error_);
         return std::move(result_);
     }
 
@@ -97,7 +97,7 @@ class Rehearser {
         while (request && !request->host_question.empty()) {
             hosts_ = or_empty(stage_.hosts(request->host_question));
             const auto settled = settle_hosts(*request, hosts_, identifiers_);
-            if (!settled) return tl::unexpected(settled.error());
+            if (!settled) return std::unexpected(settled.error());
         }
         return request;
     }

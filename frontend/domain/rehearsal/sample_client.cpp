@@ -35,7 +35,7 @@ Result<void> add_sample_option(std::string_view text, const OptionSchema& schema
         code ? message_option(schema, *code) : schema.find("dhcp-agent-options-space", name);
     if (!code && !def) return fail("expected a number, or a name from docs/reference/options.md");
     auto data = sample_value(def, text.substr(equals + 1));
-    if (!data) return tl::unexpected(data.error());
+    if (!data) return std::unexpected(data.error());
     if (data->size() > kOptionDataMax) return fail("expected a value of at most 255 octets");
     using namespace option6;
     const bool is_of_relay6 = schema.family() == Family::V6 &&

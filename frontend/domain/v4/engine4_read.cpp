@@ -192,7 +192,7 @@ bool was_unicast(const Request4& request) {
 
 Result<Request4> begin_request4(Packet4 packet, Arrival arrival, const Config& config) {
     const auto type = type_of(packet, config);
-    if (!type) return tl::unexpected(type.error());
+    if (!type) return std::unexpected(type.error());
     Request4 request;
     request.type = *type;
     request.bootp = is_bootp(packet);
@@ -237,7 +237,7 @@ Result<void> select_subnet(Request4& request, const ServerIdentifiers& identifie
     const Subnet* subnet = request.subnet != nullptr ? request.subnet : request.recalls_from;
     const bool match_client_id = subnet == nullptr || subnet->match_client_id;
     auto client = identity_of(request.packet, match_client_id);
-    if (!client) return tl::unexpected(client.error());
+    if (!client) return std::unexpected(client.error());
     request.client = std::move(*client);
     // Kea's replace-client-id: type 0 (RFC 2132 §9.14), then the value.
     if (config.replaces_client_id && match_client_id) {
@@ -262,11 +262,11 @@ Result<Request4> read_request4(Packet4 packet, Arrival arrival, const Config& co
     request.classes =
         classify(request.packet, request.arrival, config, recalled, request.verdict.get());
     if (auto placed = select_subnet(request, identifiers); !placed)
-        return tl::unexpected(placed.error());
+        return std::unexpected(placed.error());
     request.host_question = first_host_question(request);
     if (!request.host_question.empty()) return begun;
     if (auto settled = settle_hosts(request, {}, identifiers); !settled) {
-        return tl::unexpected(settled.error());
+        return std::unexpected(settled.error());
     }
     return begun;
 }
@@ -282,7 +282,7 @@ Result<Request4> read_for_election(Packet4 packet, Arrival arrival, const Config
     auto request = begin_request4(std::move(packet), std::move(arrival), config);
     const auto placed =
         request.and_then([&](Request4& one) { return select_subnet(one, identifiers); });
-    if (!placed) return tl::unexpected(placed.error());
+    if (!placed) return std::unexpected(placed.error());
     return request;
 }
 

@@ -48,7 +48,7 @@ Result<void> apply_verdict(Request4& request, std::shared_ptr<const Verdict> ver
     }
     auto again = read_request4(request.packet, request.arrival, *request.config, identifiers,
                                request.recalled, request.leased_in, std::move(verdict));
-    if (!again) return tl::unexpected(again.error());
+    if (!again) return std::unexpected(again.error());
     again->recalls_from = request.recalls_from;
     again->pings = std::move(request.pings);
     request = std::move(*again);

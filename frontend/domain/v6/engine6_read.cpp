@@ -175,7 +175,7 @@ Result<Request6> begin_request6(Packet6 packet, Arrival arrival, const Config& c
                     " is none that a client sends");
     }
     auto client = identity_of(packet, arrival);
-    if (!client) return tl::unexpected(client.error());
+    if (!client) return std::unexpected(client.error());
     Request6 request;
     request.config = &config;
     request.client = std::move(*client);
@@ -231,7 +231,7 @@ Result<Request6> read_request6(Packet6 packet, Arrival arrival, const Config& co
     request.host_question = first_host_question(request);
     if (!request.host_question.empty()) return begun;
     if (auto settled = settle_hosts(request, {}, identifiers); !settled) {
-        return tl::unexpected(settled.error());
+        return std::unexpected(settled.error());
     }
     return begun;
 }

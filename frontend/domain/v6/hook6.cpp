@@ -37,7 +37,7 @@ Result<void> apply_verdict(Request6& request, std::shared_ptr<const Verdict> ver
     }
     auto again = read_request6(request.packet, request.arrival, *request.config, identifiers,
                                std::move(verdict));
-    if (!again) return tl::unexpected(again.error());
+    if (!again) return std::unexpected(again.error());
     request = std::move(*again);
     return {};
 }

@@ -1,6 +1,7 @@
 #include "events/kea/exchange_events.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "codec/option_defs6.h"
@@ -55,8 +56,8 @@ std::optional<Bytes> DecodedMessage::relay_option(std::uint16_t code) const {
         }
     }
     if (!v6) return std::nullopt;
-    for (auto relay = v6->relays.rbegin(); relay != v6->relays.rend(); ++relay) {
-        if (const Bytes* data = relay->options.find(code)) return *data;
+    for (const auto& relay : std::views::reverse(v6->relays)) {
+        if (const Bytes* data = relay.options.find(code)) return *data;
     }
     return std::nullopt;
 }

@@ -113,7 +113,7 @@ Result<HookQuestion> radius_question_about(const Request& request, const Subnet&
     }
     for (const ConfiguredAttribute& configured : settings.access.attributes) {
         if (auto added = add_configured(request, configured, attributes); !added) {
-            return tl::unexpected(added.error());
+            return std::unexpected(added.error());
         }
     }
     if (find_attribute(attributes, radius::kNasPort) == nullptr) {

@@ -30,7 +30,7 @@ std::string audit_line(const AuditEntry& entry) {
 Result<std::string> write_audit_batch(const Stores& stores, const std::vector<QueuedEntry>& batch) {
     if (stores.audit == nullptr) return "";
     const auto database_now = stores.reports->now();
-    if (!database_now) return tl::unexpected(database_now.error());
+    if (!database_now) return std::unexpected(database_now.error());
     const MonotonicTime now = monotonic_now();
     std::vector<AuditEntry> entries;
     for (const QueuedEntry& queued : batch) {

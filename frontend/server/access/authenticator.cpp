@@ -135,7 +135,7 @@ Result<ProviderReply> Authenticator::ask_provider(const SignOnSettings& settings
         request.form ? client->post(request.headers, *request.form) : client->get(request.headers);
     const Lock lock(mutex_);
     client_.reset();
-    if (!reply) return tl::unexpected(reply.error());
+    if (!reply) return std::unexpected(reply.error());
     if (reply->status == 0) return fail("it closed the connection without an answer");
     return ProviderReply{reply->status, std::move(reply->body)};
 }

@@ -98,16 +98,16 @@ Result<std::unique_ptr<ClusterService>> ClusterService::make(ClusterSetup setup,
     std::unique_ptr<ClusterService> made(new ClusterService(std::move(setup), log));
     const auto ready = made->setup_.database.type == DatabaseType::Memory ? made->make_duid()
                                                                           : made->open(counters);
-    if (!ready) return tl::unexpected(ready.error());
+    if (!ready) return std::unexpected(ready.error());
     return made;
 }
 
 /// Creates the DUID for a database in memory. It lasts as long as the leases do.
 Result<void> ClusterService::make_duid() {
     const auto registry = make_registry(setup_.database);
-    if (!registry) return tl::unexpected(registry.error());
+    if (!registry) return std::unexpected(registry.error());
     auto duids = (*registry)->server_duids();
-    if (!duids) return tl::unexpected(duids.error());
+    if (!duids) return std::unexpected(duids.error());
     duids_ = std::move(*duids);
     publish_alone(setup_.identifiers);
     return {};
@@ -136,9 +136,9 @@ Result<void> ClusterService::open(Counters& counters) {
     };
     neighbours.health = &health_;
     auto gossip = GossipLoop::open(listen, std::move(neighbours), config_.every_address);
-    if (!gossip) return tl::unexpected(gossip.error());
+    if (!gossip) return std::unexpected(gossip.error());
     auto registry = make_registry(setup_.database);
-    if (!registry) return tl::unexpected(registry.error());
+    if (!registry) return std::unexpected(registry.error());
     gossip_ = std::move(*gossip);
     registration_.emplace(std::move(*registry), own_row(), ReconnectPlan::of(setup_.database),
                           monotonic_now, log_, ReconnectSlot(reconnects_, [this] {
@@ -162,7 +162,7 @@ FrontendRow ClusterService::own_row() {
 /// Fails if a running frontend has this one's name. A row alone may be left over from a crash.
 Result<void> ClusterService::ask_for_name() {
     const auto holder = registration_->holder_of_name();
-    if (!holder) return tl::unexpected(holder.error());
+    if (!holder) return std::unexpected(holder.error());
     return *holder ? ask_holder(**holder) : Result<void>();
 }
 
@@ -184,7 +184,7 @@ Result<void> ClusterService::introduce() {
     if (!registration_) return {};
     if (auto free = ask_for_name(); !free) return free;
     auto news = registration_->beat();
-    if (!news) return tl::unexpected(news.error());
+    if (!news) return std::unexpected(news.error());
     // If two start together, both find the name free, but the second sees the first's row.
     if (news->replaced && news->replaced->instance != asked_instance_) {
         if (auto free = ask_holder(*news->replaced); !free) return free;
@@ -365,7 +365,7 @@ void ClusterService::note(const RelayedMessage& relayed, MonotonicTime arrived) 
 
 namespace {
 
-tl::unexpected<Error> alone() {
+std::unexpected<Error> alone() {
     return fail(
         "a database in memory makes a cluster of one: there is nobody to share clients with");
 }

@@ -428,7 +428,7 @@ Result<std::unique_ptr<GossipLoop>> GossipLoop::open(const Endpoint& listen,
                                                      GossipNeighbours neighbours, bool everywhere) {
     auto loop = std::make_unique<Loop>(std::move(neighbours));
     if (const auto bound = loop->bind(listen, everywhere); !bound)
-        return tl::unexpected(bound.error());
+        return std::unexpected(bound.error());
     return std::unique_ptr<GossipLoop>(new GossipLoop(std::move(loop)));
 }
 
@@ -474,7 +474,7 @@ Result<HaAnswer> GossipLoop::order(Family family, const std::string& server_name
     return loop_->ask<HaAnswer>(
         [loop = loop_.get(), family, server_name, what = std::move(what)]() -> Result<HaAnswer> {
             const auto relationship = loop->relationships(family).find(server_name);
-            if (!relationship) return tl::unexpected(relationship.error());
+            if (!relationship) return std::unexpected(relationship.error());
             return what(**relationship, monotonic_now());
         });
 }

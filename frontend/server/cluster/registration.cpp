@@ -36,7 +36,7 @@ Registration::Registration(std::unique_ptr<FrontendRegistry> registry, FrontendR
 Result<std::optional<FrontendRow>> Registration::holder_of_name() {
     const MonotonicTime asked = now_();
     const auto table = registry_->read();
-    if (!table) return tl::unexpected(table.error());
+    if (!table) return std::unexpected(table.error());
     clock_.learn(table->now, asked, now_());
     for (const FrontendRow& row : table->rows) {
         if (row.name == own_.name && is_held(row, table->now)) return row;
@@ -54,9 +54,9 @@ bool Registration::is_held(const FrontendRow& row, DatabaseTime database_time) c
 Result<ClusterNews> Registration::beat() {
     const MonotonicTime asked = now_();
     const auto table = registry_->beat(own_);
-    if (!table) return tl::unexpected(table.error());
+    if (!table) return std::unexpected(table.error());
     if (table->schema_wanted > kSchemaVersion) {
-        return tl::unexpected(tell_outdated(table->schema_wanted));
+        return std::unexpected(tell_outdated(table->schema_wanted));
     }
     const MonotonicTime answered = now_();
     ClusterNews news;

@@ -178,11 +178,11 @@ Result<std::shared_ptr<ControlServer::Opened>> ControlServer::Loop::open(
         std::shared_ptr<asio::ssl::context> tls;
         if (endpoint.type == Type::Https) {
             auto made = control_tls(endpoint);
-            if (!made) return tl::unexpected(made.error());
+            if (!made) return std::unexpected(made.error());
             tls = std::move(*made);
         }
         auto listener = find_or_open(endpoint, endpoints);
-        if (!listener) return tl::unexpected(listener.error());
+        if (!listener) return std::unexpected(listener.error());
         opened->endpoints.push_back(
             {std::move(*listener), std::make_shared<const SocketContext>(SocketContext{
                                        endpoint, authenticator_, std::move(tls), frontend_,
@@ -204,9 +204,9 @@ Result<std::shared_ptr<ListeningSocket>> ControlServer::Loop::find_or_open(
         if (!stays && overlaps) leaving = listener->socket.get();
     }
     auto socket = ControlSocket::open(config, leaving);
-    if (!socket) return tl::unexpected(socket.error());
+    if (!socket) return std::unexpected(socket.error());
     auto listener = std::make_shared<ListeningSocket>(io_, config, std::move(*socket));
-    return listener->watch().map([&] { return listener; });
+    return listener->watch().transform([&] { return listener; });
 }
 
 void ControlServer::Loop::use(const std::shared_ptr<Opened>& opened) {

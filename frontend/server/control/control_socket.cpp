@@ -109,7 +109,7 @@ Result<std::unique_ptr<ControlSocket>> ControlSocket::open(const ControlSocketCo
     const std::string what = "cannot take commands at " + text_of(config);
     if (unix_socket) {
         if (const auto cleared = clear_path(config.path); !cleared) {
-            return tl::unexpected(cleared.error());
+            return std::unexpected(cleared.error());
         }
     }
     Descriptor socket = new_socket(unix_socket              ? AF_UNIX

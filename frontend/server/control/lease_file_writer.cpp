@@ -136,15 +136,15 @@ class UnfinishedFile {
 Result<std::string> replace_lease_file(const LeaseFile& file, const ProcessSettings& process,
                                        const Environment& environment) {
     const auto found = lease_file_path(file.name, environment);
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     const std::string path = *found, what = "cannot write " + path;
     const auto mode = check_old_file(path, file, process);
-    if (!mode) return tl::unexpected(mode.error());
+    if (!mode) return std::unexpected(mode.error());
     UnfinishedFile next(path);
     if (!next.exists() || !next.append(file.header + "\n")) return system_error(what);
     for (;;) {
         const auto lines = file.next_lines();
-        if (!lines) return tl::unexpected(lines.error());
+        if (!lines) return std::unexpected(lines.error());
         if (lines->empty()) break;
         if (!next.append(*lines)) return system_error(what);
     }

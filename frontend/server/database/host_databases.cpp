@@ -90,11 +90,11 @@ Result<std::vector<std::vector<Reservation>>> HostDatabases::look_up(
     for (Database& database : databases_) {
         ReconnectingStore* const leases = database.leases;
         if (leases != nullptr && !leases->connected()) return fail(leases->why_none());
-        if (auto why = database.watch->away(clock_())) return tl::unexpected(std::move(*why));
+        if (auto why = database.watch->away(clock_())) return std::unexpected(std::move(*why));
         auto found = database.store->look_up(family, questions);
         const bool is_away = !found && found.error().kind == Error::Kind::Away;
         if (is_away && leases != nullptr && !leases->check_session()) return found;
-        if (!found) return tl::unexpected(database.watch->failed(found.error(), clock_()));
+        if (!found) return std::unexpected(database.watch->failed(found.error(), clock_()));
         database.watch->answered();
         check(found->size() == all.size(), "look_up answers every question");
         for (std::size_t i = 0; i < all.size(); ++i) {

@@ -134,7 +134,7 @@ bool Housekeeping::was_set_back() const {
 /// refresh sees changes made meanwhile.
 Result<void> Housekeeping::fill(MonotonicTime now) {
     const auto today = ask_the_time(store_);
-    if (!today) return tl::unexpected(today.error());
+    if (!today) return std::unexpected(today.error());
     const Mark start{*today};
     setbacks_ = 0;
     for (SharedPoolView* each : views_) {
@@ -150,7 +150,7 @@ Result<void> Housekeeping::fill(MonotonicTime now) {
     std::size_t rows = 0;
     for (const Kept& each : kept_) {
         const auto read = fill(each);
-        if (!read) return tl::unexpected(read.error());
+        if (!read) return std::unexpected(read.error());
         rows += *read;
     }
     mark_ = settled_ = start;
@@ -168,7 +168,7 @@ Result<std::size_t> Housekeeping::fill(const Kept& kept) {
     cursor.limit = kFillRows;
     for (bool last = !filter; !last;) {
         const auto page = store_.list(*filter, cursor);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         kept.view->with([&](PoolView& view) {
             for (const Lease& row : page->rows) view.learn(row);
         });
@@ -204,7 +204,7 @@ Result<void> Housekeeping::refresh() {
     const Mark from = unread_.value_or(rereads ? settled_ : Mark{mark_.seen, kShortOverlap});
     const bool reads_all = confirms_leases || are_changes_missed() || (rereads && !unread_);
     const auto read = learn_changes(store_, views_, from, reads_all);
-    if (!read) return tl::unexpected(read.error());
+    if (!read) return std::unexpected(read.error());
     unsettled_rows_ += read->rows;
     unread_ = read->next.place ? std::optional(read->next) : std::nullopt;
     if (unread_) return {};
@@ -232,7 +232,7 @@ Result<void> Housekeeping::rescan() {
         const Kept& kept = kept_[rescanned_];
         if (const auto filter = kept.filter()) {
             const auto page = store_.list(*filter, {rescanned_up_to_, left});
-            if (!page) return tl::unexpected(page.error());
+            if (!page) return std::unexpected(page.error());
             kept.view->with([&](PoolView& view) {
                 for (const Lease& row : page->rows) view.learn(row);
             });
@@ -258,7 +258,7 @@ Result<void> Housekeeping::reclaim() {
     std::size_t total = 0;
     for (int call = 0; call < kReclaimCalls; ++call) {
         const auto touched = store_.reclaim(share, kReclaimRows, hold_seconds);
-        if (!touched) return tl::unexpected(touched.error());
+        if (!touched) return std::unexpected(touched.error());
         total += *touched;
         if (*touched < kReclaimRows) break;
     }
@@ -276,7 +276,7 @@ Result<void> Housekeeping::forget() {
     if (retention_s == 0 || !ours) return {};
     for (int call = 0; call < kForgetCalls; ++call) {
         const auto gone = store_.forget_history(retention_s);
-        if (!gone) return tl::unexpected(gone.error());
+        if (!gone) return std::unexpected(gone.error());
         if (*gone < kForgetMax) return {};
     }
     forget_due_ = {};  // there is more: go on with the next tick
@@ -308,7 +308,7 @@ Result<void> Housekeeping::count() {
     for (int call = 0; call < kCountCalls && more.value_or(false); ++call) {
         more = store_.count_leases(counts_, configs, ours ? Duration{} : kCountPatience);
     }
-    if (!more) return tl::unexpected(more.error());
+    if (!more) return std::unexpected(more.error());
     if (*more) count_due_ = {};
     // The first walk through a large table stays slow, so that it hardly affects DHCP.
     count_is_behind_ = *more && counts_.complete;

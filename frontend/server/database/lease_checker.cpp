@@ -84,7 +84,7 @@ Result<void> LeaseChecker::step(LeaseStore& store) {
     const int pages_max = config_->lease_checks == LeaseChecks::Warn ? kPagesToWarn : kPagesToFix;
     for (int pages = 0; pass_ && pages < pages_max; ++pages) {
         const auto page = store.list(places[pass_->place], {pass_->after, kCheckedRows});
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         // After a reload the page may have leases of subnets that this pass does not know.
         if (configs_.current() != config_) break;
         if (auto checked = check_page(store, page->rows); !checked) return checked;
@@ -134,7 +134,7 @@ bool LeaseChecker::may_delete(const Lease& row, const Subnet* right) const {
 
 Result<void> LeaseChecker::move(LeaseStore& store, std::span<const LeaseMove> moves) {
     if (moves.empty()) return {};
-    return store.move_leases(moves).map([&](std::size_t moved) { pass_->moved += moved; });
+    return store.move_leases(moves).transform([&](std::size_t moved) { pass_->moved += moved; });
 }
 
 Result<void> LeaseChecker::remove(LeaseStore& store, std::span<const Lease* const> rows) {
@@ -145,7 +145,7 @@ Result<void> LeaseChecker::remove(LeaseStore& store, std::span<const Lease* cons
                                         /*keep_owner=*/false, 0});
         }
         const auto outcomes = store.commit(batch);
-        if (!outcomes) return tl::unexpected(outcomes.error());
+        if (!outcomes) return std::unexpected(outcomes.error());
         for (std::size_t i = 0; i < batch.size(); ++i) {
             if ((*outcomes)[i].kind != Outcome::Kind::Applied) continue;
             log_.info(LogTopic::Leases, "DHCPSRV_LEASE_SANITY_FAIL_DISCARD",

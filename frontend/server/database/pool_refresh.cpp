@@ -111,7 +111,7 @@ Result<void> search_pool(LeaseStore& store, const Pool& pool, const IpRange& ran
     search.next = range.first;
     for (bool last = false; !last && !search.over();) {
         const Result<Page<Lease>> page = store.list(rows_in(range), cursor);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         last = page->last || page->rows.empty();
         const IpRange read{cursor.after ? cursor.after->plus(1) : range.first,
                            last ? range.last : page->rows.back().address};
@@ -131,7 +131,7 @@ Result<void> recheck_misfits(LeaseStore& store, const IpRange& range, bool spars
     if (!sparse) std::erase_if(known, [&](const Ip& address) { return range.contains(address); });
     if (known.empty()) return {};
     const Question question = question_about(std::move(known));
-    return store.look_up({&question, 1}).map([&](const std::vector<Facts>& facts) {
+    return store.look_up({&question, 1}).transform([&](const std::vector<Facts>& facts) {
         view.with([&](PoolView& v) { learn(v, question, facts.front()); });
     });
 }
@@ -143,7 +143,7 @@ Result<LearntChanges> learn_changes(LeaseStore& store, std::span<SharedPoolView*
     std::size_t rows = 0;
     for (bool last = false; !last && (reads_all || rows == 0);) {
         const auto changes = store.changed_since(mark);
-        if (!changes) return tl::unexpected(changes.error());
+        if (!changes) return std::unexpected(changes.error());
         last = changes->last;
         mark = changes->next;
         rows += changes->rows.size();
@@ -165,7 +165,7 @@ Result<void> look_at_changes(LeaseStore& store, SharedPoolView& view) {
     const DatabaseTime seen =
         view.with([](PoolView& v) { return v.search_times().changes_seen(); });
     SharedPoolView* const views[] = {&view};
-    return learn_changes(store, views, {seen, kOverlap}).map([](const LearntChanges&) {});
+    return learn_changes(store, views, {seen, kOverlap}).transform([](const LearntChanges&) {});
 }
 
 Result<bool> learn_overlaps(LeaseStore& store, std::span<const Prefix> refused,
@@ -178,7 +178,7 @@ Result<bool> learn_overlaps(LeaseStore& store, std::span<const Prefix> refused,
         }
     }
     const auto answers = store.look_up(questions);
-    if (!answers) return tl::unexpected(answers.error());
+    if (!answers) return std::unexpected(answers.error());
     bool found = false;
     for (std::size_t i = 0; i < refused.size(); ++i) {
         const Prefix& wanted = refused[i];
@@ -195,7 +195,7 @@ Result<bool> learn_overlaps(LeaseStore& store, std::span<const Prefix> refused,
             found = found || around->prefix_length != wanted.length;
         } else if (wanted.length < 128) {
             const auto inside = store.list(rows_in({wanted.first(), wanted.last()}), {});
-            if (!inside) return tl::unexpected(inside.error());
+            if (!inside) return std::unexpected(inside.error());
             view.with([&](PoolView& v) {
                 for (const Lease& row : inside->rows) v.learn(row);
             });

@@ -8,7 +8,9 @@ namespace leasehold {
 Result<DatabaseTime> ask_the_time(LeaseStore& store) {
     Question nobody;
     nobody.client = {ClientId::Kind::HardwareAddress, {0}};
-    return store.look_up({&nobody, 1}).map([](const auto& facts) { return facts.front().now; });
+    return store.look_up({&nobody, 1}).transform([](const auto& facts) {
+        return facts.front().now;
+    });
 }
 
 OpenStore store_opener(MakeStores make, SessionPurpose purpose) {
@@ -16,7 +18,7 @@ OpenStore store_opener(MakeStores make, SessionPurpose purpose) {
         Stores stores = make(purpose);
         const auto answer = ask_the_time(*stores.leases);
         if (answer || answer.error().kind == Error::Kind::Barred) return stores;
-        return tl::unexpected(answer.error());
+        return std::unexpected(answer.error());
     };
 }
 

@@ -43,7 +43,7 @@ Result<void> ReportWriter::write_lines(ReportStore& store) {
     const std::vector<Journal::Entry> entries = log_.journal().unwritten();
     if (entries.empty()) return {};
     const auto today = store.now();
-    if (!today) return tl::unexpected(today.error());
+    if (!today) return std::unexpected(today.error());
     const MonotonicTime now = monotonic_now();
     std::vector<SharedLine> lines;
     lines.reserve(entries.size());
@@ -58,7 +58,7 @@ Result<void> ReportWriter::sample(ReportStore& store, const std::vector<ServedFa
                                   const LeaseCounts& counts, MonotonicTime now) {
     if (now < sample_due_ || !counts.complete) return {};
     const auto today = store.now();
-    if (!today) return tl::unexpected(today.error());
+    if (!today) return std::unexpected(today.error());
     const Duration late{today->us % kPoolSamplePeriod.us};
     std::vector<PoolSample> samples;
     for (const ServedFamily& family : served) {
@@ -87,7 +87,7 @@ Result<void> ReportWriter::sample(ReportStore& store, const std::vector<ServedFa
 Result<void> ReportWriter::forget(ReportStore& store, MonotonicTime now) {
     if (now < forget_due_) return {};
     const auto deleted = store.forget_samples();
-    if (!deleted) return tl::unexpected(deleted.error());
+    if (!deleted) return std::unexpected(deleted.error());
     if (*deleted) return {};  // more may be due at the next tick
     for (const LineTopic topic : kLineTopics) {
         const Duration kept = topic == LineTopic::Event ? kEventsKept : kClientLinesKept;

@@ -97,7 +97,7 @@ Result<void> ReservedCounter::step(LeaseStore& store, const Configs& configs,
         const auto facts = store.look_up({&question, 1});
         if (!facts) {
             version_ = -1;
-            return tl::unexpected(facts.error());
+            return std::unexpected(facts.error());
         }
         for (const Run& run : some) {
             const bool is_leased = is_counted_lease(facts->front().at(run.first), run.pool);

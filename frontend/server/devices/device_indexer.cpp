@@ -31,7 +31,7 @@ Result<bool> DeviceIndexer::read_hosts(std::span<HostTable> tables) {
 void DeviceIndexer::fall_behind() { rounds_needed_ = walked_.empty() ? 1 : 2; }
 
 Result<void> DeviceIndexer::resume() {
-    return store_.progress().map([&](const DeviceProgress& progress) {
+    return store_.progress().transform([&](const DeviceProgress& progress) {
         followed_until_ = progress.now - kTakeOverMax;
         if (progress.complete.contains(family_)) {
             complete_until_ = progress.now;
@@ -46,7 +46,7 @@ Result<void> DeviceIndexer::write_progress() {
         !is_behind() && reserved_.is_complete() && pending_.size() < kDeviceChangesAtOnce;
     const DatabaseTime until = is_complete ? now_ + kProgressLasts : DatabaseTime{};
     if (std::abs((until - complete_until_).us) < kProgressLasts.us / 2) return {};
-    return store_.set_complete_until(family_, until).map([&] { complete_until_ = until; });
+    return store_.set_complete_until(family_, until).transform([&] { complete_until_ = until; });
 }
 
 Result<bool> DeviceIndexer::follow() {
@@ -54,7 +54,7 @@ Result<bool> DeviceIndexer::follow() {
         return store_.news(followed_until_ - kFollowOverlap, device_keys_of(family_),
                            kDeviceChangesAtOnce);
     });
-    if (!news) return tl::unexpected(news.error());
+    if (!news) return std::unexpected(news.error());
     now_ = news->now;
     const bool keeps_up = news->changed_leases.size() < kDeviceChangesAtOnce;
     has_more_sightings_ = news->sightings.size() == kDeviceChangesAtOnce;
@@ -70,10 +70,10 @@ Result<bool> DeviceIndexer::follow() {
     const auto done = refresh(std::move(keys), news->sightings);
     if (!done) {
         pending_.merge(reservations);
-        return tl::unexpected(done.error());
+        return std::unexpected(done.error());
     }
     followed_until_ = now_;
-    return write_progress().map([&] { return keeps_up; });
+    return write_progress().transform([&] { return keeps_up; });
 }
 
 Result<void> DeviceIndexer::refresh(std::set<Bytes> keys,
@@ -88,9 +88,9 @@ Result<void> DeviceIndexer::refresh(std::set<Bytes> keys,
         keys.merge(reserved_.keys_at(address));
     }
     auto leases = store_.leases_at(addresses);
-    if (!leases) return tl::unexpected(leases.error());
+    if (!leases) return std::unexpected(leases.error());
     auto rows = store_.rows_at(std::vector(keys.begin(), keys.end()));
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     return compare({std::move(keys), std::move(*leases), std::move(*rows), sightings})
         .and_then([&](std::size_t) { return store_.delete_sightings(sightings); });
 }
@@ -108,13 +108,13 @@ Result<bool> DeviceIndexer::walk() {
                            IpRange{*first, everything.last()}};
         filter.with_prefixes = family_ == Family::V6;
         auto page = leases_.list(filter, {std::nullopt, kDeviceWalkRows});
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         reading.leases = std::move(page->rows);
         if (!page->last && reading.leases.size() > 1)
             last = std::min(last, device_key(reading.leases.back().address));
     }
     auto rows = store_.rows_in(range, kDeviceWalkRows);
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     reading.rows = std::move(*rows);
     if (reading.rows.size() == kDeviceWalkRows) last = std::min(last, reading.rows.back().key);
     for (const Lease& lease : reading.leases) reading.keys.insert(device_key(lease.address));
@@ -122,13 +122,13 @@ Result<bool> DeviceIndexer::walk() {
     std::erase_if(reading.keys, [&](const Bytes& key) { return key <= range.after || key > last; });
 
     const auto added = compare(reading);
-    if (!added) return tl::unexpected(added.error());
+    if (!added) return std::unexpected(added.error());
     // Imported leases may carry old times, so only the walk finds them.
     if (!is_behind() && *added > kDeviceWalkRows / 10) fall_behind();
     const bool ends_round = last == range.before;
     walked_ = ends_round ? Bytes() : last;
     if (ends_round && is_behind()) --rounds_needed_;
-    return write_progress().map([&] { return ends_round; });
+    return write_progress().transform([&] { return ends_round; });
 }
 
 std::optional<Device> DeviceIndexer::wanted_row(const Bytes& key, DeviceSources from) {
@@ -187,7 +187,7 @@ Result<std::size_t> DeviceIndexer::compare(const Reading& reading) {
         if (old == nullptr) ++added;
         if (old == nullptr || *old != *row) written.push_back(std::move(*row));
     }
-    return store_.write(written, deleted).map([&] { return added; });
+    return store_.write(written, deleted).transform([&] { return added; });
 }
 
 }  // namespace leasehold

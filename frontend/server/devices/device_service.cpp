@@ -87,7 +87,7 @@ void DeviceService::note_outcome(Task& task, const Result<void>& done) {
 void DeviceService::watch_servers(const Configs& configs) {
     auto counts = servers_.update(*stores_.other_servers, configs, sightings_.take_servers());
     servers_due_ = monotonic_now() + kServersPeriod;
-    note_outcome(recording_, counts.map([](const auto&) {}));
+    note_outcome(recording_, counts.transform([](const auto&) {}));
     // No metric is better than a false 0.
     unexpected_.publish(
         counts ? std::make_shared<const OtherServerWatch::Counts>(std::move(*counts)) : nullptr);
@@ -149,7 +149,7 @@ Result<void> DeviceService::keep_duty(const Configs& configs) {
     // Nobody waits for this duty, so it is asked for less often than others.
     if (monotonic_now() < duty_.due() + seconds(1)) return {};
     const auto renewal = duty_.keep(*stores_.duties, monotonic_now());
-    if (!renewal) return tl::unexpected(renewal.error());
+    if (!renewal) return std::unexpected(renewal.error());
     if (renewal->is_unbroken && !work_.empty()) return {};
     work_.clear();
     host_tables_.clear();
@@ -184,13 +184,13 @@ Result<void> DeviceService::index(FamilyWork& work, const Configs& configs) {
         now >= work.walk_due + (is_idle() && !indexer.is_in_round() ? kIdleRoundPause : Duration{});
     if (indexer.has_backlog() || (now >= work.follow_due && (walks || !is_idle()))) {
         const auto keeps_up = indexer.follow();
-        if (!keeps_up) return tl::unexpected(keeps_up.error());
+        if (!keeps_up) return std::unexpected(keeps_up.error());
         if (!*keeps_up) busy_until_ = now + kFollowPeriod;
         work.follow_due = now + kFollowPeriod;
     }
     if (!walks) return {};
     const MonotonicTime begun = monotonic_now();
-    return indexer.walk().map([&](bool ends_round) {
+    return indexer.walk().transform([&](bool ends_round) {
         work.walk_due = now + std::max(ends_round ? kRoundPause : kFollowPeriod,
                                        rest_after(monotonic_now() - begun));
     });

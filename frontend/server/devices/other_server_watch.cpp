@@ -16,8 +16,8 @@ Result<OtherServerWatch::Counts> OtherServerWatch::update(OtherServerStore& stor
         unwritten_.clear();
         return store.read(kOtherServersMax + 1);
     });
-    if (!listed) return tl::unexpected(listed.error());
-    return prune(store, *listed).map([&] { return raise_alerts(configs, *listed); });
+    if (!listed) return std::unexpected(listed.error());
+    return prune(store, *listed).transform([&] { return raise_alerts(configs, *listed); });
 }
 
 Result<void> OtherServerWatch::prune(OtherServerStore& store,
@@ -32,7 +32,7 @@ Result<void> OtherServerWatch::prune(OtherServerStore& store,
     for (const OtherServer& server : listed) {
         if (!is_own_(server)) continue;
         if (const auto done = store.remove(server.family, server.identifier); !done)
-            return tl::unexpected(done.error());
+            return std::unexpected(done.error());
     }
     std::erase_if(listed, is_own_);
     return {};

@@ -64,7 +64,7 @@ Result<bool> ReservedDevices::read_page(std::span<HostTable> tables, std::set<By
     constexpr std::size_t kPageSize = 250;  // a reservation may have 256 KiB
     if (table_ < tables.size()) {
         const auto page = tables[table_].page(family_, {.limit = kPageSize}, page_);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         for (const HostRows& rows : page->hosts)
             add(reserved_device(host_to_json(rows, family_)), being_read_);
         page_ = page->hosts.size() < kPageSize ? 0 : page->next;

@@ -82,7 +82,7 @@ DnsExchange::Outcome DnsExchange::wait() {
 void DnsExchange::send_datagram() {
     const ByteView request = transaction_->request();
     if (send(datagrams_->number(), request.data(), request.size(), 0) < 0 && !must_try_later()) {
-        give_up(dns_socket_error("UDP").value().message);
+        give_up(dns_socket_error("UDP").error().message);
     }
 }
 
@@ -91,7 +91,7 @@ void DnsExchange::read_datagrams() {
     for (unsigned i = 0; i < kDnsReadsMax && datagrams_ && !outcome_; ++i) {
         const ssize_t size = recv(datagrams_->number(), buffer.data(), buffer.size(), 0);
         if (size < 0 && must_try_later()) return;
-        if (size < 0) return give_up(dns_socket_error("UDP").value().message);
+        if (size < 0) return give_up(dns_socket_error("UDP").error().message);
         const ByteView wire(buffer.data(), static_cast<std::size_t>(size));
         // The check works on a copy, because the answer over TCP starts a new chain of signatures.
         DnsAnswer answer = DnsTransaction(*transaction_).check(wire, wall_now());

@@ -19,7 +19,7 @@ constexpr Duration kIcmpWait = milliseconds(100);
 constexpr Duration kIcmpPause = seconds(1);
 
 std::string kea_error() {
-    return system_error("UDP").value().message +
+    return system_error("UDP").error().message +
            ": start kea-dhcp-ddns, or correct server-ip and server-port in dhcp-ddns";
 }
 
@@ -36,7 +36,7 @@ Result<Descriptor> KeaDdnsChannel::open() const {
     if (source.is_unspecified()) source = *Ip::from_text(is_v4 ? "0.0.0.0" : "::");
     const SocketAddress from(source, to_.sender_port), server(to_.server_address, to_.server_port);
     if (bind(made.number(), from.get(), from.size()) != 0) {
-        const std::string cause = system_error("").value().message;
+        const std::string cause = system_error("").error().message;
         return fail("cannot send from " + DnsServer{source, to_.sender_port}.text() + cause +
                     ": correct or remove sender-ip and sender-port in dhcp-ddns");
     }

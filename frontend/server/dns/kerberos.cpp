@@ -155,10 +155,10 @@ class KerberosContext final : public GssContext {
 
 Result<std::shared_ptr<GssContext>> begin_gss_context(const GssPeers& peers, std::string key_name) {
     auto ticket = get_kerberos_ticket(peers);
-    if (!ticket) return tl::unexpected(ticket.error());
+    if (!ticket) return std::unexpected(ticket.error());
     auto context =
         std::make_shared<KerberosContext>(peers, *std::move(ticket), std::move(key_name));
-    if (auto loaded = context->load_ticket(); !loaded) return tl::unexpected(loaded.error());
+    if (auto loaded = context->load_ticket(); !loaded) return std::unexpected(loaded.error());
     return context;
 }
 

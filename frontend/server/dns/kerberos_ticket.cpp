@@ -209,7 +209,7 @@ class KerberosSession {
             if (made.lifetime <= Duration{}) code = KRB5KRB_AP_ERR_TKT_EXPIRED;
         }
         krb5_free_creds(context_, ticket);
-        return checked(code, "get a ticket for " + made.server).map([&] { return made; });
+        return checked(code, "get a ticket for " + made.server).transform([&] { return made; });
     }
 
     krb5_context context_ = nullptr;

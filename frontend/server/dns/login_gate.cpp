@@ -25,7 +25,7 @@ Result<void> LoginGate::pass(const GssServer& server, const std::function<Result
     const MonotonicTime now = monotonic_now();
     const std::string version = keytab_version_of(server.peers);
     if (now < account->refused_until && version == account->keytab_version) {
-        return tl::unexpected(account->refusal);
+        return std::unexpected(account->refusal);
     }
     auto done = log_in();
     if (!done && done.error().kind == Error::Kind::Refused) {

@@ -26,12 +26,12 @@ Result<void> transfer_zone(const std::string& zone, const DnsServer& server, con
         poll_until({&awaited, 1}, latest_start);
     }
     const auto signer = signer_for(server, keys);
-    if (!signer) return tl::unexpected(signer.error());
+    if (!signer) return std::unexpected(signer.error());
     auto transaction =
         DnsTransaction::begin(encode_dns_query(zone, kDnsAxfr, new_dns_id()), *signer, wall_now());
-    if (!transaction) return tl::unexpected(transaction.error());
+    if (!transaction) return std::unexpected(transaction.error());
     auto stream = DnsStream::open(server, transaction->request());
-    if (!stream) return tl::unexpected(stream.error());
+    if (!stream) return std::unexpected(stream.error());
     ZoneTransfer transfer(std::move(*transaction), take);
     const MonotonicTime end = monotonic_now() + kTransferMax;
     MonotonicTime deadline = monotonic_now() + kTransferPauseMax;
@@ -39,10 +39,10 @@ Result<void> transfer_zone(const std::string& zone, const DnsServer& server, con
         pollfd awaited = stream->awaited();
         poll_until({&awaited, 1}, deadline);
         const auto message = stream->advance();
-        if (!message) return tl::unexpected(message.error());
+        if (!message) return std::unexpected(message.error());
         if (!*message) continue;
         const auto is_last = transfer.read(**message, wall_now());
-        if (!is_last) return tl::unexpected(is_last.error());
+        if (!is_last) return std::unexpected(is_last.error());
         if (*is_last) return {};
         deadline = std::min(end, monotonic_now() + kTransferPauseMax);
     }
@@ -82,7 +82,7 @@ class SocketDnsLookup final : public DnsLookup {
 
     Result<void> transfer(const std::string& zone, const DnsServer& server,
                           const std::function<bool(DnsRr)>& take) override {
-        return transfer_zone(zone, server, keys_(), take).map_error([&](const Error& error) {
+        return transfer_zone(zone, server, keys_(), take).transform_error([&](const Error& error) {
             return Error{"cannot transfer " + zone + " from " + server.text() + ": " +
                          error.message};
         });
@@ -90,7 +90,7 @@ class SocketDnsLookup final : public DnsLookup {
 
     Result<std::vector<DnsRr>> query(const std::string& name, DnsType type,
                                      const DnsServer& server) override {
-        return query_records(name, type, server).map_error([&](const Error& error) {
+        return query_records(name, type, server).transform_error([&](const Error& error) {
             return Error{"cannot look up " + name + " at " + server.text() + ": " + error.message};
         });
     }

@@ -15,7 +15,7 @@ constexpr unsigned kTkeyRoundsMax = 10;
 
 Result<DnsExchange::Outcome> send_token(const TkeyOffer& offer, const GssServer& server) {
     auto query = encode_tkey_query(offer, wall_now(), new_dns_id());
-    if (!query) return tl::unexpected(query.error());
+    if (!query) return std::unexpected(query.error());
     DnsExchange exchange(std::move(query), {server.peers.address, server.peers.port}, nullptr,
                          DnsExchange::first_wait_of(server.timing.exchange_timeout),
                          monotonic_now());
@@ -31,7 +31,7 @@ Result<GssKey> negotiate_gss_key(const GssServer& server, LoginGate& gate) {
     const std::string name = std::to_string(unpredictable_number()) + ".leasehold";
     std::shared_ptr<GssContext> context;
     const auto log_in = [&] {
-        return begin_gss_context(server.peers, name).map([&](auto made) {
+        return begin_gss_context(server.peers, name).transform([&](auto made) {
             context = std::move(made);
         });
     };
@@ -45,9 +45,9 @@ Result<GssKey> establish_gss_key(const std::shared_ptr<GssContext>& context,
     Result<Bytes> token = context->advance({});
     for (unsigned round = 0; token && !token->empty() && round < kTkeyRoundsMax; ++round) {
         const auto outcome = send_token({context->key_name(), *token, lifetime}, server);
-        if (!outcome) return tl::unexpected(outcome.error());
+        if (!outcome) return std::unexpected(outcome.error());
         const auto answer = read_tkey_answer(outcome->answer, context->key_name());
-        if (!answer) return tl::unexpected(answer.error());
+        if (!answer) return std::unexpected(answer.error());
         token = context->is_established() ? Bytes() : context->advance(answer->token);
         if (!token || !context->is_established()) continue;
         // The server's side may still need our last token (RFC 3645 §3.1.3.1).
@@ -58,7 +58,7 @@ Result<GssKey> establish_gss_key(const std::shared_ptr<GssContext>& context,
         return GssKey{context, context->client_principal(),
                       begun + std::min(lifetime, answer->lifetime.value_or(lifetime))};
     }
-    if (!token) return tl::unexpected(token.error());
+    if (!token) return std::unexpected(token.error());
     return fail("the DNS server does not complete the negotiation: see its log");
 }
 

@@ -19,9 +19,9 @@ std::uint64_t unpredictable_number() {
     return number;
 }
 
-tl::unexpected<Error> dns_socket_error(const std::string& protocol) {
+std::unexpected<Error> dns_socket_error(const std::string& protocol) {
     const bool is_local = errno == EMFILE || errno == ENFILE;
-    return fail(system_error(protocol).value().message +
+    return fail(system_error(protocol).error().message +
                 (is_local ? ": raise this frontend's limit of open files"
                           : ": make sure that the server runs, and that this frontend can reach "
                             "its address and port"));
@@ -50,7 +50,7 @@ DnsStream::DnsStream(Descriptor socket, Bytes unsent)
 
 Result<DnsStream> DnsStream::open(const DnsServer& server, ByteView request) {
     auto connected = connect_to_dns(server, SOCK_STREAM);
-    if (!connected) return tl::unexpected(connected.error());
+    if (!connected) return std::unexpected(connected.error());
     Writer framed;
     framed.u16(static_cast<std::uint16_t>(request.size()));
     framed.bytes(request);

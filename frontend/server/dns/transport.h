@@ -21,7 +21,7 @@ inline std::uint16_t new_dns_id() { return static_cast<std::uint16_t>(unpredicta
 /// random. A stream may still be connecting.
 Result<Descriptor> connect_to_dns(const DnsServer& server, int type);
 /// Describes errno after a call on such a socket, with the remedy.
-tl::unexpected<Error> dns_socket_error(const std::string& protocol);
+std::unexpected<Error> dns_socket_error(const std::string& protocol);
 /// True if errno only says that the call should be repeated later.
 bool must_try_later();
 

@@ -55,7 +55,7 @@ Result<std::shared_ptr<LogOutput>> LogOutput::start(std::unique_ptr<LogTarget> t
     const auto started =
         try_starting_threads([&] { Thread("log", [state] { run(*state); }).detach(); });
     pthread_sigmask(SIG_SETMASK, &before, nullptr);
-    if (!started) return tl::unexpected(started.error());
+    if (!started) return std::unexpected(started.error());
     return std::shared_ptr<LogOutput>(new LogOutput(std::move(state)));
 }
 

@@ -180,7 +180,7 @@ class Log::Opening {
         const std::string key = config.output + '\n' + config.pattern;
         if (const auto made = sinks_.find(key); made != sinks_.end()) return made->second;
         auto output = open(config);
-        if (!output) return tl::unexpected(output.error());
+        if (!output) return std::unexpected(output.error());
         auto sink = std::make_shared<OutputSink>(std::move(*output), logger_);
         const bool standard = config.pattern.empty() && config.output.starts_with("syslog");
         sink->set_formatter(formatter_of(standard ? kSyslogPattern : config.pattern, frontend_));
@@ -205,7 +205,7 @@ class Log::Opening {
         std::shared_ptr<LogOutput>& output = outputs_[config.output];
         if (output) return output;
         auto target = LogTarget::open(config);
-        if (!target) return tl::unexpected(target.error());
+        if (!target) return std::unexpected(target.error());
         if (before_ != nullptr) {
             const auto running = before_->running.find(config.output);
             if (running != before_->running.end()) {
@@ -236,12 +236,12 @@ Log::~Log() {
 Result<Log> Log::open(const std::vector<LoggerConfig>& loggers, bool everything, Family family,
                       const std::string& frontend) {
     Log log(std::make_unique<State>(everything, family, frontend));
-    if (auto opened = log.reopen(loggers); !opened) return tl::unexpected(opened.error());
+    if (auto opened = log.reopen(loggers); !opened) return std::unexpected(opened.error());
     return log;
 }
 
 Result<void> Log::reopen(const std::vector<LoggerConfig>& loggers) {
-    return prepare(loggers).map([](const auto& switch_over) { switch_over(); });
+    return prepare(loggers).transform([](const auto& switch_over) { switch_over(); });
 }
 
 bool Log::settle(Duration patience) const {

@@ -48,7 +48,7 @@ Result<void> ClientUsage::count_leases(Request6& request, DatabaseTime now) {
     std::vector<Lease> some;
     for (Cursor cursor; left > 0;) {
         const auto page = store_.list(filter, cursor);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         for (const Lease& row : page->rows) {
             if (left == 0 || !counts_toward_lease_limit(request, row, now)) continue;
             --left;

@@ -16,7 +16,7 @@ template <class Rules>
 Result<void> add_event_causes(LeaseStore& store, std::span<Exchange<Rules>* const> exchanges,
                               std::span<Writes> writes) {
     const Result<EventNeeds> needs = store.event_needs(Rules::kFamily);
-    if (!needs) return tl::unexpected(needs.error());
+    if (!needs) return std::unexpected(needs.error());
     if (*needs == EventNeeds::Nothing) return {};
     for (std::size_t i = 0; i < exchanges.size(); ++i) {
         const Exchange<Rules>& exchange = *exchanges[i];

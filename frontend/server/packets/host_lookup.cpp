@@ -68,7 +68,7 @@ Result<void> HostLookup<Rules>::find_for_candidates(std::span<const GrantRef<Rul
     if (questions.empty()) return {};
     const auto ask = [&] { return context.hosts->look_up(Rules::kFamily, questions); };
     const auto answers = context.timed(DatabaseCall::ReadReservations, ask);
-    if (!answers) return tl::unexpected(answers.error());
+    if (!answers) return std::unexpected(answers.error());
     for (std::size_t i = 0; i < asking.size(); ++i) {
         std::vector<Reservation>& known = asking[i].grant().facts.reservations;
         known.insert(known.end(), (*answers)[i].begin(), (*answers)[i].end());

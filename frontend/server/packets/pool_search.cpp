@@ -38,7 +38,7 @@ Result<bool> PoolSearch<Rules>::search_for(Exchange<Rules>& exchange) {
         const auto links = Rules::find_excluded_links(ref, context_);
         if (!links || *links) return links;
         const auto read = read_recent_changes(ref).and_then([&] { return refresh(ref); });
-        if (!read) return tl::unexpected(read.error());
+        if (!read) return std::unexpected(read.error());
         found = find_address_to_try(ref) || found;
     }
     return found;

@@ -122,7 +122,7 @@ Result<void> ResponderBy<Rules>::guess_renewals(Open& open, Open& guessed) {
         return {};
     }
     const Result<EventNeeds> needs = context_.store.event_needs(Rules::kFamily);
-    if (!needs) return tl::unexpected(needs.error());
+    if (!needs) return std::unexpected(needs.error());
     if (*needs != EventNeeds::Nothing) return {};  // an event needs the row as it was before
 
     std::vector<GrantRef<Rules>> grants;
@@ -216,7 +216,7 @@ Result<void> ResponderBy<Rules>::read_leases(Open& open) {
     if (asking.empty()) return {};
     auto answers =
         context_.timed(DatabaseCall::Read, [&] { return context_.store.look_up(questions); });
-    if (!answers) return tl::unexpected(answers.error());
+    if (!answers) return std::unexpected(answers.error());
     check(answers->size() == asking.size(), "look_up answers every question");
     context_.view.with([&](PoolView& view) {
         view.observe(answers->front().now, context_.asked_at, context_.now);
@@ -344,7 +344,7 @@ Result<void> ResponderBy<Rules>::commit(Open& open) {
             return context_.store.commit(writes);
         });
     });
-    if (!outcomes) return tl::unexpected(outcomes.error());
+    if (!outcomes) return std::unexpected(outcomes.error());
     check(outcomes->size() == writing.size(), "commit answers every exchange");
     for (std::size_t i = 0; i < writing.size(); ++i) {
         Exchange<Rules>& exchange = *writing[i];
@@ -405,7 +405,7 @@ Result<void> ResponderBy<Rules>::retry_full_pools(Open& open) {
     for (Exchange<Rules>& exchange : open) {
         if (exchange.next != NextStep::SearchPools) continue;
         const auto found = search.search_for(exchange);
-        if (!found) return tl::unexpected(found.error());
+        if (!found) return std::unexpected(found.error());
         if (*found) {
             --exchange.searches_left;
             exchange.start_next_round();

@@ -29,7 +29,7 @@ Result<Request4> Rules4::read(const Datagram& datagram, const Config& config,
             return read_request4(std::move(packet), datagram.arrival, config, identifiers,
                                  /*recalled=*/false, /*leased_in=*/nullptr, datagram.verdict);
         })
-        .map([&](Request4 request) {
+        .transform([&](Request4 request) {
             request.pings = datagram.pings;
             return request;
         });

@@ -207,7 +207,7 @@ Result<void> Rules6::learn_from_conflicts(Exchanges<Rules6>& open, BatchContext&
     }
     if (refused.empty()) return {};
     const auto overlaps = learn_overlaps(context.store, refused, context.view);
-    if (!overlaps) return tl::unexpected(overlaps.error());
+    if (!overlaps) return std::unexpected(overlaps.error());
     if (!*overlaps) return {};
     // A pool with one lease of another prefix length usually has more, so read the pool.
     PoolSearch<Rules6> search(context);
@@ -231,7 +231,7 @@ Result<void> Rules6::read_replaced_leases(std::span<const GrantRef<Rules6>> gran
     if (questions.empty()) return {};
     auto answers =
         context.timed(DatabaseCall::Read, [&] { return context.store.look_up(questions); });
-    if (!answers) return tl::unexpected(answers.error());
+    if (!answers) return std::unexpected(answers.error());
     for (std::size_t i = 0; i < incomplete.size(); ++i) {
         std::ranges::move((*answers)[i].at_candidates,
                           std::back_inserter(incomplete[i]->at_candidates));
@@ -270,7 +270,7 @@ Result<bool> Rules6::find_excluded_links(const GrantRef<Rules6>& ref, BatchConte
     }
     if (question.empty()) return false;
     const auto answers = context.hosts->look_up(kFamily, {&question, 1});
-    if (!answers) return tl::unexpected(answers.error());
+    if (!answers) return std::unexpected(answers.error());
     const std::size_t configured_count = links.size();
     for (const Reservation& host : answers->front()) {
         for (std::size_t i = 0; i < host.excluded.size(); ++i) {

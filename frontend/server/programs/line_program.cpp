@@ -12,7 +12,7 @@
 namespace leasehold {
 
 Result<void> LineProgram::start(const std::vector<std::string>& arguments) {
-    return ChildProcess::start({arguments}).map([&](ChildProcess started) {
+    return ChildProcess::start({arguments}).transform([&](ChildProcess started) {
         process_.emplace(std::move(started));
     });
 }

@@ -121,7 +121,7 @@ Result<Switch> BulkServer::Loop::prepare(const Configs& configs) {
         auto place = std::make_shared<BulkPlace>(io_, family, endpoint);
         if (const auto opened = open(*place, *change); !opened) {
             undo(*change);
-            return tl::unexpected(opened.error());
+            return std::unexpected(opened.error());
         }
         change->wanted.push_back(place);
         change->fresh.push_back(std::move(place));

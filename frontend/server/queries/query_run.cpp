@@ -50,13 +50,13 @@ Result<FoundLeases> QueryRun::find(LeaseStore& store, std::size_t limit) {
     Question question;
     question.candidates = query_.search->addresses;
     auto facts = store.look_up({&question, 1});
-    if (!facts) return tl::unexpected(facts.error());
+    if (!facts) return std::unexpected(facts.error());
     FoundLeases found{facts->front().now, {}};
     if (!addresses_found_) found.rows = std::move(facts->front().at_candidates);
     addresses_found_ = true;
     while (!steps_.empty() && found.rows.size() < limit) {
         auto page = store.list(steps_.front(), {after_, limit - found.rows.size()});
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         after_ = page->last ? std::nullopt : std::optional(page->rows.back().address);
         if (page->last) steps_.erase(steps_.begin());
         std::ranges::copy_if(page->rows, std::back_inserter(found.rows), [&](const Lease& row) {
@@ -70,7 +70,7 @@ Result<FoundLeases> QueryRun::find(LeaseStore& store, std::size_t limit) {
 
 Result<std::vector<QueryAnswer>> QueryRun::next(LeaseStore& store, std::size_t limit) {
     auto found = find(store, limit);
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     if (auto further = further_search(query_, *found)) {
         query_.search = std::move(further);
         plan();

@@ -30,7 +30,7 @@ Result<std::vector<Ip>> addresses_of_radius(const std::string& name,
 
 Result<void> RadiusLink::open(const RadiusServer& server, const std::optional<Ip>& source) {
     const auto addresses = addresses_of_radius(server.name, source);
-    if (!addresses) return tl::unexpected(addresses.error());
+    if (!addresses) return std::unexpected(addresses.error());
     const Ip peer = addresses->at(openings_++ % addresses->size());
     // A new socket would miss the answers that are on their way.
     if (is_open() && peer == peer_) return {};

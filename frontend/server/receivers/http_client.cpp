@@ -103,7 +103,7 @@ class HttpClient::Connection {
         if (!has_usable_connection()) {
             multi_.reset(curl_multi_init());
             kept_socket_ = CURL_SOCKET_BAD;
-            if (auto found = look_up_peer(deadline); !found) return tl::unexpected(found.error());
+            if (auto found = look_up_peer(deadline); !found) return std::unexpected(found.error());
         }
         const CurlList list = header_list(settings_.url, headers);
         if (!easy_ || !multi_ || !list) return fail("libcurl has no memory for the request");

@@ -64,14 +64,14 @@ RevisionFollower::RevisionFollower(ConfigStore& store, FollowerSetup setup, cons
 
 Result<void> RevisionFollower::start() {
     const auto head = read_state(store_, newest_);
-    if (!head) return tl::unexpected(head.error());
+    if (!head) return std::unexpected(head.error());
     if (*head != newest_) {
         if (auto considered = catch_up(*head); !considered) return considered;
         if (started_) return {};
         const auto last = read_last_served();
         if (!last) {
             newest_ = nullptr;  // so that the next call tries again
-            return tl::unexpected(last.error());
+            return std::unexpected(last.error());
         }
         if (*last != nullptr && adopt(configs_, *last)) return {};
     }
@@ -82,7 +82,7 @@ Result<void> RevisionFollower::start() {
 
 Result<StatePtr> RevisionFollower::read_last_served() {
     const auto uses = store_.uses();
-    if (!uses) return tl::unexpected(uses.error());
+    if (!uses) return std::unexpected(uses.error());
     const auto own = std::ranges::find(*uses, name_, &ConfigUse::frontend);
     // Revision 0 is the bare file, with which an authoritative server would refuse valid leases.
     if (own == uses->end() || own->revision == 0 || own->revision >= newest_->revision.number) {
@@ -157,7 +157,7 @@ Result<void> RevisionFollower::look() {
 Result<void> RevisionFollower::catch_up(const StatePtr& read) {
     const std::uint64_t lost_before = memory_.loss() == nullptr ? 0 : memory_.loss()->revision;
     const auto caught_up = memory_.catch_up(newest_, read, *configs_.merged_from->file, compile_);
-    if (!caught_up) return tl::unexpected(caught_up.error());
+    if (!caught_up) return std::unexpected(caught_up.error());
     log_repair(*caught_up, lost_before);
     const StatePtr& state = caught_up->state;
     if (newest_ != nullptr && state->revision.is_same(newest_->revision)) return {};
@@ -249,7 +249,7 @@ void RevisionFollower::refuse(const Error& error) {
 
 Result<void> RevisionFollower::adopt(const Configs& base, const StatePtr& state) {
     const auto loaded = within_memory([&] { return with_revision(base, state, compile_); });
-    if (!loaded) return tl::unexpected(loaded.error());
+    if (!loaded) return std::unexpected(loaded.error());
     if (started_) {
         auto switched = within_memory([&] { return switch_to_(loaded->configs); });
         if (!switched) return switched;
@@ -349,19 +349,19 @@ std::map<std::string, ServedRevision> RevisionFollower::cluster() const {
 /// Compares with the stored row instead of the last write, which a restore may have undone.
 Result<void> RevisionFollower::update_uses(MonotonicTime now) {
     auto uses = store_.uses();
-    if (!uses) return tl::unexpected(uses.error());
+    if (!uses) return std::unexpected(uses.error());
     uses_ = std::move(*uses);
     const ConfigUse own = own_use();
     const bool is_stored =
         std::ranges::any_of(uses_, [&](const ConfigUse& use) { return is_same_use(use, own); });
     if (is_stored && now < renewal_due_) return {};
-    return store_.report(own).map([&] { renewal_due_ = now + kUseRenewed; });
+    return store_.report(own).transform([&] { renewal_due_ = now + kUseRenewed; });
 }
 
 Result<void> RevisionFollower::forget_old_revisions(MonotonicTime now) {
     for (unsigned i = 0; i < kForgottenAtOnce && forgetting_due_ <= now; ++i) {
         const auto forgotten = store_.forget_oldest(kRevisionKept);
-        if (!forgotten) return tl::unexpected(forgotten.error());
+        if (!forgotten) return std::unexpected(forgotten.error());
         if (!*forgotten) forgetting_due_ = now + kForgettingPause;
     }
     return {};

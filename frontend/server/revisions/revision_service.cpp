@@ -15,8 +15,8 @@ Result<std::unique_ptr<RevisionService>> RevisionService::make(FollowerSetup set
     const DatabaseConfig database = setup.file.configs.process->config_control.value().database;
     auto own_store = make_config_store(database, SessionPurpose::queries());
     auto command_store = make_config_store(database);
-    if (!own_store) return tl::unexpected(own_store.error());
-    if (!command_store) return tl::unexpected(command_store.error());
+    if (!own_store) return std::unexpected(own_store.error());
+    if (!command_store) return std::unexpected(command_store.error());
     return std::unique_ptr<RevisionService>(new RevisionService(
         std::move(setup), std::move(*own_store), std::move(*command_store), random, cluster, log));
 }
@@ -46,7 +46,7 @@ FollowerSetup RevisionService::switching_on_main_loop(FollowerSetup setup) {
 
 Result<Configs> RevisionService::load_first() {
     const std::lock_guard lock(mutex_);
-    return within_memory([&] { return follower_.start(); }).map([&] {
+    return within_memory([&] { return follower_.start(); }).transform([&] {
         publish();
         return follower_.configs();
     });

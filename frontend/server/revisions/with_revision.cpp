@@ -56,7 +56,7 @@ Result<LoadedConfig> with_revision(const Configs& base, const StatePtr& state,
     }
     if (changed.empty()) return result;
     auto tree = merge(*from.file, objects);
-    if (!tree) return tl::unexpected(tree.error());
+    if (!tree) return std::unexpected(tree.error());
     LoadedConfig loaded = compile(std::move(*tree));
     if (loaded.configs.empty()) return fail(text_of_errors(loaded.errors));
     for (const Family family : changed) {

@@ -1,5 +1,6 @@
 #include "server/runtime/service.h"
 
+#include <ranges>
 #include <utility>
 
 #include "server/runtime/clock.h"
@@ -44,7 +45,7 @@ Result<void> Services::switch_to(const Configs& wanted, const Configs& in_use) {
         Result<Switch> next;
         const auto started = try_starting_threads(
             [&] { next = within_memory([&] { return entry.service->prepare(wanted, in_use); }); });
-        if (!started) next = tl::unexpected(started.error());
+        if (!started) next = std::unexpected(started.error());
         if (next) {
             prepared.push_back(std::move(*next));
             continue;
@@ -52,7 +53,7 @@ Result<void> Services::switch_to(const Configs& wanted, const Configs& in_use) {
         for (; !prepared.empty(); prepared.pop_back()) {
             if (prepared.back().undo) prepared.back().undo();
         }
-        return tl::unexpected(next.error());
+        return std::unexpected(next.error());
     }
     for (const Switch& each : prepared) {
         if (each.apply) each.apply();
@@ -70,8 +71,8 @@ void Services::report(FrontendStatus& status) {
 
 bool Services::stop(MonotonicTime deadline) {
     bool all = true;
-    for (auto entry = entries_.rbegin(); entry != entries_.rend(); ++entry) {
-        all = entry->service->stop(deadline - monotonic_now()) && all;
+    for (const auto& entry : std::views::reverse(entries_)) {
+        all = entry.service->stop(deadline - monotonic_now()) && all;
     }
     return all;
 }

@@ -26,7 +26,7 @@ class LegalSyslog : public LegalStore {
             const std::string text = message(entry, i);
             // The second try finds a daemon that has restarted.
             if (send_message(text) || (reconnect() && send_message(text))) continue;
-            const Error error = system_error("cannot send to " + settings_.syslog_socket).value();
+            const Error error = system_error("cannot send to " + settings_.syslog_socket).error();
             socket_ = Descriptor(-1);
             return {Delivery::Kind::Away, 0, error.message + ". Check that the syslog daemon runs"};
         }

@@ -21,7 +21,7 @@ ScriptProcess::ScriptProcess(const Log& log, const std::string& name)
 
 Result<void> ScriptProcess::start(const ProgramCall& call, Duration timeout) {
     auto child = ChildProcess::start(call);
-    if (!child) return tl::unexpected(child.error());
+    if (!child) return std::unexpected(child.error());
     child_.emplace(std::move(*child)).close_input();
     command_ = call.arguments.front() + " " + call.arguments.back();
     started_at_ = awake_now();

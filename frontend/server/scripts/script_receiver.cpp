@@ -56,7 +56,7 @@ class ScriptReceiver : public Receiver {
         const auto stopped = fail("the subscriber is being stopped");
         if (interrupted_) return stopped;
         const auto started = process_.start(call, milliseconds(script_->timeout_ms));
-        if (!started) return tl::unexpected(started.error());
+        if (!started) return std::unexpected(started.error());
         while (!interrupted_) {
             if (auto end = process_.check()) return std::move(*end);
             std::vector<pollfd> watched;

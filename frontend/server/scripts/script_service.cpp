@@ -31,7 +31,7 @@ ScriptLimits limits_of(const SubscriberSettings& settings) {
 
 std::string program_problem(const std::string& path) {
     if (path.empty() || access(path.c_str(), X_OK) == 0) return "";
-    return system_error("cannot run " + path).value().message +
+    return system_error("cannot run " + path).error().message +
            ": correct its name, or let the frontend's user execute it";
 }
 
@@ -45,7 +45,7 @@ std::string standing_problem(const SubscriberSettings& settings) {
     const LegalLogSettings& log = *settings.legal_log;
     if (!log.problem.empty() || log.type != LegalLogSettings::Type::File) return log.problem;
     if (access((log.folder + "/").c_str(), W_OK | X_OK) != 0) {
-        return system_error("cannot write to " + log.folder).value().message +
+        return system_error("cannot write to " + log.folder).error().message +
                ": create this folder for the frontend's user, or correct 'path'";
     }
     const std::string problem = program_problem(log.prerotate);

@@ -34,11 +34,11 @@ Result<void> Listener::listen(const InterfacesConfig& config, MonotonicTime now)
     std::vector<Interface> all = interfaces_;
     if (all.empty() || config.re_detect) {
         auto read = read_interfaces_();
-        if (!read) return tl::unexpected(read.error());
+        if (!read) return std::unexpected(read.error());
         all = std::move(*read);
     }
     const auto wanted = choose_interfaces(all, config.choices);
-    if (!wanted) return tl::unexpected(wanted.error());
+    if (!wanted) return std::unexpected(wanted.error());
     const std::vector<ServedInterface> before = sockets_.served();
     // A frontend starts even if a remembered interface fails, but a running one refuses to add it.
     std::set<std::string> added;

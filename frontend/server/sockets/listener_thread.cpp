@@ -18,7 +18,7 @@ constexpr std::size_t kSingleReadsMax = 256;
 /// Updates `all`, which is sorted by index. Returns true if it may have changed.
 Result<bool> refresh(std::vector<Interface>& all, Family family, const InterfaceEvents& events) {
     if (events.lost || events.indexes.size() > kSingleReadsMax) {
-        return read_interfaces(family).map([&](std::vector<Interface> read) {
+        return read_interfaces(family).transform([&](std::vector<Interface> read) {
             all = std::move(read);
             return true;
         });
@@ -26,7 +26,7 @@ Result<bool> refresh(std::vector<Interface>& all, Family family, const Interface
     bool changed = false;
     for (const unsigned index : events.indexes) {
         auto read = read_interface(family, index);
-        if (!read) return tl::unexpected(read.error());
+        if (!read) return std::unexpected(read.error());
         auto place = std::ranges::lower_bound(all, index, {}, &Interface::index);
         const bool known = place != all.end() && place->index == index;
         if (known ? *read == *place : !*read) continue;

@@ -43,14 +43,14 @@ Pinger::Pinger(std::function<void(std::vector<Datagram>)> go_on, Counters& count
 Result<Switch> Pinger::prepare(const Configs& wanted, const Configs&) {
     const auto pings = [](const Subnet& subnet) { return subnet.ping_check.enabled; };
     if (wanted.v4 == nullptr || std::ranges::none_of(wanted.v4->subnets, pings)) return Switch{};
-    return open().map([] { return Switch{}; });
+    return open().transform([] { return Switch{}; });
 }
 
 Result<void> Pinger::open() {
     const std::lock_guard lock(mutex_);
     if (thread_.is_started()) return {};
     auto socket = open_socket();
-    if (!socket) return tl::unexpected(socket.error());
+    if (!socket) return std::unexpected(socket.error());
     socket_ = std::move(*socket);
     identifier_ = static_cast<std::uint16_t>(getpid());
     thread_.start("pinger", [this] { run(); });
@@ -100,7 +100,7 @@ void Pinger::send_due() {
         // Pings to free addresses fill the send buffer while ARP tries to resolve them, so retry on
         // a temporary socket. The reply still reaches socket_.
         const bool is_full = errno == EAGAIN || errno == ENOBUFS;
-        if (!is_full || !open_socket().map(send_by).value_or(false)) {
+        if (!is_full || !open_socket().transform(send_by).value_or(false)) {
             table_.unreachable(echo.address);
         }
     }

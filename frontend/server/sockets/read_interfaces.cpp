@@ -125,10 +125,10 @@ Result<std::vector<Interface>> read_from_kernel(Family family, unsigned index) {
         found.clear();
         const auto first = ask_kernel(socket, RTM_GETLINK, index == 0, links,
                                       [&](ByteView one) { add_link(one, found); });
-        if (!first) return tl::unexpected(first.error());
+        if (!first) return std::unexpected(first.error());
         const auto second = ask_kernel(socket, RTM_GETADDR, true, addresses,
                                        [&](ByteView one) { add_address(one, family, found); });
-        if (!second) return tl::unexpected(second.error());
+        if (!second) return std::unexpected(second.error());
         if (*first && *second) break;
     }
     std::vector<Interface> all;
@@ -144,7 +144,7 @@ Result<std::vector<Interface>> read_interfaces(Family family) {
 }
 
 Result<std::optional<Interface>> read_interface(Family family, unsigned index) {
-    return read_from_kernel(family, index).map([](std::vector<Interface> found) {
+    return read_from_kernel(family, index).transform([](std::vector<Interface> found) {
         return found.empty() ? std::nullopt : std::optional(std::move(found.front()));
     });
 }

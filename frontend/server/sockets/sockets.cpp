@@ -53,7 +53,7 @@ Result<std::unique_ptr<Sockets::Served>> Sockets::open_one(const Interface& inte
     }
     const auto is_ours = [&](const Ip& address) { return by_address_.contains(address); };
     if (const auto free = check_port_is_free(interface, port_, is_ours); !free) {
-        return tl::unexpected(free.error());
+        return std::unexpected(free.error());
     }
     auto served = std::make_unique<Served>();
     served->interface = interface;
@@ -63,16 +63,16 @@ Result<std::unique_ptr<Sockets::Served>> Sockets::open_one(const Interface& inte
     for (const Ip& address : interface.addresses) {
         if (is_link_local(address)) continue;
         auto socket = UdpSocket::for_address(interface, address, port_);
-        if (!socket) return tl::unexpected(socket.error());
+        if (!socket) return std::unexpected(socket.error());
         served->unicasts.push_back(std::move(*socket));
     }
     if (raw) {
         auto socket = RawSocket4::open(interface, port_);
-        if (!socket) return tl::unexpected(socket.error());
+        if (!socket) return std::unexpected(socket.error());
         served->raw.emplace(std::move(*socket));
     } else {
         auto socket = UdpSocket::for_link(interface, port_);
-        if (!socket) return tl::unexpected(socket.error());
+        if (!socket) return std::unexpected(socket.error());
         served->link.emplace(std::move(*socket));
     }
     return served;

@@ -132,10 +132,10 @@ UdpSocket::UdpSocket(Descriptor descriptor, const Interface& interface, const Ip
 Result<UdpSocket> UdpSocket::for_link(const Interface& interface, std::uint16_t port) {
     const Ip own = address_on_link(interface);
     auto bound = bind_udp({own.is_v4() ? Ip() : kUnspecified6, &interface}, port);
-    if (!bound) return tl::unexpected(bound.error());
+    if (!bound) return std::unexpected(bound.error());
     if (!own.is_v4()) {
         if (auto joined = join_groups(*bound, interface); !joined) {
-            return tl::unexpected(joined.error());
+            return std::unexpected(joined.error());
         }
     }
     return UdpSocket(std::move(*bound), interface, own, port, true);
@@ -144,14 +144,14 @@ Result<UdpSocket> UdpSocket::for_link(const Interface& interface, std::uint16_t 
 Result<UdpSocket> UdpSocket::for_address(const Interface& interface, const Ip& address,
                                          std::uint16_t port) {
     auto bound = bind_udp({address}, port);
-    if (!bound) return tl::unexpected(bound.error());
+    if (!bound) return std::unexpected(bound.error());
     return UdpSocket(std::move(*bound), interface, address, port, false);
 }
 
 Result<void> UdpSocket::check_alone(const Interface& interface, std::uint16_t port) {
     for (const Ip& address : interface.addresses) {
         const auto alone = bind_udp({address, &interface, false}, port);
-        if (!alone) return tl::unexpected(alone.error());
+        if (!alone) return std::unexpected(alone.error());
     }
     return {};
 }
@@ -257,7 +257,7 @@ std::vector<Error> UdpSocket::send(std::span<const Outgoing> all, unsigned inter
                                       Endpoint{one.destination, one.destination_port}.text() +
                                       " from " + address_.text() +
                                       (one.interface.empty() ? "" : " by " + one.interface))
-                             .value());
+                             .error());
     }
     return failed;
 }

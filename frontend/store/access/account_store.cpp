@@ -97,7 +97,7 @@ SessionResult<void> repeat_changes(Session& session, const Account& account,
     const auto locked = session.begin_with({&lock, 1});
     if (!locked || locked->rows.empty()) {
         session.rollback();
-        return locked.map([](const Answer&) {});
+        return locked.transform([](const Answer&) {});
     }
     const Account stored = account_in(locked->rows.front());
     std::deque<DatedAccountChange> reduced;
@@ -119,16 +119,17 @@ std::vector<Argument> one_list(std::span<const Value> values) {
 }  // namespace
 
 Result<std::vector<Account>> AccountStore::accounts() {
-    return database_.run(statements::kAccounts, {}).map(each_row(account_in));
+    return database_.run(statements::kAccounts, {}).transform(each_row(account_in));
 }
 
 Result<std::vector<Account>> AccountStore::accounts_named(std::span<const std::string> names) {
-    return database_.run(statements::kAccountsNamed, one_list(names)).map(each_row(account_in));
+    return database_.run(statements::kAccountsNamed, one_list(names))
+        .transform(each_row(account_in));
 }
 
 Result<std::optional<Account>> AccountStore::find(const std::string& name) {
     const auto found = accounts_named({&name, 1});
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     return found->empty() ? std::nullopt : std::optional(found->front());
 }
 
@@ -136,7 +137,7 @@ Result<bool> AccountStore::add_account(const std::string& name, Role role,
                                        const std::string& password_hash,
                                        const std::optional<SubnetLimit>& limit) {
     const auto all = accounts();
-    if (!all) return tl::unexpected(all.error());
+    if (!all) return std::unexpected(all.error());
     if (all->size() >= kAccountsMax) {
         return fail("there are " + std::to_string(kAccountsMax) + " accounts already: delete one");
     }
@@ -147,20 +148,21 @@ Result<bool> AccountStore::add_account(const std::string& name, Role role,
     // After a lost connection the insert is repeated, so only the id tells whose row it is.
     return database_.write({{&statements::kAccountAdd, values}})
         .and_then([&] { return find(name); })
-        .map([&](const std::optional<Account>& stored) { return stored && stored->id == id; });
+        .transform(
+            [&](const std::optional<Account>& stored) { return stored && stored->id == id; });
 }
 
 Result<DatedAccountChange> AccountStore::update(const Account& account,
                                                 const AccountChange& change) {
     const auto now = database_.run(statements::kNow, {});
-    if (!now) return tl::unexpected(now.error());
+    if (!now) return std::unexpected(now.error());
     const DatedAccountChange made{
         account.name, account.id, change, {number_of(now->rows.at(0).at(0))}};
     std::deque<std::string> texts;
     std::vector<BoundStatement> steps;
     add_change(made, DatabaseTime::never(), texts, steps);
     if (!change.password_hash.empty()) steps.push_back(ending_sessions(account));
-    return database_.write(steps).map([&] { return made; });
+    return database_.write(steps).transform([&] { return made; });
 }
 
 Result<void> AccountStore::remove(const Account& account) {
@@ -171,7 +173,7 @@ Result<void> AccountStore::remove(const Account& account) {
 
 Result<void> AccountStore::repeat(const Revocations& revocations) {
     const auto stored = accounts();
-    if (!stored) return tl::unexpected(stored.error());
+    if (!stored) return std::unexpected(stored.error());
     // Each account has its own transaction, so that a locked row blocks no other revocation.
     Result<void> all = revoke(revocations.ended);
     for (const Account& account : *stored) {
@@ -191,24 +193,24 @@ Result<void> AccountStore::repeat(const Revocations& revocations) {
 
 Result<std::vector<Credential>> AccountStore::valid_credentials(std::span<const Bytes> digests) {
     return database_.run(statements::kCredentialsValid, one_list(digests))
-        .map(each_row(credential_in));
+        .transform(each_row(credential_in));
 }
 
 Result<std::vector<Credential>> AccountStore::credentials_of(const Account& account,
                                                              CredentialKind kind) {
     const auto values = scalars_of({account.name, account.id, static_cast<std::int64_t>(kind)});
-    return database_.run(statements::kCredentialsOf, values).map(each_row(credential_in));
+    return database_.run(statements::kCredentialsOf, values).transform(each_row(credential_in));
 }
 
 Result<std::vector<Credential>> AccountStore::signed_on_sessions(const std::string& user) {
     return database_.run(statements::kSignedOnSessions, scalars_of({user}))
-        .map(each_row(credential_in));
+        .transform(each_row(credential_in));
 }
 
 Result<bool> AccountStore::add_token(const Credential& token) {
     const Account owner{token.user, token.account_id};
     const auto before = credentials_of(owner, token.kind);
-    if (!before) return tl::unexpected(before.error());
+    if (!before) return std::unexpected(before.error());
     if (before->size() >= kCredentialsMax) {
         return fail("the account has " + std::to_string(kCredentialsMax) +
                     " tokens already: delete one");
@@ -216,14 +218,14 @@ Result<bool> AccountStore::add_token(const Credential& token) {
     const std::string limit = stored_text_of(token.limit);
     return database_.write({adding_credential(token, limit)})
         .and_then([&] { return credentials_of(owner, token.kind); })
-        .map([&](const std::vector<Credential>& after) {
+        .transform([&](const std::vector<Credential>& after) {
             return std::ranges::count(after, token.digest, &Credential::digest) > 0;
         });
 }
 
 Result<void> AccountStore::add_cookie(const Credential& cookie) {
     const auto before = credentials_of({cookie.user, cookie.account_id}, cookie.kind);
-    if (!before) return tl::unexpected(before.error());
+    if (!before) return std::unexpected(before.error());
     std::vector<Bytes> oldest;
     while (before->size() - oldest.size() >= kCredentialsMax) {
         oldest.push_back(before->at(oldest.size()).digest);

@@ -47,7 +47,7 @@ AuditEntry audit_entry_in(const Row& row) {
 /// The keys of the subscribers that take the audit trail.
 Result<std::vector<std::int64_t>> audit_subscribers(Database& database) {
     const auto rows = database.run(statements::kSubscribers, {});
-    if (!rows) return tl::unexpected(rows.error());
+    if (!rows) return std::unexpected(rows.error());
     std::vector<std::int64_t> keys;
     for (const Subscription& subscription : named_subscriptions(*rows)) {
         if (has_audit_kind(subscription.kinds)) keys.push_back(subscriber_key(subscription.id));
@@ -102,8 +102,8 @@ Result<std::string> AuditStore::add(std::span<const AuditEntry> entries) {
     if (whole) return "";
     const bool had_no_events = subscribers && subscribers->empty();
     if (whole.error().kind != Error::Kind::Other || had_no_events)
-        return tl::unexpected(whole.error());
-    return write(entries, {}).map([&] { return whole.error().message; });
+        return std::unexpected(whole.error());
+    return write(entries, {}).transform([&] { return whole.error().message; });
 }
 
 Result<std::vector<AuditEntry>> AuditStore::entries(const AuditQuery& query) {
@@ -114,28 +114,28 @@ Result<std::vector<AuditEntry>> AuditStore::entries(const AuditQuery& query) {
     const auto values =
         scalars_of({user, action, outcome, arguments, query.since.us, query.before.us,
                     query.before_id, static_cast<std::int64_t>(query.limit)});
-    return database_.run(statements::kAuditEntries, values).map(each_row(audit_entry_in));
+    return database_.run(statements::kAuditEntries, values).transform(each_row(audit_entry_in));
 }
 
 Result<DatabaseTime> AuditStore::time_back(DatabaseTime before, std::int64_t records) {
     return database_.run(statements::kAuditFloor, scalars_of({before.us, records}))
-        .map([](const Answer& answer) {
+        .transform([](const Answer& answer) {
             return DatabaseTime{answer.rows.empty() ? 0 : number_of(answer.rows[0].at(0))};
         });
 }
 
 Result<bool> AuditStore::expire() {
     const auto due = database_.run(statements::kAuditExpired, scalars_of({kAuditExpiredAtOnce}));
-    if (!due) return tl::unexpected(due.error());
+    if (!due) return std::unexpected(due.error());
     if (due->rows.empty()) return false;
     const std::int64_t until = number_of(due->rows.back().at(0));
-    return database_.write({{&statements::kAuditExpire, scalars_of({until})}}).map([&] {
+    return database_.write({{&statements::kAuditExpire, scalars_of({until})}}).transform([&] {
         return std::ssize(due->rows) == kAuditExpiredAtOnce;
     });
 }
 
 Result<std::int64_t> AuditStore::retention_days() {
-    return database_.run(statements::kAuditRetention, {}).map([](const Answer& answer) {
+    return database_.run(statements::kAuditRetention, {}).transform([](const Answer& answer) {
         return number_of(answer.rows.at(0).at(0));
     });
 }

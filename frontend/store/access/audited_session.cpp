@@ -63,7 +63,7 @@ class AuditedSession final : public Session {
         has_entry_ = added.has_value();
         if (added) return {};
         inner_->rollback();
-        if (!connected()) return tl::unexpected(added.error());
+        if (!connected()) return std::unexpected(added.error());
         open_audit_scope->is_settled_ = true;
         return inner_->begin();
     }

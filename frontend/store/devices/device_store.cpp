@@ -125,10 +125,10 @@ Result<std::vector<Device>> DeviceStore::search(DeviceFilter filter, const Devic
                                       ByteView(from.text), ByteView(from.key)}),
                           std::back_inserter(arguments));
     }
-    const auto keys = scan(*statement, std::move(arguments)).map(each_row([](const Row& row) {
+    const auto keys = scan(*statement, std::move(arguments)).transform(each_row([](const Row& row) {
         return bytes_of(row.at(0));
     }));
-    if (!keys) return tl::unexpected(keys.error());
+    if (!keys) return std::unexpected(keys.error());
     std::map<Bytes, std::size_t> ranks;
     for (const Bytes& key : *keys) ranks.emplace(key, ranks.size());
     auto rows = rows_at(*keys);
@@ -138,13 +138,13 @@ Result<std::vector<Device>> DeviceStore::search(DeviceFilter filter, const Devic
 
 Result<std::size_t> DeviceStore::count(const DeviceFilter& filter, std::size_t limit) {
     return scan(statements::kDevicesCount, filter_arguments(filter, limit))
-        .map([](const Answer& answer) {
+        .transform([](const Answer& answer) {
             return static_cast<std::size_t>(number_of(answer.rows.at(0).at(0)));
         });
 }
 
 Result<DeviceProgress> DeviceStore::progress() {
-    return database_.run(statements::kDeviceProgress, {}).map([](const Answer& answer) {
+    return database_.run(statements::kDeviceProgress, {}).transform([](const Answer& answer) {
         DeviceProgress progress;
         for (const Row& row : answer.rows) {
             progress.now = {number_of(row.at(0))};
@@ -165,7 +165,7 @@ Result<DeviceNews> DeviceStore::news(DatabaseTime since, const DeviceKeyRange& s
                                      std::size_t limit) {
     const auto arguments =
         scalars_of({since.us, ByteView(sighted.after), ByteView(sighted.before), whole(limit)});
-    return database_.run(statements::kDeviceNews, arguments).map([](const Answer& answer) {
+    return database_.run(statements::kDeviceNews, arguments).transform([](const Answer& answer) {
         DeviceNews news;
         for (const Row& row : answer.rows) {
             const std::int64_t part = number_of(row.at(0)), number = number_of(row.at(1));
@@ -181,7 +181,7 @@ Result<DeviceNews> DeviceStore::news(DatabaseTime since, const DeviceKeyRange& s
 Result<std::vector<Lease>> DeviceStore::leases_at(const std::set<Ip>& addresses) {
     if (addresses.empty()) return {};
     const std::vector arguments{list_from(addresses, std::mem_fn(&Ip::bytes))};
-    return database_.run(statements::kDeviceLeases, arguments).map([](Answer answer) {
+    return database_.run(statements::kDeviceLeases, arguments).transform([](Answer answer) {
         std::vector<Lease> leases;
         for (Row& row : answer.rows) {
             if (auto lease = read_lease(std::move(row), 0)) leases.push_back(std::move(*lease));
@@ -193,13 +193,13 @@ Result<std::vector<Lease>> DeviceStore::leases_at(const std::set<Ip>& addresses)
 Result<std::vector<Device>> DeviceStore::rows_at(std::span<const Bytes> keys) {
     if (keys.empty()) return {};
     return database_.run(statements::kDevicesAt, std::vector{key_list(keys)})
-        .map(each_row(read_device));
+        .transform(each_row(read_device));
 }
 
 Result<std::vector<Device>> DeviceStore::rows_in(const DeviceKeyRange& range, std::size_t limit) {
     const auto arguments =
         scalars_of({ByteView(range.after), ByteView(range.before), whole(limit)});
-    return database_.run(statements::kDevicesBetween, arguments).map(each_row(read_device));
+    return database_.run(statements::kDevicesBetween, arguments).transform(each_row(read_device));
 }
 
 Result<void> DeviceStore::write(std::span<const Device> rows, std::span<const Bytes> deleted) {

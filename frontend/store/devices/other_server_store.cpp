@@ -7,16 +7,17 @@ namespace leasehold {
 
 Result<std::vector<OtherServer>> OtherServerStore::read(std::size_t limit) {
     const auto arguments = scalars_of({static_cast<std::int64_t>(limit)});
-    return database_.run(statements::kOtherServers, arguments).map(each_row([](const Row& row) {
-        return OtherServer{.family = number_of(row.at(1)) == 4 ? Family::V4 : Family::V6,
-                           .identifier = bytes_of(row.at(2)),
-                           .subnet_id = static_cast<std::uint32_t>(number_of(row.at(3))),
-                           .client = string_of(row.at(6)),
-                           .address = Ip::from_bytes(bytes_of(row.at(7))).value_or(Ip()),
-                           .first_seen = {number_of(row.at(4))},
-                           .last_seen = {number_of(row.at(5))},
-                           .read_at = {number_of(row.at(0))}};
-    }));
+    return database_.run(statements::kOtherServers, arguments)
+        .transform(each_row([](const Row& row) {
+            return OtherServer{.family = number_of(row.at(1)) == 4 ? Family::V4 : Family::V6,
+                               .identifier = bytes_of(row.at(2)),
+                               .subnet_id = static_cast<std::uint32_t>(number_of(row.at(3))),
+                               .client = string_of(row.at(6)),
+                               .address = Ip::from_bytes(bytes_of(row.at(7))).value_or(Ip()),
+                               .first_seen = {number_of(row.at(4))},
+                               .last_seen = {number_of(row.at(5))},
+                               .read_at = {number_of(row.at(0))}};
+        }));
 }
 
 Result<void> OtherServerStore::add(std::span<const OtherServer> servers) {
@@ -34,7 +35,7 @@ Result<void> OtherServerStore::add(std::span<const OtherServer> servers) {
 Result<bool> OtherServerStore::remove(Family family, ByteView identifier) {
     return database_
         .run(statements::kOtherServerDelete, scalars_of({family_column(family), identifier}))
-        .map([](const Answer& answer) { return answer.affected > 0; });
+        .transform([](const Answer& answer) { return answer.affected > 0; });
 }
 
 Result<void> OtherServerStore::forget_until(DatabaseTime last_seen) {

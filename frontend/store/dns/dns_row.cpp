@@ -83,7 +83,7 @@ Result<std::vector<DnsRecord>> read_dns_records(const Answer& answer) {
     records.reserve(answer.rows.size());
     for (const Row& row : answer.rows) {
         auto record = read_shared_columns(row, "dns_record");
-        if (!record) return tl::unexpected(record.error());
+        if (!record) return std::unexpected(record.error());
         record->hwaddr = bytes_of(row.at(8));
         record->ttl = static_cast<std::uint32_t>(number_of(row.at(9)));
         record->since = {number_of(row.at(10))};
@@ -99,7 +99,7 @@ Result<std::vector<DnsRequest>> read_dns_requests(const Answer& answer) {
     std::vector<DnsRequest> requests;
     for (const Row& row : answer.rows) {
         auto record = read_shared_columns(row, "dns_request");
-        if (!record) return tl::unexpected(record.error());
+        if (!record) return std::unexpected(record.error());
         requests.push_back({static_cast<std::uint64_t>(number_of(row.at(8))), std::move(*record)});
     }
     return requests;

@@ -82,8 +82,8 @@ Result<std::vector<Lease>> SqlDnsStore::leases_at(std::span<const Ip> addresses)
     std::vector<Argument> arguments(2, Argument::list({}));
     for (const Ip& address : addresses) arguments[1].values.emplace_back(address.bytes());
     auto answer = database_.run(statements::kLookUp, arguments);
-    if (!answer) return tl::unexpected(answer.error());
-    return read_leases(std::move(*answer)).map([](LeasesRead read) {
+    if (!answer) return std::unexpected(answer.error());
+    return read_leases(std::move(*answer)).transform([](LeasesRead read) {
         return std::move(read.rows);
     });
 }
@@ -126,7 +126,7 @@ Result<std::vector<DnsRecord>> SqlDnsStore::list(Family family, DnsRows which,
 
 Result<DnsBacklog> SqlDnsStore::backlog(Family family, const std::string& duty) {
     const auto arguments = scalars_of({family_column(family), std::string_view(duty)});
-    return database_.run(statements::kDnsBacklog, arguments).map([](const Answer& answer) {
+    return database_.run(statements::kDnsBacklog, arguments).transform([](const Answer& answer) {
         const Row& row = answer.rows.at(0);
         DnsBacklog backlog{.now = {number_of(row.at(0))},
                            .records = static_cast<std::uint64_t>(number_of(row.at(1))),
@@ -152,7 +152,7 @@ Result<bool> SqlDnsStore::write(const DutyClaim& claim, const DnsChanges& change
         if (auto fenced = fence_duty(session, claim); !fenced.value_or(false)) return fenced;
         for (const auto& step : steps) {
             const auto answer = run_in_batches(session, *step.first, step.second);
-            if (!answer) return tl::unexpected(answer.error());
+            if (!answer) return std::unexpected(answer.error());
         }
         return true;
     };
@@ -174,11 +174,10 @@ Result<void> SqlDnsStore::request(std::span<const DnsRecord> records) {
     Session& session = database_.session();
     const ColumnLists columns = request_columns(records, first_request_id());
     const auto add = [&] {
-        return run_in_batches(session, statements::kDnsRequestAdd, columns).map([](const Answer&) {
-            return true;
-        });
+        return run_in_batches(session, statements::kDnsRequestAdd, columns)
+            .transform([](const Answer&) { return true; });
     };
-    return database_.call([&] { return in_transaction(session, add); }).map([](bool) {});
+    return database_.call([&] { return in_transaction(session, add); }).transform([](bool) {});
 }
 
 Result<std::vector<DnsRequest>> SqlDnsStore::requests(Family family, std::size_t limit) {

@@ -5,7 +5,7 @@ namespace leasehold {
 Result<Duty::Renewal> Duty::keep(DutyStore& store, MonotonicTime now) {
     constexpr Duration kRenewPeriod = seconds(2), kTakePeriod = seconds(1);
     const auto state = store.take_duty(claim_, kDutyLength);
-    if (!state) return tl::unexpected(state.error());
+    if (!state) return std::unexpected(state.error());
     is_held_ = state->held;
     due_ = now + (is_held_ ? kRenewPeriod : kTakePeriod);
     works_until_ = now + works_for_;

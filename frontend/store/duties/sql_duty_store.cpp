@@ -23,13 +23,12 @@ std::vector<Argument> duty_arguments(const DutyClaim& claim) {
 
 SessionResult<bool> has_duty(Session& session, const DutyClaim& claim) {
     return session.run(statements::kDutyRead, scalars_of({claim.duty}))
-        .map([&](const Answer& answer) { return duty_state(answer, claim).held; });
+        .transform([&](const Answer& answer) { return duty_state(answer, claim).held; });
 }
 
 SessionResult<bool> fence_duty(Session& session, const DutyClaim& claim) {
-    return session.run(statements::kDutyFence, duty_arguments(claim)).map([](const Answer& answer) {
-        return answer.affected > 0;
-    });
+    return session.run(statements::kDutyFence, duty_arguments(claim))
+        .transform([](const Answer& answer) { return answer.affected > 0; });
 }
 
 Result<DutyState> SqlDutyStore::take_duty(const DutyClaim& claim, Duration length) {
@@ -52,7 +51,7 @@ Result<DutyState> SqlDutyStore::take_duty(const DutyClaim& claim, Duration lengt
         const bool has_ended = number_of(seen->rows.front().at(3)) <= state.now.us;
         return !renews && (state.held || has_ended) ? write_and_read(statements::kDutyTake) : seen;
     };
-    return database_.call(take).map([&](const Answer& answer) {
+    return database_.call(take).transform([&](const Answer& answer) {
         const DutyState state = duty_state(answer, claim);
         last_holder_ = state.held ? std::optional(claim.instance) : std::nullopt;
         return state;
@@ -60,11 +59,12 @@ Result<DutyState> SqlDutyStore::take_duty(const DutyClaim& claim, Duration lengt
 }
 
 Result<void> SqlDutyStore::release_duty(const DutyClaim& claim) {
-    return database_.run(statements::kDutyRelease, duty_arguments(claim)).map([](const Answer&) {});
+    return database_.run(statements::kDutyRelease, duty_arguments(claim))
+        .transform([](const Answer&) {});
 }
 
 Result<DutyHolders> SqlDutyStore::holders() {
-    return database_.run(statements::kDutyHolders, {}).map([](const Answer& answer) {
+    return database_.run(statements::kDutyHolders, {}).transform([](const Answer& answer) {
         DutyHolders all{{number_of(answer.rows.at(0).at(0))}};
         for (const Row& row : answer.rows)
             all.frontends[string_of(row.at(1))] = string_of(row.at(2));

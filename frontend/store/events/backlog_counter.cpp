@@ -9,7 +9,7 @@ namespace leasehold {
 Result<std::uint64_t> BacklogCounter::count(std::uint64_t lowest_id, const Query& query) {
     std::erase_if(ranges_, [&](const Range& range) { return range.last_id < lowest_id; });
     unsigned queries_left = kQueriesMax;
-    if (auto done = recount(query, queries_left); !done) return tl::unexpected(done.error());
+    if (auto done = recount(query, queries_left); !done) return std::unexpected(done.error());
     merge_small_ranges();
 
     std::uint64_t events = 0;
@@ -17,7 +17,7 @@ Result<std::uint64_t> BacklogCounter::count(std::uint64_t lowest_id, const Query
     for (; queries_left > 0; --queries_left) {
         const auto newest = query(ranges_.empty() ? 0 : ranges_.back().last_id,
                                   std::numeric_limits<std::int64_t>::max());
-        if (!newest) return tl::unexpected(newest.error());
+        if (!newest) return std::unexpected(newest.error());
         events += newest->events;
         if (newest->events < kRangeEvents) break;
         ranges_.push_back({newest->last_id, newest->events});
@@ -43,7 +43,7 @@ Result<void> BacklogCounter::recount(const Query& query, unsigned& queries_left)
         if (!range.is_stale) continue;
         --queries_left;
         const auto counted = query(i == 0 ? 0 : ranges_[i - 1].last_id, range.last_id);
-        if (!counted) return tl::unexpected(counted.error());
+        if (!counted) return std::unexpected(counted.error());
         const bool is_full = counted->events >= kRangeEvents;
         // Late commits have added events, and the next range takes over the surplus.
         const bool overflows = is_full && counted->last_id < range.last_id;

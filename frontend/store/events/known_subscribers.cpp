@@ -29,7 +29,7 @@ Result<SubscriberList> KnownSubscribers::current(const Read& read) {
     auto answer = read(is_known);
     lock.lock();
     --readers_;
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     if (!*answer) {
         // The failure may have taken long, so the pause counts from its end.
         read_at_ = clock_();

@@ -53,11 +53,11 @@ SessionResult<bool> erase_as_dropped(Session& session, std::int64_t key,
     std::size_t deleted = 0;
     for (const BoundStatement& step : steps) {
         const auto answer = session.run(*step.statement, step.arguments);
-        if (!answer) return tl::unexpected(answer.error());
+        if (!answer) return std::unexpected(answer.error());
         if (step.statement == &statements::kEventsErase) deleted += answer->affected;
     }
     const std::vector<Argument> arguments = {Argument::scalar(key), unsigned_argument(deleted)};
-    return session.run(statements::kSubscriberDropped, arguments).map([](const Answer&) {
+    return session.run(statements::kSubscriberDropped, arguments).transform([](const Answer&) {
         return true;
     });
 }
@@ -73,20 +73,20 @@ Result<void> SqlEventStore::subscribe(const Subscription& subscription) {
                                              unsigned_argument(subscription.kinds),
                                              unsigned_argument(subscription.wants_reply ? 1 : 0),
                                              Argument::scalar(subscription.kept_for.us)};
-    return database_.run(statements::kSubscribe, arguments).map([&](const Answer&) {
+    return database_.run(statements::kSubscribe, arguments).transform([&](const Answer&) {
         if (known_ != nullptr) known_->add(subscription);
     });
 }
 
 Result<void> SqlEventStore::unsubscribe(const SubscriberId& id) {
     const std::vector<Argument> arguments = {Argument::scalar(subscriber_key(id))};
-    return database_.run(statements::kUnsubscribe, arguments).map([&](const Answer&) {
+    return database_.run(statements::kUnsubscribe, arguments).transform([&](const Answer&) {
         if (known_ != nullptr) known_->remove(id);
     });
 }
 
 Result<std::vector<Subscription>> SqlEventStore::subscriptions() {
-    return database_.run(statements::kSubscribers, {}).map([](const Answer& answer) {
+    return database_.run(statements::kSubscribers, {}).transform([](const Answer& answer) {
         std::vector<Subscription> all;
         all.reserve(answer.rows.size());
         for (const Row& row : answer.rows) all.push_back(read_subscription(row));
@@ -114,7 +114,7 @@ Result<SubscriberList> SqlEventStore::named_subscribers() {
             // A lock passes, so the first list is worth waiting for. A missing right does not.
             const Error::Kind kind = answer.error().kind;
             if (kind != Error::Kind::Other && (kind != Error::Kind::Busy || !is_known)) {
-                return tl::unexpected(answer.error());
+                return std::unexpected(answer.error());
             }
             known_->faults().report(OutboxFault::ListUnreadable, 0, answer.error().message);
             return List();
@@ -131,7 +131,7 @@ Result<std::vector<StoredEvent>> SqlEventStore::read(const SubscriberId& id, std
         events.clear();
         const auto page =
             database_.run(statements::kEventsRead, event_page(subscriber_key(id), after, limit));
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         std::vector<std::uint64_t> undecodable;
         std::string why;
         for (const Row& row : page->rows) {
@@ -146,7 +146,7 @@ Result<std::vector<StoredEvent>> SqlEventStore::read(const SubscriberId& id, std
         }
         if (undecodable.empty()) break;
         if (auto erased = erase(id, undecodable, true); !erased) {
-            return tl::unexpected(erased.error());
+            return std::unexpected(erased.error());
         }
         if (known_ == nullptr) continue;
         known_->faults().report(OutboxFault::EventUnreadable, undecodable.size(),
@@ -176,26 +176,27 @@ Result<void> SqlEventStore::erase(const SubscriberId& id, std::span<const std::u
         counter->second.note_deleted(event_ids);
     }
     const auto attempt = [&]() -> SessionResult<bool> {
-        if (!as_dropped) return session.run_together(steps).map([](const Answer&) { return true; });
+        if (!as_dropped)
+            return session.run_together(steps).transform([](const Answer&) { return true; });
         return in_transaction(session, [&] { return erase_as_dropped(session, key, steps); });
     };
-    return database_.call(attempt).map([](bool) {});
+    return database_.call(attempt).transform([](bool) {});
 }
 
 Result<std::size_t> SqlEventStore::drop(const SubscriberId& id, DatabaseTime before,
                                         std::uint64_t keep) {
     const std::int64_t key = subscriber_key(id);
     const auto first = oldest(key, 1);
-    if (!first) return tl::unexpected(first.error());
+    if (!first) return std::unexpected(first.error());
     if (has_no_event(*first)) return 0;
     const auto waiting = keep == 0 ? Result<std::uint64_t>(kDropMax) : count(key, *first);
-    if (!waiting) return tl::unexpected(waiting.error());
+    if (!waiting) return std::unexpected(waiting.error());
     const std::uint64_t surplus = *waiting - std::min(*waiting, keep);
     const auto is_too_old = [&](const Row& row) { return number_of(row.at(2)) < before.us; };
     if (surplus == 0 && !is_too_old(first->rows.front())) return 0;
 
     const auto page = oldest(key, kDropMax);
-    if (!page) return tl::unexpected(page.error());
+    if (!page) return std::unexpected(page.error());
     if (has_no_event(*page)) return 0;
     std::vector<std::uint64_t> ids;
     ids.reserve(page->rows.size());
@@ -203,13 +204,13 @@ Result<std::size_t> SqlEventStore::drop(const SubscriberId& id, DatabaseTime bef
         if (ids.size() >= surplus && !is_too_old(row)) break;
         ids.push_back(event_number_of(row.at(1)));
     }
-    return erase(id, ids, true).map([&] { return ids.size(); });
+    return erase(id, ids, true).transform([&] { return ids.size(); });
 }
 
 Result<EventBacklog> SqlEventStore::backlog(const SubscriberId& id) {
     const std::int64_t key = subscriber_key(id);
     return oldest(key, 1).and_then([&](const Answer& first) {
-        return count(key, first).map([&](std::uint64_t events) {
+        return count(key, first).transform([&](std::uint64_t events) {
             const Row& row = first.rows.front();
             EventBacklog backlog{{number_of(row.at(0))}, events};
             if (events > 0) backlog.oldest = DatabaseTime{number_of(row.at(2))};
@@ -221,7 +222,7 @@ Result<EventBacklog> SqlEventStore::backlog(const SubscriberId& id) {
 Result<void> SqlEventStore::add(const SubscriberId& id, const LeaseEvent& event) {
     const Bytes body = encode_event_body(event, true).bytes;
     const auto arguments = scalars_of({subscriber_key(id), ByteView(body)});
-    return database_.run(statements::kEventAdd, arguments).map([](const Answer&) {});
+    return database_.run(statements::kEventAdd, arguments).transform([](const Answer&) {});
 }
 
 Result<Answer> SqlEventStore::oldest(std::int64_t key, std::size_t limit) {
@@ -236,10 +237,12 @@ Result<std::uint64_t> SqlEventStore::count(std::int64_t key, const Answer& first
     const auto query = [&](std::uint64_t after, std::uint64_t until) {
         std::vector<Argument> arguments = event_page(key, after, BacklogCounter::kRangeEvents);
         arguments.push_back(unsigned_argument(until));
-        return database_.run(statements::kEventsCount, arguments).map([](const Answer& answer) {
-            const Row& row = answer.rows.at(0);
-            return BacklogCounter::Counted{event_number_of(row.at(0)), event_number_of(row.at(1))};
-        });
+        return database_.run(statements::kEventsCount, arguments)
+            .transform([](const Answer& answer) {
+                const Row& row = answer.rows.at(0);
+                return BacklogCounter::Counted{event_number_of(row.at(0)),
+                                               event_number_of(row.at(1))};
+            });
     };
     return counters_[key].count(event_number_of(first.rows.front().at(1)), query);
 }

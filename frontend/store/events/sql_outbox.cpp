@@ -39,7 +39,8 @@ SessionResult<LockedLeases> LockedLeases::from(Answer answer) {
         locked.now = {number_of(row.at(0))};
         auto lease = read_lease(std::move(row), 1);
         if (!lease) {
-            return tl::unexpected(SessionError{SessionError::Kind::Refused, lease.error().message});
+            return std::unexpected(
+                SessionError{SessionError::Kind::Refused, lease.error().message});
         }
         const Ip address = lease->address;
         locked.rows.emplace(address, std::move(*lease));
@@ -99,7 +100,7 @@ SessionResult<std::size_t> SqlOutbox::reclaim(std::span<const Ip> addresses, Dur
     std::vector<Scalar>& listed = arguments.front().values;
     for (const Ip& address : addresses) listed.emplace_back(address.bytes());
     const auto before = lock(statements::kLockExpired, arguments);
-    if (!before) return tl::unexpected(before.error());
+    if (!before) return std::unexpected(before.error());
     resolve_doubts(*before);
 
     // Mark only the locked rows: others may have expired, or been unlocked, since.
@@ -113,21 +114,21 @@ SessionResult<std::size_t> SqlOutbox::reclaim(std::span<const Ip> addresses, Dur
     }
     if (listed.empty()) return 0;
     const auto marked = session_.run(statements::kReclaimMark, arguments);
-    if (!marked) return tl::unexpected(marked.error());
+    if (!marked) return std::unexpected(marked.error());
     if (marked->affected == listed.size()) return marked->affected;
-    return tl::unexpected(SessionError{SessionError::Kind::Retry,
-                                       "the database's clock was set back during a reclaim"});
+    return std::unexpected(SessionError{SessionError::Kind::Retry,
+                                        "the database's clock was set back during a reclaim"});
 }
 
 SessionResult<std::size_t> SqlOutbox::move(std::span<const Argument> arguments,
                                            std::uint64_t event_id) {
     const auto before = lock(statements::kLockLeases, arguments.first(1));
-    if (!before) return tl::unexpected(before.error());
+    if (!before) return std::unexpected(before.error());
     resolve_doubts(*before);
     const auto moved = session_.run(statements::kMove, arguments);
-    if (!moved) return tl::unexpected(moved.error());
+    if (!moved) return std::unexpected(moved.error());
     const auto after = lock(statements::kLockLeases, arguments.first(1));
-    if (!after) return tl::unexpected(after.error());
+    if (!after) return std::unexpected(after.error());
     for (const auto& [address, old_row] : before->rows) {
         const Lease& row = after->rows.at(address);
         if (auto event = move_event(old_row, row, event_id)) add({std::move(*event)}, row);
@@ -170,13 +171,13 @@ SessionResult<void> SqlOutbox::commit(const Commit& commit) {
 SessionResult<std::size_t> SqlOutbox::in_transaction(
     const std::function<SessionResult<std::size_t>()>& work) {
     start_transaction();
-    if (auto begun = session_.begin(); !begun) return tl::unexpected(begun.error());
+    if (auto begun = session_.begin(); !begun) return std::unexpected(begun.error());
     SessionResult<std::size_t> done = work();
     if (!done) {
         session_.rollback();
         return done;
     }
-    return commit([&](auto steps) { return session_.commit_with(steps); }).map([&] {
+    return commit([&](auto steps) { return session_.commit_with(steps); }).transform([&] {
         return *done;
     });
 }

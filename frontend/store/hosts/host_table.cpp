@@ -63,7 +63,7 @@ HostTable::HostTable(SessionHandle session, bool readonly)
     : database_(std::move(session)), readonly_(readonly) {}
 
 Result<Answer> HostTable::run(const std::function<SessionResult<Answer>()>& work) {
-    return database_.call([&] { return work().map_error(no_repeat); });
+    return database_.call([&] { return work().transform_error(no_repeat); });
 }
 
 Result<std::vector<HostRows>> HostTable::find(Family family, const HostSearch& search) {
@@ -79,7 +79,7 @@ Result<std::vector<HostRows>> HostTable::find(Family family, const HostSearch& s
 Result<std::set<std::uint32_t>> HostTable::subnet_ids(Family family) {
     const Statement& statement =
         family == Family::V4 ? statements::kReservingSubnets : statements::kReservingSubnets6;
-    return run([&] { return session_->run(statement, {}); }).map([](const Answer& answer) {
+    return run([&] { return session_->run(statement, {}); }).transform([](const Answer& answer) {
         std::set<std::uint32_t> ids;
         for (const Row& row : answer.rows)
             ids.insert(static_cast<std::uint32_t>(number_of(row.at(0))));
@@ -92,7 +92,7 @@ Result<HostPage> HostTable::page(Family family, const HostSearch& search, std::u
     const auto mark = std::ranges::find(bookmarks_, from, &Bookmark::number);
     auto hosts = mark == bookmarks_.end() ? list(family, search, first_host_key(), before)
                                           : list(family, search, mark->key, 0);
-    if (!hosts) return tl::unexpected(hosts.error());
+    if (!hosts) return std::unexpected(hosts.error());
     if (hosts->empty()) return HostPage();
     const Row& last = hosts->back().front();
     const auto next = bookmark_number(before + static_cast<std::uint32_t>(hosts->size()), last);
@@ -124,7 +124,7 @@ Result<std::vector<HostRows>> HostTable::read(const Statement& statement, const 
         {Argument::scalar(search.subnet_id ? std::int64_t{*search.subnet_id} : std::int64_t{-1}),
          Argument::scalar(std::string_view(name)),
          Argument::scalar(static_cast<std::int64_t>(search.limit))});
-    return run([&] { return session_->run(statement, arguments); }).map([](Answer answer) {
+    return run([&] { return session_->run(statement, arguments); }).transform([](Answer answer) {
         std::vector<HostRows> hosts;
         for (Row& row : answer.rows) {
             if (hosts.empty() || !same_client(hosts.back().front(), row)) hosts.emplace_back();
@@ -145,14 +145,14 @@ SessionResult<Answer> HostTable::insert(Family family, std::span<const Row> rows
 }
 
 Result<void> HostTable::add(Family family, const HostRows& rows, bool is_shared) {
-    return run([&] { return insert(family, rows, is_shared); }).map([](const Answer&) {});
+    return run([&] { return insert(family, rows, is_shared); }).transform([](const Answer&) {});
 }
 
 Result<bool> HostTable::remove(Family family, const HostRows& rows) {
     const Statement& forget =
         family == Family::V4 ? statements::kHostForget : statements::kHostForget6;
     return run([&] { return session_->run(forget, key_of(rows.front())); })
-        .map([](const Answer& gone) { return gone.affected > 0; });
+        .transform([](const Answer& gone) { return gone.affected > 0; });
 }
 
 Result<bool> HostTable::replace(Family family, const HostRows& rows, bool is_shared) {
@@ -160,11 +160,12 @@ Result<bool> HostTable::replace(Family family, const HostRows& rows, bool is_sha
         family == Family::V4 ? statements::kHostForget : statements::kHostForget6;
     const auto write = [&]() -> SessionResult<bool> {
         const auto gone = session_->run(forget, key_of(rows.front()));
-        if (!gone) return tl::unexpected(gone.error());
+        if (!gone) return std::unexpected(gone.error());
         if (gone->affected == 0) return false;
-        return insert(family, rows, is_shared).map([](const Answer&) { return true; });
+        return insert(family, rows, is_shared).transform([](const Answer&) { return true; });
     };
-    return database_.call([&] { return in_transaction(*session_, write).map_error(no_repeat); });
+    return database_.call(
+        [&] { return in_transaction(*session_, write).transform_error(no_repeat); });
 }
 
 SessionResult<Answer> HostTable::run_for_clients(const Statement& statement,
@@ -179,7 +180,7 @@ SessionResult<Answer> HostTable::run_for_clients(const Statement& statement,
         clients = clients.subspan(keys.size());
         database_.start();  // each statement has its own deadline
         auto answer = session_->run(statement, keys.lists);
-        if (!answer) return tl::unexpected(answer.error());
+        if (!answer) return std::unexpected(answer.error());
         std::ranges::move(answer->rows, std::back_inserter(all.rows));
         all.affected += answer->affected;
     }
@@ -195,23 +196,24 @@ Result<bool> HostTable::exchange(Family family, std::span<const HostRows> remove
     const auto write = [&]() -> SessionResult<bool> {
         auto locked =
             run_for_clients(v4 ? statements::kHostsLock : statements::kHostsLock6, removed);
-        if (!locked) return tl::unexpected(locked.error());
+        if (!locked) return std::unexpected(locked.error());
         std::ranges::sort(locked->rows);
         if (locked->rows != expected) return false;
         const auto gone =
             run_for_clients(v4 ? statements::kHostsForget : statements::kHostsForget6, removed);
-        if (!gone) return tl::unexpected(gone.error());
+        if (!gone) return std::unexpected(gone.error());
         // The locks do not keep others from adding a row to a DHCPv6 client.
         if (gone->affected != expected.size()) return false;
         for (std::size_t first = 0; first < added.size(); first += kHostRowsAtOnce) {
             database_.start();
             const auto some = added.subspan(first, std::min(kHostRowsAtOnce, added.size() - first));
             if (const auto done = insert(family, some, is_shared); !done)
-                return tl::unexpected(done.error());
+                return std::unexpected(done.error());
         }
         return true;
     };
-    return database_.call([&] { return in_transaction(*session_, write).map_error(no_repeat); });
+    return database_.call(
+        [&] { return in_transaction(*session_, write).transform_error(no_repeat); });
 }
 
 }  // namespace leasehold

@@ -98,7 +98,7 @@ Result<std::vector<std::vector<Reservation>>> SqlHostStore::look_up(
         const std::size_t count = std::min(kHostQuestionsAtOnce, questions.size() - first);
         const auto read =
             read_hosts(family, questions.subspan(first, count), std::span(found).subspan(first));
-        if (!read) return tl::unexpected(read.error());
+        if (!read) return std::unexpected(read.error());
     }
     return found;
 }
@@ -110,7 +110,7 @@ Result<void> SqlHostStore::read_hosts(Family family, std::span<const HostQuestio
     const bool is_v4 = family == Family::V4;
     auto answer = database_.run(is_v4 ? statements::kReservations : statements::kReservations6,
                                 asked.arguments());
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     if (answer->rows.empty()) return {};
     if (!is_v4) sort_hosts6(answer->rows);
     const std::shared_ptr<const Config> config = config_(family);

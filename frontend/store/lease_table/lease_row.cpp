@@ -64,7 +64,7 @@ Result<LeasesRead> read_leases(Answer answer, unsigned only) {
     for (Row& row : answer.rows) {
         if (std::holds_alternative<std::monostate>(row.at(1))) continue;
         auto lease = read_lease(std::move(row), 1, only);
-        if (!lease) return tl::unexpected(lease.error());
+        if (!lease) return std::unexpected(lease.error());
         read.rows.push_back(std::move(*lease));
     }
     return read;

@@ -72,15 +72,15 @@ SessionResult<void> until_own_turn(Step step) {
         if (!done) error = done.error();
         if (error.kind != SessionError::Kind::Retry) break;
     }
-    return tl::unexpected(std::move(error));
+    return std::unexpected(std::move(error));
 }
 
 }  // namespace
 
 SessionResult<SqlLeaseIndex::State> SqlLeaseIndex::state_in(const Answer& answer) {
     if (answer.rows.empty()) {
-        return tl::unexpected(SessionError{SessionError::Kind::Unusable,
-                                           "the table lease_index_state has no row: restore it"});
+        return std::unexpected(SessionError{SessionError::Kind::Unusable,
+                                            "the table lease_index_state has no row: restore it"});
     }
     const Row& first = answer.rows.front();
     return State{{number_of(first.at(0))},   number_of(first.at(1)), {number_of(first.at(2))},
@@ -92,7 +92,7 @@ SessionResult<SqlLeaseIndex::State> SqlLeaseIndex::read_state(LeaseCounts& count
     const bool reads_all = counts.version >= counts.whole_version + kReadAllAfter;
     const std::int64_t since = reads_all ? 0 : counts.version;
     const auto answer = session_.run(statements::kIndexState, std::vector{scalar(since)});
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     auto read = state_in(*answer);
     if (!read) return read;
     const State& state = *read;
@@ -128,7 +128,7 @@ SessionResult<SqlLeaseIndex::State> SqlLeaseIndex::read_turn() {
 SessionResult<std::optional<DatabaseTime>> SqlLeaseIndex::complete_until() {
     // No count is newer than that.
     const std::vector arguments{scalar(std::numeric_limits<std::int64_t>::max())};
-    return session_.run(statements::kIndexState, arguments).map([](const Answer& answer) {
+    return session_.run(statements::kIndexState, arguments).transform([](const Answer& answer) {
         std::optional<DatabaseTime> until;
         if (!answer.rows.empty() && number_of(answer.rows[0].at(6)) != 0) {
             until = DatabaseTime{number_of(answer.rows[0].at(3))};
@@ -152,7 +152,7 @@ SessionResult<std::optional<Bytes>> SqlLeaseIndex::read_leases(const Bytes& afte
     auto answer =
         session_.run(statements::kList, std::vector{scalar(-1), scalar(kLeast), scalar(after),
                                                     scalar(end), scalar(-1), scalar(page)});
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     std::optional<Bytes> last;
     for (Row& row : answer->rows) last = add_lease(std::move(row), 1);
     if (std::ssize(answer->rows) < page) last.reset();
@@ -166,7 +166,7 @@ SessionResult<bool> SqlLeaseIndex::read_changes(State& state) {
         session_.run(statements::kIndexChanges,
                      std::vector{scalar(state.changed_at.us), scalar(state.changed_address),
                                  scalar(end.us), scalar(kTurnRows)});
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     const bool is_all = std::ssize(answer->rows) < kTurnRows;
     // If the clock was set back, the next turn goes on from the new time.
     state.changed_at = is_all ? end : DatabaseTime{number_of(answer->rows.back().back())};
@@ -187,17 +187,17 @@ SessionResult<void> SqlLeaseIndex::compare(State& state, bool walk) {
         // The index may still have a million leases here that are gone.
         const auto bound =
             session_.run(statements::kIndexBound, std::vector{scalar(after), scalar(page - 1)});
-        if (!bound) return tl::unexpected(bound.error());
+        if (!bound) return std::unexpected(bound.error());
         const Bytes end = bound->rows.empty() ? kGreatest : bytes_of(bound->rows[0].at(0));
         const auto last = read_leases(after, end, page);
-        if (!last) return tl::unexpected(last.error());
+        if (!last) return std::unexpected(last.error());
         up_to = last->value_or(end);
         const bool is_end = up_to == kGreatest;
         state.walked_address = is_end ? kLeast : up_to;
         state.is_complete = state.is_complete || is_end;
     }
     return session_.run(statements::kIndexRows, std::vector{changed, scalar(after), scalar(up_to)})
-        .map([&](const Answer& answer) {
+        .transform([&](const Answer& answer) {
             for (const Row& row : answer.rows) {
                 rows_[bytes_of(row.at(0))].before = read_indexed(row);
             }
@@ -220,7 +220,7 @@ SessionResult<bool> SqlLeaseIndex::write(const State& state, const PoolCounts& c
                      std::vector{scalar(state.version), scalar(state.changed_at.us),
                                  scalar(state.changed_address), scalar(state.walked_address),
                                  scalar(state.is_complete ? 1 : 0)});
-    if (!moved) return tl::unexpected(moved.error());
+    if (!moved) return std::unexpected(moved.error());
     if (moved->affected == 0) return false;
     const BoundStatement steps[] = {
         {&statements::kIndexWrite, std::move(written)},
@@ -229,7 +229,7 @@ SessionResult<bool> SqlLeaseIndex::write(const State& state, const PoolCounts& c
     for (const BoundStatement& step : steps) {
         if (step.arguments.front().values.empty()) continue;
         const auto done = session_.run(*step.statement, step.arguments);
-        if (!done) return tl::unexpected(done.error());
+        if (!done) return std::unexpected(done.error());
     }
     return true;
 }
@@ -245,9 +245,9 @@ PoolCounts SqlLeaseIndex::count_rows(const Configs& configs) {
 
 /// False: another frontend was first.
 SessionResult<bool> SqlLeaseIndex::commit(const State& state, const PoolCounts& counted) {
-    if (auto begun = session_.begin(); !begun) return tl::unexpected(begun.error());
+    if (auto begun = session_.begin(); !begun) return std::unexpected(begun.error());
     auto written = write(state, counted);
-    if (written.value_or(false)) return session_.commit().map([] { return true; });
+    if (written.value_or(false)) return session_.commit().transform([] { return true; });
     session_.rollback();
     return written;
 }
@@ -257,10 +257,10 @@ SessionResult<bool> SqlLeaseIndex::commit(const State& state, const PoolCounts& 
 SessionResult<bool> SqlLeaseIndex::recount_page(Bytes& after, Recounted& done) {
     rows_.clear();
     auto state = read_turn();
-    if (!state) return tl::unexpected(state.error());
+    if (!state) return std::unexpected(state.error());
     State own = *state;
     own.walked_address = after;
-    if (auto compared = compare(own, true); !compared) return tl::unexpected(compared.error());
+    if (auto compared = compare(own, true); !compared) return std::unexpected(compared.error());
     // Without a configuration a lease stays in the pool where it is counted.
     const PoolCounts counted = count_rows({});
     std::size_t leases = 0, wrong = 0;
@@ -291,11 +291,11 @@ SessionResult<Recounted> SqlLeaseIndex::recount() {
     Bytes after;
     do {
         const auto page = until_own_turn([&] { return recount_page(after, done); });
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
     } while (!after.empty());
     for (unsigned looks = 0; looks < kRecountTriesMax; ++looks) {
         const auto answer = session_.run(statements::kCountErrors, {});
-        if (!answer) return tl::unexpected(answer.error());
+        if (!answer) return std::unexpected(answer.error());
         if (answer->rows.empty()) return done;
         PoolCounts errors;
         for (const Row& row : answer->rows) {
@@ -303,11 +303,11 @@ SessionResult<Recounted> SqlLeaseIndex::recount() {
                 number_of(row.at(3)), number_of(row.at(4)), 0, 0, 0};
         }
         const auto corrected = until_own_turn([&] { return correct_counts(errors); });
-        if (!corrected) return tl::unexpected(corrected.error());
+        if (!corrected) return std::unexpected(corrected.error());
         done.pools_corrected = std::max(done.pools_corrected, errors.size());
     }
-    return tl::unexpected(SessionError{SessionError::Kind::Retry,
-                                       "somebody else keeps changing the table lease_count"});
+    return std::unexpected(SessionError{SessionError::Kind::Retry,
+                                        "somebody else keeps changing the table lease_count"});
 }
 
 SessionResult<bool> SqlLeaseIndex::turn(LeaseCounts& counts, const Configs& configs,
@@ -315,7 +315,7 @@ SessionResult<bool> SqlLeaseIndex::turn(LeaseCounts& counts, const Configs& conf
                                         const std::function<void()>& before_write) {
     rows_.clear();
     auto state = read_state(counts);
-    if (!state) return tl::unexpected(state.error());
+    if (!state) return std::unexpected(state.error());
     const Duration age = state->now - state->turned_at;
     // Whoever stands in for a silent one goes on without a pause.
     const bool is_own = state->version > 0 && state->version == counts.own_version;
@@ -325,7 +325,7 @@ SessionResult<bool> SqlLeaseIndex::turn(LeaseCounts& counts, const Configs& conf
     const auto all = read_changes(*state);
     if (!all) return all;
     if (const auto compared = compare(*state, *all); !compared) {
-        return tl::unexpected(compared.error());
+        return std::unexpected(compared.error());
     }
     const PoolCounts counted = count_rows(configs);
     before_write();

@@ -38,13 +38,13 @@ SessionResult<void> Announcement::publish() {
     arguments.push_back(Argument::scalar(ByteView(key_)));
     auto made = session_.run(statements::kAnnounce, arguments);
     queued_.clear();
-    if (!made) return tl::unexpected(std::move(made.error()));
+    if (!made) return std::unexpected(std::move(made.error()));
     return {};
 }
 
 SessionResult<std::size_t> Announcement::withdraw(ByteView key) {
     const std::vector<Argument> arguments = {Argument::scalar(key)};
-    return session_.run(statements::kWithdraw, arguments).map([](const Answer& gone) {
+    return session_.run(statements::kWithdraw, arguments).transform([](const Answer& gone) {
         return gone.affected;
     });
 }
@@ -54,13 +54,13 @@ SessionResult<void> Announcement::commit(std::span<const BoundStatement> last) {
         const auto withdrawn = withdraw(key_);
         if (!withdrawn) {
             session_.rollback();
-            return tl::unexpected(withdrawn.error());
+            return std::unexpected(withdrawn.error());
         }
         if (*withdrawn < announced_.size()) {
             session_.rollback();
             announced_.clear();
             (void)withdraw(key_);
-            return tl::unexpected(SessionError{
+            return std::unexpected(SessionError{
                 SessionError::Kind::Retry, "another node has withdrawn this one's announcement"});
         }
     }

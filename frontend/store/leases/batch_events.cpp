@@ -32,7 +32,7 @@ BoundStatement BatchEvents::lock_statement(std::span<const Pending> batch) {
 }
 
 SessionResult<void> BatchEvents::start(Answer locked) {
-    return LockedLeases::from(std::move(locked)).map([&](LockedLeases rows) {
+    return LockedLeases::from(std::move(locked)).transform([&](LockedLeases rows) {
         before_ = std::move(rows);
         outbox_.start_transaction();
         outbox_.resolve_doubts(before_);
@@ -45,7 +45,7 @@ SessionResult<Answer> BatchEvents::claim(std::span<const ClaimRow> rows,
     auto answer =
         session_.run(is_postgres ? statements::kClaimWatched : statements::kClaim, arguments);
     if (!answer || !took_unread_row(rows, *answer)) return answer;
-    return tl::unexpected(
+    return std::unexpected(
         SessionError{SessionError::Kind::Retry, "another writer has just leased the same address"});
 }
 
@@ -84,7 +84,7 @@ SessionResult<LockedLeases> BatchEvents::read_changed(std::span<const Pending> b
 
 SessionResult<void> BatchEvents::finish(std::span<const Pending> batch) {
     const auto changed = read_changed(batch);
-    if (!changed) return tl::unexpected(changed.error());
+    if (!changed) return std::unexpected(changed.error());
     for (const Pending& pending : batch) {
         if (pending.outcome->kind != Outcome::Kind::Applied) continue;
         for (const Ip& address : written_addresses(*pending.writes)) {

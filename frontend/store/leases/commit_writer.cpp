@@ -73,7 +73,7 @@ SessionResult<void> CommitWriter::write(std::vector<Pending>& batch) {
     const BatchShape shape = shape_of(batch, events_.has_value(), is_recorded);
     if (shape.kind == WriteKind::Extension && !is_recorded) {
         // Each extension stands alone, so an exchange may get only some of them.
-        return run_statements(batch).map([](bool) {});
+        return run_statements(batch).transform([](bool) {});
     }
     CommitStrategy strategy = choose_strategy(session_.dialect(), shape, allow_fast_path_);
 
@@ -82,7 +82,7 @@ SessionResult<void> CommitWriter::write(std::vector<Pending>& batch) {
                                  ? claim_all_or_nothing(batch, *shape.kind)
                                  : claim_ipv6(batch, *shape.kind, strategy == RenewIpv6);
         allow_fast_path_ = granted.value_or(false);
-        if (!granted) return tl::unexpected(granted.error());
+        if (!granted) return std::unexpected(granted.error());
         if (batch.empty()) return {};
         BatchShape rest = shape_of(batch, events_.has_value(), is_recorded);
         rest.claims_ipv6 = shape.claims_ipv6;
@@ -92,7 +92,7 @@ SessionResult<void> CommitWriter::write(std::vector<Pending>& batch) {
     if (strategy == Pipeline) return write_in_pipeline(batch);
     if (strategy == OffersWithOwnerLocks) return write_offers_with_owner_locks(batch);
     if (strategy == SingleStatement) {
-        return run_statements(batch).map(
+        return run_statements(batch).transform(
             [](bool complete) { check(complete, "a single statement did half an exchange"); });
     }
     return write_in_transaction(batch, strategy == TransactionWithOverlapCheck);
@@ -117,11 +117,11 @@ SessionResult<bool> CommitWriter::claim_ipv6(std::vector<Pending>& batch, WriteK
     }
     if (commit_separately && (!answer || answer->rows.size() < rows.size())) {
         session_.rollback();
-        return answer.map([](const Answer&) { return false; });
+        return answer.transform([](const Answer&) { return false; });
     }
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     if (commit_separately) {
-        if (auto done = session_.commit(); !done) return tl::unexpected(done.error());
+        if (auto done = session_.commit(); !done) return std::unexpected(done.error());
     }
     WrittenRows written;
     written.add(std::move(*answer));
@@ -153,10 +153,10 @@ SessionResult<bool> CommitWriter::claim_all_or_nothing(std::vector<Pending>& bat
         statements::kClaimAll,
         claim_arguments(pad_to_prepared_size(rows), skew_margin_, kind == WriteKind::Offer));
     if (!answer && answer.error().kind == SessionError::Kind::Refused) return false;
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     if (auto read = read_back(sent, rows, answer->affected); !read) {
         // The claims are committed, so the caller must not take this error for a rollback.
-        return tl::unexpected(SessionError{SessionError::Kind::InDoubt, read.error().message});
+        return std::unexpected(SessionError{SessionError::Kind::InDoubt, read.error().message});
     }
     batch.erase(batch.begin(), rest);
     return true;
@@ -171,13 +171,13 @@ SessionResult<void> CommitWriter::read_back(std::span<const Pending> batch,
     // were inserted, only the time of the statement is unknown.
     if (affected != rows.size()) {
         auto answer = session_.run(statements::kClaimed, claimed_arguments(rows));
-        if (!answer) return tl::unexpected(answer.error());
+        if (!answer) return std::unexpected(answer.error());
         claimed.add(std::move(*answer));
     }
     DatabaseTime now;
     if (claimed.size() < rows.size()) {
         const auto answer = session_.run(statements::kClaimedAt, {});
-        if (!answer) return tl::unexpected(answer.error());
+        if (!answer) return std::unexpected(answer.error());
         now = {number_of(answer->rows.at(0).at(0))};
     }
     for (const Pending& pending : batch) {
@@ -195,7 +195,7 @@ SessionResult<void> CommitWriter::read_back(std::span<const Pending> batch,
 SessionResult<void> CommitWriter::write_offers_with_owner_locks(std::vector<Pending>& batch) {
     auto arguments = claim_arguments(claim_rows(batch, WriteKind::Offer), skew_margin_, true);
     auto answer = claim_offers(session_, std::move(arguments), claims_to_lock(batch, false));
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     WrittenRows claimed;
     claimed.add(std::move(*answer));
     check(set_outcomes(batch, {}, claimed), "a single statement did half an exchange");
@@ -235,7 +235,7 @@ SessionResult<void> CommitWriter::write_in_pipeline(std::vector<Pending>& batch)
     }
     const auto done = session_.run_together(steps);
     allow_fast_path_ = done.has_value();
-    if (!done) return tl::unexpected(done.error());
+    if (!done) return std::unexpected(done.error());
     WrittenRows changed, claimed;
     changed.add(std::move(of_changes));
     claimed.add(std::move(of_extensions));
@@ -269,7 +269,7 @@ SessionResult<void> CommitWriter::write_in_transaction(std::vector<Pending> batc
         }
         if (may_commit.value_or(false)) return commit(batch, guard);
         session_.rollback();
-        if (!may_commit) return tl::unexpected(may_commit.error());
+        if (!may_commit) return std::unexpected(may_commit.error());
     }
     return {};
 }
@@ -278,7 +278,7 @@ SessionResult<void> CommitWriter::begin(std::span<const Pending> batch, OverlapG
     const std::vector<const Claim*> to_lock = claims_to_lock(batch, false);
     if (!events_) return guard.begin(to_lock);
     auto locked = guard.begin_with(to_lock, BatchEvents::lock_statement(batch));
-    if (!locked) return tl::unexpected(locked.error());
+    if (!locked) return std::unexpected(locked.error());
     auto started = events_->start(std::move(*locked));
     if (!started) session_.rollback();
     return started;
@@ -299,15 +299,15 @@ SessionResult<bool> CommitWriter::run_statements(std::vector<Pending>& batch) {
     WrittenRows changed;
     WrittenRows claimed;
     if (const auto rows = change_rows(batch); !rows.empty()) {
-        if (auto done = record_changes(batch); !done) return tl::unexpected(done.error());
+        if (auto done = record_changes(batch); !done) return std::unexpected(done.error());
         auto answer = session_.run(statements::kChange, change_arguments(rows));
-        if (!answer) return tl::unexpected(answer.error());
+        if (!answer) return std::unexpected(answer.error());
         changed.add(std::move(*answer));
     }
     if (auto extension = extension_statement(batch, session_.dialect());
         extension.statement != nullptr) {
         auto answer = run_extension(session_, std::move(extension));
-        if (!answer) return tl::unexpected(answer.error());
+        if (!answer) return std::unexpected(answer.error());
         claimed.add(std::move(*answer));
     }
     for (const WriteKind kind : {WriteKind::Claim, WriteKind::Offer}) {
@@ -316,11 +316,11 @@ SessionResult<bool> CommitWriter::run_statements(std::vector<Pending>& batch) {
         const auto arguments = claim_arguments(rows, skew_margin_, kind == WriteKind::Offer);
         auto answer =
             events_ ? events_->claim(rows, arguments) : session_.run(statements::kClaim, arguments);
-        if (!answer) return tl::unexpected(answer.error());
+        if (!answer) return std::unexpected(answer.error());
         claimed.add(std::move(*answer));
     }
     if (!set_outcomes(batch, changed, claimed)) return false;
-    return record_claims(batch).map([] { return true; });
+    return record_claims(batch).transform([] { return true; });
 }
 
 /// Checks the new leases that the open transaction wrote. An exchange whose lease overlaps another
@@ -339,7 +339,7 @@ SessionResult<bool> CommitWriter::check_new_leases(std::vector<Pending>& batch,
     if (new_claims.empty()) return true;
     if (!guard.is_announced(new_claims)) return false;
     const auto overlapping = guard.find_overlapping(new_claims);
-    if (!overlapping) return tl::unexpected(overlapping.error());
+    if (!overlapping) return std::unexpected(overlapping.error());
     std::erase_if(batch, [&](const Pending& pending) {
         const std::vector<Claim>& claims = pending.writes->claims;
         const auto overlaps = std::ranges::find_if(
@@ -349,7 +349,7 @@ SessionResult<bool> CommitWriter::check_new_leases(std::vector<Pending>& batch,
         return true;
     });
     if (!overlapping->empty()) return false;
-    return guard.find_ended(new_claims).map([&](std::vector<Lease> ended) {
+    return guard.find_ended(new_claims).transform([&](std::vector<Lease> ended) {
         return remember_ended(std::move(ended), batch);
     });
 }
@@ -400,7 +400,7 @@ SessionResult<void> CommitWriter::record_changes(std::span<const Pending> batch)
     std::vector<std::string> texts;
     return session_
         .run(statements::kRecordChange, record_change_arguments(rows, texts, *options_.recorded_as))
-        .map([](const Answer&) {});
+        .transform([](const Answer&) {});
 }
 
 SessionResult<void> CommitWriter::record_claims(std::span<const Pending> batch) {
@@ -415,7 +415,7 @@ SessionResult<void> CommitWriter::record_claims(std::span<const Pending> batch) 
     return session_
         .run(statements::kRecord,
              records.arguments(HistoryEvent::AssignedOrRenewed, *options_.recorded_as))
-        .map([](const Answer&) {});
+        .transform([](const Answer&) {});
 }
 
 }  // namespace leasehold

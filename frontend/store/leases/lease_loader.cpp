@@ -97,7 +97,7 @@ SessionResult<void> add_rows(const Answer& answer, KnownRows& known) {
         known.now = {number_of(row.front())};
         if (std::holds_alternative<std::monostate>(row.at(1))) continue;
         auto lease = read_lease(row, 1);
-        if (!lease) return tl::unexpected(SessionError{Kind::Unusable, lease.error().message});
+        if (!lease) return std::unexpected(SessionError{Kind::Unusable, lease.error().message});
         if (!lease->owner.empty()) known.by_owner.emplace(lease->owner, *lease);
         known.by_address.emplace(lease->address, std::move(*lease));
     }
@@ -142,15 +142,15 @@ SessionResult<KnownRows> Load::look_up(Part part) {
     const std::array arguments = {Argument::list(std::move(owners)),
                                   Argument::list(std::move(addresses))};
     const auto answer = session_.run(statements::kLookUp, arguments);
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     KnownRows known;
     known.skew_margin = skew_margin_;
-    return add_rows(*answer, known).map([&] { return std::move(known); });
+    return add_rows(*answer, known).transform([&] { return std::move(known); });
 }
 
 SessionResult<void> Load::round(Part part) {
     const auto known = look_up(part);
-    if (!known) return tl::unexpected(known.error());
+    if (!known) return std::unexpected(known.error());
     std::vector<PendingRow*> together, alone;
     for (PendingRow* pending : part) {
         const Lease* row = known->at(pending->lease->address);
@@ -217,7 +217,7 @@ SessionResult<PendingRows> Load::put(Part part) {
     for (const PendingRow* pending : part)
         rows.push_back({&pending->to_write, pending->write_id, pending->plan.seen});
     const auto answer = session_.run(statements::kLoad, load_arguments(rows));
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     std::set<Bytes> addresses;
     for (const Row& row : answer->rows) addresses.insert(bytes_of(row.front()));
     PendingRows written;
@@ -232,7 +232,7 @@ SessionResult<PendingRows> Load::put(Part part) {
 SessionResult<PendingRows> Load::put_apart(Part part, std::span<const LoadRow> old) {
     const std::vector<Claim> expected = claims_for_room(part);
     if (auto begun = guard_.begin(pointers_to(expected)); !begun) {
-        return tl::unexpected(begun.error());
+        return std::unexpected(begun.error());
     }
     PendingRows overlapping;
     auto written =
@@ -242,14 +242,14 @@ SessionResult<PendingRows> Load::put_apart(Part part, std::span<const LoadRow> o
             })
             .and_then([&](const PendingRows& rows) { return keep_apart(rows, overlapping); });
     if (written && !written->empty()) {
-        if (auto done = guard_.commit(); !done) return tl::unexpected(done.error());
+        if (auto done = guard_.commit(); !done) return std::unexpected(done.error());
         return written;
     }
     session_.rollback();
     if (!written) return written;
     for (PendingRow* pending : overlapping) {
         if (auto looked = look_around(*pending, part); !looked)
-            return tl::unexpected(looked.error());
+            return std::unexpected(looked.error());
     }
     return written;
 }
@@ -257,7 +257,7 @@ SessionResult<PendingRows> Load::put_apart(Part part, std::span<const LoadRow> o
 /// False: somebody has written to one of them since it was seen.
 SessionResult<bool> Load::let_go(std::span<const LoadRow> old) {
     if (old.empty()) return true;
-    return session_.run(statements::kLoad, load_arguments(old)).map([&](const Answer& gone) {
+    return session_.run(statements::kLoad, load_arguments(old)).transform([&](const Answer& gone) {
         return gone.rows.size() == old.size();
     });
 }
@@ -273,7 +273,7 @@ SessionResult<PendingRows> Load::keep_apart(const PendingRows& written, PendingR
         for (const Ip& own : pending->own_in_way) allowed.emplace(pending->lease->address, own);
     }
     const auto found = guard_.find_overlapping(fresh, allowed);
-    if (!found) return tl::unexpected(found.error());
+    if (!found) return std::unexpected(found.error());
     std::ranges::copy_if(written, std::back_inserter(overlapping), [&](const PendingRow* pending) {
         return found->contains(pending->lease->address);
     });
@@ -323,7 +323,7 @@ SessionResult<void> Load::look_around(PendingRow& pending, Part part) {
 }
 
 SessionResult<void> Load::write_halves(Part part, const SessionError& error) {
-    if (error.kind != Kind::Retry && error.kind != Kind::Refused) return tl::unexpected(error);
+    if (error.kind != Kind::Retry && error.kind != Kind::Refused) return std::unexpected(error);
     if (part.size() > 1) {
         const std::size_t half = part.size() / 2;
         return write(part.first(half)).and_then([&] { return write(part.subspan(half)); });
@@ -400,7 +400,7 @@ Result<std::vector<LoadOutcome>> LeaseLoader::load(std::span<const Lease> leases
     for (std::vector<PendingRow*>& part : parts_of(batch)) {
         std::ranges::sort(part, {},
                           [](const PendingRow* pending) { return pending->lease->address; });
-        if (auto done = load.run(part); !done) return tl::unexpected(done.error());
+        if (auto done = load.run(part); !done) return std::unexpected(done.error());
     }
     return outcomes;
 }

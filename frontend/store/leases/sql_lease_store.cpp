@@ -146,9 +146,9 @@ Result<std::vector<Facts>> SqlLeaseStore::look_up(std::span<const Question> ques
     constexpr unsigned kReadsMax = 4;
     auto leases = read_facts();
     for (unsigned reads = 1;; ++reads) {
-        if (!leases) return tl::unexpected(note_lock(leases.error()));
+        if (!leases) return std::unexpected(note_lock(leases.error()));
         auto answers = slots_.add_to(questions, std::move(*leases));
-        if (!answers) return tl::unexpected(note_lock(answers.error()));
+        if (!answers) return std::unexpected(note_lock(answers.error()));
         if (reads == kReadsMax || !misses_slots(questions, *answers)) return answers;
         leases = read_facts();
         if (leases && std::ranges::equal(*leases, *answers, {}, &Facts::mine, &Facts::mine)) {
@@ -187,7 +187,7 @@ Result<std::vector<Outcome>> SqlLeaseStore::commit(std::span<const Writes> batch
     auto outcomes = database_.in_turn([&] {
         return gate_ == nullptr ? write(batch) : gate_->commit(batch, [&] { return write(batch); });
     });
-    if (!outcomes) return tl::unexpected(note_lock(outcomes.error()));
+    if (!outcomes) return std::unexpected(note_lock(outcomes.error()));
     return outcomes;
 }
 
@@ -220,7 +220,7 @@ Result<std::vector<Outcome>> SqlLeaseStore::write(std::span<const Writes> batch)
         pending.push_back({&batch[i], write_ids[i], &outcomes[i], only_renews(batch[i])});
     }
     const auto subscribers = events_.named_subscribers();
-    if (!subscribers) return tl::unexpected(subscribers.error());
+    if (!subscribers) return std::unexpected(subscribers.error());
     SqlOutbox outbox(session_, options_, *subscribers);
     SqlCommit sql_commit(session_, options_, outbox, gate_, database_.start());
     // Slots need a transaction. They are committed apart, so that the others keep their fast paths.
@@ -228,13 +228,13 @@ Result<std::vector<Outcome>> SqlLeaseStore::write(std::span<const Writes> batch)
     const auto done = commit_in_parts(sql_commit, {pending.begin(), limited}).and_then([&] {
         return commit_in_parts(sql_commit, {limited, pending.end()});
     });
-    if (!done) return tl::unexpected(done.error());
+    if (!done) return std::unexpected(done.error());
     outbox.tell_resolved();
     return outcomes;
 }
 
 Result<EventNeeds> SqlLeaseStore::event_needs(Family family) {
-    return events_.named_subscribers().map([&](const SubscriberList& subscribers) {
+    return events_.named_subscribers().transform([&](const SubscriberList& subscribers) {
         return Audience(options_, subscribers).needs(family);
     });
 }
@@ -277,7 +277,7 @@ Result<Page<Lease>> SqlLeaseStore::list(const LeaseFilter& filter, const Cursor&
     return (searches ? search(filter, std::move(arguments))
                      : database_.run(statements::kList, arguments))
         .and_then(read_rows)
-        .map([&](LeasesRead read) {
+        .transform([&](LeasesRead read) {
             Page<Lease> page{std::move(read.rows), true};
             if (page.rows.size() > cursor.limit) {
                 page.last = false;
@@ -313,7 +313,7 @@ Result<Changes> SqlLeaseStore::changed_since(const Mark& mark) {
                     static_cast<std::int64_t>(kChangesPage)});
     return database_.run(statements::kChangedSince, arguments)
         .and_then([](Answer answer) { return read_leases(std::move(answer), column::kFollowed); })
-        .map([&](LeasesRead read) {
+        .transform([&](LeasesRead read) {
             const DatabaseTime begun = mark.place ? mark.place->begun : read.now;
             Changes changes{std::move(read.rows), {begun, mark.overlap}};
             if (changes.rows.size() < kChangesPage) return changes;
@@ -348,7 +348,7 @@ Result<std::size_t> SqlLeaseStore::reclaim_pages(Share share, std::size_t max,
             scalars_of({ByteView(reclaim_cursor_), kReclaimPage, options_.skew_margin.us,
                         seconds(hold_seconds).us, kMarkKept.us});
         const auto page = database_.run(statements::kReclaimPage, arguments);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
 
         const Bytes last = bytes_of(page->rows.at(0).at(0));
         std::vector<Ip> due;
@@ -380,18 +380,17 @@ Result<std::size_t> SqlLeaseStore::reclaim_rows(const std::vector<Ip>& addresses
                                                 std::uint32_t hold_seconds) {
     if (addresses.empty()) return 0;
     if (gate_ != nullptr && gate_->is_active() && seconds(hold_seconds) < kWritesKept) {
-        if (auto read = remember_ended(addresses); !read) return tl::unexpected(read.error());
+        if (auto read = remember_ended(addresses); !read) return std::unexpected(read.error());
     }
     const auto subscribers = events_.named_subscribers();
-    if (!subscribers) return tl::unexpected(subscribers.error());
+    if (!subscribers) return std::unexpected(subscribers.error());
     SqlOutbox outbox(session_, options_, *subscribers);
     SqlReclaim reclaim(session_, options_, outbox, addresses);
     const std::uint64_t id = new_write_id(random_);
     return database_.call([&] { return reclaim.remove(hold_seconds, id); })
         .and_then([&](std::size_t removed) {
-            return database_.call([&] { return reclaim.mark(id); }).map([&](std::size_t marked) {
-                return removed + marked;
-            });
+            return database_.call([&] { return reclaim.mark(id); })
+                .transform([&](std::size_t marked) { return removed + marked; });
         });
 }
 
@@ -406,7 +405,7 @@ Result<void> SqlLeaseStore::remember_ended(const std::vector<Ip>& addresses) {
     if (ipv6.empty()) return {};
     return database_.run(statements::kEndedAt, arguments)
         .and_then(read_rows)
-        .map([&](const LeasesRead& read) {
+        .transform([&](const LeasesRead& read) {
             for (const Lease& row : read.rows) gate_->remember(row);
         });
 }
@@ -419,13 +418,13 @@ Result<std::size_t> SqlLeaseStore::move_leases(std::span<const LeaseMove> moves)
                             move.owner.empty() ? Scalar() : ByteView(move.owner)});
     }
     const auto subscribers = events_.named_subscribers();
-    if (!subscribers) return tl::unexpected(subscribers.error());
+    if (!subscribers) return std::unexpected(subscribers.error());
     SqlOutbox outbox(session_, options_, *subscribers);
     const auto is_wanted = [&](const LeaseMove& move) {
         return outbox.audience().wants(family_of_lease(move.address), kMoveKinds);
     };
     if (std::ranges::none_of(moves, is_wanted)) {
-        return database_.run(statements::kMove, arguments).map([](const Answer& done) {
+        return database_.run(statements::kMove, arguments).transform([](const Answer& done) {
             return done.affected;
         });
     }

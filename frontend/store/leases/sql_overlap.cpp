@@ -154,13 +154,13 @@ OverlapGuard::OverlapGuard(Session& session, Duration skew_margin, std::uint64_t
       announcement_(session, write_id) {}
 
 SessionResult<void> OverlapGuard::begin(std::span<const Claim* const> expected) {
-    return begin_with(expected, std::nullopt).map([](const Answer&) {});
+    return begin_with(expected, std::nullopt).transform([](const Answer&) {});
 }
 
 SessionResult<Answer> OverlapGuard::begin_with(std::span<const Claim* const> expected,
                                                std::optional<BoundStatement> first) {
     if (auto announced = announcement_.publish(); !announced)
-        return tl::unexpected(announced.error());
+        return std::unexpected(announced.error());
     locked_.clear();
     has_met_ended_ = false;
     std::vector<BoundStatement> steps;
@@ -169,7 +169,7 @@ SessionResult<Answer> OverlapGuard::begin_with(std::span<const Claim* const> exp
         for (const Claim* claim : expected) locked_.insert(claim->lease.address);
     }
     if (first) steps.push_back(std::move(*first));
-    if (steps.empty()) return session_.begin().map([] { return Answer(); });
+    if (steps.empty()) return session_.begin().transform([] { return Answer(); });
     auto answer = session_.begin_with(steps);
     if (!answer) session_.rollback();
     return answer;
@@ -190,7 +190,7 @@ SessionResult<std::set<Ip>> OverlapGuard::find_overlapping(std::span<const Claim
     if (session_.dialect() == Dialect::Postgres && !std::ranges::all_of(claims, is_locked)) {
         const BoundStatement locks = lock_blocks_and_owners(claims);
         auto locked = session_.run(*locks.statement, locks.arguments);
-        if (!locked) return tl::unexpected(locked.error());
+        if (!locked) return std::unexpected(locked.error());
     }
     // Read announcements before leases. An announcement that is committed in between is then found
     // as a lease.
@@ -209,7 +209,7 @@ SessionResult<std::set<Ip>> OverlapGuard::find_overlapping(std::span<const Claim
 /// transaction gets Retry, and succeeds once the other has withdrawn.
 SessionResult<std::set<Ip>> OverlapGuard::find_announced(std::span<const Claim* const> claims) {
     const auto announced = announcement_.others(kChangesOverlap + skew_margin_);
-    if (!announced) return tl::unexpected(announced.error());
+    if (!announced) return std::unexpected(announced.error());
     std::set<Ip> overlapping;
     std::set<Bytes> outdated;
     bool must_wait = false;
@@ -224,11 +224,11 @@ SessionResult<std::set<Ip>> OverlapGuard::find_announced(std::span<const Claim* 
     });
     if (!overlapping.empty()) return overlapping;
     if (must_wait) {
-        return tl::unexpected(SessionError{SessionError::Kind::Retry,
-                                           "another node was about to lease a part of the same"});
+        return std::unexpected(SessionError{SessionError::Kind::Retry,
+                                            "another node was about to lease a part of the same"});
     }
     for (const Bytes& key : outdated) {
-        if (auto gone = announcement_.withdraw(key); !gone) return tl::unexpected(gone.error());
+        if (auto gone = announcement_.withdraw(key); !gone) return std::unexpected(gone.error());
     }
     return overlapping;
 }
@@ -245,7 +245,7 @@ SessionResult<std::set<Ip>> OverlapGuard::find_leased(std::span<const Claim* con
         const Duration lately = has_met_ended_ ? Duration{} : lately_;
         arguments.back() = Argument::scalar(lately.us);
         const auto answer = session_.run(statements::kAround, arguments);
-        if (!answer) return tl::unexpected(answer.error());
+        if (!answer) return std::unexpected(answer.error());
         std::set<Ip> overlapping, expired;
         for_each_overlap(*answer, claims, [&](const Row& row, const Ip& taken, const Ip& claimed) {
             if (allowed.contains({claimed, taken})) return;
@@ -262,7 +262,7 @@ SessionResult<std::set<Ip>> OverlapGuard::find_leased(std::span<const Claim* con
             continue;
         }
         const auto reclaimed = reclaim_expired(expired);
-        if (!reclaimed) return tl::unexpected(reclaimed.error());
+        if (!reclaimed) return std::unexpected(reclaimed.error());
         rounds_left = *reclaimed == 0 ? 0 : rounds_left - 1;
     }
 }
@@ -275,7 +275,7 @@ SessionResult<std::vector<Lease>> OverlapGuard::find_ended(std::span<const Claim
         std::vector<Argument> arguments = area.arguments();
         arguments.push_back(Argument::scalar(lately_.us));
         auto answer = session_.run(statements::kEndedAround, arguments);
-        if (!answer) return tl::unexpected(answer.error());
+        if (!answer) return std::unexpected(answer.error());
         for (Row& row : answer->rows) {
             auto lease = read_lease(std::move(row), 0);
             const auto overlaps = [&](const Claim* claim) {
@@ -295,7 +295,7 @@ SessionResult<std::size_t> OverlapGuard::reclaim_expired(const std::set<Ip>& exp
     const auto marked =
         outbox_ != nullptr
             ? outbox_->reclaim(std::vector(expired.begin(), expired.end()), skew_margin_, write_id_)
-            : session_.run(statements::kReclaimMark, arguments).map([](const Answer& answer) {
+            : session_.run(statements::kReclaimMark, arguments).transform([](const Answer& answer) {
                   return answer.affected;
               });
     if (!marked || !recorded_as_ || *marked == 0) return marked;
@@ -303,7 +303,7 @@ SessionResult<std::size_t> OverlapGuard::reclaim_expired(const std::set<Ip>& exp
     for (const Ip& address : expired) records.add(address, write_id_);
     return session_
         .run(statements::kRecord, records.arguments(HistoryEvent::Expired, *recorded_as_))
-        .map([&](const Answer&) { return *marked; });
+        .transform([&](const Answer&) { return *marked; });
 }
 
 }  // namespace leasehold

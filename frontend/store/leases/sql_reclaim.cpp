@@ -21,7 +21,7 @@ SqlReclaim::SqlReclaim(Session& session, const StoreOptions& options, SqlOutbox&
 
 SessionResult<std::size_t> SqlReclaim::run(const Statement& statement,
                                            std::span<const Argument> arguments) {
-    return session_.run(statement, arguments).map([](const Answer& answer) {
+    return session_.run(statement, arguments).transform([](const Answer& answer) {
         return answer.affected;
     });
 }
@@ -30,7 +30,7 @@ SessionResult<void> SqlReclaim::record(HistoryEvent event, std::uint64_t write_i
     HistoryRecords records;
     for (const Ip& address : addresses_) records.add(address, write_id);
     return session_.run(statements::kRecord, records.arguments(event, *options_.recorded_as))
-        .map([](const Answer&) {});
+        .transform([](const Answer&) {});
 }
 
 SessionResult<std::size_t> SqlReclaim::remove(std::uint32_t hold_seconds, std::uint64_t write_id) {
@@ -62,7 +62,7 @@ SessionResult<std::size_t> SqlReclaim::mark(std::uint64_t write_id) {
                                 ? outbox_.reclaim(addresses_, options_.skew_margin, write_id)
                                 : run(statements::kReclaimMark, arguments);
         if (!marked || *marked == 0 || !options_.recorded_as) return marked;
-        return record(HistoryEvent::Expired, write_id).map([&] { return *marked; });
+        return record(HistoryEvent::Expired, write_id).transform([&] { return *marked; });
     });
 }
 

@@ -77,7 +77,7 @@ MemoryFrontendRegistry::MemoryFrontendRegistry(std::shared_ptr<MemoryFrontends> 
     : frontends_(std::move(frontends)) {}
 
 Result<Registered> MemoryFrontendRegistry::beat(const FrontendRow& own) {
-    if (auto fits = check_frontend_row(own); !fits) return tl::unexpected(fits.error());
+    if (auto fits = check_frontend_row(own); !fits) return std::unexpected(fits.error());
     return frontends_->beat(own);
 }
 

@@ -148,9 +148,9 @@ SessionResult<void> check_encrypted(const DatabaseTls& tls, const std::string& w
     const auto mode = tls.effective_mode();
     if (!mode || mode < SslMode::Require) return {};
     const auto answer = run("SHOW SESSION STATUS LIKE 'Ssl_cipher'", nullptr);
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     if (answer->rows.at(0).at(1) != Cell(std::string())) return {};
-    return tl::unexpected(SessionError{
+    return std::unexpected(SessionError{
         Kind::Lost, where + "the server does not encrypt: switch on its TLS (ssl_cert, ssl_key), "
                             "or say 'ssl-mode: disable' without any certificate"});
 }
@@ -161,7 +161,7 @@ SessionResult<MySqlConnection> connect_mysql(const DatabaseConfig& database,
                                              const ConnectTarget& target, const std::string& where,
                                              Session::Deadline until) {
     const auto lost = [&](const std::string& why) {
-        return tl::unexpected(SessionError{Kind::Lost, where + why});
+        return std::unexpected(SessionError{Kind::Lost, where + why});
     };
     if (silent_targets().contains(target)) {
         const auto answers = knock_at(target.address, target.host.port, until);
@@ -207,15 +207,15 @@ SessionResult<MySqlConnection> connect_mysql(const DatabaseConfig& database,
 SessionResult<MySqlServer> set_up_mysql(const DatabaseConfig& database, const std::string& where,
                                         const MySqlRun& run) {
     if (auto encrypted = check_encrypted(database.tls, where, run); !encrypted) {
-        return tl::unexpected(encrypted.error());
+        return std::unexpected(encrypted.error());
     }
     for (const char* statement : kSessionSettings) {
-        if (auto done = run(statement, nullptr); !done) return tl::unexpected(done.error());
+        if (auto done = run(statement, nullptr); !done) return std::unexpected(done.error());
     }
     const auto answer = run(std::string(statements::kTakesNoWrites), nullptr);
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     if (!database.readonly && answer->rows.at(0).at(0) != Cell(std::int64_t{0})) {
-        return tl::unexpected(SessionError{
+        return std::unexpected(SessionError{
             Kind::Lost,
             where + "the server is read-only, perhaps a standby; writing needs the primary"});
     }
@@ -225,16 +225,16 @@ SessionResult<MySqlServer> set_up_mysql(const DatabaseConfig& database, const st
         auto done = run(sql, &code);
         if (done) return std::move(*done);
         if (code == kUnknownVariable) return std::nullopt;
-        return tl::unexpected(done.error());
+        return std::unexpected(done.error());
     };
     MySqlServer server;
     // Before reads wait.
     const auto node = ask(std::string(statements::kIsGaleraNode));
-    if (!node) return tl::unexpected(node.error());
+    if (!node) return std::unexpected(node.error());
     server.is_galera_node = *node && (*node)->rows.at(0).at(0) != Cell(std::int64_t{0});
-    if (const auto waits = ask(kSyncWait); !waits) return tl::unexpected(waits.error());
+    if (const auto waits = ask(kSyncWait); !waits) return std::unexpected(waits.error());
     const auto ends = ask(kIdleTransactions);
-    if (!ends) return tl::unexpected(ends.error());
+    if (!ends) return std::unexpected(ends.error());
     server.ends_idle_transactions = ends->has_value();
     return server;
 }

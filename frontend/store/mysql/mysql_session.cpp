@@ -47,14 +47,14 @@ class MySqlSession final : public Session {
     SessionResult<void> connect() override {
         drop();
         auto made = connect_mysql(database_, target_, where_, deadline_);
-        if (!made) return tl::unexpected(made.error());
+        if (!made) return std::unexpected(made.error());
         connection_ = std::move(*made);
         const auto run = [&](const std::string& sql, int* code) { return guarded({sql}, code); };
         const auto ready = set_up_mysql(database_, where_, run);
         server_ = ready.value_or(MySqlServer());
         if (ready) return {};
         drop();
-        return tl::unexpected(SessionError{Kind::Lost, ready.error().message});
+        return std::unexpected(SessionError{Kind::Lost, ready.error().message});
     }
 
     SessionResult<Answer> run(const Statement& statement,
@@ -90,7 +90,7 @@ class MySqlSession final : public Session {
     SessionResult<void> commit() override {
         in_transaction_ = false;
         if (std::exchange(owes_begin_, false)) return {};
-        return guarded(at_its_end({kCommit, 1, true})).map([](const Answer&) {});
+        return guarded(at_its_end({kCommit, 1, true})).transform([](const Answer&) {});
     }
 
     void rollback() override {
@@ -118,7 +118,7 @@ class MySqlSession final : public Session {
 
     SessionResult<Answer> run_with_read_back(const std::string& sql, const std::string& read_back) {
         if (in_transaction_) return guarded(written(sql, read_back));
-        if (auto begun = begin(); !begun) return tl::unexpected(begun.error());
+        if (auto begun = begin(); !begun) return std::unexpected(begun.error());
         auto answer = guarded(written(sql, read_back));
         if (!answer) {
             rollback();
@@ -126,7 +126,7 @@ class MySqlSession final : public Session {
         }
         if (auto done = commit(); !done) {
             rollback();
-            return tl::unexpected(done.error());
+            return std::unexpected(done.error());
         }
         return answer;
     }
@@ -163,8 +163,8 @@ class MySqlSession final : public Session {
         return script;
     }
 
-    tl::unexpected<SessionError> not_connected() const {
-        return tl::unexpected(SessionError{Kind::Lost, where_ + "not connected"});
+    std::unexpected<SessionError> not_connected() const {
+        return std::unexpected(SessionError{Kind::Lost, where_ + "not connected"});
     }
 
     void drop() {
@@ -189,7 +189,7 @@ class MySqlSession final : public Session {
             answer = caught(call, commits, code);
         } catch (const std::bad_alloc&) {
             drop();
-            return tl::unexpected(out_of_memory(where_, commits));
+            return std::unexpected(out_of_memory(where_, commits));
         }
         connection_.alarm->clear();
         if (answer) return answer;
@@ -207,13 +207,13 @@ class MySqlSession final : public Session {
             Kind kind = mysql_error_kind(error.getErrorCode(), to_text(error.getSQLState()));
             if (kind == Kind::Lost && commits) kind = Kind::InDoubt;
             const bool late = Deadline::clock::now() >= deadline_;
-            return tl::unexpected(
+            return std::unexpected(
                 SessionError{kind, where_ + (late ? "no answer in time: " : "") + error.what(),
                              mysql_error_cause(error.getErrorCode(), error.what())});
         } catch (const std::bad_alloc&) {
             throw;
         } catch (const std::exception& error) {
-            return tl::unexpected(SessionError{Kind::Unusable, where_ + error.what()});
+            return std::unexpected(SessionError{Kind::Unusable, where_ + error.what()});
         }
     }
 

@@ -47,7 +47,7 @@ SessionResult<std::set<Ip>> locked_leases(Session& session, const std::set<Ip>& 
     if (addresses.empty()) return locked;
     std::vector<Argument> arguments = {Argument::list({})};
     for (const Ip& address : addresses) arguments[0].values.emplace_back(address.bytes());
-    return session.run(statements::kHeld, arguments).map([&](const Answer& answer) {
+    return session.run(statements::kHeld, arguments).transform([&](const Answer& answer) {
         for (const Row& row : answer.rows) {
             locked.insert(Ip::from_bytes(bytes_of(row.front())).value());
         }

@@ -73,7 +73,7 @@ Result<SessionHandle> session_for(const DatabaseConfig& database, const SessionP
     auto session = database.type == DatabaseType::Sqlite
                        ? std::make_unique<SqliteSession>(queued_sqlite(database.name))
                        : make_session(named);
-    if (!session) return tl::unexpected(session.error());
+    if (!session) return std::unexpected(session.error());
     if (purpose.name == SessionPurpose::commands().name) {
         session = audited_session(std::move(*session), database);
     }
@@ -113,14 +113,14 @@ MakeStores store_maker(const DatabaseConfig& database, Random random, const Stor
 Result<std::unique_ptr<FrontendRegistry>> make_registry(const DatabaseConfig& database) {
     if (database.type == DatabaseType::Memory) {
         auto key = new_secret(kGossipKeySize);
-        if (!key) return tl::unexpected(key.error());
+        if (!key) return std::unexpected(key.error());
         auto duid = new_server_duid();
-        if (!duid) return tl::unexpected(duid.error());
+        if (!duid) return std::unexpected(duid.error());
         return std::make_unique<MemoryFrontendRegistry>(
             std::make_shared<MemoryFrontends>(system_now, std::move(*key), std::move(*duid)));
     }
     auto session = session_for(database, SessionPurpose::registration());
-    if (!session) return tl::unexpected(session.error());
+    if (!session) return std::unexpected(session.error());
     return std::make_unique<SqlFrontendRegistry>(std::move(*session));
 }
 

@@ -44,7 +44,7 @@ SessionResult<void> leave_standby_time(const PostgresRun& run) {
         .and_then([](const Answer& answer) -> SessionResult<void> {
             const Cell& owed = answer.rows.at(0).at(0);
             if (owed == Cell(std::int64_t{0})) return {};
-            return tl::unexpected(SessionError{
+            return std::unexpected(SessionError{
                 SessionError::Kind::Lost,
                 "commits wait for a synchronous standby that does not answer (pg_stat_replication, "
                 "synchronous_standby_names): " +
@@ -58,7 +58,7 @@ SessionResult<void> leave_standby_time(const PostgresRun& run) {
 SessionResult<void> make_durable(const PostgresRun& run) {
     return leave_standby_time(run)
         .and_then([&] { return run(statements::kDurableCommits); })
-        .map([](const Answer&) {});
+        .transform([](const Answer&) {});
 }
 
 /// Tries all settings in one round trip first, since few servers refuse any.
@@ -68,11 +68,11 @@ SessionResult<void> set_where_known(const PostgresRun& run) {
     const auto together = run(all);
     if (together) return {};
     if (together.error().kind != SessionError::Kind::Refused)
-        return tl::unexpected(together.error());
+        return std::unexpected(together.error());
     for (const std::string_view statement : statements::kWhereKnown) {
         const auto done = run(statement);
         if (!done && done.error().kind != SessionError::Kind::Refused)
-            return tl::unexpected(done.error());
+            return std::unexpected(done.error());
     }
     return {};
 }
@@ -82,8 +82,8 @@ SessionResult<void> set_where_known(const PostgresRun& run) {
 SessionResult<void> check_writable(const std::string& where, const PostgresRun& run) {
     return run(statements::kIsReadOnly).and_then([&](const Answer& answer) -> SessionResult<void> {
         if (answer.rows.at(0).at(0) == Cell(std::int64_t{0})) return {};
-        return tl::unexpected(SessionError{SessionError::Kind::Lost,
-                                           where + "the session is read-only, perhaps a standby"});
+        return std::unexpected(SessionError{SessionError::Kind::Lost,
+                                            where + "the session is read-only, perhaps a standby"});
     });
 }
 

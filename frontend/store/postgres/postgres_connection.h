@@ -5,9 +5,9 @@
 #include <libpq-fe.h>
 
 #include <memory>
-#include <pqxx/pqxx>
 #include <string>
 
+#include "store/postgres/libpqxx.h"
 #include "store/postgres/postgres_pipeline.h"
 
 namespace leasehold {

@@ -1,6 +1,6 @@
 #include "store/postgres/postgres_pipeline.h"
 
-#include <pqxx/except>
+#include "store/postgres/libpqxx.h"
 
 namespace leasehold {
 namespace {

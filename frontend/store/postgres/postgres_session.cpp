@@ -143,12 +143,12 @@ class PostgresSession final : public Session {
             connection_.emplace(postgres_conninfo(database_, target_), deadline_);
         } catch (const std::exception& error) {
             connection_.reset();
-            return tl::unexpected(SessionError{Kind::Lost, where_ + with_advice(error.what())});
+            return std::unexpected(SessionError{Kind::Lost, where_ + with_advice(error.what())});
         }
         auto alarm = Alarm::for_socket(PQsocket(&connection_->server.raw()));
         if (!alarm) {
             connection_.reset();
-            return tl::unexpected(SessionError{Kind::Lost, where_ + alarm.error().message});
+            return std::unexpected(SessionError{Kind::Lost, where_ + alarm.error().message});
         }
         connection_->alarm = std::move(*alarm);
         const auto ready =
@@ -186,13 +186,13 @@ class PostgresSession final : public Session {
     SessionResult<void> begin() override {
         auto begun = guarded(false, [](Connection& to) { return to.server.run("BEGIN"); });
         in_transaction_ = begun.has_value();
-        return begun.map([](const Answer&) {});
+        return begun.transform([](const Answer&) {});
     }
 
     SessionResult<void> commit() override {
         in_transaction_ = false;
         return proven(true, [](Connection& to) { return to.server.run("COMMIT"); })
-            .map([](const Answer&) {});
+            .transform([](const Answer&) {});
     }
 
     SessionResult<void> commit_with(std::span<const BoundStatement> steps) override {
@@ -201,7 +201,7 @@ class PostgresSession final : public Session {
         const auto done =
             proven(true, [&](Connection& to) { return run_steps(to, steps, PipelinePart::End); });
         if (!done) rollback();
-        return done.map([](const Answer&) {});
+        return done.transform([](const Answer&) {});
     }
 
     void rollback() override {
@@ -275,7 +275,7 @@ class PostgresSession final : public Session {
     template <class Call>
     SessionResult<Answer> guarded(bool commits, Call call) {
         if (!connected()) {
-            return tl::unexpected(SessionError{Kind::Lost, where_ + "not connected"});
+            return std::unexpected(SessionError{Kind::Lost, where_ + "not connected"});
         }
         connection_->alarm->set(deadline_);
         SessionResult<Answer> answer;
@@ -283,7 +283,7 @@ class PostgresSession final : public Session {
             answer = caught(commits, call);
         } catch (const std::bad_alloc&) {
             drop();
-            return tl::unexpected(out_of_memory(where_, commits));
+            return std::unexpected(out_of_memory(where_, commits));
         }
         connection_->alarm->clear();
         if (answer) return answer;
@@ -307,7 +307,7 @@ class PostgresSession final : public Session {
         const SessionError error{Kind::InDoubt, where_ + "the server warned about the commit: " +
                                                     one_line(connection_->commit_warning)};
         connection_.reset();
-        return tl::unexpected(error);
+        return std::unexpected(error);
     }
 
     template <class Call>
@@ -317,7 +317,7 @@ class PostgresSession final : public Session {
             const bool lost = kind == Kind::Lost || !connection_->server.is_open();
             if (lost && !unwritten) kind = loss;
             const bool late = Deadline::clock::now() >= deadline_;
-            return tl::unexpected(with_cause(
+            return std::unexpected(with_cause(
                 {kind, where_ + (late ? "no answer in time: " : "") + one_line(error.what())},
                 error));
         };

@@ -11,7 +11,7 @@ namespace leasehold {
 Result<Bytes> new_server_duid() {
     std::array<std::uint8_t, 16> uuid{};
     const auto random = new_secret(uuid.size());
-    if (!random) return tl::unexpected(random.error());
+    if (!random) return std::unexpected(random.error());
     std::ranges::copy(*random, uuid.begin());
     // RFC 9562 §5.4: version and variant say that it is random.
     uuid[6] = static_cast<std::uint8_t>((uuid[6] & 0x0fU) | 0x40U);

@@ -60,11 +60,11 @@ auto SqlFrontendRegistry::call(Call one_try) -> Result<typename decltype(one_try
         if (met_lock_) error.kind = Kind::Refused;
         return error;
     };
-    return database_.call([&] { return one_try().map_error(explain); });
+    return database_.call([&] { return one_try().transform_error(explain); });
 }
 
 Result<Registered> SqlFrontendRegistry::beat(const FrontendRow& own) {
-    if (auto fits = check_frontend_row(own); !fits) return tl::unexpected(fits.error());
+    if (auto fits = check_frontend_row(own); !fits) return std::unexpected(fits.error());
     const FrontendArguments columns(own);
     auto registered = call(
         [&] { return in_transaction([&] { return write_and_read(own, columns.arguments); }); });
@@ -80,20 +80,20 @@ Result<Registered> SqlFrontendRegistry::beat(const FrontendRow& own) {
 
 template <class Work>
 auto SqlFrontendRegistry::in_transaction(Work work) -> decltype(work()) {
-    if (auto begun = session_->begin(); !begun) return tl::unexpected(begun.error());
+    if (auto begun = session_->begin(); !begun) return std::unexpected(begun.error());
     auto worked = work();
     if (!worked) {
         session_->rollback();
         return worked;
     }
-    if (auto done = session_->commit(); !done) return tl::unexpected(done.error());
+    if (auto done = session_->commit(); !done) return std::unexpected(done.error());
     return worked;
 }
 
 SessionResult<Registered> SqlFrontendRegistry::write_and_read(const FrontendRow& own,
                                                               std::span<const Argument> arguments) {
     const auto wanted = session_->run(statements::kSchemaWanted, {});
-    if (!wanted) return tl::unexpected(wanted.error());
+    if (!wanted) return std::unexpected(wanted.error());
     Registered registered;
     registered.schema_wanted = static_cast<int>(number_of(wanted->rows.at(0).at(0)));
     // This release does not know what these tables mean in a newer schema.
@@ -101,28 +101,28 @@ SessionResult<Registered> SqlFrontendRegistry::write_and_read(const FrontendRow&
     auto before = session_->run(statements::kFrontendLock, arguments.first(1));
     if (before && before->rows.empty()) {
         const auto first = session_->run(statements::kFrontendFirst, arguments.first(1));
-        if (!first) return tl::unexpected(first.error());
+        if (!first) return std::unexpected(first.error());
         if (first->affected == 0) {
             before = session_->run(statements::kFrontendLock, arguments.first(1));
         }
     }
-    if (!before) return tl::unexpected(before.error());
+    if (!before) return std::unexpected(before.error());
     for (const Row& row : before->rows) {
         auto found = read_frontend_row(row);
         if (found && found->instance != own.instance) replaced_ = std::move(found);
     }
     if (auto written = session_->run(statements::kFrontendBeat, arguments); !written) {
-        return tl::unexpected(written.error());
+        return std::unexpected(written.error());
     }
     const std::vector<Argument> kept = {Argument::scalar(kFrontendRowKept.us)};
     const auto forgotten = session_->run(statements::kFrontendForget, kept);
-    if (!forgotten) return tl::unexpected(forgotten.error());
+    if (!forgotten) return std::unexpected(forgotten.error());
     if (forgotten->affected > 0) {
-        if (auto done = forget_pools(); !done) return tl::unexpected(done.error());
+        if (auto done = forget_pools(); !done) return std::unexpected(done.error());
     }
     const auto settings =
         session_->run_raw(statements::settings_that_lose_commits(session_->dialect()));
-    if (!settings) return tl::unexpected(settings.error());
+    if (!settings) return std::unexpected(settings.error());
     auto all = read_rows();
     if (all) all->loses_commits = std::get<std::string>(settings->rows.at(0).at(0));
     return all;
@@ -135,7 +135,7 @@ Result<Registered> SqlFrontendRegistry::read() {
 SessionResult<Registered> SqlFrontendRegistry::read_rows() {
     const std::vector<Argument> limit = {Argument::scalar(kRowsMax)};
     const auto answer = session_->run(statements::kFrontendRead, limit);
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     Registered registered;
     for (const Row& row : answer->rows) {
         registered.now = {number_of(row.front())};
@@ -152,7 +152,7 @@ Result<void> SqlFrontendRegistry::leave(const FrontendRow& own) {
     const FrontendArguments columns(own);
     const std::span<const Argument> key = std::span(columns.arguments).first(2);
     return call([&] { return session_->run(statements::kFrontendLeave, key); })
-        .map([](const Answer&) {});
+        .transform([](const Answer&) {});
 }
 
 Result<void> SqlFrontendRegistry::configure(const FrontendRow& own,
@@ -218,10 +218,10 @@ SessionResult<void> SqlFrontendRegistry::write_pools(const FrontendRow& own, con
                                                      std::optional<DatabaseTime>& configured_at) {
     const std::vector<Argument> name = {Argument::scalar(std::string_view(own.name))};
     const auto locked = session_->run(statements::kFrontendLock, name);
-    if (!locked) return tl::unexpected(locked.error());
+    if (!locked) return std::unexpected(locked.error());
     const auto row = locked->rows.empty() ? std::nullopt : read_frontend_row(locked->rows.front());
     if (!row || row->instance != own.instance) {
-        return tl::unexpected(SessionError{Kind::Refused, not_registered(own)});
+        return std::unexpected(SessionError{Kind::Refused, not_registered(own)});
     }
     if (!configured_at) configured_at = DatabaseTime{number_of(locked->rows.front().front())};
     if (part.first_id == 0) {
@@ -231,13 +231,13 @@ SessionResult<void> SqlFrontendRegistry::write_pools(const FrontendRow& own, con
     const std::vector<Argument> range = {name.front(), Argument::scalar(part.first_id),
                                          Argument::scalar(part.last_id)};
     if (auto done = session_->run(statements::kPoolsClear, range); !done) {
-        return tl::unexpected(done.error());
+        return std::unexpected(done.error());
     }
     for (std::size_t at = 0; at < pools.size(); at += kPoolsAtOnce) {
         const PoolArguments some(own, *configured_at,
                                  pools.subspan(at, std::min(kPoolsAtOnce, pools.size() - at)));
         if (auto done = session_->run(statements::kPoolsWrite, some.arguments); !done) {
-            return tl::unexpected(done.error());
+            return std::unexpected(done.error());
         }
     }
     return {};
@@ -248,14 +248,14 @@ SessionResult<void> SqlFrontendRegistry::write_pools(const FrontendRow& own, con
 SessionResult<void> SqlFrontendRegistry::forget_pools() {
     const std::vector<Argument> age = {Argument::scalar(kPoolsOrphaned.us)};
     const auto done = session_->run(statements::kPoolsForget, age);
-    if (!done) return tl::unexpected(done.error());
+    if (!done) return std::unexpected(done.error());
     return {};
 }
 
 Result<std::vector<Bytes>> SqlFrontendRegistry::read_some(const Statement& statement,
                                                           const char* lacks) {
     const auto answer = call([&] { return session_->run(statement, {}); });
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     std::vector<Bytes> values;
     for (const Row& row : answer->rows) values.push_back(bytes_of(row.at(0)));
     if (values.empty()) return fail(lacks);

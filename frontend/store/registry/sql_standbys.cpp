@@ -17,7 +17,7 @@ std::string status_text(const Cell& cell) {
 }
 
 SessionResult<Standbys> read_postgres_standbys(Session& session) {
-    return session.run_raw(statements::kPostgresStandbys).map([](const Answer& answer) {
+    return session.run_raw(statements::kPostgresStandbys).transform([](const Answer& answer) {
         const Row& row = answer.rows.at(0);
         const std::int64_t count = number_of(row.at(0));
         return Standbys{count, count == 0 ? "" : status_text(row.at(1))};
@@ -25,7 +25,7 @@ SessionResult<Standbys> read_postgres_standbys(Session& session) {
 }
 
 SessionResult<std::int64_t> count_binlog_dumps(Session& session) {
-    return session.run_raw(statements::kMySqlSessions).map([](const Answer& answer) {
+    return session.run_raw(statements::kMySqlSessions).transform([](const Answer& answer) {
         constexpr std::size_t kCommand = 4;
         return std::int64_t{std::ranges::count_if(answer.rows, [](const Row& row) {
             return status_text(row.at(kCommand)).starts_with("Binlog Dump");
@@ -35,7 +35,7 @@ SessionResult<std::int64_t> count_binlog_dumps(Session& session) {
 
 SessionResult<Standbys> read_mysql_standbys(Session& session) {
     const auto answer = session.run_raw(statements::kMySqlReplication);
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     std::map<std::string, std::string> status;
     for (const Row& row : answer->rows) status[status_text(row.at(0))] = status_text(row.at(1));
     const auto number = [&](const std::string& name) {
@@ -50,7 +50,7 @@ SessionResult<Standbys> read_mysql_standbys(Session& session) {
     }
     const auto count = status.contains("Slaves_connected") ? number("Slaves_connected")
                                                            : count_binlog_dumps(session);
-    if (!count) return tl::unexpected(count.error());
+    if (!count) return std::unexpected(count.error());
     if (*count == 0) return Standbys();
     // The other nodes of a Galera cluster have every commit.
     if (const std::int64_t nodes = number("wsrep_cluster_size"); nodes > 1) {

@@ -25,7 +25,7 @@ SessionResult<std::optional<Admission>> amend(RepairTables& tables, const Ledger
                                               const Ledger& wanted) {
     const auto written = tables.write_ledger(seen, wanted);
     if (written || written.error().kind == SessionError::Kind::Retry) return std::nullopt;
-    return tl::unexpected(written.error());
+    return std::unexpected(written.error());
 }
 
 /// True for a member during a failover. It must not serve without the repair then, even if the
@@ -86,7 +86,7 @@ SessionResult<Admission> FailoverRepair::admit(RepairTables& tables, Visit visit
         if (done) continue;
         const SessionError& error = done.error();
         if (must_wait || ends_session(error) || error.kind == SessionError::Kind::Retry) {
-            return tl::unexpected(error);
+            return std::unexpected(error);
         }
         return unguarded(error.message);
     }
@@ -98,7 +98,7 @@ FailoverRepair::Step FailoverRepair::step(RepairTables& tables, const Before& be
     const OwnRecord& own = before.own;
     const EpochMark mark = mark_of(ledger);
     if (before.newest && is_replaced(mark, *before.newest)) {
-        return tl::unexpected(
+        return std::unexpected(
             SessionError{SessionError::Kind::Lost, std::string("database: ") + kReplacedAdvice});
     }
     if (before.has_left) {
@@ -142,7 +142,7 @@ FailoverRepair::Step FailoverRepair::go_on(RepairTables& tables, const Before& b
     const OwnRecord& own = before.own;
     if (visit.is_first) {
         const auto misses = misses_last_writes(tables, before, ledger);
-        if (!misses) return tl::unexpected(misses.error());
+        if (!misses) return std::unexpected(misses.error());
         if (*misses) return amend(tables, ledger, with_failover(ledger, own, new_epoch()));
         visit.is_first = false;
     }
@@ -152,14 +152,14 @@ FailoverRepair::Step FailoverRepair::go_on(RepairTables& tables, const Before& b
             const auto written = tables.write_ledger(ledger, wanted);
             if (written.value_or(false)) return std::nullopt;
             if (!written && written.error().kind != SessionError::Kind::Retry) {
-                return tl::unexpected(written.error());
+                return std::unexpected(written.error());
             }
         }
     }
     const Duration age = ledger.now - ledger.find(own.row.instance)->seen_at;
     if (age < Duration{} || age >= (visit.keeps_beat ? kBeatPeriod : kBeatAgeMax)) {
         const auto beaten = beat(tables, before, ledger, RepairStatus::Running);
-        if (!beaten) return tl::unexpected(beaten.error());
+        if (!beaten) return std::unexpected(beaten.error());
     }
     return Admission{ledger.has_barrier() ? Admission::Kind::Barred : Admission::Kind::Open,
                      ledger.state.epoch};
@@ -177,7 +177,7 @@ SessionResult<bool> FailoverRepair::misses_last_writes(RepairTables& tables, con
     if (last.rows.empty()) return false;
     const RestoreTerms terms{ledger.now, ledger.now};
     const WantedRows wanted = rows_wanted_for(last.rows, terms, last.exclusions);
-    return tables.read_rows(wanted).map([&](const std::vector<Lease>& stored) {
+    return tables.read_rows(wanted).transform([&](const std::vector<Lease>& stored) {
         const RestoreDecision decision = decide_restore(last.rows, stored, terms, last.exclusions);
         return std::ranges::any_of(decision.swaps, [&](const RowSwap& swap) {
             const bool is_older = !swap.before || written_at(*swap.before) < written_at(swap.after);
@@ -197,7 +197,7 @@ SessionResult<void> FailoverRepair::beat(RepairTables& tables, const Before& bef
     const auto written = tables.write_beat(ledger, next);
     // A collision means that another session of this frontend is beating.
     if (!written && written.error().kind != SessionError::Kind::Retry) {
-        return tl::unexpected(written.error());
+        return std::unexpected(written.error());
     }
     const std::lock_guard lock(mutex_);
     if (written.value_or(false) && before.generation == generation_) note_beat(next);
@@ -205,7 +205,7 @@ SessionResult<void> FailoverRepair::beat(RepairTables& tables, const Before& bef
     // Every session would wait for this lock again and again, so the frontend serves without beats.
     beat_locked_since_ = beat_locked_since_.value_or(ledger.now);
     if (ledger.now < *beat_locked_since_ + kBeatAgeMax) return {};
-    return tl::unexpected(
+    return std::unexpected(
         SessionError{SessionError::Kind::Unusable,
                      "another session has locked the table failover_member: end its transaction"});
 }
@@ -257,7 +257,7 @@ FailoverRepair::Step FailoverRepair::repeat_writes(RepairTables& tables, const B
     repeater_ = repeater;
     lags_behind_ = !ledger.has_barrier() && progress != Done;
     lock.unlock();
-    if (!progress) return tl::unexpected(progress.error());
+    if (!progress) return std::unexpected(progress.error());
     if (*progress != Done) return barred;
     return amend(tables, ledger,
                  with_repair(ledger, before.own, repeater.read_until(), repeater.counts()));

@@ -30,7 +30,7 @@ SessionResult<void> GatedSession::pass(bool keeps_beat) {
     const bool is_unguarded = shared_.admission.kind == Admission::Kind::Unguarded;
     if (shared_.is_admitted && shared_.admission.epoch != repair_.epoch()) {
         shared_.is_outdated = true;
-        return tl::unexpected(SessionError{Lost, "the session is from before a failover"});
+        return std::unexpected(SessionError{Lost, "the session is from before a failover"});
     }
     const Deadline now = Deadline::clock::now();
     if (!shared_.is_admitted || (keeps_beat && !is_unguarded) ||
@@ -40,7 +40,7 @@ SessionResult<void> GatedSession::pass(bool keeps_beat) {
             // None of the caller's statements has been sent.
             if (admission.error().kind == InDoubt) admission.error().kind = Lost;
             shared_.is_outdated = admission.error().kind == Lost;  // perhaps a replaced database
-            return tl::unexpected(admission.error());
+            return std::unexpected(admission.error());
         }
         shared_.admission = *admission;
         shared_.admitted_at = now;
@@ -49,7 +49,7 @@ SessionResult<void> GatedSession::pass(bool keeps_beat) {
     is_barred_ = shared_.admission.kind == Admission::Kind::Barred ||
                  (pinned_ != 0 && pinned_ != shared_.admission.epoch);
     if (!is_barred_) return {};
-    return tl::unexpected(SessionError{
+    return std::unexpected(SessionError{
         Barred,
         "the frontends are repeating their latest writes after a failover of the database"});
 }
@@ -80,7 +80,7 @@ SessionResult<Answer> GatedSession::begin_with(std::span<const BoundStatement> s
 }
 
 SessionResult<void> GatedSession::begin() {
-    return pass().and_then([&] { return inner_.begin(); }).map([&] {
+    return pass().and_then([&] { return inner_.begin(); }).transform([&] {
         shared_.in_transaction = true;
     });
 }

@@ -11,7 +11,8 @@ SqlFailoverGate::SqlFailoverGate(Database& database, Random& random, const Store
 }
 
 Result<Epoch> SqlFailoverGate::current_epoch() {
-    return database_.call([&] { return session_.pass().map([&] { return session_.epoch(); }); });
+    return database_.call(
+        [&] { return session_.pass().transform([&] { return session_.epoch(); }); });
 }
 
 Result<void> SqlFailoverGate::watch() {
@@ -21,7 +22,7 @@ Result<void> SqlFailoverGate::watch() {
 Result<std::vector<Outcome>> SqlFailoverGate::commit(
     std::span<const Writes> batch, const std::function<Result<std::vector<Outcome>>()>& write) {
     const Result<Epoch> epoch = current_epoch();
-    if (!epoch) return tl::unexpected(epoch.error());
+    if (!epoch) return std::unexpected(epoch.error());
     session_.pin(*epoch);
     auto outcomes = write();
     session_.pin(0);
@@ -29,7 +30,7 @@ Result<std::vector<Outcome>> SqlFailoverGate::commit(
         if (session_.is_barred()) outcomes.error().kind = Error::Kind::Barred;
         return outcomes;
     }
-    return acknowledge(*epoch, *outcomes, batch).map([&] { return std::move(*outcomes); });
+    return acknowledge(*epoch, *outcomes, batch).transform([&] { return std::move(*outcomes); });
 }
 
 Result<void> SqlFailoverGate::acknowledge(Epoch epoch, std::span<const Outcome> outcomes,
@@ -38,7 +39,7 @@ Result<void> SqlFailoverGate::acknowledge(Epoch epoch, std::span<const Outcome> 
     if (repair_->remember(epoch, outcomes, batch)) {
         if (!session_.is_stale()) return {};
         const Result<Epoch> now = current_epoch();
-        if (!now) return tl::unexpected(now.error());
+        if (!now) return std::unexpected(now.error());
         if (*now == epoch) return {};
     }
     return fail(

@@ -55,9 +55,9 @@ SessionResult<Ledger> SqlLedger::read() {
             answer = std::move(blind);
         }
     }
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     if (answer->rows.empty()) {
-        return tl::unexpected(
+        return std::unexpected(
             SessionError{SessionError::Kind::Unusable, "the table failover_state has no row"});
     }
     const Row& first = answer->rows.front();
@@ -88,7 +88,7 @@ SessionResult<bool> SqlLedger::write_rows(const Ledger& seen, const Ledger& want
          std::string_view(missing), state.missing_at.us, state.pruned_until.us});
     const Statement& update =
         why_no_timeline_.empty() ? statements::kLedgerState : statements::kLedgerStateBlind;
-    auto won = session_.run(update, arguments).map(touched_a_row);
+    auto won = session_.run(update, arguments).transform(touched_a_row);
     if (!won.value_or(false)) return won;
     const auto is_in = [](const Ledger& ledger, const RepairMember& member) {
         const RepairMember* found = ledger.find(member.instance);
@@ -98,7 +98,7 @@ SessionResult<bool> SqlLedger::write_rows(const Ledger& seen, const Ledger& want
         if (is_in(wanted, old)) continue;
         auto deleted =
             session_.run(statements::kMemberDelete, scalars_of({old.instance, old.beats}))
-                .map(touched_a_row);
+                .transform(touched_a_row);
         if (!deleted.value_or(false)) return deleted;
     }
     for (const RepairMember& row : wanted.members) {
@@ -108,7 +108,7 @@ SessionResult<bool> SqlLedger::write_rows(const Ledger& seen, const Ledger& want
                          scalars_of({row.instance, std::string_view(row.name),
                                      static_cast<std::int64_t>(row.status), row.epoch, row.beats,
                                      row.written, row.seen_at.us, flag_column(row.synchronous)}));
-        if (!added) return tl::unexpected(added.error());
+        if (!added) return std::unexpected(added.error());
     }
     return true;
 }
@@ -119,7 +119,7 @@ SessionResult<bool> SqlLedger::write_beat(const Ledger& seen, const RepairMember
                                        next.seen_at.us, flag_column(next.synchronous)});
     const Statement& update =
         why_no_timeline_.empty() ? statements::kMemberBeat : statements::kMemberBeatBlind;
-    return session_.run(update, arguments).map(touched_a_row);
+    return session_.run(update, arguments).transform(touched_a_row);
 }
 
 }  // namespace leasehold

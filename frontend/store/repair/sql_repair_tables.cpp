@@ -35,7 +35,7 @@ SessionResult<RowsAt> look_up_rows(Session& session, std::span<const Bytes> owne
     for (const Bytes& owner : owners) keys[0].values.emplace_back(ByteView(owner));
     for (const Ip& address : addresses) keys[1].values.emplace_back(address.bytes());
     auto answer = session.run(statements::kLookUp, keys);
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     RowsAt found;
     for (Row& row : answer->rows) {
         found.now = {number_of(row.front())};
@@ -63,7 +63,7 @@ SessionResult<void> lock_blocks(Session& session, std::span<const RowSwap> swaps
     }
     if (claims.empty() || session.dialect() != Dialect::Postgres) return {};
     const BoundStatement locks = lock_blocks_and_owners(pointers_to(claims));
-    return session.run(*locks.statement, locks.arguments).map([](const Answer&) {});
+    return session.run(*locks.statement, locks.arguments).transform([](const Answer&) {});
 }
 
 /// Deletes and inserts, because an update could not move owners between the rows. A row that does
@@ -71,7 +71,7 @@ SessionResult<void> lock_blocks(Session& session, std::span<const RowSwap> swaps
 SessionResult<void> write_swaps(Session& session, std::span<const RowSwap> swaps) {
     const auto run = [&](const Statement& statement, const std::vector<Argument>& lists) {
         if (lists[0].values.empty()) return SessionResult<void>();
-        return session.run(statement, lists).map([](const Answer&) {});
+        return session.run(statement, lists).transform([](const Answer&) {});
     };
     const auto is_replaced = [](const RowSwap& swap) { return swap.changes_row && swap.before; };
     const auto is_placeholder = [](const RowSwap& swap) {
@@ -110,9 +110,9 @@ SqlRepairTables::SqlRepairTables(Session& session, Random& random, StoreOptions 
 
 SessionResult<std::vector<Lease>> SqlRepairTables::read_rows(const WantedRows& wanted) {
     auto addresses = find_around(wanted.ranges, {});
-    if (!addresses) return tl::unexpected(addresses.error());
+    if (!addresses) return std::unexpected(addresses.error());
     addresses->insert(addresses->end(), wanted.addresses.begin(), wanted.addresses.end());
-    return look_up_rows(session_, wanted.owners, *addresses).map([](RowsAt found) {
+    return look_up_rows(session_, wanted.owners, *addresses).transform([](RowsAt found) {
         return std::move(found.rows);
     });
 }
@@ -143,7 +143,7 @@ SessionResult<std::vector<Ip>> SqlRepairTables::find_around(std::span<const IpRa
     area.push_back(Argument::scalar(options_.skew_margin.us));
     area.push_back(Argument::scalar(std::int64_t{0}));  // no ended leases
     const auto answer = session_.run(statements::kAround, area);
-    if (!answer) return tl::unexpected(answer.error());
+    if (!answer) return std::unexpected(answer.error());
     for (const Row& row : answer->rows) {
         if (const auto address = Ip::from_bytes(bytes_of(row.front()))) found.push_back(*address);
     }
@@ -156,7 +156,7 @@ SessionResult<bool> SqlRepairTables::swap_rows(std::span<const RowSwap> swaps) {
     if (options_.subscribers != nullptr) {
         const auto answer = session_.run(statements::kSubscribers, {});
         if (!answer && answer.error().kind != SessionError::Kind::Unusable) {
-            return tl::unexpected(answer.error());
+            return std::unexpected(answer.error());
         }
         if (answer) {
             subscribers =
@@ -168,13 +168,13 @@ SessionResult<bool> SqlRepairTables::swap_rows(std::span<const RowSwap> swaps) {
     // If the outbox refuses the events, its second attempt leaves them out.
     for (unsigned attempt = 0; attempt < 2; ++attempt) {
         outbox.start_transaction();
-        if (auto begun = session_.begin(); !begun) return tl::unexpected(begun.error());
+        if (auto begun = session_.begin(); !begun) return std::unexpected(begun.error());
         done = swap_locked_rows(swaps, outbox);
         if (!done.value_or(false)) {
             session_.rollback();
             return done;
         }
-        done = outbox.commit([&](auto steps) { return session_.commit_with(steps); }).map([] {
+        done = outbox.commit([&](auto steps) { return session_.commit_with(steps); }).transform([] {
             return true;
         });
         if (done || done.error().kind != SessionError::Kind::Retry) break;
@@ -189,34 +189,34 @@ SessionResult<bool> SqlRepairTables::has_room(std::span<const RowSwap> swaps) {
     if (std::ranges::none_of(swaps, needs_room)) return true;
     const WantedRows wanted = rows_wanted_around(swaps);
     const auto addresses = find_around(wanted.ranges, wanted.addresses);
-    if (!addresses) return tl::unexpected(addresses.error());
-    return look_up_rows(session_, {}, *addresses).map([&](const RowsAt& found) {
+    if (!addresses) return std::unexpected(addresses.error());
+    return look_up_rows(session_, {}, *addresses).transform([&](const RowsAt& found) {
         return !overlaps_later_lease(swaps, found.rows, found.now);
     });
 }
 
 SessionResult<bool> SqlRepairTables::swap_locked_rows(std::span<const RowSwap> swaps,
                                                       SqlOutbox& outbox) {
-    if (auto done = lock_blocks(session_, swaps); !done) return tl::unexpected(done.error());
+    if (auto done = lock_blocks(session_, swaps); !done) return std::unexpected(done.error());
     const auto stored =
         swapped_addresses(swaps, [](const RowSwap& swap) { return swap.before.has_value(); });
     DatabaseTime now;
     if (!stored[0].values.empty()) {
         const auto locked =
             session_.run(statements::kLockLeases, stored).and_then(LockedLeases::from);
-        if (!locked) return tl::unexpected(locked.error());
+        if (!locked) return std::unexpected(locked.error());
         for (const RowSwap& swap : swaps) {
             const Lease* row = locked->find(swap.after.address);
             if (swap.before && (row == nullptr || *row != *swap.before)) return false;
         }
         now = locked->now;
     }
-    if (auto done = write_swaps(session_, swaps); !done) return tl::unexpected(done.error());
+    if (auto done = write_swaps(session_, swaps); !done) return std::unexpected(done.error());
     if (auto fits = has_room(swaps); !fits.value_or(false)) return fits;
     for (const RowSwap& swap : swaps) {
         outbox.add(with_new_ids(events_of_swap(swap, now), random_), swap.after);
     }
-    return record(swaps).map([] { return true; });
+    return record(swaps).transform([] { return true; });
 }
 
 SessionResult<void> SqlRepairTables::restore_slots(std::span<const Claim> claims) {
@@ -230,7 +230,7 @@ SessionResult<void> SqlRepairTables::restore_slots(std::span<const Claim> claims
         if (done.value_or(false)) break;
         if (done) continue;
         if (done.error().cause == SessionError::Cause::Lock || !session_.connected()) {
-            return tl::unexpected(done.error());
+            return std::unexpected(done.error());
         }
         if (done.error().kind != Retry) break;
     }
@@ -251,7 +251,7 @@ SessionResult<void> SqlRepairTables::record(std::span<const RowSwap> swaps) {
         if (records.empty()) continue;
         const auto recorded =
             session_.run(statements::kRecord, records.arguments(event, *options_.recorded_as));
-        if (!recorded) return tl::unexpected(recorded.error());
+        if (!recorded) return std::unexpected(recorded.error());
     }
     return {};
 }
@@ -281,9 +281,9 @@ SessionResult<void> cancel_repair(Session& session) {
     const auto reset = [&] {
         return session.run(statements::kLedgerReset, {})
             .and_then([&](const Answer&) { return session.run(statements::kMembersClear, {}); })
-            .map([](const Answer&) { return true; });
+            .transform([](const Answer&) { return true; });
     };
-    return in_transaction(session, reset).map([](bool) {});
+    return in_transaction(session, reset).transform([](bool) {});
 }
 
 }  // namespace leasehold

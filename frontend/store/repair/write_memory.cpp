@@ -39,7 +39,8 @@ void pack_row(const Lease& row, std::span<const Bytes> parts, const Put& put) {
 template <class Number>
 Number unpack_number(Reader& in) {
     std::array<std::uint8_t, sizeof(Number)> bytes{};
-    std::ranges::copy(in.bytes(bytes.size()), bytes.begin());
+    const ByteView read = in.bytes(bytes.size());
+    if (read.size() == bytes.size()) std::ranges::copy_n(read.data(), bytes.size(), bytes.data());
     return std::bit_cast<Number>(bytes);
 }
 

@@ -32,7 +32,7 @@ bool has_met_lock(const SessionResult<T>& result) {
 SessionResult<RestoreDecision> decide(RepairTables& tables, const RestoreTerms& terms,
                                       const WriteMemory::Rows& batch) {
     return tables.read_rows(rows_wanted_for(batch.rows, terms, batch.exclusions))
-        .map([&](const std::vector<Lease>& stored) {
+        .transform([&](const std::vector<Lease>& stored) {
             return decide_restore(batch.rows, stored, terms, batch.exclusions);
         });
 }
@@ -89,7 +89,7 @@ SessionResult<WriteRepeater::Progress> WriteRepeater::repeat_new(RepairTables& t
     const SessionResult<bool> written = rest.and_then([&](const WriteMemory::Rows& rows) {
         return rows.rows.empty() ? true : write(tables, terms, rows);
     });
-    if (!written && ends_session(written.error())) return tl::unexpected(written.error());
+    if (!written && ends_session(written.error())) return std::unexpected(written.error());
     if (written.value_or(false)) {
         read_until_ = batch.last;
         batch_size_ = std::min(batch_size_ * 2, kRepeatBatchMax);
@@ -122,7 +122,7 @@ SessionResult<WriteRepeater::Progress> WriteRepeater::repeat_new(RepairTables& t
 SessionResult<WriteMemory::Rows> WriteRepeater::set_locked_aside(RepairTables& tables,
                                                                  const RestoreTerms& terms,
                                                                  const WriteMemory::Rows& batch) {
-    return find_locked(tables, terms, batch).map([&](const std::set<Ip>& locked) {
+    return find_locked(tables, terms, batch).transform([&](const std::set<Ip>& locked) {
         WriteMemory::Rows rest;
         for (const Lease& row : batch.rows) {
             if (locked.contains(row.address) ||
@@ -169,11 +169,11 @@ SessionResult<WriteRepeater::Progress> WriteRepeater::retry_writes(RepairTables&
             .and_then([&](const std::set<Ip>& locked) -> SessionResult<bool> {
                 sees_lock = !locked.empty();
                 if (!sees_lock) return write(tables, terms, batch);
-                return tl::unexpected(SessionError{SessionError::Kind::Retry,
-                                                   "another session has locked its row",
-                                                   SessionError::Cause::Lock});
+                return std::unexpected(SessionError{SessionError::Kind::Retry,
+                                                    "another session has locked its row",
+                                                    SessionError::Cause::Lock});
             });
-    if (!written && ends_session(written.error())) return tl::unexpected(written.error());
+    if (!written && ends_session(written.error())) return std::unexpected(written.error());
     if (written.value_or(false)) {
         set_aside_.erase(first, std::next(first, std::ssize(batch.rows)));
         retry_size_ = std::min(retry_size_ * 2, kRepeatBatchMax);
@@ -200,7 +200,7 @@ SessionResult<WriteRepeater::Progress> WriteRepeater::retry_slots(RepairTables& 
     const std::vector<Claim> claims = std::move(locked_slots_.front());
     locked_slots_.pop_front();
     const SessionResult<void> done = tables.restore_slots(claims);
-    if (!has_met_lock(done)) return done.map([] { return Progress::GoesOn; });
+    if (!has_met_lock(done)) return done.transform([] { return Progress::GoesOn; });
     if (now < since + kSlotPatience) {
         const auto middle = std::next(claims.begin(), std::ssize(claims) / 2);
         if (middle != claims.begin()) locked_slots_.emplace_back(claims.begin(), middle);
@@ -215,7 +215,7 @@ SessionResult<WriteRepeater::Progress> WriteRepeater::retry_slots(RepairTables& 
 SessionResult<bool> WriteRepeater::write(RepairTables& tables, const RestoreTerms& terms,
                                          const WriteMemory::Rows& batch) {
     auto decided = decide(tables, terms, batch);
-    if (!decided) return tl::unexpected(decided.error());
+    if (!decided) return std::unexpected(decided.error());
     RestoreDecision& decision = *decided;
     batch.add_causes(decision.swaps);
     if (!decision.swaps.empty()) {
@@ -241,7 +241,7 @@ SessionResult<WriteRepeater::Progress> WriteRepeater::restore_slots(
     const bool tries = locked_slots_.empty();
     if (tries) {
         const SessionResult<void> done = tables.restore_slots(claims);
-        if (!has_met_lock(done)) return done.map([] { return Progress::GoesOn; });
+        if (!has_met_lock(done)) return done.transform([] { return Progress::GoesOn; });
     }
     locked_slots_.push_back(claims);
     return tries ? Progress::MetLock : Progress::GoesOn;

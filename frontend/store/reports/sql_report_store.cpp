@@ -42,7 +42,7 @@ std::array<std::string, 2> context_patterns(const Bytes& id) {
 }  // namespace
 
 Result<DatabaseTime> SqlReportStore::now() {
-    return database_.run(statements::kNow, {}).map([](const Answer& answer) {
+    return database_.run(statements::kNow, {}).transform([](const Answer& answer) {
         return DatabaseTime{number_of(answer.rows.at(0).at(0))};
     });
 }
@@ -58,20 +58,21 @@ Result<void> SqlReportStore::add_samples(std::span<const PoolSample> samples) {
                       {static_cast<std::int64_t>(sample.kind), std::int64_t{sample.subnet_id},
                        sample.at.us, sample.used, sample.total, kept_until.us});
     }
-    return database_.run(statements::kSamplesAdd, lists).map(ignore_answer);
+    return database_.run(statements::kSamplesAdd, lists).transform(ignore_answer);
 }
 
 Result<std::vector<PoolSample>> SqlReportStore::samples(LeaseKind kind,
                                                         std::span<const std::uint32_t> subnet_ids) {
     std::vector<Argument> arguments{integer(kind), Argument::list({})};
     for (const std::uint32_t id : subnet_ids) arguments[1].values.emplace_back(std::int64_t{id});
-    return database_.run(statements::kSamples, arguments).map(each_row([kind](const Row& row) {
-        return PoolSample{kind,
-                          static_cast<std::uint32_t>(number_of(row.at(0))),
-                          {number_of(row.at(1))},
-                          number_of(row.at(2)),
-                          number_of(row.at(3))};
-    }));
+    return database_.run(statements::kSamples, arguments)
+        .transform(each_row([kind](const Row& row) {
+            return PoolSample{kind,
+                              static_cast<std::uint32_t>(number_of(row.at(0))),
+                              {number_of(row.at(1))},
+                              number_of(row.at(2)),
+                              number_of(row.at(3))};
+        }));
 }
 
 Result<bool> SqlReportStore::forget_samples() {
@@ -79,9 +80,8 @@ Result<bool> SqlReportStore::forget_samples() {
         .and_then([&](const Answer& due) -> Result<bool> {
             if (due.rows.empty()) return false;
             const std::array arguments{integer(number_of(due.rows[0].at(0)))};
-            return database_.run(statements::kSamplesForget, arguments).map([](const Answer&) {
-                return true;
-            });
+            return database_.run(statements::kSamplesForget, arguments)
+                .transform([](const Answer&) { return true; });
         });
 }
 
@@ -89,7 +89,7 @@ Result<std::set<std::uint32_t>> SqlReportStore::used_subnet_ids(Family family) {
     const bool v4 = family == Family::V4;
     const std::array arguments{integer(v4 ? LeaseKind::V4 : LeaseKind::Na),
                                integer(v4 ? LeaseKind::V4 : LeaseKind::Pd)};
-    return database_.run(statements::kLeasedSubnets, arguments).map([](const Answer& answer) {
+    return database_.run(statements::kLeasedSubnets, arguments).transform([](const Answer& answer) {
         std::set<std::uint32_t> ids;
         for (const Row& row : answer.rows)
             ids.insert(static_cast<std::uint32_t>(number_of(row.at(0))));
@@ -108,7 +108,7 @@ Result<void> SqlReportStore::add_lines(std::span<const SharedLine> lines) {
                        std::string_view(line.id), std::string_view(line.client),
                        std::string_view(line.hostname), std::string_view(line.text)});
     }
-    return database_.run(statements::kLinesAdd, lists).map(ignore_answer);
+    return database_.run(statements::kLinesAdd, lists).transform(ignore_answer);
 }
 
 Result<std::vector<SharedLine>> SqlReportStore::lines(const LineQuery& query) {
@@ -119,7 +119,7 @@ Result<std::vector<SharedLine>> SqlReportStore::lines(const LineQuery& query) {
                                Argument::list({query.clients.begin(), query.clients.end()}),
                                words(name),
                                integer(query.limit)};
-    return database_.run(statements::kLines, arguments).map(each_row([&](const Row& row) {
+    return database_.run(statements::kLines, arguments).transform(each_row([&](const Row& row) {
         return SharedLine{query.topic,
                           {number_of(row.at(1))},
                           static_cast<std::uint64_t>(number_of(row.at(2))),
@@ -140,14 +140,14 @@ Result<void> SqlReportStore::forget_lines(LineTopic topic, Duration age_max,
             return database_.run(statements::kLinesForget,
                                  std::array{integer(topic), integer(newest), integer(age_max.us)});
         })
-        .map(ignore_answer);
+        .transform(ignore_answer);
 }
 
 Result<std::vector<RecordedChange>> SqlReportStore::history(const HistoryQuery& query) {
     const std::string hwaddr = to_hex(query.hwaddr, ':'), client = to_hex(query.client_id, ':');
     const std::string address = query.address ? query.address->text() : "";
     const std::array arguments{words(hwaddr), words(client), words(address), integer(query.limit)};
-    return database_.run(statements::kHistory, arguments).map(each_row([](const Row& row) {
+    return database_.run(statements::kHistory, arguments).transform(each_row([](const Row& row) {
         return RecordedChange{{number_of(row.at(0))},
                               static_cast<int>(number_of(row.at(1))),
                               static_cast<LeaseKind>(number_of(row.at(2))),
@@ -174,7 +174,7 @@ Result<std::vector<Lease>> SqlReportStore::scan(const LeaseScan& scan) {
                                Argument::scalar(ByteView(scan.relay_text)),
                                Argument::scalar(ByteView(scan.relay_octets)),
                                integer(scan.limit)};
-    return database_.run(statements::kScan, arguments).map([](Answer answer) {
+    return database_.run(statements::kScan, arguments).transform([](Answer answer) {
         std::vector<Lease> found;
         for (Row& row : answer.rows) {
             if (auto lease = read_lease(std::move(row), 1)) found.push_back(std::move(*lease));

@@ -14,7 +14,7 @@ constexpr std::uint64_t kNewestRevision = std::numeric_limits<std::int64_t>::max
 
 /// The newest revision up to this number, or the revision 0.
 Result<Revision> revision_up_to(ConfigStore& store, std::uint64_t number) {
-    return store.revisions(number, 1).map([](const std::vector<Revision>& found) {
+    return store.revisions(number, 1).transform([](const std::vector<Revision>& found) {
         return found.empty() ? Revision{} : found.front();
     });
 }
@@ -22,10 +22,10 @@ Result<Revision> revision_up_to(ConfigStore& store, std::uint64_t number) {
 /// nullptr: `from` or `to` has vanished meanwhile, so the changes may be incomplete.
 Result<StatePtr> advance_state(ConfigStore& store, const ConfigState& from, const Revision& to) {
     const auto changes = store.changes(from.revision.number, to.number);
-    if (!changes) return tl::unexpected(changes.error());
+    if (!changes) return std::unexpected(changes.error());
     for (const Revision* revision : {&from.revision, &to}) {
         const auto exists = still_exists(store, *revision);
-        if (!exists) return tl::unexpected(exists.error());
+        if (!exists) return std::unexpected(exists.error());
         if (!*exists) return nullptr;
     }
     // Every revision changes an object, but a restore may fill the tables one after the other.
@@ -70,7 +70,7 @@ std::string shown_comment(const Revision& revision) {
 Result<Revision> read_head(ConfigStore& store) { return revision_up_to(store, kNewestRevision); }
 
 Result<bool> still_exists(ConfigStore& store, const Revision& revision) {
-    return revision_up_to(store, revision.number).map([&](const Revision& found) {
+    return revision_up_to(store, revision.number).transform([&](const Revision& found) {
         return found.is_same(revision);
     });
 }
@@ -79,7 +79,7 @@ Result<StatePtr> read_state(ConfigStore& store, const StatePtr& known,
                             std::optional<std::uint64_t> number) {
     const auto wanted =
         revision_up_to(store, std::min(number.value_or(kNewestRevision), kNewestRevision));
-    if (!wanted) return tl::unexpected(wanted.error());
+    if (!wanted) return std::unexpected(wanted.error());
     if (number && wanted->number != *number) {
         return fail("the database has no revision " + std::to_string(*number) +
                     ": `leasehold-admin config log` lists those that it has");
@@ -101,7 +101,7 @@ Result<ChangeResult> write_change(ConfigStore& store, StatePtr known, const Chan
     using enum ChangeResult::Kind;
     for (unsigned races = 0; races < kRacesMax; ++races) {
         const auto head = read_state(store, known);
-        if (!head) return tl::unexpected(head.error());
+        if (!head) return std::unexpected(head.error());
         // A revision with this one change would replace the configuration that frontends still
         // have.
         if (known != nullptr && known->revision.number != 0 && (*head)->revision.number == 0) {
@@ -114,14 +114,14 @@ Result<ChangeResult> write_change(ConfigStore& store, StatePtr known, const Chan
         if (request.base && *request.base != base.number)
             return ChangeResult{Outdated, known, known};
         Draft draft(known->objects);
-        if (auto edited = edit(draft, *known); !edited) return tl::unexpected(edited.error());
+        if (auto edited = edit(draft, *known); !edited) return std::unexpected(edited.error());
         if (draft.changes().empty()) return ChangeResult{Unchanged, known, known};
         auto findings = check_change(file, known->objects, draft, compile);
         if (!findings && request.on_invalid) request.on_invalid(findings.error());
-        if (!findings) return tl::unexpected(findings.error());
+        if (!findings) return std::unexpected(findings.error());
         if (request.review) {
             const auto accepted = request.review(known->objects, draft.objects());
-            if (!accepted) return tl::unexpected(accepted.error());
+            if (!accepted) return std::unexpected(accepted.error());
         }
         ChangeResult result{Checked, known, known, draft.changes(), std::move(*findings)};
         if (request.dry_run) return result;
@@ -131,7 +131,7 @@ Result<ChangeResult> write_change(ConfigStore& store, StatePtr known, const Chan
                           storable_remark(request.author, kAuthorMax),
                           storable_remark(request.comment, kRemarkMax)};
         const auto written = store.append(base, revision, result.changes);
-        if (!written) return tl::unexpected(written.error());
+        if (!written) return std::unexpected(written.error());
         if (!*written) continue;
         // The revision exists, so a failure to read its time must not be reported as an error.
         const auto stored = revision_up_to(store, revision.number);

@@ -192,7 +192,7 @@ Result<void> for_each_lease_in(LeaseStore& store, std::span<const IpRange> range
         const std::size_t count = ranges.size() > kSeparateQueriesMax ? ranges.size() : 1;
         filter.range = {ranges.front().first, ranges[count - 1].last};
         const auto page = store.list(filter, cursor);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         const std::span<const IpRange> later = ranges.subspan(count);
         for (const Lease& row : page->rows) {
             while (ranges.front().last < row.address) ranges = ranges.subspan(1);
@@ -208,7 +208,7 @@ Result<void> add_lost_leases(LeaseStore& store, const AddressChange& change,
                              std::span<const IpRange> ranges, std::vector<LostLeases>& lost) {
     const Question nothing;
     const auto facts = store.look_up({&nothing, 1});
-    if (!facts) return tl::unexpected(facts.error());
+    if (!facts) return std::unexpected(facts.error());
     const SubnetsByAddress new_subnets(change.after);
     std::map<std::pair<std::uint32_t, std::string>, LostLeases> groups;
     const auto visit = [&](const Lease& lease) {
@@ -222,7 +222,7 @@ Result<void> add_lost_leases(LeaseStore& store, const AddressChange& change,
         group.examples.push_back(lease.kind == LeaseKind::Pd ? space_of(lease).text()
                                                              : lease.address.text());
     };
-    return for_each_lease_in(store, ranges, visit).map([&] {
+    return for_each_lease_in(store, ranges, visit).transform([&] {
         for (auto& group : groups) lost.push_back(std::move(group.second));
     });
 }
@@ -263,7 +263,7 @@ Result<LeaseImpact> find_lease_impact(LeaseStore& leases, const AddressChanges& 
         const std::vector<IpRange> ranges = affected_ranges(change);
         if (ranges.empty()) continue;
         const auto searched = add_lost_leases(leases, change, ranges, impact.lost);
-        if (!searched) return tl::unexpected(searched.error());
+        if (!searched) return std::unexpected(searched.error());
     }
     return impact;
 }

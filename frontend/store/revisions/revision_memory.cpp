@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <ranges>
 #include <utility>
 
 namespace leasehold {
@@ -25,7 +26,7 @@ Result<CaughtUp> RevisionMemory::catch_up(const StatePtr& known, const StatePtr&
     const bool is_next = known != nullptr && read->revision.number == known->revision.number + 1;
     // This is read after `read`. So if it is unchanged, `read` is from the same server.
     const auto origin = store_.origin();
-    if (!origin && origin_ && !is_next) return tl::unexpected(origin.error());
+    if (!origin && origin_ && !is_next) return std::unexpected(origin.error());
     const bool has_failed_over = known != nullptr && origin_ && origin && *origin &&
                                  (*origin)->server != origin_->server &&
                                  (*origin)->began_at == origin_->began_at;
@@ -33,10 +34,10 @@ Result<CaughtUp> RevisionMemory::catch_up(const StatePtr& known, const StatePtr&
         // The old primary may have written or shown `read` in its last moment.
         if (is_next && (steps_.empty() || !steps_.back().revision.is_same(read->revision))) {
             const auto exists = still_exists(store_, read->revision);
-            if (!exists) return tl::unexpected(exists.error());
+            if (!exists) return std::unexpected(exists.error());
             if (!*exists) remember(*known, *read);
         }
-        return repair(*known, file, compile).map([&](CaughtUp outcome) {
+        return repair(*known, file, compile).transform([&](CaughtUp outcome) {
             origin_ = *origin;
             return outcome;
         });
@@ -94,12 +95,12 @@ void RevisionMemory::remember(const ConfigState& known, const ConfigState& read)
     const auto skipped = store_.revisions(read.revision.number, std::min(count, kSkippedMax));
     if (!skipped || skipped->size() != count) return add(Step{read.revision});
     ConfigState state = known;
-    for (auto revision = skipped->rbegin(); revision != skipped->rend(); ++revision) {
-        auto changes = store_.changes(revision->number - 1, revision->number);
+    for (const auto& revision : std::views::reverse(*skipped)) {
+        auto changes = store_.changes(revision.number - 1, revision.number);
         if (!changes || changes->empty()) return add(Step{read.revision});
-        add(state, *revision, *changes);
+        add(state, revision, *changes);
         apply_changes(state.objects, *changes);
-        state.revision = *revision;
+        state.revision = revision;
     }
 }
 
@@ -108,15 +109,15 @@ Result<CaughtUp> RevisionMemory::repair(const ConfigState& known, const ConfigTr
     CaughtUp outcome{std::make_shared<const ConfigState>(known), true};
     for (unsigned races = 0; races < kRepairRacesMax; ++races) {
         const auto read = read_state(store_, outcome.state);
-        if (!read) return tl::unexpected(read.error());
+        if (!read) return std::unexpected(read.error());
         outcome.state = *read;
         ConfigState head = **read;
         const auto is_done = repeat_lost_steps(head, file, compile, outcome);
-        if (!is_done) return tl::unexpected(is_done.error());
+        if (!is_done) return std::unexpected(is_done.error());
         if (!*is_done) continue;
         // Only the database knows when the revisions were written, and it has its own objects.
         const auto stored = read_state(store_, outcome.state);
-        if (!stored) return tl::unexpected(stored.error());
+        if (!stored) return std::unexpected(stored.error());
         outcome.state = *stored;
         note_loss(known, **stored);
         const Revision& newest = outcome.state->revision;
@@ -130,11 +131,11 @@ Result<CaughtUp> RevisionMemory::repair(const ConfigState& known, const ConfigTr
 /// The earlier steps must not undo them.
 void RevisionMemory::drop_superseded_changes(const std::set<std::uint64_t>& stored_ids) {
     std::set<ObjectKey> changed_later;
-    for (auto step = steps_.rbegin(); step != steps_.rend(); ++step) {
-        if (stored_ids.contains(step->revision.write_id)) {
-            for (const auto& change : step->after) changed_later.insert(change.first);
+    for (auto& step : std::views::reverse(steps_)) {
+        if (stored_ids.contains(step.revision.write_id)) {
+            for (const auto& change : step.after) changed_later.insert(change.first);
         } else {
-            std::erase_if(step->after,
+            std::erase_if(step.after,
                           [&](const auto& change) { return changed_later.contains(change.first); });
         }
     }
@@ -162,9 +163,9 @@ Result<ConfigObjects> RevisionMemory::changes_of_others(const std::vector<Revisi
 Result<bool> RevisionMemory::repeat_lost_steps(ConfigState& head, const ConfigTree& file,
                                                const CompileTree& compile, CaughtUp& outcome) {
     const auto stored = store_.revisions(head.revision.number, 2 * kStepsMax);
-    if (!stored) return tl::unexpected(stored.error());
+    if (!stored) return std::unexpected(stored.error());
     const auto others = changes_of_others(*stored);
-    if (!others) return tl::unexpected(others.error());
+    if (!others) return std::unexpected(others.error());
     std::set<std::uint64_t> write_ids;
     for (const Revision& revision : *stored) write_ids.insert(revision.write_id);
     drop_superseded_changes(write_ids);

@@ -51,7 +51,7 @@ std::vector<Revision> revisions_in_rows(const Answer& answer) {
 SessionResult<std::vector<Revision>> select_revisions(Session& session, std::uint64_t newest,
                                                       std::size_t limit) {
     const std::vector arguments = {number_argument(newest), number_argument(limit)};
-    return session.run(statements::kRevisions, arguments).map(revisions_in_rows);
+    return session.run(statements::kRevisions, arguments).transform(revisions_in_rows);
 }
 
 SessionResult<Answer> insert_objects(Session& session, std::uint64_t revision,
@@ -81,9 +81,9 @@ SessionResult<Answer> insert_objects(Session& session, std::uint64_t revision,
 SessionResult<bool> insert_revision(Session& session, const Revision& base,
                                     const Revision& revision, const ConfigObjects& changes) {
     const auto head = select_revisions(session, std::numeric_limits<std::uint64_t>::max(), 1);
-    if (!head) return tl::unexpected(head.error());
+    if (!head) return std::unexpected(head.error());
     if (!base.is_same(head->empty() ? Revision{} : head->front())) {
-        return select_revisions(session, revision.number, 1).map([&](const auto& found) {
+        return select_revisions(session, revision.number, 1).transform([&](const auto& found) {
             return !found.empty() && found.front().is_same(revision);
         });
     }
@@ -92,19 +92,19 @@ SessionResult<bool> insert_revision(Session& session, const Revision& base,
                                    text_argument(revision.author), text_argument(revision.comment)};
     return session.run(statements::kRevisionInsert, arguments)
         .and_then([&](const Answer&) { return insert_objects(session, revision.number, changes); })
-        .map([](const Answer&) { return true; });
+        .transform([](const Answer&) { return true; });
 }
 
 SessionResult<bool> delete_oldest(Session& session, Duration keep) {
     const auto next =
         session.run(statements::kRevisionAfterOldest, std::vector{Argument::scalar(keep.us)});
-    if (!next) return tl::unexpected(next.error());
+    if (!next) return std::unexpected(next.error());
     if (next->rows.empty()) return false;
     const std::vector number = {Argument::scalar(number_of(next->rows.front().at(0)))};
     for (const Statement* statement : {&statements::kRevisionDelete, &statements::kObjectsReplaced,
                                        &statements::kObjectsDeleted}) {
         if (const auto done = session.run(*statement, number); !done) {
-            return tl::unexpected(done.error());
+            return std::unexpected(done.error());
         }
     }
     return true;
@@ -132,7 +132,7 @@ Result<ConfigObjects> SqlConfigStore::changes(std::uint64_t after, std::uint64_t
                                        number_argument(upto),
                                        Argument::scalar(kObjectsPage)};
         const auto page = database_.run(statements::kObjectsChanged, arguments);
-        if (!page) return tl::unexpected(page.error());
+        if (!page) return std::unexpected(page.error());
         for (const Row& row : page->rows) {
             ConfigObject object{tags_of_column(string_of(row.at(4))), string_of(row.at(5)),
                                 unsigned_of(row.at(0))};
@@ -182,7 +182,7 @@ Result<bool> SqlConfigStore::append(const Revision& base, const Revision& revisi
 Result<std::set<std::uint32_t>> SqlConfigStore::subnet_ids(Family family) {
     const auto arguments =
         scalars_of({family_column(family), static_cast<std::int64_t>(ObjectKind::Subnet)});
-    return database_.run(statements::kObjectNames, arguments).map([](const Answer& answer) {
+    return database_.run(statements::kObjectNames, arguments).transform([](const Answer& answer) {
         std::set<std::uint32_t> ids;
         for (const Row& row : answer.rows) {
             const std::string name = string_of(row.at(0));
@@ -199,27 +199,28 @@ Result<std::vector<Revision>> SqlConfigStore::revisions_of(const ObjectKey& key,
                                    Argument::scalar(static_cast<std::int64_t>(key.kind)),
                                    text_argument(key.name), number_argument(newest),
                                    number_argument(limit)};
-    return database_.run(statements::kRevisionsOfObject, arguments).map(revisions_in_rows);
+    return database_.run(statements::kRevisionsOfObject, arguments).transform(revisions_in_rows);
 }
 
 Result<ChangeSummary> SqlConfigStore::summary_of(std::uint64_t revision) {
     const std::vector arguments = {number_argument(revision)};
-    return database_.run(statements::kRevisionSummary, arguments).map([](const Answer& answer) {
-        ChangeSummary summary;
-        for (const Row& row : answer.rows) {
-            const ChangeGroup group{static_cast<ObjectEffect>(number_of(row.at(0))),
-                                    number_of(row.at(1)) == 4 ? Family::V4 : Family::V6,
-                                    static_cast<ObjectKind>(number_of(row.at(2)))};
-            summary[group] = {unsigned_of(row.at(3)), string_of(row.at(4))};
-        }
-        return summary;
-    });
+    return database_.run(statements::kRevisionSummary, arguments)
+        .transform([](const Answer& answer) {
+            ChangeSummary summary;
+            for (const Row& row : answer.rows) {
+                const ChangeGroup group{static_cast<ObjectEffect>(number_of(row.at(0))),
+                                        number_of(row.at(1)) == 4 ? Family::V4 : Family::V6,
+                                        static_cast<ObjectKind>(number_of(row.at(2)))};
+                summary[group] = {unsigned_of(row.at(3)), string_of(row.at(4))};
+            }
+            return summary;
+        });
 }
 
 Result<std::optional<DatabaseOrigin>> SqlConfigStore::origin() {
     using Found = std::optional<DatabaseOrigin>;
     if (session_->dialect() == Dialect::Sqlite) return Found();
-    return database_.run(statements::kOrigin, {}).map([](const Answer& answer) {
+    return database_.run(statements::kOrigin, {}).transform([](const Answer& answer) {
         if (answer.rows.empty()) return Found();
         const Row& row = answer.rows.front();
         return Found(DatabaseOrigin{number_of(row.at(0)), {number_of(row.at(1))}});
@@ -232,15 +233,15 @@ Result<void> SqlConfigStore::report(const ConfigUse& use) {
                                    text_argument(use.tag6),      number_argument(use.revision),
                                    number_argument(use.refused), text_argument(error)};
     const auto write = [&] {
-        return session_->run(statements::kUseWrite, arguments).map([](const Answer&) {
+        return session_->run(statements::kUseWrite, arguments).transform([](const Answer&) {
             return true;
         });
     };
-    return database_.call([&] { return in_transaction(*session_, write); }).map([](bool) {});
+    return database_.call([&] { return in_transaction(*session_, write); }).transform([](bool) {});
 }
 
 Result<std::vector<ConfigUse>> SqlConfigStore::uses() {
-    return database_.run(statements::kUses, {}).map([](const Answer& answer) {
+    return database_.run(statements::kUses, {}).transform([](const Answer& answer) {
         std::vector<ConfigUse> uses;
         uses.reserve(answer.rows.size());
         for (const Row& row : answer.rows) {
@@ -260,7 +261,7 @@ Result<std::vector<ConfigUse>> SqlConfigStore::uses() {
 Result<bool> SqlConfigStore::forget_oldest(Duration keep) {
     const auto forgotten =
         database_.run(statements::kUsesForget, std::vector{Argument::scalar(kConfigUseKept.us)});
-    if (!forgotten) return tl::unexpected(forgotten.error());
+    if (!forgotten) return std::unexpected(forgotten.error());
     return database_.call(
         [&] { return in_transaction(*session_, [&] { return delete_oldest(*session_, keep); }); });
 }
@@ -268,7 +269,7 @@ Result<bool> SqlConfigStore::forget_oldest(Duration keep) {
 Result<std::unique_ptr<ConfigStore>> make_config_store(const DatabaseConfig& database,
                                                        const SessionPurpose& purpose) {
     auto session = session_for(database, purpose);
-    if (!session) return tl::unexpected(session.error());
+    if (!session) return std::unexpected(session.error());
     return std::make_unique<SqlConfigStore>(std::move(*session));
 }
 

@@ -41,7 +41,7 @@ struct ServerOpener {
             error = connected.error();
             if (SearchClock::now() >= until) break;
         }
-        return tl::unexpected(std::move(error));
+        return std::unexpected(std::move(error));
     }
 };
 
@@ -50,12 +50,12 @@ SessionResult<std::optional<EpochMark>> read_mark(Session& session) {
     const auto ledger = SqlLedger(session).read();
     if (!ledger && session.connected()) return std::nullopt;
     if (!ledger) {
-        return tl::unexpected(SessionError{SessionError::Kind::Lost, ledger.error().message});
+        return std::unexpected(SessionError{SessionError::Kind::Lost, ledger.error().message});
     }
     EpochMark mark = mark_of(*ledger);
     if (!mark.is_promoted || session.dialect() != Dialect::MySql) return mark;
     const auto threads = session.run_raw(statements::kReplicaThreads);
-    if (!threads) return tl::unexpected(threads.error());
+    if (!threads) return std::unexpected(threads.error());
     mark.may_replicate = threads->rows.empty() || string_of(threads->rows.front().back()) != "0";
     return mark;
 }
@@ -94,7 +94,7 @@ class ChoosingSession final : public Session {
         return inner_->begin_with(steps);
     }
     SessionResult<void> begin() override {
-        return inner_->begin().map([&] { in_transaction_ = true; });
+        return inner_->begin().transform([&] { in_transaction_ = true; });
     }
     SessionResult<void> commit() override {
         in_transaction_ = false;
@@ -151,7 +151,7 @@ SessionResult<void> ChoosingSession::try_server(const ConnectTarget& target, Dea
     auto session = ServerOpener{database_, driver_, *shared_}.open(target, until);
     if (!session) {
         shared_->choice().set_refused(server, false);
-        return tl::unexpected(session.error());
+        return std::unexpected(session.error());
     }
     const auto take = [&](std::string followed) {
         inner_ = std::move(*session);
@@ -164,9 +164,9 @@ SessionResult<void> ChoosingSession::try_server(const ConnectTarget& target, Dea
     const bool has_choice = !has_one_server(database_);
     if (!known && (!has_choice || database_.takes_first_server)) return take("");
     const auto mark = read_mark(**session);
-    if (!mark) return tl::unexpected(mark.error());
+    if (!mark) return std::unexpected(mark.error());
     const auto go_on = [&](const std::string& why) {
-        return tl::unexpected(
+        return std::unexpected(
             SessionError{SessionError::Kind::Lost,
                          "database \"" + database_.name + "\" at " + target.text() + ": " + why});
     };
@@ -224,7 +224,7 @@ void inspect_other_servers(const DatabaseConfig& database, const ServerDriver& d
                                   });
             shared->choice().inspect(target.key(), mark.value_or(std::nullopt), known);
         }
-        return SessionResult<void>(tl::unexpect, SessionError{});  // on to the next
+        return SessionResult<void>(std::unexpect, SessionError{});  // on to the next
     };
     (void)connect_in_order(database, driver.default_port, driver.own_host,
                            SearchClock::now() + kInspectionMax, inspect, known.server);

@@ -26,7 +26,7 @@ class Failures {
         all_.kind = error.kind;
         all_.message += (all_.message.empty() ? "" : "; ") + error.message;
     }
-    tl::unexpected<SessionError> take() { return tl::unexpected(std::move(all_)); }
+    std::unexpected<SessionError> take() { return std::unexpected(std::move(all_)); }
 
   private:
     SessionError all_;
@@ -49,7 +49,7 @@ SessionResult<void> connect_in_order(const DatabaseConfig& database, std::uint16
                                      const Session::Deadline& deadline, const ConnectTry& connect,
                                      const std::string& first) {
     auto hosts = database_hosts(database.host, database.port == 0 ? default_port : database.port);
-    if (!hosts) return tl::unexpected(SessionError{Kind::Lost, "host: " + hosts.error().message});
+    if (!hosts) return std::unexpected(SessionError{Kind::Lost, "host: " + hosts.error().message});
     std::stable_partition(hosts->begin(), hosts->end(), [&](const DatabaseHost& host) {
         const std::string text = ConnectTarget{host, ""}.text();
         return first == text || first.starts_with(text + " (");

@@ -138,7 +138,7 @@ Result<void> add_held_slots(SlotReader& reader, std::span<const Question> questi
         }
     }
     if (addresses.empty()) return {};
-    return reader.slots_at(addresses).map([&](const std::vector<SlotRow>& rows) {
+    return reader.slots_at(addresses).transform([&](const std::vector<SlotRow>& rows) {
         for (const SlotRow& row : rows) {
             if (!row.is_taken) continue;
             for (Facts* facts : askers[row.slot.address]) facts->slots.push_back(row.slot);
@@ -174,7 +174,7 @@ SlotSearches plan_searches(std::span<const Question> questions, std::span<Facts>
 Result<void> read_ranges(SlotReader& reader, std::span<const SlotRange> ranges,
                          SlotSearches& searches) {
     if (ranges.empty()) return {};
-    return reader.slots_in(ranges).map([&](const std::vector<SlotRow>& rows) {
+    return reader.slots_in(ranges).transform([&](const std::vector<SlotRow>& rows) {
         for (const SlotRow& row : rows) searches.at(row.slot.class_hash).add_row(row);
     });
 }

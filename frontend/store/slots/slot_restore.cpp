@@ -31,7 +31,7 @@ class KnownSlots {
             for (const LeaseSlot& slot : claim.slots) keys.insert(slot.key());
         }
         const auto held = reader_.slots_at(addresses);
-        if (!held) return tl::unexpected(held.error());
+        if (!held) return std::unexpected(held.error());
         for (const SlotRow& row : *held) {
             if (row.is_taken) held_[row.slot.address].push_back(row.slot);
         }
@@ -52,7 +52,7 @@ class KnownSlots {
                 continue;
             }
             const auto number = free_number(wanted);
-            if (!number) return tl::unexpected(number.error());
+            if (!number) return std::unexpected(number.error());
             if (*number > kSlotNumberMax) continue;
             const LeaseSlot::Key key{wanted.class_hash, static_cast<std::uint16_t>(*number)};
             SlotRow& row = rows_.try_emplace(key, SlotRow{{key.first, key.second}}).first->second;
@@ -64,7 +64,7 @@ class KnownSlots {
 
   private:
     Result<void> read(std::span<const SlotRange> ranges) {
-        return reader_.slots_in(ranges).map([&](const std::vector<SlotRow>& rows) {
+        return reader_.slots_in(ranges).transform([&](const std::vector<SlotRow>& rows) {
             for (const SlotRow& row : rows) rows_.try_emplace(row.slot.key(), row);
         });
     }
@@ -80,7 +80,7 @@ class KnownSlots {
         const auto [entry, is_new] = lowest_free_.try_emplace(wanted.class_hash, 0);
         if (is_new) {
             const SlotRange whole{wanted.class_hash, 0, kSlotNumberMax};
-            if (auto done = read({&whole, 1}); !done) return tl::unexpected(done.error());
+            if (auto done = read({&whole, 1}); !done) return std::unexpected(done.error());
         }
         std::uint32_t& number = entry->second;
         while (number <= kSlotNumberMax && is_taken(wanted.class_hash, number)) ++number;
@@ -109,10 +109,10 @@ Result<std::vector<Claim>> slots_to_restore(SlotReader& reader, std::span<const 
     std::vector<Claim> claims;
     if (latest.empty()) return claims;
     KnownSlots known(reader);
-    if (auto read = known.read_for(latest); !read) return tl::unexpected(read.error());
+    if (auto read = known.read_for(latest); !read) return std::unexpected(read.error());
     for (auto& [address, claim] : latest) {
         const auto changes = known.choose_for(claim);
-        if (!changes) return tl::unexpected(changes.error());
+        if (!changes) return std::unexpected(changes.error());
         if (*changes) claims.push_back(std::move(claim));
     }
     return claims;

@@ -49,7 +49,7 @@ SessionResult<std::set<LeaseSlot::Key>> take_slots(Session& session,
             lost.insert(slot->key());
         }
         const auto written = session.run(statements::kSlotsTake, lists);
-        if (!written) return tl::unexpected(written.error());
+        if (!written) return std::unexpected(written.error());
         for (const Row& row : written->rows) lost.erase(slot_key_in(row));
     }
     return lost;
@@ -71,10 +71,12 @@ SessionResult<bool> write_slots(Session& session, std::vector<Pending>& batch) {
         }
     }
     const auto lost = take_slots(session, std::move(writes));
-    if (!lost) return tl::unexpected(lost.error());
+    if (!lost) return std::unexpected(lost.error());
     if (lost->empty()) {
         if (to_free[0].values.empty()) return true;
-        return session.run(statements::kSlotsFree, to_free).map([](const Answer&) { return true; });
+        return session.run(statements::kSlotsFree, to_free).transform([](const Answer&) {
+            return true;
+        });
     }
     const auto is_lost = [&](const LeaseSlot& slot) { return lost->contains(slot.key()); };
     std::erase_if(batch, [&](const Pending& pending) {
@@ -95,17 +97,17 @@ SessionResult<bool> write_lost_slots(Session& session, std::span<const Claim> re
     }
     const auto locked =
         session.run(statements::kLockLeases, addresses).and_then(LockedLeases::from);
-    if (!locked) return tl::unexpected(locked.error());
+    if (!locked) return std::unexpected(locked.error());
     SessionError error;
     const auto run = [&](const Statement& statement, std::span<const Argument> arguments) {
-        return session.run(statement, arguments).map_error([&](const SessionError& failure) {
+        return session.run(statement, arguments).transform_error([&](const SessionError& failure) {
             error = failure;
             return Error{failure.message};
         });
     };
     SqlSlotReader reader(run, skew_margin);
     auto claims = slots_to_restore(reader, remembered, locked->rows, locked->now);
-    if (!claims) return tl::unexpected(error);
+    if (!claims) return std::unexpected(error);
     const Writes writes{{}, std::move(*claims)};
     Outcome applied;
     std::vector<Pending> batch = {{&writes, new_write_id(random), &applied}};
@@ -117,7 +119,9 @@ SqlSlots::SqlSlots(Database& database, Duration skew_margin)
 
 Result<std::vector<Facts>> SqlSlots::add_to(std::span<const Question> questions,
                                             std::vector<Facts> answers) {
-    return look_up_.add_slots(reader_, questions, answers).map([&] { return std::move(answers); });
+    return look_up_.add_slots(reader_, questions, answers).transform([&] {
+        return std::move(answers);
+    });
 }
 
 Result<std::vector<SlotRow>> SqlSlotReader::slots_at(std::span<const Ip> addresses) {
@@ -128,7 +132,7 @@ Result<std::vector<SlotRow>> SqlSlotReader::slots_at(std::span<const Ip> address
             list.values.emplace_back(addresses[i].bytes());
         }
         const auto done = read(statements::kSlotsAt, {std::move(list)}, rows);
-        if (!done) return tl::unexpected(done.error());
+        if (!done) return std::unexpected(done.error());
     }
     return rows;
 }
@@ -144,7 +148,7 @@ Result<std::vector<SlotRow>> SqlSlotReader::slots_in(std::span<const SlotRange> 
                  (lists[0].values.size() < kSlotsAtOnce ||
                   ranges[next].class_hash == ranges[next - 1].class_hash));
         const auto done = read(statements::kSlotsIn, std::move(lists), rows);
-        if (!done) return tl::unexpected(done.error());
+        if (!done) return std::unexpected(done.error());
     }
     return rows;
 }
@@ -152,7 +156,7 @@ Result<std::vector<SlotRow>> SqlSlotReader::slots_in(std::span<const SlotRange> 
 Result<void> SqlSlotReader::read(const Statement& statement, std::vector<Argument> arguments,
                                  std::vector<SlotRow>& rows) {
     arguments.insert(arguments.begin(), Argument::scalar(skew_margin_.us));
-    return run_(statement, arguments).map([&](const Answer& answer) {
+    return run_(statement, arguments).transform([&](const Answer& answer) {
         rows.reserve(rows.size() + answer.rows.size());
         for (const Row& row : answer.rows) {
             const LeaseSlot::Key key = slot_key_in(row);
@@ -172,7 +176,7 @@ Result<std::size_t> SqlSlots::forget() {
                       Argument::scalar(std::int64_t{forget_cursor_ ? forget_cursor_->second : 0}),
                       Argument::scalar(std::int64_t{kSlotsPerPage})},
                      page);
-    if (!done) return tl::unexpected(done.error());
+    if (!done) return std::unexpected(done.error());
     forget_cursor_.reset();
     if (page.size() == kSlotsPerPage) forget_cursor_ = page.back().slot.key();
     std::erase_if(page, [](const SlotRow& row) { return row.is_taken; });
@@ -184,7 +188,7 @@ Result<std::size_t> SqlSlots::forget() {
                             as_bigint(page[i].slot.write_id)});
         }
         const auto answer = database_.run(statements::kSlotsForget, lists);
-        if (!answer) return tl::unexpected(answer.error());
+        if (!answer) return std::unexpected(answer.error());
         deleted += answer->affected;
     }
     return deleted;

@@ -24,7 +24,7 @@ Result<void> Database::take_turn() {
             "same session. Look there for a slow or blocked statement of this frontend",
             Error::Kind::Away);
     if (CallClock::now() >= shared_->away_until) return {};
-    return tl::unexpected(shared_->away);
+    return std::unexpected(shared_->away);
 }
 
 void Database::end_turn() {
@@ -43,7 +43,8 @@ void Database::end_turn() {
 Result<void> Database::yield_turn(Session::Deadline& deadline) {
     const auto left = deadline - CallClock::now();
     end_turn();
-    return take_turn().map([&] { session_->set_deadline(deadline = CallClock::now() + left); });
+    return take_turn().transform(
+        [&] { session_->set_deadline(deadline = CallClock::now() + left); });
 }
 
 Session::Deadline Database::start() {
@@ -57,7 +58,7 @@ Result<Answer> Database::run(const Statement& statement, std::span<const Argumen
 }
 
 Result<void> Database::write(const std::vector<BoundStatement>& steps) {
-    return call([&] { return session_->run_together(steps); }).map([](const Answer&) {});
+    return call([&] { return session_->run_together(steps); }).transform([](const Answer&) {});
 }
 
 Result<void> Database::connect() {
@@ -70,7 +71,7 @@ Result<void> Database::connect() {
     if (made) return {};
     shared.away = {made.error().message, Error::Kind::Away};
     if (shared.is_shared) shared.away_until = now + std::min(now - begun, kAwayMax);
-    return tl::unexpected(shared.away);
+    return std::unexpected(shared.away);
 }
 
 bool Database::should_repeat(const SessionError& error, unsigned tries,

@@ -66,7 +66,7 @@ class Database {
         if (has_turn_) return work();
         const auto end = [](Database* self) { self->end_turn(); };
         const std::unique_ptr<Database, decltype(end)> turn(this);
-        if (auto taken = take_turn(); !taken) return tl::unexpected(taken.error());
+        if (auto taken = take_turn(); !taken) return std::unexpected(taken.error());
         return work();
     }
 
@@ -80,12 +80,13 @@ class Database {
         return in_turn([&]() -> Result<Value> {
             Session::Deadline deadline = start();
             for (unsigned tries = 1;; ++tries) {
-                if (auto made = connect(); !made) return tl::unexpected(made.error());
+                if (auto made = connect(); !made) return std::unexpected(made.error());
                 auto answer = work();
                 if (answer || !should_repeat(answer.error(), tries, deadline))
-                    return std::move(answer).map_error(std::bind_front(&Database::give_up, this));
+                    return std::move(answer).transform_error(
+                        std::bind_front(&Database::give_up, this));
                 if (!may_yield || answer.error().cause != SessionError::Cause::Lock) continue;
-                if (auto back = yield_turn(deadline); !back) return tl::unexpected(back.error());
+                if (auto back = yield_turn(deadline); !back) return std::unexpected(back.error());
             }
         });
     }

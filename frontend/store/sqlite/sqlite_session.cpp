@@ -118,7 +118,7 @@ SessionResult<void> SqliteSession::connect() {
         const SessionError error{Kind::Lost, "cannot open the SQLite database " + settings_.file +
                                                  ": " + sqlite3_errstr(code)};
         close();
-        return tl::unexpected(error);
+        return std::unexpected(error);
     }
     sqlite3_busy_timeout(database_, static_cast<int>(left_until(deadline_).count()));
     checkpoint_.replace_automatic(database_);
@@ -128,20 +128,20 @@ SessionResult<void> SqliteSession::connect() {
     return execute("PRAGMA synchronous=EXTRA", false);
 }
 
-tl::unexpected<SessionError> SqliteSession::failed(int code, bool writes) {
+std::unexpected<SessionError> SqliteSession::failed(int code, bool writes) {
     const SessionError error{
         kind_of(code, writes),
         "SQLite database " + settings_.file + ": " +
             (database_ != nullptr ? sqlite3_errmsg(database_) : sqlite3_errstr(code)),
         sqlite_error_cause(code)};
     if (error.kind == Kind::Lost || error.kind == Kind::InDoubt) close();
-    return tl::unexpected(error);
+    return std::unexpected(error);
 }
 
 SessionResult<void> SqliteSession::take_turn() {
     has_turn_ = settings_.turn->take(Deadline::clock::now() + left_until(deadline_));
     if (has_turn_) return {};
-    return tl::unexpected(SessionError{
+    return std::unexpected(SessionError{
         Kind::Retry, "SQLite database " + settings_.file + ": other writers take too long",
         SessionError::Cause::Lock});
 }
@@ -154,7 +154,7 @@ SessionResult<void> SqliteSession::check_file() {
     const int code = sqlite3_file_control(database_, "main", SQLITE_FCNTL_HAS_MOVED, &moved);
     if (code != SQLITE_OK || moved == 0) return {};
     close();
-    return tl::unexpected(
+    return std::unexpected(
         SessionError{Kind::Lost, "the SQLite database " + settings_.file +
                                      " was removed, renamed or replaced while it was open"});
 }
@@ -212,12 +212,12 @@ SessionResult<Answer> SqliteSession::step_through(sqlite3_stmt* statement, bool 
     }
     if (code != SQLITE_DONE) {
         // The text of the error is the database's until the next call.
-        const tl::unexpected<SessionError> error{
+        const std::unexpected<SessionError> error{
             SessionError{kind_of(code, writes),
                          "SQLite database " + settings_.file + ": " + sqlite3_errmsg(database_),
                          sqlite_error_cause(code)}};
         sqlite3_reset(statement);
-        if (error.value().kind == Kind::Lost || error.value().kind == Kind::InDoubt) close();
+        if (error.error().kind == Kind::Lost || error.error().kind == Kind::InDoubt) close();
         return error;
     }
     answer.affected = static_cast<std::size_t>(sqlite3_changes(database_));
@@ -228,14 +228,14 @@ SessionResult<Answer> SqliteSession::step_through(sqlite3_stmt* statement, bool 
 
 SessionResult<Answer> SqliteSession::run(const Statement& statement,
                                          std::span<const Argument> arguments) {
-    if (!connected()) return tl::unexpected(SessionError{Kind::Lost, "not connected"});
+    if (!connected()) return std::unexpected(SessionError{Kind::Lost, "not connected"});
     const bool in_transaction = has_turn_;
     const bool own_turn = statement.writes && !in_transaction;
     if (own_turn) {
-        if (auto mine = take_turn(); !mine) return tl::unexpected(mine.error());
+        if (auto mine = take_turn(); !mine) return std::unexpected(mine.error());
     }
     if (!in_transaction) {
-        if (auto there = check_file(); !there) return tl::unexpected(there.error());
+        if (auto there = check_file(); !there) return std::unexpected(there.error());
     }
     std::string& text = texts_[&statement];
     if (text.empty()) text = statement.text(Dialect::Sqlite);
@@ -254,7 +254,7 @@ SessionResult<Answer> SqliteSession::run(const Statement& statement,
 }
 
 SessionResult<Answer> SqliteSession::run_raw(std::string_view sql) {
-    if (!connected()) return tl::unexpected(SessionError{Kind::Lost, "not connected"});
+    if (!connected()) return std::unexpected(SessionError{Kind::Lost, "not connected"});
     Answer answer;
     const std::string text(sql);
     for (const char* rest = text.c_str(); *rest != '\0';) {
@@ -278,7 +278,7 @@ SessionResult<void> SqliteSession::execute(const char* sql, bool writes) {
 }
 
 SessionResult<void> SqliteSession::begin() {
-    if (!connected()) return tl::unexpected(SessionError{Kind::Lost, "not connected"});
+    if (!connected()) return std::unexpected(SessionError{Kind::Lost, "not connected"});
     if (auto mine = take_turn(); !mine) return mine;
     if (auto there = check_file(); !there) return there;
     sqlite3_busy_timeout(database_, static_cast<int>(left_until(deadline_).count()));

@@ -57,7 +57,7 @@ class SqliteSession final : public Session {
                              std::span<const Argument> arguments);
     SessionResult<Answer> step_through(sqlite3_stmt* statement, bool writes);
     SessionResult<void> execute(const char* sql, bool writes);
-    tl::unexpected<SessionError> failed(int code, bool writes);
+    std::unexpected<SessionError> failed(int code, bool writes);
     void checkpoint_if_due();
     void close();
 

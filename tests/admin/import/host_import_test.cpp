@@ -65,7 +65,9 @@ class HostImport : public testing::TestWithParam<DatabaseType> {
     void in_kea(const std::string& sql) const {
         const auto session = source_.session();
         // Our own sessions look for Leasehold's tables.
-        if (is_postgres()) session->run_raw("SET search_path TO public");
+        if (is_postgres()) {
+            EXPECT_TRUE(session->run_raw("SET search_path TO public"));
+        }
         const auto done = session->run_raw(sql);
         ASSERT_TRUE(done) << done.error().message << "\n" << sql;
     }

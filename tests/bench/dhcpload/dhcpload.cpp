@@ -101,16 +101,16 @@ Result<std::unique_ptr<Speech>> speech_of(const Arguments& arguments) {
 
 Result<std::string> play(const LoadOptions& options, const Speech& speech) {
     Result<LoadSocket> socket = LoadSocket::open(speech, options.local, options.servers);
-    if (!socket) return tl::unexpected(socket.error());
+    if (!socket) return std::unexpected(socket.error());
     LoadRun run(options, speech, *socket);
     if (!options.held_in.empty()) {
-        if (auto read = run.read_held(); !read) return tl::unexpected(read.error());
+        if (auto read = run.read_held(); !read) return std::unexpected(read.error());
     }
     static std::atomic<bool> is_interrupted = false;
     (void)std::signal(SIGINT, [](int) { is_interrupted = true; });
     run.run(is_interrupted);
     if (!options.held_out.empty()) {
-        if (auto written = run.write_held(); !written) return tl::unexpected(written.error());
+        if (auto written = run.write_held(); !written) return std::unexpected(written.error());
     }
     return run.report();
 }

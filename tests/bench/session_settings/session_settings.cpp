@@ -102,7 +102,7 @@ Result<nlohmann::json> ask_all(const std::string& file, bool pgbench) {
     const LoadedConfig loaded = load_config(file, {read_file, environment});
     if (loaded.configs.empty()) return fail(loaded.errors.front().text());
     const auto session = open_session(loaded.configs.process->lease_database);
-    if (!session) return tl::unexpected(session.error());
+    if (!session) return std::unexpected(session.error());
     if (pgbench) return for_pgbench(**session);
     nlohmann::json said = nlohmann::json::object();
     for (const Setting& setting : settings((*session)->dialect())) {

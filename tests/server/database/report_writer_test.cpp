@@ -18,7 +18,7 @@ class LineStore final : public ReportStore {
     std::vector<SharedLine> written;
 
     Result<void> add_lines(std::span<const SharedLine> lines) override {
-        if (error) return tl::unexpected(*error);
+        if (error) return std::unexpected(*error);
         written.insert(written.end(), lines.begin(), lines.end());
         return {};
     }

@@ -27,7 +27,7 @@ class FakeContext final : public GssContext {
     const std::string& key_name() const override { return hmac_->key_name(); }
     std::string_view algorithm() const override { return hmac_->algorithm(); }
     Result<Bytes> mac_of(ByteView input) const override {
-        return hmac_->mac_of(input).map([this](Bytes mac) {
+        return hmac_->mac_of(input).transform([this](Bytes mac) {
             mac.at(0) = ++signatures_;
             return mac;
         });

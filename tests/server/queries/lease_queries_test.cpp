@@ -11,7 +11,7 @@ namespace leasehold {
 namespace {
 
 Result<void> switch_to(LeaseQueries& queries, const Configs& configs) {
-    return queries.prepare(configs, {}).map([](const Switch& change) {
+    return queries.prepare(configs, {}).transform([](const Switch& change) {
         if (change.apply) change.apply();
     });
 }

@@ -36,7 +36,7 @@ struct QueryLab {
         EXPECT_EQ(store.commit({&writes, 1}).value().front().kind, Outcome::Kind::Applied);
     }
 
-    tl::expected<LeaseQuery, Event> read(const Bytes& wire, bool bulk) const {
+    std::expected<LeaseQuery, Event> read(const Bytes& wire, bool bulk) const {
         return read_lease_query(wire, arrival, bulk, config, {{kServer}, {kServerDuid}});
     }
     /// All messages that answer it.

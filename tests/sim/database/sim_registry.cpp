@@ -13,7 +13,7 @@ Registered all_of(SimDatabase& database) {
     return all;
 }
 
-tl::unexpected<Error> lost() { return fail("the connection to the database was lost"); }
+std::unexpected<Error> lost() { return fail("the connection to the database was lost"); }
 
 }  // namespace
 

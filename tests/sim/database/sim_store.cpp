@@ -32,7 +32,7 @@ void count_overlaps(const std::vector<Outcome>& outcomes, const std::vector<Leas
 Error SimStore::connection_lost() {
     counts_.add("store errors");
     session_.sleep(kReconnect);
-    return fail("the connection to the database was lost").value();
+    return fail("the connection to the database was lost").error();
 }
 
 Result<std::vector<Facts>> SimStore::look_up(std::span<const Question> questions) {

@@ -31,10 +31,10 @@ class SimStore : public LeaseStore {
     }
     template <class Answer>
     Result<Answer> answer_to(std::function<Answer()> at_the_database) {
-        if (pass() != Passage::Open) return tl::unexpected(connection_lost());
+        if (pass() != Passage::Open) return std::unexpected(connection_lost());
         auto answer = session_.attempt<Answer>(std::move(at_the_database));
-        if (!answer) return tl::unexpected(connection_lost());
-        return Result<Answer>(tl::in_place, *std::move(answer));
+        if (!answer) return std::unexpected(connection_lost());
+        return Result<Answer>(std::in_place, *std::move(answer));
     }
 
     SimDatabase& database_;

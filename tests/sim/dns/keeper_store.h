@@ -43,7 +43,7 @@ class KeeperStore final : public SimStore, public DnsStore, public DutyStore {
         return call(&DnsStore::write, claim, changes);
     }
     Result<void> request(std::span<const DnsRecord> records) override {
-        return call(&DnsStore::request, copy(records)).map([this] { on_request(); });
+        return call(&DnsStore::request, copy(records)).transform([this] { on_request(); });
     }
     Result<std::vector<DnsRequest>> requests(Family family, std::size_t limit) override {
         return call(&DnsStore::requests, family, limit);
@@ -63,7 +63,7 @@ class KeeperStore final : public SimStore, public DnsStore, public DutyStore {
         auto answer = answer_to<Result<T>>([&tables = tables_, method, arguments...] {
             return (dynamic_cast<Store&>(tables).*method)(arguments...);
         });
-        if (!answer) return tl::unexpected(answer.error());
+        if (!answer) return std::unexpected(answer.error());
         return *std::move(answer);
     }
 

@@ -124,7 +124,7 @@ Result<void> GatedStore::watch() {
 Result<std::vector<Outcome>> GatedStore::commit(std::span<const Writes> batch) {
     if (repair_ == nullptr) return SimStore::commit(batch);
     const Result<Epoch> epoch = current_epoch();
-    if (!epoch) return tl::unexpected(epoch.error());
+    if (!epoch) return std::unexpected(epoch.error());
     pin(*epoch);
     auto outcomes = SimStore::commit(batch);
     pin(0);
@@ -136,8 +136,8 @@ Result<std::vector<Outcome>> GatedStore::commit(std::span<const Writes> batch) {
 template <class Answer>
 SessionResult<Answer> GatedStore::ask(std::function<Answer()> at_the_database) {
     auto answer = session_.attempt<Answer>(std::move(at_the_database));
-    if (!answer) return tl::unexpected(SessionError{SessionError::Kind::InDoubt, "no answer"});
-    return SessionResult<Answer>(tl::in_place, *std::move(answer));
+    if (!answer) return std::unexpected(SessionError{SessionError::Kind::InDoubt, "no answer"});
+    return SessionResult<Answer>(std::in_place, *std::move(answer));
 }
 
 SessionResult<Ledger> GatedStore::read_ledger() {

@@ -4,7 +4,7 @@
 
 namespace leasehold::sim {
 
-tl::unexpected<Error> SimConfigStore::connection_lost() {
+std::unexpected<Error> SimConfigStore::connection_lost() {
     ++failures_;
     counts_.add("configuration store errors");
     return fail("the connection to the database was lost");

@@ -34,7 +34,7 @@ class SimConfigStore final : public ConfigStore {
     /// `call` runs at the database, perhaps after this frontend has died.
     template <class Value>
     Result<Value> ask(std::function<Result<Value>(RevisionWorld&)> call);
-    tl::unexpected<Error> connection_lost();
+    std::unexpected<Error> connection_lost();
 
     RevisionWorld& world_;
     const SimDatabase& database_;

@@ -152,7 +152,7 @@ TEST(PostgresSetUp, ARefusedSettingLeavesTheOthersInEffect) {
     std::string accepted;
     const auto run = [&](std::string_view sql) -> SessionResult<Answer> {
         if (sql.find("client_connection_check_interval") != std::string_view::npos) {
-            return tl::unexpected(SessionError{SessionError::Kind::Refused, "invalid value"});
+            return std::unexpected(SessionError{SessionError::Kind::Refused, "invalid value"});
         }
         accepted += sql;
         Answer zero;

@@ -22,7 +22,7 @@ class LedgerInMemory final : public RepairTables {
 
     SessionResult<Ledger> read_ledger() override { return ledger; }
     SessionResult<bool> write_ledger(const Ledger&, const Ledger& wanted) override {
-        return written().map([&](bool done) {
+        return written().transform([&](bool done) {
             ledger = wanted;
             return done;
         });
@@ -41,7 +41,7 @@ class LedgerInMemory final : public RepairTables {
     }
     SessionResult<bool> swap_rows(std::span<const RowSwap> swaps) override {
         if (has_changing_leases) return false;
-        if (swap_error) return tl::unexpected(*swap_error);
+        if (swap_error) return std::unexpected(*swap_error);
         for (const RowSwap& swap : swaps) {
             if (locked_leases.contains(swap.after.address)) return wait_for_lock();
         }
@@ -58,15 +58,15 @@ class LedgerInMemory final : public RepairTables {
 
   private:
     /// Takes a second, as on InnoDB.
-    tl::unexpected<SessionError> wait_for_lock() {
+    std::unexpected<SessionError> wait_for_lock() {
         ++lock_waits;
         ledger.now = ledger.now + seconds(1);
-        return tl::unexpected(
+        return std::unexpected(
             SessionError{SessionError::Kind::Retry, "lock timeout", SessionError::Cause::Lock});
     }
     SessionResult<bool> written() const {
         if (!is_full) return true;
-        return tl::unexpected(SessionError{SessionError::Kind::Unusable, "the disk is full"});
+        return std::unexpected(SessionError{SessionError::Kind::Unusable, "the disk is full"});
     }
 };
 

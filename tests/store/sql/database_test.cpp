@@ -104,7 +104,7 @@ TEST_P(SharedSessions, LetOthersGoFirstBeforeTheyWaitForALockAgain) {
                                [&] { return stores().duties->holders().has_value(); });
         if (other.wait_for(std::chrono::seconds(1)) == std::future_status::ready)
             return other.get();
-        return tl::unexpected(
+        return std::unexpected(
             SessionError{SessionError::Kind::Retry, "locked", SessionError::Cause::Lock});
     };
     EXPECT_EQ(Database(shared_).call(wait_for_other), true);

@@ -222,7 +222,10 @@ def test_it_is_installed_edited_started_upgraded_removed_and_purged(database):
 @case(suite="package")
 def test_it_is_built_with_the_packages_that_dev_installs():
     with open(f"{ROOT}/dev", encoding="utf-8") as dev, open(f"{ROOT}/debian/control", encoding="utf-8") as control:
-        table = re.search(r"PROGRAM_PACKAGES=\((.*?)^\)", dev.read(), re.MULTILINE | re.DOTALL).group(1)
-        wanted = re.findall(r"\[(\S+)\]=", table)
-        named = re.findall(r"^ ([\w.+-]+),?$", control.read().partition("\n\n")[0], re.MULTILINE)
-    expect(sorted([*wanted, "help2man", "mkdocs"]) == sorted(named), f"./dev: {sorted(wanted)}, debian/control: {sorted(named)}")
+        script, source = dev.read(), control.read().partition("\n\n")[0]
+    table = re.search(r"PROGRAM_PACKAGES=\((.*?)^\)", script, re.MULTILINE | re.DOTALL).group(1)
+    tools = re.search(r"TOOL_VERSIONS=\((.*)\)", script).group(1).replace("gcc", "g++")
+    wanted = {**dict.fromkeys([*re.findall(r"\[(\S+)\]=", table), "help2man", "mkdocs", "npm"], ""),
+              **dict(re.findall(r"\[(\S+)\]=(\S+)", tools))}
+    named = dict(re.findall(r"^ ([\w.+-]+)(?: \(>= (?:\d:)?(\S+)\))?,?$", source, re.MULTILINE))
+    expect(wanted == named, f"./dev: {wanted}, debian/control: {named}")

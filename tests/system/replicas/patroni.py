@@ -18,9 +18,11 @@ PAGE = "operate/patroni.md"
 SCRIPT = os.path.join(ROOT, "packaging", "replicated", "leasehold_patroni.py")
 PATRONICTL = "patronictl -c /etc/patroni/config.yml"
 FOLDERS = {"var/lib/postgresql": "postgres", "run/postgresql": "postgres", "var/lib/etcd": "etcd"}
+RUNTIME = shlex.quote(os.path.abspath(os.path.join(BIN, "..", "lib")))  # of the compiler, if it is not the system's
 INSIDE = ["unshare", "--mount", "--ipc", "--pid", "--fork", "--kill-child", "--mount-proc", "sh", "-ec", f"""
     for it in {' '.join(FOLDERS)}; do mkdir -p "/$it"; mount --bind "$0/$it" "/$it"; done
     mount --bind {shlex.quote(os.path.abspath(BIN))} /usr/local/bin
+    [ ! -d {RUNTIME} ] || mount --bind {RUNTIME} /usr/local/lib
     mount -t tmpfs tmpfs /dev/shm
     mount -t overlay -o "lowerdir=$0/etc:/etc" overlay /etc
     cd /; PATH=/usr/local/bin:/usr/bin:/bin; exec "$@" """]

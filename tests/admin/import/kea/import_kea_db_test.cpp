@@ -51,7 +51,9 @@ class KeaImport : public testing::TestWithParam<Kea> {
     void in_kea(const std::string& sql) const {
         auto session = source_.session();
         // Our own sessions look for Leasehold's tables.
-        if (type() == DatabaseType::Postgres) session->run_raw("SET search_path TO public");
+        if (type() == DatabaseType::Postgres) {
+            EXPECT_TRUE(session->run_raw("SET search_path TO public"));
+        }
         const auto done = session->run_raw(sql);
         ASSERT_TRUE(done) << done.error().message << "\n" << sql;
     }

@@ -15,7 +15,9 @@ class KeaAdvice : public testing::TestWithParam<DatabaseType> {
 
     std::unique_ptr<Session> create_keas_tables() {
         auto session = database_.session();
-        if (GetParam() == DatabaseType::Postgres) session->run_raw("SET search_path TO public");
+        if (GetParam() == DatabaseType::Postgres) {
+            EXPECT_TRUE(session->run_raw("SET search_path TO public"));
+        }
         for (const std::string& table : kea_tables(GetParam(), KeaRelease::Kea30)) {
             EXPECT_TRUE(session->run_raw(table));
         }

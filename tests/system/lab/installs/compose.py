@@ -63,6 +63,8 @@ class Composition:
         """A further Compose file, which names the images of this test."""
         arguments = {"args": {"BASE": images.debian(self.compiled_on)}}
         ours = {"context": ROOT if self.compiled_on else images.context_of_this_build(self.folder), **arguments}
+        if self.compiled_on:
+            ours["args"] = {**arguments["args"], "MICROMAMBA": images.micromamba()}
         demo = {"context": os.path.join(ROOT, "docker", "demo"), **arguments}
         demos = ["relay", "client", *(["client6"] if "docker/compose-ipv6.yml" in self.files else [])]
         tools = ["config"] if "docker/compose-database.yml" in self.files else []

@@ -3,6 +3,7 @@ packages stand in for the public images. All images stay on the machine, as a ca
 import os
 import shutil
 import subprocess
+import tempfile
 
 from lab.cases import Skip
 from lab.installs.debian import bare_root, this_release
@@ -10,6 +11,7 @@ from lab.process import run
 from lab.programs import BIN, ROOT
 
 POSTGRES = "postgres:17"  # as in docker-compose.yml
+MICROMAMBA = "mambaorg/micromamba:2.10.0"  # as in the Dockerfile
 STAND_IN = "leasehold-test-{}"
 
 
@@ -18,6 +20,10 @@ def _docker(*words: str) -> bool:
         return subprocess.run(["docker", *words], capture_output=True, timeout=300, check=False).returncode == 0
     except subprocess.TimeoutExpired:
         return False
+
+
+def _import(root: str, image: str) -> None:
+    run("bash", "-o", "pipefail", "-c", 'tar -C "$1" -c . | docker import - "$2"', "-", root, image, seconds=600)
 
 
 def _choose(public: str, stand_in: str) -> str:
@@ -37,7 +43,7 @@ def debian(release: str = "") -> str:
     if found := _choose(f"debian:{release}-slim", stand_in):
         return found
     with bare_root(release) as root:
-        run("bash", "-o", "pipefail", "-c", 'tar -C "$1" -c . | docker import - "$2"', "-", root, stand_in, seconds=600)
+        _import(root, stand_in)
     return stand_in
 
 
@@ -47,6 +53,22 @@ def postgres() -> str:
         return POSTGRES
     run("docker", "build", "--build-arg", f"BASE={debian()}", "--tag", stand_in,
         os.path.join(ROOT, "tests", "debian", "postgres-image"), seconds=900)
+    return stand_in
+
+
+def micromamba() -> str:
+    """The stand-in holds this machine's micromamba, and the authorities that this machine trusts."""
+    stand_in = STAND_IN.format("micromamba")
+    if found := _choose(MICROMAMBA, stand_in):
+        return found
+    program = shutil.which("micromamba")
+    if not program:
+        raise Skip(f"{MICROMAMBA} cannot be pulled, and micromamba is not installed")
+    with tempfile.TemporaryDirectory() as root:
+        for source, folder in ((program, "bin"), ("/etc/ssl/certs/ca-certificates.crt", "etc/ssl/certs")):
+            os.makedirs(os.path.join(root, folder))
+            shutil.copy(source, os.path.join(root, folder))
+        _import(root, stand_in)
     return stand_in
 
 
@@ -60,6 +82,7 @@ def context_of_this_build(folder: str) -> str:
     shutil.copytree(os.path.join(ROOT, "packaging"), os.path.join(context, "packaging"))
     with open(os.path.join(context, "runtime-packages"), "w", encoding="utf-8") as file:
         file.write(run(os.path.join(ROOT, "dev"), "runtime-packages", seconds=120))
+    run(os.path.join(ROOT, "dev"), "runtime-libraries", os.path.join(context, "runtime"), seconds=120)
     with open(os.path.join(ROOT, "Dockerfile"), encoding="utf-8") as file:
         last_stage = file.read().rpartition("\nFROM ")[2]
     with open(os.path.join(context, "Dockerfile"), "w", encoding="utf-8") as file:

@@ -60,8 +60,7 @@ export function decode(
     if (octets.subarray(0, 3).join() === UTF8_MARK) {
       throw new Error(`This file mixes UTF-8 with another encoding. ${ADVICE}`);
     }
-    // Node.js 20 takes Windows-1252 for Latin-1 unless it decodes a stream.
-    return { text: new TextDecoder(legacy).decode(octets, { stream: true }), isUnicode: false };
+    return { text: new TextDecoder(legacy).decode(octets), isUnicode: false };
   }
 }
 
