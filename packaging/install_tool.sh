@@ -8,6 +8,14 @@ micromamba=$1 folder=$2 tool=${3%=*} version=${3#*=}
 prefix=$folder/$tool
 umask 022
 
+# An installation replaces files in the folder, so it must hold nobody else's.
+if [[ ! -e $folder/.leasehold-toolchain && -n $(ls -A "$folder" 2>/dev/null) ]]; then
+    echo "install_tool.sh: $folder holds other files: name a new or empty folder in LEASEHOLD_TOOLCHAIN" >&2
+    exit 1
+fi
+mkdir -p "$folder"
+touch "$folder/.leasehold-toolchain"
+
 install() {
     rm -rf "$prefix"
     "$micromamba" create --quiet --yes --root-prefix "$folder/mamba" --prefix "$prefix" \

@@ -111,6 +111,25 @@ class WithoutApt(unittest.TestCase):
         self.assertNotIn("pkg-config", done.stderr)
 
 
+class Toolchain(unittest.TestCase):
+    def install(self, folder: str, tool: str) -> subprocess.CompletedProcess[str]:
+        """The program `true` stands in for micromamba."""
+        return subprocess.run([ROOT / "packaging/install_tool.sh", "true", folder, tool], capture_output=True, text=True,
+                              check=False)
+
+    def test_it_leaves_a_folder_with_other_files_alone(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            os.mkdir(f"{folder}/cmake")
+            self.assertIn("holds other files", self.install(folder, "cmake=4.4").stderr)
+            self.assertEqual(os.listdir(folder), ["cmake"])
+
+    def test_several_tools_share_its_own_folder(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            for tool in ("cmake=4.4", "nodejs=26"):
+                self.assertEqual(self.install(f"{folder}/new", tool).returncode, 0)
+            self.assertLessEqual({"cmake", "node"}, set(os.listdir(f"{folder}/new/bin")))
+
+
 class Package(unittest.TestCase):
     def test_it_installs_git_which_gives_the_package_its_version(self) -> None:
         stubs = {"dpkg-query": 'for package; do [ "$package" = git ] || echo "installed $package"; done',
