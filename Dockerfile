@@ -44,9 +44,11 @@ RUN mkdir /usr/share/leasehold \
  && rm /tmp/*.yaml && chmod 755 /usr/local/bin/start-leasehold
 COPY --from=build /src/build/bin/ /usr/local/bin/
 COPY --from=build /src/runtime/lib/leasehold/ /usr/local/lib/
+# The loader reads these files in order, and on arm64 the one that leads to Debian's older C++ runtime would be first.
+RUN echo /usr/local/lib >/etc/ld.so.conf.d/00-leasehold.conf && ldconfig
 # Port 67 and raw sockets, without root: the file brings what the user lacks. A container that is not allowed
 # both capabilities cannot start it ("operation not permitted"); with no-new-privileges it starts without them.
-RUN ldconfig && setcap cap_net_bind_service,cap_net_raw=ep /usr/local/bin/leasehold
+RUN setcap cap_net_bind_service,cap_net_raw=ep /usr/local/bin/leasehold
 USER leasehold
 EXPOSE 67/udp 547/udp 7946/udp
 STOPSIGNAL SIGTERM

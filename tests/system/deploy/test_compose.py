@@ -159,6 +159,9 @@ def test_the_image_serves_the_page_unless_a_configuration_is_mounted() -> None:
             run("docker", "restart", container)
             expect("remembered-interfaces" in ask_inside(container, password, "features-get"), "the password has changed")
             run("docker", "exec", container, "test", "-s", "/usr/share/ieee-data/oui.csv")
+        # With the name that the loader's file has on arm64, the programs must still find their own C++ runtime.
+        run("docker", "run", "--rm", "--network=none", "--user=root", PROJECT, "sh", "-ec",
+            "cd /etc/ld.so.conf.d; cat *-linux-gnu.conf >aarch64.conf; ldconfig; leasehold -v")
         with lone_container(f"--volume={ROOT}/docker/leasehold.yaml:/etc/leasehold/misnamed.yaml:ro") as container:
             expect(run("docker", "wait", container).strip() != "0", "a misnamed configuration is no error")
 
