@@ -82,7 +82,8 @@ class Choosing(unittest.TestCase):
 
 
 class WithoutApt(unittest.TestCase):
-    def setup_with(self, *tools: str, flags: str = "", node: str = "v26.0.0") -> subprocess.CompletedProcess[str]:
+    def setup_with(self, *tools: str, flags: str = "", node: str = "v26.0.0",
+                   **variables: str) -> subprocess.CompletedProcess[str]:
         """Runs `./dev setup` on a system that has only these tools, and those of any Unix."""
         with tempfile.TemporaryDirectory() as folder:
             for tool in ("bash", "dirname", "readlink", "sort", "c++", "pkg-config", *tools):
@@ -90,15 +91,22 @@ class WithoutApt(unittest.TestCase):
             stub = pathlib.Path(folder, "node")
             stub.write_text(f"#!/bin/sh\necho {node}\n")
             stub.chmod(0o755)
-            environment = {"PATH": folder, "CXXFLAGS": flags, "LEASEHOLD_TOOLCHAIN": folder}
+            environment = {"PATH": folder, "CXXFLAGS": flags, "LEASEHOLD_TOOLCHAIN": folder, **variables}
             return subprocess.run([ROOT / "dev", "setup"], env=environment, capture_output=True, text=True, check=False)
 
     def test_it_goes_on_if_the_libraries_are_there(self) -> None:
-        done = self.setup_with("cmake", "ninja")
-        self.assertEqual(done.returncode, 0, done.stderr)
+        for compiler in ("", "c++ -O2"):
+            done = self.setup_with("cmake", "ninja", "npm", CXX=compiler)
+            self.assertEqual(done.returncode, 0, done.stderr)
+
+    def test_it_refuses_a_relative_folder_for_the_tools(self) -> None:
+        done = self.setup_with("cmake", "ninja", "npm", LEASEHOLD_TOOLCHAIN="tools")
+        self.assertEqual(done.returncode, 2)
+        self.assertIn("expected an absolute path", done.stderr)
 
     def test_it_names_a_tool_that_is_too_old_or_missing(self) -> None:
-        for done, complaint in ((self.setup_with("cmake", "ninja", node="v9.11.2"), "nodejs 26 or later, and found 9.11.2"),
+        for done, complaint in ((self.setup_with("cmake", "ninja", "npm", node="v9.11.2"), "26 or later, and found 9.11.2"),
+                                (self.setup_with("cmake", "ninja"), "npm and nodejs 26 or later, and found none"),
                                 (self.setup_with("ninja"), "cmake 4.4 or later, and found none")):
             self.assertEqual(done.returncode, 1)
             self.assertIn(complaint, done.stderr)
@@ -128,6 +136,19 @@ class Toolchain(unittest.TestCase):
             for tool in ("cmake=4.4", "nodejs=26"):
                 self.assertEqual(self.install(f"{folder}/new", tool).returncode, 0)
             self.assertLessEqual({"cmake", "node"}, set(os.listdir(f"{folder}/new/bin")))
+
+    def test_a_build_folder_with_an_old_compiler_is_configured_afresh(self) -> None:
+        with tempfile.TemporaryDirectory() as folder:
+            for name in ("dev", "CMakePresets.json", "packaging/toolchain.cmake"):
+                shutil.copy(ROOT / name, folder)
+            old = pathlib.Path(folder, "old-g++")
+            old.write_text('#!/bin/sh\n[ "$1" = -dumpfullversion ] && echo 12.2.0 || exec g++ "$@"\n')
+            old.chmod(0o755)
+            for lines, variables in (("", {"CXX": str(old)}), ("include(toolchain.cmake)", {})):
+                pathlib.Path(folder, "CMakeLists.txt").write_text(f"cmake_minimum_required(VERSION 4.4)\nproject(p CXX)\n{lines}")
+                done = subprocess.run([f"{folder}/dev", "build-targets", "programs"], env={**os.environ, **variables},
+                                      capture_output=True, text=True, check=False, timeout=120)
+                self.assertEqual(done.returncode, 0, done.stdout)
 
 
 class Package(unittest.TestCase):
