@@ -3,7 +3,6 @@
 No Kubernetes runs here. Namespaces stand in for pods, and nftables rules for kube-proxy and the pod network."""
 import os
 import re
-import shutil
 import socket
 from typing import Any
 
@@ -15,7 +14,7 @@ from lab.frontend import Frontend
 from lab.lab6 import SERVERS, Lab6, give_ipv6
 from lab.network import Link, Namespace
 from lab.process import PATIENCE, text_of, until
-from lab.programs import BIN, LEASEHOLD, ROOT
+from lab.programs import BIN, LEASEHOLD, ROOT, copy_of
 
 SERVICE4, SERVICE6 = "198.51.100.67", f"{SERVERS}67"
 NODE, SECRETS = 20, "/run/secrets/leasehold"
@@ -50,8 +49,7 @@ class Node:
         for name, secret in (("db-password", lab.database.password), ("monitor-password", "for the monitor")):
             with open(os.path.join(self.secrets, name), "w", encoding="ascii") as file:
                 file.write(secret)
-        # The pods' user may not be allowed to enter the build's folder.
-        self.program = shutil.copy(LEASEHOLD, lab.directory)
+        self.program = copy_of(LEASEHOLD, lab.directory)
 
     def localised(self, text: str) -> str:
         return text.replace(SECRETS, self.secrets).replace("db.example", self.lab.database.address)

@@ -3,6 +3,7 @@ import glob
 import json
 import os
 import re
+import tempfile
 
 from lab import PATIENCE, Lab, until
 from lab.cases import case
@@ -229,3 +230,18 @@ def test_it_is_built_with_the_packages_that_dev_installs():
               **dict(re.findall(r"\[(\S+)\]=(\S+)", tools))}
     named = dict(re.findall(r"^ ([\w.+-]+)(?: \(>= (?:\d:)?(\S+)\))?,?$", source, re.MULTILINE))
     expect(wanted == named, f"./dev: {wanted}, debian/control: {named}")
+
+
+@case(suite="package")
+def test_its_programs_have_a_build_id_and_search_only_their_own_folder() -> None:
+    """An empty entry of the search path would load libraries from the working directory."""
+    package, = glob.glob(f"{ROOT}/build/leasehold_*.deb")
+    with tempfile.TemporaryDirectory() as folder:
+        run("dpkg-deb", "--extract", package, folder)
+        for name in ("leasehold", "leasehold-admin"):
+            packaged, = glob.glob(f"{folder}/usr/*bin/{name}")
+            for program in (packaged, f"{BIN}/{name}"):
+                headers = run("env", "LC_ALL=C", "readelf", "--dynamic", "--notes", program)
+                paths = re.findall(r"Library r(?:un)?path: \[(.*)\]", headers)
+                expect(paths in ([], ["$ORIGIN/../lib/leasehold"]), f"{program} searches {paths}")
+                expect("Build ID: " in headers, f"{program} has no build id")

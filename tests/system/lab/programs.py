@@ -19,6 +19,15 @@ NEEDED = {
 }
 
 
+def copy_of(program: str, folder: str) -> str:
+    """Copies a program and its C++ runtime, for a user who may not enter the build's folder. Returns the copy's path."""
+    runtime = os.path.join(os.path.dirname(program), "..", "lib", "leasehold")
+    if os.path.isdir(runtime):
+        shutil.copytree(runtime, os.path.join(folder, "lib", "leasehold"), dirs_exist_ok=True)
+    os.makedirs(os.path.join(folder, "bin"), exist_ok=True)
+    return shutil.copy(program, os.path.join(folder, "bin"))
+
+
 def missing(postgres=True, programs=tuple(NEEDED)):
     """What this machine lacks to run the lab with these programs, one sentence each; empty when nothing."""
     os.environ["PATH"] = os.environ.get("PATH", "") + ":/usr/local/sbin:/usr/sbin:/sbin"

@@ -2,7 +2,6 @@
 import glob
 import os
 import pathlib
-import shutil
 import signal
 
 from events.site import EventsLab
@@ -14,6 +13,7 @@ from lab.dns.devices import device
 from lab.dns.site import Settings, wait_for_both
 from lab.frontend import Frontend, with_hosts_file
 from lab.process import run, text_of
+from lab.programs import copy_of
 from scripts.recording import write_program
 
 WEBHOOK = {"name": "inventory", "url": "http://localhost:8080/"}
@@ -25,7 +25,7 @@ AS_USER = ["setpriv", f"--reuid={USER}", f"--regid={USER}", "--clear-groups", "-
 def unprivileged_frontend(lab: EventsLab, settings: Settings) -> Frontend:
     frontend = lab.frontend(lab.with_socket(settings, 1))
     frontend.host.setting("ipv4/ip_unprivileged_port_start", 0)
-    frontend.prefix, frontend.program = AS_USER, shutil.copy(frontend.program, lab.directory)
+    frontend.prefix, frontend.program = AS_USER, copy_of(frontend.program, lab.directory)
     for path in (lab.directory, *glob.glob(f"{lab.database.configuration()['name']}*", root_dir=lab.directory)):
         os.chown(os.path.join(lab.directory, path), USER, USER)
     return frontend
