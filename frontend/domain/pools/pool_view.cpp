@@ -6,6 +6,7 @@
 
 #include "base/hash.h"
 #include "domain/overlap.h"
+#include "domain/pools/shares.h"
 
 namespace leasehold {
 namespace {
@@ -17,16 +18,6 @@ constexpr std::uint64_t kReserveEnough = 64;
 constexpr std::size_t kTurnsInOrder = 8;
 
 const AddressSet kNone;
-
-/// A frontend's part of so many positions; from `reserve` on it is the last resort of all.
-struct Slice {
-    Slice(std::uint64_t total, Share share)
-        : begin(total * share.part / share.parts),
-          end(total * (share.part + 1) / share.parts),
-          reserve(share.parts == 1 ? end : end - (end - begin + 7) / 8) {}
-
-    std::uint64_t begin, end, reserve;
-};
 
 /// After two turns in vain, the share of the next frontend, and so on: right after a start the view
 /// knows of no taken address, and its own share may be full.
@@ -251,20 +242,9 @@ void PoolView::search(std::span<const Pool> pools, std::uint64_t from, std::uint
 
 void PoolView::search_safe(std::span<const Pool> pools, std::uint64_t start,
                            Probing& probing) const {
-    const std::uint64_t total = size_of(pools);
-    const auto search_outside = [&](std::uint64_t from, std::uint64_t to) {
-        for (const Share& share : risky_shares_) {
-            const Slice risky(total, share);
-            if (from < std::min(to, risky.begin)) {
-                search(pools, from, std::min(to, risky.begin), probing);
-            }
-            from = std::max(from, risky.end);
-        }
-        if (from < to) search(pools, from, to, probing);
-    };
-    const std::uint64_t middle = total == 0 ? 0 : start % total;
-    search_outside(middle, total);
-    search_outside(0, middle);
+    std::vector<Slice> safe = slices_outside(numbers_, pools, risky_shares_);
+    rotate(safe, start);
+    for (const Slice& each : safe) search({each.pool, 1}, each.begin, each.end, probing);
 }
 
 std::vector<Ip> PoolView::probes(std::span<const Pool> pools, const Bytes& owner,
@@ -294,24 +274,24 @@ std::vector<Ip> PoolView::probes(std::span<const Pool> pools, const Bytes& owner
 
 void PoolView::search_shares(std::span<const Pool> pools, const ProbeWish& wish,
                              std::uint64_t start, Probing& probing) const {
-    const Share share = first_searched(wish);
-    const std::uint64_t total = size_of(pools);
-    const auto search_around = [&](std::uint64_t from, std::uint64_t to) {
-        if (from == to) return;
-        const std::uint64_t middle = from + start % (to - from);
-        search(pools, middle, to, probing);
-        search(pools, from, middle, probing);
-    };
-    const Slice own(total, share);
-    search_around(own.begin, own.reserve);
-    search_around(own.reserve, own.end);
-    for (const bool reserves : {true, false}) {
-        for (std::uint32_t i = 1; i < share.parts && !probing.done(); ++i) {
-            const Slice other(total, {(share.part + i) % share.parts, share.parts});
-            search_around(reserves ? other.reserve : other.begin,
-                          reserves ? other.end : other.reserve);
-        }
+    if (wish.share.parts == 1) {
+        const std::uint64_t total = size_of(pools);
+        const std::uint64_t middle = total == 0 ? 0 : start % total;
+        search(pools, middle, total, probing);
+        search(pools, 0, middle, probing);
+        return;
     }
+    const Share first = first_searched(wish);
+    const auto search_zone = [&](std::uint32_t further, ShareZone zone) {
+        if (probing.done()) return;
+        const Share share{(first.part + further) % first.parts, first.parts};
+        std::vector<Slice> slices = slices_of(numbers_, pools, share, zone);
+        rotate(slices, start);
+        for (const Slice& each : slices) search({each.pool, 1}, each.begin, each.end, probing);
+    };
+    search_zone(0, ShareZone::Main);
+    for (std::uint32_t i = 0; i < first.parts; ++i) search_zone(i, ShareZone::Reserve);
+    for (std::uint32_t i = 1; i < first.parts; ++i) search_zone(i, ShareZone::Main);
 }
 
 void PoolView::put_own_hold_first(std::span<const Pool> pools, Probing& probing) const {
@@ -402,14 +382,21 @@ std::optional<Ip> PoolView::random_unit(const Pool& pool, std::uint64_t random,
 bool PoolView::contested(std::span<const Pool> pools, const Ip& address, Share share,
                          const AddressSet& reserved) const {
     if (share.parts <= 1) return false;
-    const Slice own(size_of(pools), share);
-    const auto position = position_of(pools, address);
-    if (!position || *position < own.begin || *position >= own.reserve) return true;
-    // What others have taken of it lately is not known yet.
+    const auto pool = std::ranges::find_if(
+        pools, [&](const Pool& each) { return each.index_of(address).has_value(); });
+    if (pool == pools.end()) return true;
+    const auto has_address = [index = pool->index_of(address)](const Slice& each) {
+        return each.begin <= index && index < each.end;
+    };
+    if (std::ranges::none_of(slices_of(numbers_, {pool, 1}, share, ShareZone::Main), has_address)) {
+        return true;
+    }
+    // Others may have taken more of the reserve than this view knows, so some must be left.
+    const std::vector<Slice> reserve = slices_of(numbers_, pools, share, ShareZone::Reserve);
     const auto enough = static_cast<std::size_t>(
-        std::clamp<std::uint64_t>((own.end - own.reserve) / 2, 1, kReserveEnough));
+        std::clamp<std::uint64_t>(units_in(reserve) / 2, 1, kReserveEnough));
     Probing left{0, enough, reserved, {}};
-    search(pools, own.reserve, own.end, left);
+    for (const Slice& each : reserve) search({each.pool, 1}, each.begin, each.end, left);
     return !left.done();
 }
 

@@ -392,6 +392,56 @@ TEST(PoolShares, OnesOwnIsContestedOnceItsEighthIsNearlyUsedUp) {
     EXPECT_FALSE(view.contested(pool, ip("10.0.0.5"), {})) << "who is alone";
 }
 
+/// Three frontends offer `count` addresses each. Returns how many different ones those are.
+std::size_t offered_by_three(const View& view, const std::vector<Pool>& from, std::size_t count) {
+    std::set<Ip> offered;
+    for (std::uint32_t part = 0; part < 3; ++part) {
+        offered.insert_range(view.probes(from, owner(1), {.count = count, .share = {part, 3}}));
+    }
+    return offered.size();
+}
+
+TEST(PoolShares, DivideWhatIsAddedToAFullPool) {
+    View view;
+    const IpRange full{ip("10.0.0.0"), ip("10.0.47.255")};
+    for (std::uint64_t i = 0; i < std::uint64_t{48} * 256; ++i)
+        view.learn(taken(full.first.plus(i)));
+    EXPECT_EQ(offered_by_three(view, pools({full, {ip("10.1.0.0"), ip("10.1.0.239")}}), 80), 240U);
+    EXPECT_EQ(offered_by_three(view, pools({{full.first, ip("10.0.63.255")}}), 1300), 3900U);
+}
+
+TEST(PoolShares, DividePoolsOfSingleAddresses) {
+    std::vector<Pool> singles;
+    for (std::uint64_t i = 0; i < 30; ++i) {
+        const Ip address = ip("10.0.0.1").plus(i);
+        singles.push_back({{address, address}, 0, {}});
+    }
+    EXPECT_EQ(offered_by_three(View{}, singles, 10), 30U);
+}
+
+/// A class may be allowed only some pools of its subnet.
+TEST(PoolShares, OfAPoolDoNotDependOnTheOtherPools) {
+    const View view;
+    const auto both = pools({{ip("10.0.0.0"), ip("10.0.7.255")}, {ip("10.1.0.0"), ip("10.1.7.0")}});
+    for (const Ip& each :
+         view.probes({&both.back(), 1}, owner(1), {.count = 500, .share = {0, 3}})) {
+        EXPECT_FALSE(view.contested(both, each, {0, 3})) << each.text();
+    }
+}
+
+TEST(PoolShares, AtRiskAreAvoidedInEveryPoolAndSegment) {
+    View view;
+    const auto from =
+        pools({{ip("10.0.0.0"), ip("10.0.8.255")}, {ip("10.1.0.0"), ip("10.1.0.29")}});
+    const std::vector<Ip> own = view.probes(from, owner(1), {.count = 778, .share = {1, 3}});
+    view.set_risky_shares({{1, 3}});
+    const std::vector<Ip> safe = view.all(from);
+    EXPECT_EQ(safe.size(), 2 * own.size());
+    std::set<Ip> all(std::from_range, safe);
+    all.insert_range(own);
+    EXPECT_EQ(all.size(), 3 * 778U);
+}
+
 /// Smaller than the number of frontends: some have nothing of their own.
 TEST(PoolShares, OfATinyPoolAreSharedByAll) {
     const View view;

@@ -38,6 +38,23 @@ def test_a_thousand_clients_at_once_get_a_thousand_of_1050_addresses(database):
         expect(seen == {"done": CLIENTS, "held": CLIENTS, "naks": 0, "offered_to_two": 0, "promises_broken": []}, f"{seen}")
 
 
+@case("postgres")
+def test_three_frontends_divide_the_end_of_a_pool_whose_beginning_is_full(_: str) -> None:
+    """The end is less than a third of the pool."""
+    full, free, clients = 12000, 4000, 3000
+    with Bench(servers=3) as bench:
+        series = bench.load.next_series()
+        prefill.fill(bench, "ours", "postgresql", prefill.leases(full, full, series))
+        with bench.serving("ours", "postgresql", 3, pools=(prefill.pool(full + free),), relay_sends_to="all") as servers:
+            for server in servers:
+                server.knows_its_pools()
+            counted = bench.measure(servers, PATIENCE, series, mode="new", skip=full, clients=full + clients, window=CLIENTS,
+                                    timeout_ms=TIMEOUT_MS, tries=5,
+                                    held_in=shutil.copy(bench.held_file, bench.held_file + ".before"))
+    seen = {name: counted[name] for name in ("done", "naks", "offered_to_two", "promises_broken")}
+    expect(seen == {"done": clients, "naks": 0, "offered_to_two": 0, "promises_broken": []}, f"{seen}")
+
+
 @case("postgres", soak=("mariadb",))
 def test_four_frontends_that_fill_a_pool_in_order_seldom_collide(database: str) -> None:
     """All of them prefer the lowest address. The load's clients do not start anew after a NAK."""
