@@ -1,6 +1,7 @@
 // Of the frontends that all see a message one answers; the others ask the store nothing.
 #include <gtest/gtest.h>
 
+#include "domain/pools/shares.h"
 #include "tests/server/lab.h"
 
 namespace leasehold {
@@ -64,19 +65,21 @@ TEST(ResponderElection, TellsWhoAnswersAndAsksTheStoreNothing) {
 
 /// It has just started, and learns only from the database's answers which addresses are taken.
 TEST(ResponderElection, FindsAFreeAddressAlthoughItsOwnShareIsFull) {
-    constexpr std::uint32_t kFirst = 0x0a000000, kShare = 20'000;
+    const std::vector<Pool> pools{{{Ip::v4(0x0a000000), Ip::v4(0x0a000000 + 39'999)}, 0, {}}};
     Config config = small_config();
-    config.subnets.front().pools = {{{Ip::v4(kFirst), Ip::v4(kFirst + 2 * kShare - 1)}, 0, {}}};
+    config.subnets.front().pools = pools;
     Lab lab(std::move(config));
     lab.cluster.publish(std::make_shared<const ClusterView>(one_of_two("a")));
-    const Share own = lab.cluster.current()->election.share();
-    for (std::uint32_t n = 0; n < kShare; ++n) {
-        Lease lease;
-        lease.address = Ip::v4(kFirst + own.part * kShare + n);
-        lease.subnet_id = 1;
-        lease.owner = to_bytes(lease.address.bytes());
-        lease.valid_lifetime = 3600;
-        ASSERT_TRUE(lab.memory.commit(std::vector{Writes{{}, {{lease}}}}));
+    const Share other{1 - lab.cluster.current()->election.share().part, 2};
+    for (const Slice& own : slices_outside({}, pools, {&other, 1})) {
+        for (std::uint64_t index = own.begin; index < own.end; ++index) {
+            Lease lease;
+            lease.address = own.pool->at(index);
+            lease.subnet_id = 1;
+            lease.owner = to_bytes(lease.address.bytes());
+            lease.valid_lifetime = 3600;
+            ASSERT_TRUE(lab.memory.commit(std::vector{Writes{{}, {{lease}}}}));
+        }
     }
     for (std::uint8_t client = 1; client <= 20; ++client) {
         ASSERT_TRUE(lab.hear({datagram(discover(client), by_unicast("192.0.2.77"))}));
