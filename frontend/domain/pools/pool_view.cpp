@@ -392,7 +392,7 @@ bool PoolView::contested(std::span<const Pool> pools, const Ip& address, Share s
         return true;
     }
     // Others may have taken more of the reserve than this view knows, so some must be left.
-    const std::vector<Slice> reserve = slices_of(numbers_, pools, share, ShareZone::Reserve);
+    const std::vector<Slice> reserve = slices_of(numbers_, {pool, 1}, share, ShareZone::Reserve);
     const auto enough = static_cast<std::size_t>(
         std::clamp<std::uint64_t>(units_in(reserve) / 2, 1, kReserveEnough));
     Probing left{0, enough, reserved, {}};

@@ -114,9 +114,9 @@ class PoolView {
     /// look anywhere else in it. None is `reserved` for a host.
     std::vector<Ip> probes(std::span<const Pool> pools, const Bytes& owner, const ProbeWish& wish,
                            const AddressSet& reserved = {}) const;
-    /// Might another frontend be offering this address? It is not of this frontend's own, or the
-    /// others may be looking there, since its last eighth is nearly used up (half of it, if it is
-    /// small).
+    /// True if another frontend may be offering this address: it is outside the main zone of this
+    /// share, or the share's reserve in its pool is nearly used up (half of it, if it is small).
+    /// Other pools do not count, because the others' clients may not be allowed to use them.
     bool contested(std::span<const Pool> pools, const Ip& address, Share share,
                    const AddressSet& reserved = {}) const;
 

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "base/hash.h"
+
 namespace leasehold {
 namespace {
 
@@ -18,8 +20,9 @@ void add_share(const UnitNumbers& numbers, const Pool& pool, Share share,
     const std::uint64_t segments =
         std::clamp<std::uint64_t>(run.size / (kSliceUnitsMin * share.parts), 1, kSegmentsMax);
     const std::uint64_t count = segments * share.parts;
-    // Pools round differently, so that tiny ones do not all fall to the same frontend.
-    const std::uint64_t rounding = run.first % share.parts;
+    // Pools round differently, so that tiny ones do not all fall to the same frontend. The units'
+    // numbers would not do for that: in IPv6 they differ between frontends with different subnets.
+    const std::uint64_t rounding = hash64(pool.range.first.bytes(), HashSeed::Probe) % share.parts;
     for (std::uint64_t i = share.part; i < count; i += share.parts) {
         const std::uint64_t begin = (run.size * i + rounding) / count;
         const std::uint64_t end = (run.size * (i + 1) + rounding) / count;

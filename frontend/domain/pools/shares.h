@@ -1,7 +1,7 @@
 #pragma once
 // Which units of the pools belong to which frontend's share. Each pool is cut into segments, and
-// each segment into one slice for every share. So all frontends have units of their own even if
-// only a part of the pools is free, as after an import, or when a full pool has been extended.
+// each segment into one slice for every share. So a free part that spans a segment has units for
+// every frontend, as after an import, or when a full pool has been extended.
 // Pools that are not counted (unit_numbers.h) have no shares.
 
 #include <cstdint>

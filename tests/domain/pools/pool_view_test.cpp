@@ -392,6 +392,17 @@ TEST(PoolShares, OnesOwnIsContestedOnceItsEighthIsNearlyUsedUp) {
     EXPECT_FALSE(view.contested(pool, ip("10.0.0.5"), {})) << "who is alone";
 }
 
+/// The other frontend's clients may be of a class that has only the second pool.
+TEST(PoolShares, OnesOwnIsContestedWhateverIsLeftOfOtherPools) {
+    View view;
+    const auto both =
+        pools({{ip("10.0.8.0"), ip("10.0.15.255")}, {ip("10.0.0.0"), ip("10.0.0.159")}});
+    EXPECT_FALSE(view.contested(both, ip("10.0.0.5"), {0, 2}));
+    for (std::uint64_t i = 70; i < 160; ++i) view.learn(taken(ip("10.0.0.0").plus(i)));
+    EXPECT_TRUE(view.contested(both, ip("10.0.0.5"), {0, 2}));
+    EXPECT_FALSE(view.contested(both, ip("10.0.8.5"), {0, 2}));
+}
+
 /// Three frontends offer `count` addresses each. Returns how many different ones those are.
 std::size_t offered_by_three(const View& view, const std::vector<Pool>& from, std::size_t count) {
     std::set<Ip> offered;
@@ -410,13 +421,28 @@ TEST(PoolShares, DivideWhatIsAddedToAFullPool) {
     EXPECT_EQ(offered_by_three(view, pools({{full.first, ip("10.0.63.255")}}), 1300), 3900U);
 }
 
-TEST(PoolShares, DividePoolsOfSingleAddresses) {
-    std::vector<Pool> singles;
-    for (std::uint64_t i = 0; i < 30; ++i) {
-        const Ip address = ip("10.0.0.1").plus(i);
-        singles.push_back({{address, address}, 0, {}});
+TEST(PoolShares, DividePoolsOfSingleAddressesHoweverTheyAreSpaced) {
+    for (const std::uint64_t step : {1U, 3U, 768U}) {
+        std::vector<Pool> singles;
+        for (std::uint64_t i = 0; i < 300; ++i) {
+            const Ip address = ip("10.0.0.1").plus(i * step);
+            singles.push_back({{address, address}, 0, {}});
+        }
+        EXPECT_EQ(offered_by_three(View{}, singles, 75), 225U) << step;
     }
-    EXPECT_EQ(offered_by_three(View{}, singles, 10), 30U);
+}
+
+/// While a revision spreads, frontends serve different subnets.
+TEST(PoolShares, OfAnIpv6PoolDoNotDependOnOtherSubnets) {
+    std::vector<Subnet> subnets(2);
+    subnets[0].pools = pools({{ip("2001:db8:1::1"), ip("2001:db8:1::3")}});
+    subnets[1].pools = pools({{ip("2001:db8:2::1"), ip("2001:db8:2::ff")}});
+    View with_both, with_second;
+    with_both.serve(subnets);
+    with_second.serve(std::span(subnets).last(1));
+    const std::vector<Ip> order = in_order_of(with_both, subnets[1].pools, {0, 2});
+    EXPECT_EQ(order.size(), 255U);
+    EXPECT_EQ(in_order_of(with_second, subnets[1].pools, {0, 2}), order);
 }
 
 /// A class may be allowed only some pools of its subnet.
