@@ -162,7 +162,9 @@ void LoadRun::send(std::uint32_t number, std::uint64_t now) {
 void LoadRun::plan_repeat(std::uint32_t number, std::uint8_t count, std::uint64_t now) {
     const std::uint64_t pause_ms = (4000U << std::min<unsigned>(count, 4)) - 1000;
     const std::uint64_t at_ms = (now - begun_) / kMillisecond + pause_ms + random_.below(2000);
-    repeats_.push({static_cast<std::uint32_t>(at_ms), number, count, clients_[number].stage});
+    const Client& client = clients_[number];
+    repeats_.push(
+        {static_cast<std::uint32_t>(at_ms), number, count, client.generation, client.stage});
 }
 
 void LoadRun::repeat_some(std::uint64_t now) {
@@ -170,7 +172,8 @@ void LoadRun::repeat_some(std::uint64_t now) {
     for (unsigned sent = 0; sent < kBurst && !repeats_.empty() && repeats_.top().at_ms <= now_ms;) {
         const Repeat repeat = repeats_.top();
         repeats_.pop();
-        if (clients_[repeat.client].stage != repeat.stage) continue;
+        const Client& client = clients_[repeat.client];
+        if (client.generation != repeat.generation || client.stage != repeat.stage) continue;
         send(repeat.client, now);
         plan_repeat(repeat.client, static_cast<std::uint8_t>(repeat.count + 1), now);
         ++counts_.repeats;
@@ -255,9 +258,11 @@ void LoadRun::took_ack(std::uint32_t number, const Incoming& incoming) {
 
 void LoadRun::took_nak(std::uint32_t number) {
     Client& client = clients_[number];
-    // Of several servers that were asked another one may still say ACK.
-    const bool alone = socket_.servers() == 1 || !options_.request_to_all;
-    if (client.stage == Stage::AwaitsAck && alone) end(client, Stage::Failed);
+    if (client.stage != Stage::AwaitsAck) return;
+    // RFC 2131 §3.1: after a NAK "the client restarts the configuration process".
+    if (options_.mode == Mode::Storm) return begin(number, now_);
+    // If several servers were asked, another one may still send an ACK.
+    if (socket_.servers() == 1 || !options_.request_to_all) end(client, Stage::Failed);
 }
 
 void LoadRun::hold(std::uint32_t number) {

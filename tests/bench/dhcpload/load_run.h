@@ -25,7 +25,7 @@ enum class Mode {
     Discover,  ///< only DISCOVER and OFFER
     Churn,     ///< as New, and each ACK is followed by the RELEASE of a random older lease
     Office,    ///< 85 % Renew, 10 % New, and 5 % RELEASE
-    Storm,     ///< as New, but all at once, and each repeats its message until it is answered
+    Storm,     ///< as New, but all at once, and each keeps asking until it has a lease
 };
 
 struct LoadOptions {
@@ -92,6 +92,7 @@ class LoadRun {
     struct Repeat {
         std::uint32_t at_ms = 0, client = 0;
         std::uint8_t count = 0;  ///< of the repeats before it
+        std::uint8_t generation = 0;
         Stage stage = Stage::Idle;
         bool operator>(const Repeat& other) const { return at_ms > other.at_ms; }
     };

@@ -38,6 +38,17 @@ def test_a_thousand_clients_at_once_get_a_thousand_of_1050_addresses(database):
         expect(seen == {"done": CLIENTS, "held": CLIENTS, "naks": 0, "offered_to_two": 0, "promises_broken": []}, f"{seen}")
 
 
+@case("postgres", soak=("mariadb",))
+def test_a_storm_that_fills_the_pool_of_three_frontends_gives_every_client_a_lease(database: str) -> None:
+    """The shares run out while all their addresses are on offer, so some clients get a NAK and start again."""
+    clients, kind = 6000, {"postgres": "postgresql"}.get(database, database)
+    with Bench(servers=3) as bench, bench.serving("ours", kind, 3, pools=(prefill.pool(clients + 10),)) as servers:
+        counted = bench.measure(servers, 3 * PATIENCE, mode="storm", clients=clients, request_to_all=True)
+    print(f"{counted['naks']} NAKs, {counted['elapsed_s']:.1f} s")
+    seen = {name: counted[name] for name in ("done", "held", "promises_broken")}
+    expect(seen == {"done": clients, "held": clients, "promises_broken": []}, f"{seen}")
+
+
 @case("postgres")
 def test_three_frontends_divide_the_end_of_a_pool_whose_beginning_is_full(_: str) -> None:
     """The end is less than a third of the pool."""
