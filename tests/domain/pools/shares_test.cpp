@@ -9,7 +9,7 @@
 namespace leasehold::pool_lab {
 namespace {
 
-/// What one of several frontends would offer, in its order.
+/// Returns the free addresses in the order in which the frontend with this share offers them.
 std::vector<Ip> in_order_of(const PoolView& view, const std::vector<Pool>& pool, Share share,
                             const Bytes& who = owner(1)) {
     return view.probes(pool, who, {.count = 1'000'000, .share = share});
