@@ -11,12 +11,12 @@ from lab.cases import case
 from lab.claims import expect
 from lab.network import Namespace
 from lab.process import PATIENCE, run
-from lab.programs import BIN, ROOT, SYSTEM_TESTS
+from lab.programs import BIN, LEASEHOLD, ROOT, SYSTEM_TESTS
 
 BENCH = os.path.join(ROOT, "tests", "bench")
 sys.path.append(BENCH)
 
-from named import floor, frontends, leases, memory, overload, pools, storm, summary  # noqa: E402 (the path comes first)
+from named import before, floor, frontends, leases, memory, overload, pools, storm, summary  # noqa: E402 (the path comes first)
 from rig import numbers, prefill, profile, realistic, table  # noqa: E402
 from rig.pairs import in_turn, pick, ratios, sides  # noqa: E402
 from rig.promises import broken, lease_line  # noqa: E402
@@ -236,6 +236,12 @@ def test_the_load_sees_what_no_server_must_do():
 
 
 @case()
+def test_a_client_of_a_storm_starts_again_after_a_nak() -> None:
+    counted = played("own", "nak-once", mode="storm")
+    equal([counted[name] for name in ("naks", "done")], [20, 20])
+
+
+@case()
 def test_a_short_bench_of_each_family_on_sqlite_checks_its_promises_and_writes_json():
     for name, family in (("leases", 4), ("renewals", 6)):
         with tempfile.TemporaryDirectory() as directory:
@@ -281,3 +287,17 @@ def test_a_storm_is_compared_with_the_faster_kea_of_each_round() -> None:
 
     found, _ = storm.result({"ours": runs(1, 6, 9), "Kea 2": runs(10, 40, 10), "Kea 3": runs(20, 20, 90)}, 100)
     equal([found["ours"][key] for key in ("seconds", "of Kea's time", "without a lease", "NAKs")], [6, 0.3, 3, 3])
+
+
+@case()
+def test_an_earlier_build_is_compared_pair_by_pair() -> None:
+    equal(before.compared([1, 6, 9], [10, 20, 10]), {"now": 6, "earlier": 10, "median ratio": 0.3, "lowest": 0.1, "highest": 0.9})
+
+
+@case()
+def test_at_a_fixed_rate_an_earlier_build_is_compared_by_the_latency_of_the_answers_that_the_load_gets() -> None:
+    for load, answers in (("new", ("OFFER", "ACK")), ("renew", ("ACK",))):
+        found = bench_json("before", LEASEHOLD, "--db", "sqlite", "--load", load, "--rate", 50, "--seconds", 1)
+        rows = {name: row for name, row in found.items() if name.startswith("sqlite")}
+        equal(list(rows), [f"sqlite, {answer} {time} µs" for answer in answers for time in ("avg", "p50", "p99")])
+        expect(all(row["now"] > 0 and row["earlier"] > 0 for row in rows.values()), str(rows))
