@@ -392,12 +392,15 @@ bool PoolView::contested(std::span<const Pool> pools, const Ip& address, Share s
         return true;
     }
     // Others may have taken more of the reserve than this view knows, so some must be left.
-    const std::vector<Slice> reserve = slices_of(numbers_, {pool, 1}, share, ShareZone::Reserve);
-    const auto enough = static_cast<std::size_t>(
-        std::clamp<std::uint64_t>(units_in(reserve) / 2, 1, kReserveEnough));
-    Probing left{0, enough, reserved, {}};
-    for (const Slice& each : reserve) search({each.pool, 1}, each.begin, each.end, left);
-    return !left.done();
+    const auto reserve_is_low = [&](std::span<const Pool> among) {
+        const std::vector<Slice> reserve = slices_of(numbers_, among, share, ShareZone::Reserve);
+        const auto enough = static_cast<std::size_t>(
+            std::clamp<std::uint64_t>(units_in(reserve) / 2, 1, kReserveEnough));
+        Probing left{0, enough, reserved, {}};
+        for (const Slice& each : reserve) search({each.pool, 1}, each.begin, each.end, left);
+        return !left.done();
+    };
+    return reserve_is_low({pool, 1}) || (pools.size() > 1 && reserve_is_low(pools));
 }
 
 std::optional<Ip> PoolView::take_over_hold(std::span<const Pool> pools, const Bytes& owner,

@@ -115,8 +115,8 @@ class PoolView {
     std::vector<Ip> probes(std::span<const Pool> pools, const Bytes& owner, const ProbeWish& wish,
                            const AddressSet& reserved = {}) const;
     /// True if another frontend may be offering this address: it is outside the main zone of this
-    /// share, or the share's reserve in its pool is nearly used up (half of it, if it is small).
-    /// Other pools do not count, because the others' clients may not be allowed to use them.
+    /// share, or the share's reserve is nearly used up (half of it, if it is small). The reserve is
+    /// checked in all pools together, and in the address's pool, to which a class may be limited.
     bool contested(std::span<const Pool> pools, const Ip& address, Share share,
                    const AddressSet& reserved = {}) const;
 

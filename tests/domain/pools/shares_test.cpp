@@ -82,6 +82,20 @@ TEST(PoolShares, OnesOwnIsContestedWhateverIsLeftOfOtherPools) {
     EXPECT_FALSE(view.contested(both, ip("10.0.8.5"), {0, 2}));
 }
 
+/// Each pool's reserve is one address, which the other frontend may have taken unnoticed.
+TEST(PoolShares, OnesOwnIsContestedOnceTheEighthsOfAllPoolsAreNearlyUsedUp) {
+    View view;
+    std::vector<Pool> small;
+    for (std::uint64_t i = 0; i < 8; ++i) {
+        const Ip first = ip("10.0.0.0").plus(256 * i);
+        small.push_back({{first, first.plus(15)}, 0, {}});
+    }
+    for (std::size_t i = 0; i < 4; ++i) view.learn(taken(small[i].range.first.plus(7)));
+    EXPECT_FALSE(view.contested(small, ip("10.0.7.3"), {0, 2})) << "half of them are left";
+    view.learn(taken(ip("10.0.4.7")));
+    EXPECT_TRUE(view.contested(small, ip("10.0.7.3"), {0, 2}));
+}
+
 /// Three frontends offer `count` addresses each. Returns how many different ones those are.
 std::size_t offered_by_three(const View& view, const std::vector<Pool>& from, std::size_t count) {
     std::set<Ip> offered;
