@@ -21,7 +21,7 @@ from runner.suites import PYTHON, unit_folders
 HOUR = 3600
 SYSTEM = [PYTHON, "tests/system/run.py", "--once"]
 FRESH_MACHINE = "tests/debian/fresh_machine.sh"
-RELEASES = ("4936358", "6d43541", "123f42b5")
+RELEASES = ("4936358", "6d43541", "123f42b5", "d9622beb")
 KEA3 = ROOT / "build" / "kea3"
 PASSED_STEPS = ROOT / "build" / "soak-passed.json"
 SANITIZERS = ("asan", "tsan")

@@ -11,7 +11,8 @@ git archive "$commit" | tar -x -C "$tree"
 # The first release compiles only file by file.
 unity=ON
 grep -q UNITY "$tree/CMakeLists.txt" || unity=OFF
-# The releases were written for Debian's own compiler.
-CXX=/usr/bin/g++ cmake -S "$tree" -B "$tree/build" -G Ninja -DBUILD_TESTING=OFF -DCMAKE_BUILD_TYPE=Debug \
+# Releases before 0.4 were written for Debian's own compiler.
+[[ -e $tree/packaging/toolchain.cmake ]] || export CXX=/usr/bin/g++
+cmake -S "$tree" -B "$tree/build" -G Ninja -DBUILD_TESTING=OFF -DCMAKE_BUILD_TYPE=Debug \
     -DCMAKE_CXX_FLAGS_DEBUG=-O0 -DCMAKE_UNITY_BUILD="$unity" -DCMAKE_RUNTIME_OUTPUT_DIRECTORY="$tree/bin" >/dev/null
 cmake --build "$tree/build" --parallel "$(nproc)" --target leasehold leasehold-admin
