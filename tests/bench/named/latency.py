@@ -11,12 +11,13 @@ TIMES = [("OFFER avg", "offer.average_us"), ("OFFER p50", "offer.p50_us"), ("OFF
 
 def options(parser):
     parser.add_argument("--rate", type=float, default=200, metavar="N", help="clients a second (200)")
+    parser.add_argument("--pings", action="store_true", help="ours pings each address before its offer, as it does by default")
 
 
 def run(chosen, bench):
     def measure(who, kind):
         bench.empty(kind)
-        with bench.serving(who, kind) as servers:
+        with bench.serving(who, kind, **({"pings": chosen.pings} if who == "ours" else {})) as servers:
             # The first statements of every session are planned before time counts.
             bench.measure(servers, 1, mode="new", rate=chosen.rate)
             return bench.measure(servers, chosen.seconds, mode="new", rate=chosen.rate)

@@ -65,7 +65,7 @@ def storm(chosen: argparse.Namespace, bench: Bench, servers: list[Any]) -> Figur
 
 def measure(chosen: argparse.Namespace, bench: Bench, who: str, kind: str) -> Figures:
     bench.empty(kind)
-    settings: dict[str, Any] = {"program": chosen.program} if chosen.program else {}
+    settings: dict[str, Any] = {"pings": True, **({"program": chosen.program} if chosen.program else {})}
     if who == "kea":
         settings = {**kea_threading(chosen.kea_threads, chosen.kea_queue), "large_buffer": chosen.large_buffer}
     hosts = {"lost_by_clients": [bench.wire.client], "lost_by_servers": bench.wire.servers}

@@ -9,7 +9,7 @@ from unittest import mock
 
 from lab import kea_install
 from lab.control import ask_unix
-from lab.frontend import Frontend
+from lab.frontend import NO_PINGS, Frontend
 from lab.process import PATIENCE, LabError, until
 from lab.programs import BIN, LEASEHOLD
 
@@ -39,15 +39,18 @@ def machines_kea():
 
 
 class Ours:
-    """A leasehold frontend."""
+    """A leasehold frontend. With a fixed number of waiting clients, a ping's 100 ms would set the rate, so only `pings`
+    leaves them on. Kea has none by default."""
     name = "ours"
 
-    def __init__(self, host, family, number, database, pools=(), program=LEASEHOLD, **more):
+    def __init__(self, host, family, number, database, pools=(), program=LEASEHOLD, pings=False, **more):
         self.database, self.address = database, family.server_address(number)
         settings = family.configuration(database.configuration(), ["eth0"], pools or (family.pool,))
         for section in settings.values():
             section["cache-threshold"] = 0.0  # each renewal is a write, in Kea too
             section.update({name.replace("_", "-"): value for name, value in more.items()})
+        if "Dhcp4" in settings and not pings:
+            settings["Dhcp4"]["hooks-libraries"] = [*settings["Dhcp4"].get("hooks-libraries", ()), NO_PINGS]
         self.frontend = Frontend(host, [self.address], settings)
         self.frontend.program = program
 

@@ -11,6 +11,9 @@ from lab.sanitizers import sanitized
 
 SERVING = "DHCP[46]_STARTED"
 
+# An entry of hooks-libraries, for cases that cannot wait 100 ms for each offer.
+NO_PINGS = {"library": "libdhcp_ping_check.so", "parameters": {"enable-ping-check": False}}
+
 
 def configuration(database, subnet, pool, router, dns, lifetimes=(3600, 900, 1800)):
     """A Kea configuration of one subnet for relayed clients. Lifetimes in seconds: valid, T1, T2."""
