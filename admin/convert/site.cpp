@@ -82,6 +82,16 @@ PrefixIndex Site::index() const {
     return made;
 }
 
+void Site::set_pings(bool are_on) {
+    if (are_on) return library("ping_check").erase("enable-ping-check");
+    library("ping_check").set("enable-ping-check", plain_node("false"));
+}
+
+bool Site::pings() const {
+    const auto found = libraries.find("ping_check");
+    return found == libraries.end() || !found->second.has("enable-ping-check");
+}
+
 bool Site::identify_by(const std::string& expression) {
     ConfigNode& parameters = library("flex_id");
     if (parameters.empty()) parameters.set("identifier-expression", text_node(expression));

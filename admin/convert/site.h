@@ -160,6 +160,9 @@ struct Site {
     ConfigNode& library(const std::string& name) {
         return libraries.try_emplace(name, map_node()).first->second;
     }
+    /// Leasehold pings by default, so switching that off takes the library too.
+    void set_pings(bool are_on);
+    bool pings() const;
     /// Sets the expression for IdentifierType::FlexId. False: it has another one.
     bool identify_by(const std::string& expression);
     /// Adds an entry to flex_option. `action` is "add" or "supersede".

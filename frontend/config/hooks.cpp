@@ -178,11 +178,12 @@ void finish_hooks(const Section& dhcp, bool json, const ReadFile& read_file, Con
     const OptionSchema& schema = config.option_schema;
     read_limits(dhcp, config);
     finish_ddns_tuning(dhcp, config);
+    std::optional<Section> ping_check;
     for (const Section& hook : dhcp.list("hooks-libraries")) {
         const HookLibrary* library =
             find_hook_library(hook.text("library").value_or(""), dhcp.family());
         if (library == nullptr || library->status != KeywordStatus::Built) continue;
-        if (library->name == "ping_check") read_ping_check(dhcp, hook, json, config);
+        if (library->name == "ping_check") ping_check = hook;
         if (library->name == "radius") read_radius(dhcp, hook, json, read_file, config);
         const auto parameters = hook.map("parameters");
         if (parameters && library->name == "flex_option") {
@@ -192,6 +193,7 @@ void finish_hooks(const Section& dhcp, bool json, const ReadFile& read_file, Con
             read_binding_variables(*parameters, schema, config);
         }
     }
+    if (config.family == Family::V4) read_ping_check(dhcp, ping_check, json, config);
 }
 
 }  // namespace leasehold

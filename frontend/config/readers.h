@@ -119,8 +119,12 @@ class PoolReader {
 void read_subnets(const Section& dhcp, const OptionSchema& schema, ReservationReader& reservations,
                   Config& config);
 
-/// Takes the addresses of routers and of this host out of the pools of the subnets in `config`.
-void leave_out_used_addresses(const Section& dhcp, const HostFacts& host, Config& config);
+/// Keeps the addresses that `file` names, and this host's, from the pools' clients. The
+/// reservations must be finished.
+void leave_out_used_addresses(const Section& file, const Section& dhcp, const HostFacts& host,
+                              Config& config);
+/// Removes the subnets' network and broadcast addresses from their pools.
+void leave_out_unusable_addresses(Config& config);
 
 /// Can options of the family be in a space of this name?
 bool is_option_space(std::string_view name, Family family);
@@ -236,7 +240,8 @@ DatabaseConfig read_log_database(const Section& parameters, const ReadFile& read
 void read_lease_query_hook(const Section& hook, Config& config);
 /// The parameters of ping_check, and the overrides under ping-check in the user-context of subnets
 /// and shared networks.
-void read_ping_check(const Section& dhcp, const Section& hook, bool json, Config& config);
+void read_ping_check(const Section& dhcp, const std::optional<Section>& hook, bool json,
+                     Config& config);
 /// The parameters of radius. Call it once the subnets and event-subscribers have been read.
 void read_radius(const Section& dhcp, const Section& hook, bool json, const ReadFile& read_file,
                  Config& config);

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "codec/option_value.h"
 #include "config/readers.h"
+#include "domain/clients/subnet_ends.h"
 
 namespace leasehold {
 namespace {
@@ -187,6 +188,17 @@ std::vector<IdentifierType> read_types(const Section& dhcp) {
     return types;
 }
 
+/// The rules skip such an address (address_guard.h). It is no error, because a frontend must start
+/// with a file that has served until now.
+void warn_of_unusable(const Section& entry, const Reservation& host, const Subnet& subnet) {
+    const std::string_view key = entry.family() == Family::V4 ? "ip-address" : "ip-addresses";
+    for (const Ip& address : unusable_addresses_of(host, subnet.prefix)) {
+        entry.problems().warn(entry.origin(key), entry.path(key),
+                              describe_unusable(address, subnet.prefix) +
+                                  ", so the host does not get it. Reserve another address");
+    }
+}
+
 /// Reservations by which no client is ever found.
 void note_useless(const Section& dhcp, const Config& config) {
     const bool counts = config.early_global_reservations ||
@@ -254,6 +266,7 @@ void ReservationReader::read_host(const Section& entry, const Subnet* subnet) {
     auto identifier = read_identifier(entry);
     if (!identifier) return;
     host.identifier = std::move(*identifier);
+    if (subnet != nullptr) warn_of_unusable(entry, host, *subnet);
     if (is_new(entry, host)) hosts_.push_back(std::move(host));
 }
 

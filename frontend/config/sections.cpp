@@ -218,8 +218,9 @@ class SectionCompiler {
         ReservationReader reservations(dhcp, schema);
         reservations.read(dhcp, nullptr);
         read_subnets(dhcp, schema, reservations, config);
-        leave_out_used_addresses(dhcp, context_.host, config);
+        leave_out_unusable_addresses(config);
         reservations.finish(dhcp, config);
+        leave_out_used_addresses(file_, dhcp, context_.host, config);
         finish_classes(dhcp, config);
         finish_hooks(dhcp, json_, context_.read_file, config);
         read_event_libraries(dhcp, json_, context_, config);

@@ -11,6 +11,12 @@ std::uint32_t LeaseCache::age_limit(std::uint32_t lifetime) const {
     return std::min(part, age_max.value_or(part));
 }
 
+std::string_view describe(AddressUser user) {
+    constexpr std::string_view kTexts[] = {"this host's own address", "the router's address",
+                                           "a relay's address", "a server's address"};
+    return kTexts[static_cast<std::size_t>(user)];
+}
+
 const Pool* Subnet::pool_of(const Ip& address, LeaseKind kind) const {
     const std::vector<Pool>& all = pools_of(kind);
     const auto gives = [&](const Pool& pool) {

@@ -81,6 +81,11 @@ struct PingCheck {
     bool operator==(const PingCheck&) const = default;
 };
 
+/// Who uses an address, according to the configuration or the host's interfaces.
+enum class AddressUser : std::uint8_t { ThisHost, Router, Relay, Server };
+/// For messages, such as "a router's address".
+std::string_view describe(AddressUser user);
+
 struct Subnet {
     std::uint32_t id = 0;
     Prefix prefix;
@@ -129,11 +134,12 @@ struct Subnet {
     bool guards_pools = false;  ///< at least one pool requires client classes
     ReservationModes reservation_modes;
     /// Addresses that are never picked for a client that did not ask for them: those reserved in
-    /// the file, and those that exclude-first-last-24 leaves out.
+    /// the file, those of `used` that lie in a pool, and those that exclude-first-last-24 leaves
+    /// out.
     AddressSet reserved;
-    /// This host's addresses, and the routers' that lie in a pool. A client gets one only by a
-    /// reservation.
-    AddressSet used;
+    /// The subnet's addresses that this host has or the configuration names, and the first address
+    /// of each prefix in `pd_pools` that contains one (clients/address_guard.h).
+    std::map<Ip, AddressUser> used;
     /// The prefixes in this subnet that pd-pools or the file's reservations exclude from a
     /// delegation, ordered by the delegated prefix.
     std::vector<ExcludedLink> excluded_links = {};

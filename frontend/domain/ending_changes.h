@@ -2,12 +2,23 @@
 // The changes that end a lease on behalf of a command or of the client's next lease.
 
 #include "domain/exchange.h"
+#include "domain/lease_marks.h"
 
 namespace leasehold {
 
 /// Frees the row at once, and removes its client.
 inline Change release_now(const Lease& row) {
     return {row.address, row.write_id, LeaseState::Released, /*keep_owner=*/false, 0};
+}
+
+/// As release_now(), for a command. The client may go on using the address, so frontends give it to
+/// others only as a last resort (end_of_deleted).
+inline Writes deletion_of(const Lease& row) {
+    Writes writes{{release_now(row)}, {}};
+    if (row.state == LeaseState::Assigned && !row.owner.empty()) {
+        writes.deleted_owner = deleted_owner_of(row.owner);
+    }
+    return writes;
 }
 
 /// As release_now(), but no other client gets the addresses before the lease would have ended.

@@ -136,6 +136,10 @@ struct Request4 final : Request {
     /// Of a DISCOVER for which no address is free: one whose row only keeps an offer to another
     /// client, who has not requested it yet.
     std::optional<Ip> last_resort;
+    /// The `last_resort` that the message had before it waited for its latest ping.
+    std::optional<Ip> pinged_resort;
+    /// Without any last resort: an address that answered an earlier ping, and may be free by now.
+    std::optional<Ip> ping_again;
 };
 
 /// The relay or the interface that a message came by, for those who count by that.
@@ -224,6 +228,8 @@ struct Facts {
     std::vector<LeaseSlot> slots{};
     /// One entry for each of Question::limited_classes.
     std::vector<FreeSlots> free_slots{};
+    /// Those of the candidates and of `mine` that a frontend or a relay uses (pools/known_hosts.h).
+    std::vector<Ip> in_use{};
 
     /// True if the lease was claimed, or extended, after the message arrived: the client has asked
     /// somebody else since, and what it says here is out of date.
@@ -235,8 +241,8 @@ struct Facts {
 /// Takes the address for lease.owner if it is free, expired or the owner's own (may_claim), for
 /// lease.valid_lifetime seconds from the database's now. The store makes expires_at, changed_at
 /// and write_id. Without an owner, and Declined: nobody gets the address for that long. The
-/// user_context of the owner's own row changes only if that row still has lease.write_id
-/// (lease_context.h); otherwise the claim conflicts.
+/// user_context of the owner's own row changes (lease_context.h), and its lease is shortened, only
+/// if that row still has lease.write_id; otherwise the claim conflicts.
 struct Claim {
     Lease lease;
     /// It keeps an offer: not even the owner's own lease is taken before it has ended, which would
@@ -281,10 +287,14 @@ struct Change {
 struct Writes {
     std::vector<Change> changes;
     std::vector<Claim> claims;
-    /// For a DECLINE: decliner_of() its client, which becomes part of the write_id. Otherwise 0.
+    /// For a DECLINE: decliner_of() its client, which becomes part of the write_id. kPingDecliner
+    /// after a ping. Otherwise 0.
     std::uint32_t decliner = 0;
     /// For the events of these writes. A worker sets it if LeaseStore::event_needs() asks.
     std::shared_ptr<const EventCause> cause = nullptr;
+    /// For the deletion of a lease: deleted_owner_of() its owner, which becomes part of the
+    /// write_id (lease_marks.h).
+    std::optional<std::uint32_t> deleted_owner = std::nullopt;
 
     bool empty() const { return changes.empty() && claims.empty(); }
     /// Extensions are never mixed with other writes, in an exchange or in a batch.

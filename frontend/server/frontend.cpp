@@ -98,7 +98,7 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, MakeStores maker
           counters),
       radius_([this](std::vector<Datagram> done) { dispatch(std::move(done)); }, log, counters),
       workers_(worker_context(), workers_of(*configs.process), configs.process->lane_size),
-      pinger_([this](std::vector<Datagram> done) { dispatch(std::move(done)); }, counters),
+      pinger_([this](std::vector<Datagram> done) { dispatch(std::move(done)); }, log, counters),
       queries_(
           context_of(Family::V4), context_of(Family::V6),
           [stores = maker_(SessionPurpose::queries())] { return stores; },
@@ -303,7 +303,8 @@ void Frontend::follow_interfaces() {
     if (listening_->gave_up) gave_up_ = true;
     // The addresses of a missing interface remain our identifiers. A new address is one at once.
     if (listening_->hearing.deaf.empty() ||
-        std::ranges::includes(listening_->addresses4, announced_.ours)) {
+        std::ranges::includes(own_identifiers(families_.configs(), listening_->addresses4).ours,
+                              announced_.ours)) {
         announce_identifiers(families_.configs());
     }
 }

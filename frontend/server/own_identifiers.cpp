@@ -14,6 +14,17 @@ constexpr std::uint16_t kEthernet = 1;
 /// ISC's enterprise number, which is Kea's default.
 constexpr std::uint32_t kKeasEnterprise = 2495;
 
+/// The other frontends must know these addresses, so that they give them to no client.
+void add_own_in_pools(const Config& config, std::vector<Ip>& addresses) {
+    for (const Subnet& subnet : config.subnets) {
+        for (const auto& [address, user] : subnet.used) {
+            if (user == AddressUser::ThisHost && subnet.pool_of(address) != nullptr) {
+                addresses.push_back(address);
+            }
+        }
+    }
+}
+
 }  // namespace
 
 std::optional<Bytes> duid_of(const ServerIdConfig& config) {
@@ -42,6 +53,9 @@ std::optional<Bytes> duid_of(const ServerIdConfig& config) {
 ServerIdentifiers own_identifiers(const Configs& configs, std::vector<Ip> addresses) {
     ServerIdentifiers own;
     if (configs.v4 != nullptr) own.ours = std::move(addresses);
+    for (const Family family : configs.families()) add_own_in_pools(*configs.of(family), own.ours);
+    std::ranges::sort(own.ours);
+    own.ours.erase(std::ranges::unique(own.ours).begin(), own.ours.end());
     if (configs.v6 == nullptr || !configs.v6->server_id) return own;
     if (auto duid = duid_of(*configs.v6->server_id)) own.duids.push_back(std::move(*duid));
     return own;

@@ -11,12 +11,11 @@ extern "C" int LLVMFuzzerTestOneInput(  // NOLINT(readability-identifier-naming)
     const std::uint8_t* data, std::size_t size) {
     // With the checksum made right the fuzzer gets further.
     Bytes packet(data, data + size);
-    const std::size_t header = size > 0 ? std::size_t{packet[0] & 0x0fU} * 4 : 0;
-    if (header + 4 <= size) {
-        packet[header + 2] = packet[header + 3] = 0;
-        const std::uint16_t sum = internet_checksum(ByteView(packet).subspan(header));
-        packet[header + 2] = static_cast<std::uint8_t>(sum >> 8);
-        packet[header + 3] = static_cast<std::uint8_t>(sum);
+    if (size >= 4) {
+        packet[2] = packet[3] = 0;
+        const std::uint16_t sum = internet_checksum(packet);
+        packet[2] = static_cast<std::uint8_t>(sum >> 8);
+        packet[3] = static_cast<std::uint8_t>(sum);
     }
     std::ignore = decode_icmp_echo({data, size});
     const Result<IcmpEcho> echo = decode_icmp_echo(packet);

@@ -137,9 +137,9 @@ struct Lab {
                         observer,
                         [this] { return host_time(now); },
                         nullptr,
-                        [this](const Datagram& discover, const Ip& address, const PingCheck&) {
+                        [this](const Datagram& discover, const PingOrder& order) {
                             if (pinged.size() >= room_for_pings) return false;
-                            pinged.emplace_back(discover, address);
+                            pinged.emplace_back(discover, order.address);
                             return true;
                         }};
 

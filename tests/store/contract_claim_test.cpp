@@ -1,3 +1,4 @@
+#include "domain/ending_changes.h"
 #include "tests/store/contract.h"
 
 namespace leasehold::test {
@@ -108,6 +109,28 @@ TEST_P(Contract, AReleasedLeaseIsAnybodysAtOnce) {
     EXPECT_EQ(kind_of(claim(1, kAddress)), kApplied);
     commit(change(release(*row_at(kAddress))));
     EXPECT_EQ(kind_of(claim(2, kAddress)), kApplied);
+}
+
+/// Two frontends with different lifetimes may answer one message, and the client takes either
+/// reply.
+TEST_P(Contract, ALeaseIsShortenedOnlyByAClaimThatHasSeenIt) {
+    const Lease row = taken(1, kAddress);
+    Lease shorter = wish(1, kAddress);
+    shorter.valid_lifetime = 60;
+    EXPECT_EQ(kind_of(claim(shorter)), kConflict);
+    EXPECT_EQ(row_at(kAddress), row);
+    shorter.write_id = row.write_id;
+    EXPECT_EQ(kind_of(claim(shorter)), kApplied);
+}
+
+TEST_P(Contract, TheRowOfADeletedLeaseStaysUntilThatWouldHaveEnded) {
+    commit(deletion_of(taken(1, kAddress)));
+    bed_->pass(seconds(kLifetime - 60));
+    EXPECT_EQ(reclaim(0), 0U);
+    EXPECT_GT(end_of_deleted(row_at(kAddress).value()), facts(question(1)).now);
+    bed_->pass(seconds(120));
+    EXPECT_EQ(reclaim(0), 1U);
+    EXPECT_EQ(row_at(kAddress), std::nullopt);
 }
 
 /// The database's clock ran ahead for a while.

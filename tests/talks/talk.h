@@ -29,6 +29,8 @@ struct Step {
         Row,
         Wait,
         Replies,
+        Leaves,
+        Deletes,
         Verdict,
         Asked,
         Dies,
@@ -37,8 +39,9 @@ struct Step {
     };
     Kind kind = Kind::Config;
     int line = 0;
-    /// Send, Expect: the message type or "silence". Row, Replies: the address. Wait: seconds. Dies,
-    /// Joins: which frontend. Database: away or back. Verdict, Asked: the rest of the line.
+    /// Send, Expect: the message type or "silence". Row, Replies, Leaves, Deletes: the address.
+    /// Wait: seconds. Dies, Joins: which frontend. Database: away or back. Verdict, Asked: the rest
+    /// of the line.
     std::string subject;
     std::vector<Word> words;
 

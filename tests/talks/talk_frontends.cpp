@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "codec/duid.h"
+#include "domain/ending_changes.h"
 #include "server/database/pool_refresh.h"
 #include "talk_message.h"
 
@@ -29,9 +30,9 @@ Frontends::Frontend::Frontend(const Backend& backend, const ConfigHolder& config
       hook(config.current()->family, script),
       responder4(
           store, config, view, cluster, observer, [] { return MonotonicTime{}; }, nullptr,
-          [this, &repliers](const Datagram& discover, const Ip& address, const PingCheck&) {
+          [this, &repliers](const Datagram& discover, const PingOrder& order) {
               pinged.push_back(discover);
-              pinged.back().pings.push_back({address, repliers.contains(address)});
+              pinged.back().pings.push_back({order.address, repliers.contains(order.address)});
               return true;
           },
           {.hook = &hook.broker()}),
@@ -149,6 +150,22 @@ std::string Frontends::set_alive(const std::string& who, bool alive) {
     alive_[*index] = alive;
     publish_views();
     return "";
+}
+
+void Frontends::set_replies(const Ip& address, bool replies) {
+    repliers_.erase(address);
+    if (replies) repliers_.insert(address);
+}
+
+std::string Frontends::delete_lease(const Ip& address) {
+    Question question;
+    question.candidates = {address};
+    const auto facts = store().look_up({&question, 1});
+    const Lease* row = facts ? facts->front().at(address) : nullptr;
+    if (row == nullptr) return "there is no lease to delete";
+    const Writes writes = deletion_of(*row);
+    const auto outcomes = store().commit({&writes, 1});
+    return outcomes ? "" : outcomes.error().message;
 }
 
 std::string Frontends::dies(const std::string& who) { return set_alive(who, false); }

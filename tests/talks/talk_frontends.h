@@ -29,8 +29,10 @@ class Frontends {
     /// wrong with that; empty if nothing is.
     std::string dies(const std::string& who);
     std::string joins(const std::string& who);
-    /// From now on a host that no lease explains replies to pings to the address.
-    void replies(const Ip& address) { repliers_.insert(address); }
+    /// Whether a host that no lease explains replies to pings to the address from now on.
+    void set_replies(const Ip& address, bool replies);
+    /// As lease4-del and lease6-del. Returns what went wrong.
+    std::string delete_lease(const Ip& address);
     HookScript& hook() { return hook_; }
     /// "away" or "back": for all frontends, or with of=N for one.
     std::string database(const Step& step);

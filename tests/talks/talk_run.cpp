@@ -127,10 +127,13 @@ class Player {
             case Step::Kind::Config:
             case Step::Kind::Cluster:
                 return "";
-            case Step::Kind::Replies: {
+            case Step::Kind::Replies:
+            case Step::Kind::Leaves:
+            case Step::Kind::Deletes: {
                 const auto address = Ip::from_text(step.subject);
                 if (!address) return address.error().message;
-                frontends_->replies(*address);
+                if (step.kind == Step::Kind::Deletes) return frontends_->delete_lease(*address);
+                frontends_->set_replies(*address, step.kind == Step::Kind::Replies);
                 return "";
             }
             case Step::Kind::Verdict:

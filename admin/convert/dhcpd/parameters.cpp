@@ -250,9 +250,9 @@ class ParameterReader {
         } else if (is_one_of(name, "bootp allow-bootp dynamic-bootp")) {
             (is_on() ? context_.allows_bootp : context_.denies_bootp) = origin_;
         } else if (name == "ping-check" && is_global()) {
-            if (!is_on()) context_.site.libraries.erase("ping_check");
+            if (is_v4) context_.site.set_pings(is_on());
         } else if (name == "ping-check") {
-            return is_on() == context_.site.libraries.contains("ping_check");
+            return is_on() == (is_v4 && context_.site.pings());
         } else if (name == "echo-client-id" && is_global() && is_v4) {
             set("echo-client-id", is_on() ? "true" : "false");
         } else if (is_one_of(name, "use-host-decl-names update-static-leases") && guard_.empty()) {

@@ -159,7 +159,7 @@ class DnsmasqReader {
             if (line.keyword == "dhcp-authoritative") set("authoritative", "true");
             if (line.keyword == "dhcp-rapid-commit") set("rapid-commit", "true");
             if (line.keyword == "dhcp-ignore-clid") set("match-client-id", "false");
-            if (line.keyword == "no-ping") site_.libraries.erase("ping_check");
+            if (line.keyword == "no-ping") site_.set_pings(false);
         }
     }
 

@@ -1,5 +1,5 @@
-// The parameters of ping_check: of the server, and of the shared networks and subnets that say
-// otherwise.
+// The settings of pings, which are on by default: those of the library ping_check, and of the
+// shared networks and subnets that say otherwise.
 
 #include <map>
 #include <utility>
@@ -23,18 +23,19 @@ class PingCheckReader {
   public:
     PingCheckReader(bool json, Config& config) : json_(json) {
         for (Subnet& subnet : config.subnets) {
-            subnets_.emplace(std::pair(subnet.prefix.address, subnet.prefix.length), &subnet);
+            subnets_.emplace(std::pair(subnet.written_address, subnet.prefix.length), &subnet);
         }
     }
 
     void read_subnets(const Section& around, const PingCheck& outer) const {
         for (const Section& section : around.list("subnet4")) {
-            const auto prefix = network_of(section.text("subnet").value_or(""));
             const PingCheck check = of(section, outer);
-            if (!prefix) continue;
-            const auto [first, last] =
-                subnets_.equal_range(std::pair(prefix->address, prefix->length));
-            for (auto subnet = first; subnet != last; ++subnet) subnet->second->ping_check = check;
+            const std::string text = section.text("subnet").value_or("");
+            const auto prefix = network_of(text);
+            const auto written = written_address_of(text);
+            if (!prefix || !written) continue;
+            const auto subnet = subnets_.find(std::pair(*written, prefix->length));
+            if (subnet != subnets_.end()) subnet->second->ping_check = check;
         }
     }
 
@@ -49,15 +50,20 @@ class PingCheckReader {
 
   private:
     bool json_;
-    std::multimap<std::pair<Ip, std::uint8_t>, Subnet*> subnets_;
+    /// By written address and length, which no two subnets share.
+    std::map<std::pair<Ip, std::uint8_t>, Subnet*> subnets_;
 };
 
 }  // namespace
 
-void read_ping_check(const Section& dhcp, const Section& hook, bool json, Config& config) {
+void read_ping_check(const Section& dhcp, const std::optional<Section>& hook, bool json,
+                     Config& config) {
     PingCheck all;
     all.enabled = true;
-    if (const auto parameters = hook.map("parameters")) all = read_parameters(*parameters, all);
+    // Without Kea's library, a client whose address is remembered never waits for a ping.
+    if (!hook) all.recent_s = kInfiniteLifetime;
+    const auto parameters = hook ? hook->map("parameters") : std::nullopt;
+    if (parameters) all = read_parameters(*parameters, all);
     const PingCheckReader reader(json, config);
     reader.read_subnets(dhcp, all);
     for (const Section& network : dhcp.list("shared-networks")) {

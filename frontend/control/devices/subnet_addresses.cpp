@@ -78,7 +78,7 @@ AddressUse SubnetAddresses::use_of(const Ip& address, const Facts& facts) const 
         return as(Conflict,
                   "the configuration and a hosts database reserve it for different clients");
     std::string role(special_.contains(address) ? special_.at(address) : "");
-    if (role.empty() && subnet_.used.contains(address)) role = "this host's own address";
+    if (role.empty() && subnet_.used.contains(address)) role = describe(subnet_.used.at(address));
     const Lease* row = facts.at(address);
     const bool is_taken =
         row != nullptr && row->expires_at > facts.now && !has_ended(*row, facts.now);

@@ -205,7 +205,7 @@ Result<std::size_t> remove(const CommandWriter& writer, std::vector<Lease> rows)
     for (unsigned tries = 0; !rows.empty() && tries < kTriesMax; ++tries) {
         std::vector<Writes> batch;
         batch.reserve(rows.size());
-        for (const Lease& row : rows) batch.push_back({{release_now(row)}, {}});
+        for (const Lease& row : rows) batch.push_back(deletion_of(row));
         const auto outcomes = writer.commit(std::move(batch));
         if (!outcomes) return std::unexpected(outcomes.error());
         Question left;

@@ -188,7 +188,6 @@ const Pool* allowed_pool(const Request& request, const Ip& address) {
     const Subnet& subnet = subnet_at(request, address);
     // The one that was selected lets the client in.
     if (&subnet != request.subnet && !lets_in(subnet, request.classes)) return nullptr;
-    if (subnet.used.contains(address)) return nullptr;
     const Pool* pool = subnet.pool_of(address);
     return pool != nullptr && admits(pool->classes, request.classes) ? pool : nullptr;
 }

@@ -32,8 +32,8 @@ std::string misplacement_of(const Request& request, const Prefix& reserved, bool
         const Subnet& subnet = *request.config->subnet(id);
         is_on_link = is_on_link || subnet.prefix.contains(reserved.address);
         if (is_address && is_unusable_end(subnet.prefix, reserved.address)) {
-            return text + " is the first or last address of subnet " + subnet.text() +
-                   ", which clients cannot use: reserve another";
+            return describe_unusable(reserved.address, subnet.prefix) +
+                   ", so the client does not get it: reserve another";
         }
         if (std::ranges::any_of(is_address ? subnet.pools : subnet.pd_pools, overlaps)) {
             return text + " is in a pool of subnet " + subnet.text() +

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/hash.h"
+#include "domain/lease_marks.h"
 #include "domain/overlap.h"
 #include "domain/pools/shares.h"
 
@@ -67,6 +68,7 @@ void PoolView::observe(DatabaseTime now, MonotonicTime asked, MonotonicTime answ
 void PoolView::set_back(DatabaseTime now) {
     PoolView fresh;
     fresh.numbers_ = std::move(numbers_);
+    fresh.known_hosts_ = std::move(known_hosts_);
     fresh.leases_ = std::move(leases_);
     fresh.leases_.forget_all();
     fresh.setbacks_ = setbacks_ + 1;
@@ -77,7 +79,7 @@ void PoolView::set_back(DatabaseTime now) {
 bool PoolView::serve(std::span<const Subnet> subnets) {
     if (!numbers_.serve(subnets)) return false;
     taken_ = {};
-    registered_ = {};
+    last_resorts_ = {};
     long_passed_ = {};
     // Misfits are kept by address, so those that still overlap a pool survive the renumbering.
     const MisfitLeases known = std::exchange(misfits_, {});
@@ -100,7 +102,7 @@ void PoolView::learn(const Lease& row) {
     leases_seen_.learn(row);
     declines_.learn(row, now_);
     if (!row.address.is_v4()) leases_.learn(row);  // also in pools that are not counted
-    if (row.state == LeaseState::Registered) return learn_registration(row);
+    if (row.state == LeaseState::Registered) return note_last_resort(row.address, row.expires_at);
     const DatabaseTime free_at = free_from(row, now_, kSkewMargin);
     const Prefix space = space_of(row);
     const bool is_misfit = !row.address.is_v4() && free_at > now_ && numbers_.is_misfit(space);
@@ -108,13 +110,15 @@ void PoolView::learn(const Lease& row) {
     numbers_.for_each_at(row.address,
                          [&](std::uint32_t number) { learn_unit(number, row, free_at); });
     if (is_misfit && misfits_.add(space)) mark_misfit(space, true);
+    if (const DatabaseTime end = end_of_deleted(row); now_ < end)
+        note_last_resort(row.address, end);
 }
 
-/// A registration takes no room, but probes pass over it.
-void PoolView::learn_registration(const Lease& row) {
-    numbers_.for_each_at(row.address, [&](std::uint32_t number) {
-        registered_.take(number, row.expires_at);
-        has_registered_ = true;
+/// The address stays free, but probes pass over it.
+void PoolView::note_last_resort(const Ip& address, DatabaseTime until) {
+    numbers_.for_each_at(address, [&](std::uint32_t number) {
+        last_resorts_.take(number, until);
+        has_last_resorts_ = true;
     });
 }
 
@@ -135,8 +139,9 @@ bool PoolView::skips(const Probing& probing, std::uint32_t number, const Ip& add
         if (probing.is_long()) long_passed_.take(number, hold->until);
         return true;
     }
+    if (known_hosts_.contains(address, now_)) return true;
     if (!probing.skips_unwanted) return false;
-    return registered_.contains(number, now_) ||
+    return last_resorts_.contains(number, now_) ||
            (probing.decliner != 0 && unwanted_.contains(probing.decliner, address, now_));
 }
 
@@ -145,6 +150,7 @@ void PoolView::learn_unit(std::uint32_t number, const Lease& row, DatabaseTime f
     if (row.address.is_v4()) {
         leases_.learn(row);
         written_offers_.learn(row);
+        pinged_.learn(row);
     }
     if (free_at <= now_) {
         // From the future: the clock was set back since.
@@ -179,11 +185,12 @@ void PoolView::forget_misfit(const Ip& address) {
 void PoolView::mark_free(const Ip& address) {
     leases_.forget(address);
     if (address.is_v4()) written_offers_.settle(address);
+    pinged_.forget(address);
     forget_misfit(address);
     numbers_.for_each_at(address, [&](std::uint32_t number) {
         taken_.free(number);
         long_passed_.free(number);
-        if (has_registered_) registered_.free(number);
+        if (has_last_resorts_) last_resorts_.free(number);
     });
 }
 
@@ -379,18 +386,25 @@ std::optional<Ip> PoolView::random_unit(const Pool& pool, std::uint64_t random,
     return unit;
 }
 
-bool PoolView::contested(std::span<const Pool> pools, const Ip& address, Share share,
-                         const AddressSet& reserved) const {
-    if (share.parts <= 1) return false;
-    const auto pool = std::ranges::find_if(
+static auto pool_with(std::span<const Pool> pools, const Ip& address) {
+    return std::ranges::find_if(
         pools, [&](const Pool& each) { return each.index_of(address).has_value(); });
-    if (pool == pools.end()) return true;
+}
+
+bool PoolView::is_in_main_zone(std::span<const Pool> pools, const Ip& address, Share share) const {
+    const auto pool = pool_with(pools, address);
+    if (pool == pools.end()) return false;
     const auto has_address = [index = pool->index_of(address)](const Slice& each) {
         return each.begin <= index && index < each.end;
     };
-    if (std::ranges::none_of(slices_of(numbers_, {pool, 1}, share, ShareZone::Main), has_address)) {
-        return true;
-    }
+    return std::ranges::any_of(slices_of(numbers_, {pool, 1}, share, ShareZone::Main), has_address);
+}
+
+bool PoolView::contested(std::span<const Pool> pools, const Ip& address, Share share,
+                         const AddressSet& reserved) const {
+    if (share.parts <= 1) return false;
+    if (!is_in_main_zone(pools, address, share)) return true;
+    const auto pool = pool_with(pools, address);
     // Others may have taken more of the reserve than this view knows, so some must be left.
     const auto reserve_is_low = [&](std::span<const Pool> among) {
         const std::vector<Slice> reserve = slices_of(numbers_, among, share, ShareZone::Reserve);

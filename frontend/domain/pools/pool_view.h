@@ -23,9 +23,11 @@
 #include "domain/config.h"
 #include "domain/lease.h"
 #include "domain/pools/held_offers.h"
+#include "domain/pools/known_hosts.h"
 #include "domain/pools/known_leases.h"
 #include "domain/pools/leases_seen.h"
 #include "domain/pools/misfit_leases.h"
+#include "domain/pools/pinged_addresses.h"
 #include "domain/pools/recent_declines.h"
 #include "domain/pools/search_times.h"
 #include "domain/pools/taken_addresses.h"
@@ -76,13 +78,13 @@ class PoolView {
     }
     const MisfitLeases& misfits() const { return misfits_; }
 
-    /// Two kinds of free addresses are probably in use, and so only a client's last resort: those
-    /// that are registered (RFC 9686), and those that it declined beyond max-declines-per-hour.
-    /// This notes one of the second kind, unless the client has kUnwantedMax already.
+    /// Some free addresses are probably in use, and so only a client's last resort: those that are
+    /// registered (RFC 9686) or whose lease was deleted, and those that the client declined beyond
+    /// max-declines-per-hour. This notes one of the last kind, unless it has kUnwantedMax already.
     void note_unwanted(const ClientId& client, const Ip& address, DatabaseTime declined_at);
     bool is_unwanted_by(const ClientId& client, const Ip& address) const;
     /// False if ProbeWish::with_unwanted makes no difference.
-    bool may_have_unwanted() const { return has_registered_ || !unwanted_.empty(); }
+    bool may_have_unwanted() const { return has_last_resorts_ || !unwanted_.empty(); }
     static constexpr std::uint32_t kUnwantedMax = 1024;
 
     HeldOffers& held_offers() { return held_offers_; }
@@ -91,6 +93,11 @@ class PoolView {
     WrittenOffers& written_offers() { return written_offers_; }
     /// The leases among the rows learnt, for when no database answers.
     KnownLeases& leases() { return leases_; }
+    /// Probes pass over these.
+    KnownHosts& known_hosts() { return known_hosts_; }
+    const KnownHosts& known_hosts() const { return known_hosts_; }
+    PingedAddresses& pinged() { return pinged_; }
+    const PingedAddresses& pinged() const { return pinged_; }
     LeasesSeen& leases_seen() { return leases_seen_; }
     RecentDeclines& declines() { return declines_; }
     SearchTimes& search_times() { return search_times_; }
@@ -114,6 +121,8 @@ class PoolView {
     /// look anywhere else in it. None is `reserved` for a host.
     std::vector<Ip> probes(std::span<const Pool> pools, const Bytes& owner, const ProbeWish& wish,
                            const AddressSet& reserved = {}) const;
+    /// True if the address is in the part of this share that other frontends try last.
+    bool is_in_main_zone(std::span<const Pool> pools, const Ip& address, Share share) const;
     /// True if another frontend may be offering this address: it is outside the main zone of this
     /// share, or the share's reserve is nearly used up (half of it, if it is small). The reserve is
     /// checked in all pools together, and in the address's pool, to which a class may be limited.
@@ -158,7 +167,7 @@ class PoolView {
     };
 
     bool skips(const Probing& probing, std::uint32_t number, const Ip& address) const;
-    void learn_registration(const Lease& row);
+    void note_last_resort(const Ip& address, DatabaseTime until);
     void learn_unit(std::uint32_t number, const Lease& row, DatabaseTime free_at);
     /// Marks the prefixes that a misfit overlaps, so that searches pass them 64 at a time.
     void mark_misfit(const Prefix& lease, bool taken);
@@ -195,15 +204,17 @@ class PoolView {
     UnitNumbers numbers_;
     unsigned setbacks_ = 0;
     std::optional<ClockOffset> offset_min_;  ///< of the database's clock, at least
-    TakenAddresses taken_, registered_;
+    TakenAddresses taken_, last_resorts_;
     /// Held units that a long search has passed, so that the next passes them 64 at a time.
     /// Otherwise each client of a large pool that is all offered would cost a look at every hold.
     mutable TakenAddresses long_passed_;
-    bool has_registered_ = false;
+    bool has_last_resorts_ = false;
     MisfitLeases misfits_;
     HeldOffers held_offers_;
     WrittenOffers written_offers_;
     KnownLeases leases_;
+    KnownHosts known_hosts_;
+    PingedAddresses pinged_;
     LeasesSeen leases_seen_;
     RecentDeclines declines_, unwanted_;
     SearchTimes search_times_;

@@ -6,13 +6,22 @@
 
 namespace leasehold {
 
-bool WrittenOffers::has_room(const std::string& place, DatabaseTime now) {
+bool WrittenOffers::has_room(const std::string& place, DatabaseTime now, std::uint32_t max) {
     for (; !queue_.empty() && queue_.front().second <= now; queue_.pop_front()) {
         const auto found = own_.find(queue_.front().first);
         if (found != own_.end() && found->second.until <= now) drop(found);
     }
     const auto count = counts_.find(place);
-    return count == counts_.end() || count->second < kPerPlaceMax;
+    return count == counts_.end() || count->second < max;
+}
+
+bool WrittenOffers::puts_off(std::uint64_t owner_hash, DatabaseTime now) {
+    if (put_off_since_ + seconds(60) <= now) {
+        put_off_.clear();
+        put_off_since_ = now;
+    }
+    // A flood fills the set. Nobody is put off then, since no repeat could be recognized.
+    return put_off_.size() < kOpenMax && put_off_.insert(owner_hash).second;
 }
 
 void WrittenOffers::add(const Ip& address, const std::string& place, DatabaseTime until) {

@@ -11,6 +11,7 @@
 #include <span>
 #include <string>
 #include <unordered_map>
+#include <unordered_set>
 #include <utility>
 
 #include "base/ip.h"
@@ -23,8 +24,11 @@ namespace leasehold {
 
 class WrittenOffers {
   public:
-    /// May another offer be written for clients of this relay or interface?
-    bool has_room(const std::string& place, DatabaseTime now);
+    /// May another offer be written for clients of this relay or interface, if it may have `max`?
+    bool has_room(const std::string& place, DatabaseTime now, std::uint32_t max = kPerPlaceMax);
+    /// For an offer that finds no room. True the first time that a client asks within a minute: it
+    /// gets no answer then, and most likely finds room when it asks again.
+    bool puts_off(std::uint64_t owner_hash, DatabaseTime now);
     /// `until`: when others may have the address again, if nobody requests it.
     void add(const Ip& address, const std::string& place, DatabaseTime until);
     /// What stands at the address now: an offer of any frontend (is_open_offer), or something
@@ -42,6 +46,8 @@ class WrittenOffers {
                             DatabaseTime now);
 
     static constexpr std::uint32_t kPerPlaceMax = 64;
+    /// For addresses that other frontends use too when their shares run out.
+    static constexpr std::uint32_t kPerPlaceMaxInReserve = 1024;
     /// A client that takes an offer mostly does so in this time.
     static constexpr Duration kTimeToRequest = seconds(1);
     /// Offers of all frontends; further ones are not shared.
@@ -65,6 +71,8 @@ class WrittenOffers {
     std::unordered_map<std::string, std::uint32_t> counts_;
     std::deque<std::pair<std::uint32_t, DatabaseTime>> queue_;  ///< oldest first
     std::map<std::uint32_t, Open> open_;                        ///< of all frontends, by address
+    std::unordered_set<std::uint64_t> put_off_;                 ///< hashes of owners
+    DatabaseTime put_off_since_;
     std::uint32_t shared_last_ = 0;
 };
 

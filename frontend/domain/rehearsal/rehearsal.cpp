@@ -205,8 +205,6 @@ std::vector<std::string> unrehearsed_features(const Config& config) {
     std::vector<std::string> features;
     if (config.hook != nullptr) features.emplace_back("packet-hook");
     if (config.radius != nullptr && config.radius->decides()) features.emplace_back("RADIUS");
-    const auto pings = [](const Subnet& subnet) { return subnet.ping_check.enabled; };
-    if (std::ranges::any_of(config.subnets, pings)) features.emplace_back("ping-check");
     if (config.limits != nullptr && config.limits->has_rates) features.emplace_back("rate-limit");
     return features;
 }

@@ -46,6 +46,7 @@ Question ask(const Request4& request, const Config& config, const PoolView& view
     if (request.type == MessageType4::Discover) {
         question.candidates = candidates4(request, view, attempt, share);
         if (request.last_resort) question.candidates.push_back(*request.last_resort);
+        if (request.ping_again) question.candidates.push_back(*request.ping_again);
         ask_about_slots(request, question.subnet_ids, view, question);
     } else if (request.type == MessageType4::Request) {
         question.candidates = {named_address(request).value()};
@@ -127,6 +128,7 @@ Decision4 decide_discover(const Request4& request, const Question& question, con
         Decision4 decision;
         decision.reply = offer_of(request, new_lease(request, address, facts));
         decision.event = {EventKind::Offered, address, {}};
+        decision.writes.changes = end_of_quarantine(request, address, facts);
         // Kea: whoever holds the reserved address keeps it until it renews; meanwhile its host gets
         // another.
         const auto reserved = reserved_address(request);

@@ -108,9 +108,20 @@ Result<void> settle_hosts(Request4& request, std::span<const Reservation> found,
     return {};
 }
 
-bool may_be_given(const Request4& request, const Ip& address, const Facts& facts) {
+bool may_be_given(const Request4& request, const Ip& address, const Facts& facts,
+                  AddressSource source) {
     if (reserved_address(request) == address) return true;
-    return allowed_pool(request, address) != nullptr && !is_kept_for_other(request, address, facts);
+    return allowed_pool(request, address) != nullptr &&
+           may_have_address(subnet_at(request, address), LeaseKind::V4, address, source, facts) &&
+           !is_kept_for_other(request, address, facts);
+}
+
+bool may_be_given(const Request4& request, const Ip& address, const Facts& facts) {
+    const Lease* own = own_row(request, facts);
+    const bool has_it = own != nullptr && own->address == address && is_live(*own, facts) &&
+                        !is_written_offer(*own, request);
+    return may_be_given(request, address, facts,
+                        has_it ? AddressSource::LiveLease : AddressSource::Pool);
 }
 
 std::optional<Ip> waiting_address(const Request4& request, const Facts& facts) {

@@ -25,9 +25,8 @@ bool shares_offer(const Request4& request) {
 
 bool takes_open_offer(const Request4& request, const Lease& row) {
     if (!is_open_offer(row)) return false;
-    // It may come again from a ping to that address.
-    const bool was_pinged = !request.pings.empty() && request.pings.back().address == row.address;
-    return request.last_resort == row.address || was_pinged || chosen_offer(request) == row.address;
+    return request.last_resort == row.address || request.pinged_resort == row.address ||
+           chosen_offer(request) == row.address;
 }
 
 Writes offer_writes(const Request4& request, const Facts& facts, const Ip& address,

@@ -15,7 +15,8 @@ std::optional<Ip> extended_address(const Request4& request) {
     const RequestState4 state = request_state(request);
     if (state != RequestState4::Renewing && state != RequestState4::Rebinding) return std::nullopt;
     const auto address = named_address(request);
-    return address && may_be_given(request, *address, {}) ? address : std::nullopt;
+    const bool may_keep = address && may_be_given(request, *address, {}, AddressSource::LiveLease);
+    return may_keep ? address : std::nullopt;
 }
 
 Decision4 decide_in_outage(const Request4& request, std::uint32_t seconds_left) {

@@ -2,8 +2,11 @@
 
 #include <algorithm>
 
+#include "domain/clients/address_guard.h"
 #include "domain/clients/binding_variables.h"
 #include "domain/clients/classify.h"
+#include "domain/clients/hosts.h"
+#include "domain/clients/promised_end.h"
 #include "domain/clients/radius_clients.h"
 #include "domain/late_messages.h"
 #include "domain/v4/engine4_rules.h"
@@ -19,6 +22,12 @@ namespace {
 bool is_renewal(const Lease* own, const Ip& address, const Facts& facts, const Request4& request) {
     return own != nullptr && own->address == address && is_live(*own, facts) &&
            !is_written_offer(*own, request);
+}
+
+ClientTransaction transaction_of(const Request4& request) {
+    const bool renews =
+        request.type == MessageType4::Request && request_state(request) == RequestState4::Renewing;
+    return {request.packet.xid, renews, seconds(request.packet.secs)};
 }
 
 }  // namespace
@@ -62,6 +71,8 @@ Decision4 acknowledge(const Request4& request, const Ip& address, const Facts& f
     }
     decision.writes.changes = let_go_of_others(request, lease, facts);
     decision.writes.claims.push_back({lease});
+    keep_promised_end(transaction_of(request), subnet_at(request, address).renewal_times, facts,
+                      decision.writes.claims.back().lease);
     slots.add_to(decision.writes.claims.back());
     decision.reply = ack_of(request, lease);
     decision.event.kind =
@@ -73,14 +84,29 @@ Decision4 acknowledge(const Request4& request, const Ip& address, const Facts& f
 
 namespace {
 
+/// For an address that may_be_given() refuses.
+const char* why_not_given(const Request4& request, const Ip& address, const Facts& facts) {
+    if (allowed_pool(request, address) == nullptr)
+        return "the address is in no pool of this network";
+    return is_kept_for_other(request, address, facts)
+               ? "the address is reserved for another client"
+               : "a router, relay or server uses the address";
+}
+
+/// True if the client says that it has an address whose lease was another client's until a command
+/// deleted it. A client that takes an offer was given the address as its last resort.
+bool insists_on_deleted_lease(const Request4& request, const Ip& address, const Facts& facts) {
+    const Lease* row = facts.at(address);
+    return row != nullptr && is_last_resort(*row, owner_of(request), facts.now) &&
+           request_state(request) != RequestState4::Selecting &&
+           reserved_address(request) != address;
+}
+
 /// ACK if the address is in a pool and the client's, or free, and nobody has a reservation that
 /// says otherwise; else NAK.
 Decision4 grant(const Request4& request, const Ip& address, const Facts& facts) {
     if (!may_be_given(request, address, facts)) {
-        return refuse(request, address,
-                      allowed_pool(request, address) == nullptr
-                          ? "the address is in no pool of this network"
-                          : "the address is reserved for another client");
+        return refuse(request, address, why_not_given(request, address, facts));
     }
     // Kea: it moves to what is reserved for it as soon as that is free.
     if (const auto waiting = waiting_address(request, facts); waiting && *waiting != address) {
@@ -88,6 +114,9 @@ Decision4 grant(const Request4& request, const Ip& address, const Facts& facts) 
     }
     // Two clients want one address: who insists on the other's hears so.
     if (!is_claimable(request, address, facts)) return refuse_others(request, address, facts);
+    if (insists_on_deleted_lease(request, address, facts)) {
+        return refuse(request, address, "another client may still use the address");
+    }
     return acknowledge(request, address, facts);
 }
 

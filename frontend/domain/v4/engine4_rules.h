@@ -2,6 +2,7 @@
 // The parts of engine4, one function per message; only engine4*.cpp include this. Every decide_…
 // may assume that the message keeps broken_rule() and has a subnet.
 
+#include "domain/clients/address_guard.h"
 #include "domain/lease_reuse.h"
 #include "domain/limits/slot_choice.h"
 #include "domain/v4/engine4.h"
@@ -69,9 +70,12 @@ Decision4 offer_v6_only(const Request4& request, const PoolPlace& place);
 const Lease* own_row(const Request4& request, const Facts& facts);
 /// True if the client may have the address now, as far as the facts tell (promise P1).
 bool is_claimable(const Request4& request, const Ip& address, const Facts& facts);
-/// False if the address may not be the client's whoever holds it: in no pool that is open to it, or
-/// reserved for another.
+/// False if the address may not be the client's whoever holds it: in no pool that is open to it,
+/// reserved for another, or refused by the guard (address_guard.h).
 bool may_be_given(const Request4& request, const Ip& address, const Facts& facts);
+/// The same where the facts do not show whether the client has a lease of it.
+bool may_be_given(const Request4& request, const Ip& address, const Facts& facts,
+                  AddressSource source);
 /// Does the row only keep an offer that nobody has requested yet, and may this client have its
 /// address all the same? The first REQUEST gets it, and a DISCOVER for which nothing else is left.
 bool takes_open_offer(const Request4& request, const Lease& row);

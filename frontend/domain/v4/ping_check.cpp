@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "domain/ending_changes.h"
+#include "domain/lease_marks.h"
 #include "domain/v4/engine4_rules.h"
 #include "domain/v4/owner.h"
 #include "domain/v4/reserved.h"
@@ -26,12 +28,19 @@ DatabaseTime last_heard(const Lease& row) {
 const PingCheck* wanted_ping(const Request4& request, const Ip& address, const Facts& facts) {
     const PingCheck& check = subnet_at(request, address).ping_check;
     if (!check.enabled || request.type != MessageType4::Discover) return nullptr;
+    // This host would answer for each loopback address.
+    if (address.bytes().front() == 127) return nullptr;
     if (std::ranges::find(request.pings, address, &PingAnswer::address) != request.pings.end()) {
         return nullptr;
     }
     if (reserved_address(request) == address) return nullptr;
     const Lease* own = own_row_at(address, facts);
-    if (own == nullptr) return &check;
+    if (own == nullptr) {
+        const Lease* row = facts.at(address);
+        const bool had_it =
+            row != nullptr && is_deleted_lease_of(*row, owner_of(request), facts.now);
+        return had_it ? nullptr : &check;
+    }
     const bool lately = facts.now - last_heard(*own) < seconds(check.recent_s);
     return is_live(*own, facts) || lately ? nullptr : &check;
 }
@@ -42,9 +51,25 @@ bool is_found_in_use(const Request4& request, const Ip& address, const Facts& fa
     return std::ranges::find(request.pings, PingAnswer{address, true}) != request.pings.end();
 }
 
+bool overrules_ping(const Request4& request, const Lease& row) {
+    if (!is_found_by_ping(row)) return false;
+    if (reserved_address(request) == row.address) return true;
+    if (request.type == MessageType4::Request) return request.packet.ciaddr == row.address;
+    const auto ping = std::ranges::find(request.pings, row.address, &PingAnswer::address);
+    return ping != request.pings.end() ? !ping->in_use : request.ping_again == row.address;
+}
+
+std::vector<Change> end_of_quarantine(const Request4& request, const Ip& address,
+                                      const Facts& facts) {
+    const Lease* row = facts.at(address);
+    if (row == nullptr || !overrules_ping(request, *row)) return {};
+    return {release_now(*row)};
+}
+
 Decision4 quarantine(const Request4& request, const Ip& address, const Facts& facts) {
     const std::uint32_t probation = request.config->decline_probation_s;
     Decision4 decision = silence({EventKind::FoundInUse, address, {}, probation});
+    decision.writes.decliner = kPingDecliner;
     const Lease* own = own_row_at(address, facts);
     if (const Lease* row = own != nullptr ? own : facts.at(address)) {
         decision.writes.changes.push_back(

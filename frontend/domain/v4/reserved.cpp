@@ -1,5 +1,6 @@
 #include "domain/v4/reserved.h"
 
+#include "domain/clients/address_guard.h"
 #include "domain/v4/owner.h"
 
 namespace leasehold {
@@ -10,6 +11,9 @@ std::optional<Ip> reserved_address(const Request4& request) {
     if (!address) return std::nullopt;
     const Subnet& subnet = subnet_at(request, *address);
     if (!subnet.prefix.contains(*address)) return std::nullopt;
+    if (!may_have_address(subnet, LeaseKind::V4, *address, AddressSource::Reservation, {})) {
+        return std::nullopt;
+    }
     const bool of_subnet = request.host->subnet_id != kGlobalReservations;
     // Kea: who says that none is in a pool lets everybody have what is.
     const bool ignored =

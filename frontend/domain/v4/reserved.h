@@ -9,7 +9,7 @@
 namespace leasehold {
 
 /// The address that is reserved for the client where it is, or nothing: there is none, or it does
-/// not count (reservations-out-of-pool, a global one of another network).
+/// not count (reservations-out-of-pool, a global one of another network, an unusable address).
 std::optional<Ip> reserved_address(const Request4& request);
 /// The DUID in a client identifier of RFC 4361, or nothing.
 std::optional<Bytes> duid_of(const Bytes& client_identifier);

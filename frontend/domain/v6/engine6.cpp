@@ -4,10 +4,12 @@
 #include <iterator>
 
 #include "base/check.h"
+#include "codec/option_defs6.h"
 #include "domain/clients/binding_variables.h"
 #include "domain/clients/classify.h"
 #include "domain/clients/dns_name.h"
 #include "domain/clients/network.h"
+#include "domain/clients/promised_end.h"
 #include "domain/clients/radius_clients.h"
 #include "domain/ending_changes.h"
 #include "domain/late_messages.h"
@@ -149,6 +151,9 @@ class Granting {
             std::ranges::copy(ended, std::back_inserter(decision_.writes.changes));
             decision_.writes.claims.push_back(claim);
             decision_.writes.claims.back().offers = begins_anew(lease, grant.facts);
+            keep_promised_end(transaction(),
+                              request_.config->subnet(lease.subnet_id)->renewal_times, grant.facts,
+                              decision_.writes.claims.back().lease);
             grant.event = {renews ? EventKind::Renewed : EventKind::Allocated,
                            lease.address,
                            {},
@@ -189,6 +194,13 @@ class Granting {
     }
 
     bool extends() const { return type_ == MessageType6::Renew || type_ == MessageType6::Rebind; }
+
+    ClientTransaction transaction() const {
+        // RFC 9915 §21.9: hundredths of a second.
+        const std::int64_t elapsed = request_.packet.options.u16(option6::kElapsedTime).value_or(0);
+        return {request_.packet.transaction, type_ == MessageType6::Renew,
+                milliseconds(elapsed * 10)};
+    }
 
     void go_without(Grant& grant, const Ia& asked, Ia& answer) {
         if (type_ == MessageType6::Rebind) {

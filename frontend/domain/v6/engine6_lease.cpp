@@ -5,6 +5,7 @@
 #include "codec/client_fqdn.h"
 #include "codec/lease_query6.h"
 #include "codec/option_defs6.h"
+#include "domain/clients/address_guard.h"
 #include "domain/clients/classify.h"
 #include "domain/clients/dns_name.h"
 #include "domain/clients/hosts.h"
@@ -183,7 +184,7 @@ class Choosing {
             const PoolPlace place = place_of(request_, kind_, address);
             if (place.pool == nullptr) continue;
             const Prefix prefix{address, place.pool->length()};
-            if (is_free(prefix, place)) return lease_at(prefix, place);
+            if (is_free(prefix, place, AddressSource::Pool)) return lease_at(prefix, place);
         }
         return std::nullopt;
     }
@@ -216,7 +217,9 @@ class Choosing {
     std::optional<Lease> own() const {
         PoolPlace place = place_of(request_, kind_, own_->address);
         std::uint8_t length = place.pool == nullptr ? 0 : place.pool->length();
+        AddressSource source = AddressSource::Pool;
         if (is_live(*own_, grant_.facts)) {
+            source = AddressSource::LiveLease;
             // delegated-len may have changed since: a prefix goes on as it was given.
             length = own_->prefix_length;
             if (place.pool == nullptr && kind_ == LeaseKind::Pd) {
@@ -227,7 +230,8 @@ class Choosing {
         }
         if (place.pool == nullptr) return std::nullopt;
         const Prefix prefix{own_->address, length};
-        return is_free(prefix, place) ? std::optional(lease_at(prefix, place)) : std::nullopt;
+        if (!is_free(prefix, place, source)) return std::nullopt;
+        return lease_at(prefix, place);
     }
 
     Lease lease_at(const Prefix& prefix, const PoolPlace& place) const {
@@ -235,12 +239,15 @@ class Choosing {
     }
 
     /// What is reserved for others is none of this client's, whoever holds it now.
-    bool is_free(const Prefix& prefix, const PoolPlace& place) const {
+    bool is_free(const Prefix& prefix, const PoolPlace& place, AddressSource source) const {
         const SlotChoice slots =
             slots_for(request_, index_, grant_.facts, prefix.address, place.subnet->id, of_others_);
         if (slots.reached != nullptr) return false;
-        const bool reserved = place.subnet->reserved.contains(prefix.address) ||
-                              is_kept_for_other(request_, prefix.address, grant_.facts);
+        const Subnet& subnet = *place.subnet;
+        if (!may_have_address(subnet, kind_, prefix.address, source, grant_.facts)) return false;
+        const bool reserved =
+            (subnet.reserved.contains(prefix.address) && !subnet.used.contains(prefix.address)) ||
+            is_kept_for_other(request_, prefix.address, grant_.facts);
         return !reserved && is_claimable(prefix.address) && !is_of_others(prefix);
     }
 
@@ -327,6 +334,10 @@ std::vector<Prefix> reserved_for(const Request6& request, std::size_t index) {
         if (is_address != (kind == LeaseKind::Na)) continue;
         // A global reservation may be for when the client is elsewhere.
         if (is_address && !is_on_link(request, prefix.address)) continue;
+        if (!may_have_address(subnet_at(request, prefix.address), kind, prefix.address,
+                              AddressSource::Reservation, {})) {
+            continue;
+        }
         // Kea: who says that none is in a pool lets everybody have what is.
         const bool in_pool = place_of(request, kind, prefix.address).pool != nullptr;
         if (of_subnet && request.subnet->reservation_modes.out_of_pool && in_pool) continue;

@@ -95,6 +95,7 @@ inline constexpr LogRow kLogRows[] = {
     {"HA_STATE_TRANSITION", "", "This server has changed its high-availability state."},
     {"LEASEHOLD_ACCESS", "", "A user has logged in or out, or a control socket has refused a request. Equal refusals get one line an hour.", "The command audit-log has their number."},
     {"LEASEHOLD_ANSWERS_AGAIN", "", "The frontend answers its clients again."},
+    {"LEASEHOLD_CANNOT_PING", "", "The kernel gives the frontend no socket for pings, so it offers addresses without one.", "Add the frontend's group to the sysctl net.ipv4.ping_group_range, or give it CAP_NET_RAW."},
     {"LEASEHOLD_CLASS_LIMIT", "", "A client gets no new lease, because its class or subnet has reached its limit.", "Raise the limit if it is too low."},
     {"LEASEHOLD_CLOCK_SET_BACK", "", "The database's clock was set back, so leases may have ended early, and their addresses gone to others.", "Give the database's host a time service that does not jump."},
     {"LEASEHOLD_CLUSTER_CONFIG_DIFFERS", "", "Another frontend has a different configuration.", "Give all frontends the same file, and reload."},
@@ -225,7 +226,7 @@ inline constexpr LogRow kLogRows[] = {
     {"LEASEHOLD_V6_ONLY_OFFER", "", "A client that prefers IPv6 alone is offered no IPv4 address."},
     {"LEGAL_LOG_STORE_OPENED", "", "The legal log has opened a file."},
     {"PING_CHECK_MGR_START_PING_CHECK", "", "The frontend pings an address before offering it."},
-    {"PING_CHECK_SKIPPED", "", "An address is offered without a ping, because too many pings are pending, or four addresses were already pinged for this message."},
+    {"PING_CHECK_SKIPPED", "", "An address is offered without a ping: in a storm, when the ping cannot be sent or too many are pending, or after four pings for one message."},
 };
 // clang-format on
 

@@ -15,9 +15,8 @@ namespace leasehold {
 using Clock = std::function<MonotonicTime()>;
 
 /// Pings the address, and dispatches the DISCOVER again when the result is known. Returns false if
-/// too many pings are pending. Thread-safe.
-using WaitForPing =
-    std::function<bool(const Datagram& discover, const Ip& address, const PingCheck& check)>;
+/// the ping cannot be sent, or too many are pending. Thread-safe.
+using WaitForPing = std::function<bool(const Datagram& discover, const PingOrder& order)>;
 
 class HookAccess;  // hook_step.h
 
@@ -38,6 +37,7 @@ struct BatchContext {
     ReplyQueue replies{observer};
     MonotonicTime asked_at{};  ///< when the last timed call began
     MonotonicTime now{};       ///< when that call returned; before the first, when the batch began
+    bool is_storm = false;     ///< the batch is so large that its offers are not pinged
     Duration offer_hold{};     ///< how long this batch's offers are kept from other clients
 
     /// Calls a database, and reports the duration to the observer.

@@ -35,7 +35,7 @@ class Observer {
     /// Another writer changed the address first.
     virtual void conflict(const Request& request) = 0;
     virtual void batch(std::size_t size) = 0;
-    /// The address is offered without a ping, because too many pings are pending.
+    /// The address is offered without a ping, which could not be sent, or would slow a storm.
     virtual void ping_skipped(const Request& request, const Ip& address) = 0;
 
     // Intermediate steps, for tracing a client.

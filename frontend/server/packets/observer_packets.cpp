@@ -400,8 +400,7 @@ void PacketObserver::ping_skipped(const Request& request, const Ip& address) {
     counters_.add(Counter::PingsSkipped);
     const std::string begin = line_start(request, kPingSkipped);
     if (begin.empty()) return;
-    write(request, kPingSkipped,
-          begin + "too many wait for pings, " + address.text() + " is offered without");
+    write(request, kPingSkipped, begin + address.text() + " is offered without a ping");
 }
 
 void PacketObserver::copied(const Datagram& datagram) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "domain/clients/address_guard.h"
 #include "domain/clients/network.h"
 #include "domain/lease_marks.h"
 #include "server/database/pool_refresh.h"
@@ -138,9 +139,9 @@ void PoolSearch<Rules>::mark_unwanted_as_taken(const GrantRef<Rules>& ref, PoolV
             decliner_of(*row) == decliner_of(request.client)) {
             view.note_unwanted(request.client, address, row->changed_at);
         }
-        const bool is_registered =
-            row != nullptr && row->state == LeaseState::Registered && facts.now < row->expires_at;
-        if (!is_registered && !view.is_unwanted_by(request.client, address)) continue;
+        const bool may_be_in_use = row != nullptr && row->state != LeaseState::Assigned &&
+                                   is_last_resort(*row, ref.owner(), facts.now);
+        if (!may_be_in_use && !view.is_unwanted_by(request.client, address)) continue;
         // A client that got the address as its last resort keeps it.
         const bool is_leased =
             row != nullptr && row->state == LeaseState::Assigned && facts.now < row->expires_at;

@@ -22,8 +22,8 @@ class PoolSearch {
     /// Where pools are filled in order, a second round means that other frontends have taken the
     /// lowest addresses. Reads which ones.
     static Result<void> catch_up_with_others(const Exchanges<Rules>& open, BatchContext& context);
-    /// Marks candidates as taken if they are registered or the client has declined them, unless a
-    /// search has shown that the pools have nothing else.
+    /// Marks candidates as taken if they are a last resort (address_guard.h) or the client has
+    /// declined them, unless a search has shown that the pools have nothing else.
     static void mark_unwanted_as_taken(const GrantRef<Rules>& ref, PoolView& view);
 
   private:

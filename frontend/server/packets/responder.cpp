@@ -13,6 +13,7 @@
 #include "server/packets/event_causes.h"
 #include "server/packets/hook_step.h"
 #include "server/packets/host_lookup.h"
+#include "server/packets/hosts_in_use.h"
 #include "server/packets/offer_holds.h"
 #include "server/packets/outage.h"
 #include "server/packets/pool_search.h"
@@ -35,7 +36,8 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
     check(batch.size() <= kBatchMax, "a batch holds at most kBatchMax datagrams");
     context_.observer.batch(batch.size());
     context_.now = context_.clock();
-    context_.offer_hold = batch.size() >= kStormBatchMin ? kOfferHoldInStorm : kOfferHold;
+    context_.is_storm = batch.size() >= kStormBatchMin;
+    context_.offer_hold = context_.is_storm ? kOfferHoldInStorm : kOfferHold;
     const std::shared_ptr<const Config> config = config_.current();
     const std::shared_ptr<const ClusterView> cluster = cluster_.current();
     ReplyQueue& replies = context_.replies;
@@ -178,22 +180,23 @@ Result<void> ResponderBy<Rules>::look_up(Open& open, Open& uncounted, const Clus
     }
     Result<void> done = Rules::learn_from_conflicts(open, context_);
     if (done) done = PoolSearch<Rules>::catch_up_with_others(open, context_);
-    if (done) done = read_leases(open);
+    if (done) done = read_leases(open, cluster);
     while (done && Rules::reread_with_leases(open, cluster.identifiers)) {
         HostLookup<Rules>::find_for_clients(open, cluster, context_);
         consult_hook(open, cluster, context_);
-        done = read_leases(open);
+        done = read_leases(open, cluster);
     }
     if (done) usage.read(open, uncounted);
     return done;
 }
 
 template <class Rules>
-Result<void> ResponderBy<Rules>::read_leases(Open& open) {
+Result<void> ResponderBy<Rules>::read_leases(Open& open, const ClusterView& cluster) {
     std::vector<GrantRef<Rules>> asking;
     std::vector<Question> questions;
     questions.reserve(open.size());
     context_.view.with([&](PoolView& view) {
+        view.known_hosts().set_frontends(cluster.identifiers.ours);
         for (Exchange<Rules>& exchange : open) {
             if (Rules::reuse_facts(exchange, context_)) continue;
             for (std::size_t i = 0; i < exchange.grants.size(); ++i) {
@@ -227,6 +230,7 @@ Result<void> ResponderBy<Rules>::read_leases(Open& open) {
             std::swap(facts, (*answers)[i]);
             facts.waited = context_.now - asking[i].exchange.datagram->received;
             facts.reservations = asking[i].exchange.hosts_found;
+            note_hosts_in_use(asking[i], view);
             Rules::mark_overlaps_as_taken(asking[i], view);
             PoolSearch<Rules>::mark_unwanted_as_taken(asking[i], view);
         }

@@ -43,7 +43,7 @@ class ResponderBy {
     /// Moves exchanges that need a count of their client's leases to `uncounted`, and takes them
     /// back when `open` is empty.
     Result<void> look_up(Open& open, Open& uncounted, const ClusterView& cluster);
-    Result<void> read_leases(Open& open);
+    Result<void> read_leases(Open& open, const ClusterView& cluster);
     // Step 3
     void decide_without_store(Open& open, const ClusterView& cluster);
     void decide(Open& open);

@@ -1,9 +1,12 @@
 #include "server/packets/rules4.h"
 
+#include <algorithm>
 #include <utility>
 
+#include "base/hash.h"
 #include "domain/clients/classify.h"
 #include "domain/clients/network.h"
+#include "domain/pools/ping_witnesses.h"
 #include "domain/v4/owner.h"
 #include "domain/v4/ping_check.h"
 #include "domain/v4/reserved.h"
@@ -20,6 +23,26 @@ std::optional<Reply4> unpack_decision(Decision4 decision, Grant& grant, Writes& 
     return std::move(decision.reply);
 }
 
+bool start_ping(const Exchange<Rules4>& exchange, const Ip& address, const PingCheck& check,
+                BatchContext& context) {
+    const Request4& request = exchange.request;
+    if (context.is_storm || request.pings.size() >= kPingsMax || !context.wait_for_ping) {
+        return false;
+    }
+    Datagram discover = *exchange.datagram;
+    discover.first_seen = false;
+    discover.pings = request.pings;
+    discover.verdict = request.verdict;
+    discover.pinged_resort = request.last_resort;
+    const Subnet& subnet = subnet_at(request, address);
+    PingOrder order{address, check, subnet.id};
+    if (request.ping_again || std::ranges::contains(request.pings, true, &PingAnswer::in_use)) {
+        order.witnesses =
+            context.view.with([&](const PoolView& view) { return ping_witnesses(subnet, view); });
+    }
+    return context.wait_for_ping(discover, order);
+}
+
 }  // namespace
 
 Result<Request4> Rules4::read(const Datagram& datagram, const Config& config,
@@ -31,6 +54,7 @@ Result<Request4> Rules4::read(const Datagram& datagram, const Config& config,
         })
         .transform([&](Request4 request) {
             request.pings = datagram.pings;
+            request.pinged_resort = datagram.pinged_resort;
             return request;
         });
 }
@@ -134,22 +158,25 @@ void Rules4::accept_declined_offer(Exchange<Rules4>& exchange, PoolView& view) {
     }
 }
 
-bool Rules4::leave_for_ping(const Exchange<Rules4>& exchange, BatchContext& context) {
-    const Grant& grant = exchange.grants.front();
+bool Rules4::leave_for_ping(Exchange<Rules4>& exchange, BatchContext& context) {
+    Grant& grant = exchange.grants.front();
     if (!exchange.offers_address(grant)) return false;
-    const Ip& address = grant.event.address;
-    const PingCheck* check = wanted_ping(exchange.request, address, grant.facts);
+    const Request4& request = exchange.request;
+    const Ip address = grant.event.address;
+    const PingCheck* check = wanted_ping(request, address, grant.facts);
     if (check == nullptr) return false;
-    Datagram discover = *exchange.datagram;
-    discover.first_seen = false;
-    discover.pings = exchange.request.pings;
-    discover.verdict = exchange.request.verdict;
-    if (discover.pings.size() < kPingsMax && context.wait_for_ping &&
-        context.wait_for_ping(discover, address, *check)) {
-        context.observer.pinging(exchange.request, address);
+    if (start_ping(exchange, address, *check, context)) {
+        context.observer.pinging(request, address);
         return true;
     }
-    context.observer.ping_skipped(exchange.request, address);
+    if (request.ping_again == address) {
+        // Its last ping was answered, and nothing says that the host has left.
+        exchange.reply.reset();
+        exchange.writes = {};
+        grant.event = {EventKind::PoolExhausted, {}, {}};
+    } else {
+        context.observer.ping_skipped(request, address);
+    }
     return false;
 }
 
@@ -180,8 +207,19 @@ bool Rules4::add_offer_writes(Exchange<Rules4>& exchange, SharedPoolView& shared
                 : view.contested(subnet.pools, address, exchange.pool_share, subnet.reserved);
         if (!contested) return false;
         const std::string origin = came_by(request);
-        if (!view.written_offers().has_room(origin, view.now())) {
-            grant.event.not_kept = true;
+        // Frontends that fill pools in order avoid each other's addresses when they are busy.
+        const bool in_reserve = !subnet.fills_in_order &&
+                                !view.is_in_main_zone(subnet.pools, address, exchange.pool_share);
+        const std::uint32_t max =
+            in_reserve ? WrittenOffers::kPerPlaceMaxInReserve : WrittenOffers::kPerPlaceMax;
+        if (!view.written_offers().has_room(origin, view.now(), max)) {
+            const std::uint64_t owner = hash64(exchange.owner(0), HashSeed::Probe);
+            if (in_reserve && view.written_offers().puts_off(owner, view.now())) {
+                exchange.reply.reset();
+                grant.event = {EventKind::LostRace, address, "too many offers are written"};
+            } else {
+                grant.event.not_kept = true;
+            }
             return false;
         }
         view.written_offers().add(address, origin,
@@ -198,6 +236,14 @@ bool Rules4::share_offer(Request4& request, std::span<const OpenSubnet> subnets,
         request.last_resort =
             view.share_written_offer(each.pools, owner, kOfferHold, each.subnet->reserved);
         if (request.last_resort) return true;
+    }
+    if (request.pings.size() >= kPingsMax) return false;
+    for (const OpenSubnet& each : subnets) {
+        if (!each.subnet->ping_check.enabled) continue;
+        request.ping_again = view.pinged().take_next(each.pools, view.now());
+        if (!request.ping_again) continue;
+        view.held_offers().hold(*request.ping_again, owner, view.now() + kOfferHold);
+        return true;
     }
     return false;
 }

@@ -45,6 +45,13 @@ struct Rules4 {
         return Lease().prefix_length;
     }
     static bool is_reserved_for_sender(const Request4& request, const Ip& address);
+    /// Visits the addresses of the relays and of the interface that the message came by.
+    static void for_each_address_on_way(const Request4& request, const auto& visit) {
+        visit(request.arrival.interface_address);
+        if (request.packet.giaddr.is_unspecified()) return;
+        visit(request.packet.giaddr);
+        visit(request.server_identifier);  // RFC 5107: it may be the relay's
+    }
     static std::optional<Ip> chosen_offer(const Request4& request, std::size_t index);
     static std::vector<OpenSubnet> open_subnets(const Request4& request, std::size_t index);
     static std::span<const ExcludedLink> links_in(const Request4&, const Subnet&) { return {}; }
@@ -79,20 +86,24 @@ struct Rules4 {
     /// Accepts a DECLINE without a lease, but only from a client that was just offered the address.
     static void accept_declined_offer(Exchange<Rules4>& exchange, PoolView& view);
     /// Returns true if the message has left the batch. It returns when the ping is over.
-    static bool leave_for_ping(const Exchange<Rules4>& exchange, BatchContext& context);
+    static bool leave_for_ping(Exchange<Rules4>& exchange, BatchContext& context);
     /// Returns true if the offer must be written to the database, and sets the exchange's writes.
+    /// Removes the reply if it must be written, but too many others are.
     static bool add_offer_writes(Exchange<Rules4>& exchange, SharedPoolView& shared);
     /// True if the commit quarantined an address that answered a ping, and another may be tried.
     static bool continues_after_commit(const Exchange<Rules4>& exchange);
 
     // Full pools
-    /// As a last resort, picks an address whose written offer another client has not requested yet.
-    /// Returns true if there is one.
+    /// As a last resort, picks an address whose written offer another client has not requested yet,
+    /// or else one to ping again. Returns true if there is one.
     static bool share_offer(Request4& request, std::span<const OpenSubnet> subnets,
                             const Bytes& owner, PoolView& view);
-    static void forget_shared_offer(Request4& request) { request.last_resort.reset(); }
+    static void forget_shared_offer(Request4& request) {
+        request.last_resort.reset();
+        request.ping_again.reset();
+    }
     static bool is_shared_offer(const Request4& request, const Ip& address) {
-        return request.last_resort == address;
+        return request.last_resort == address || request.pinged_resort == address;
     }
 
     // DHCPv4 refuses nothing on an unknown link, has one grant, and has no prefixes to overlap.

@@ -49,6 +49,10 @@ struct Rules6 {
     /// Without a relay the subnet depends on the frontend's interfaces, so a frontend with the same
     /// configuration may know the link.
     static bool is_on_unknown_local_link(const Request6& request);
+    static void for_each_address_on_way(const Request6& request, const auto& visit) {
+        if (!request.arrival.interface_address.is_v4()) visit(request.arrival.interface_address);
+        for (const Relay6& relay : request.packet.relays) visit(relay.link);
+    }
     static std::optional<Ip> chosen_offer(const Request6& request, std::size_t index);
     static std::vector<OpenSubnet> open_subnets(const Request6& request, std::size_t index);
     static std::span<const ExcludedLink> links_in(const Request6& request, const Subnet& subnet) {

@@ -20,8 +20,17 @@ struct Datagram {
     bool first_seen = true;
     /// What RADIUS and the hook have said, once the message has waited for one of them.
     std::shared_ptr<const Verdict> verdict = nullptr;
+    std::optional<Ip> pinged_resort = std::nullopt;  ///< as in Request4
 
     Family family() const { return family_of(arrival.source); }
+};
+
+/// The ping that a DISCOVER waits for.
+struct PingOrder {
+    Ip address;
+    PingCheck check;
+    std::uint32_t subnet_id = 0;
+    std::vector<Ip> witnesses = {};  ///< domain/pools/ping_witnesses.h
 };
 
 struct Outgoing {

@@ -9,12 +9,19 @@ namespace leasehold::statements {
 
 inline constexpr Fragment kReclaimFragments[] = {
     {"expired", R"(state NOT IN (@reclaimed, @released) AND expires_at <= @now - $margin)"},
+    // end_of_deleted() is later than the given time.
+    {"deleted_after", R"((write_id >= @deleted_first AND write_id <= @deleted_last AND
+        state = @released AND expires_at >= changed_at AND
+        changed_at + valid_lifetime * 1000000 > #))"},
     {"removable", R"(state IN (@reclaimed, @released) AND expires_at <= @now - $margin AND
-        expires_at <= @now - $hold AND changed_at <= @now - $mark_kept)"},
+        expires_at <= @now - $hold AND changed_at <= @now - $mark_kept AND
+        NOT @deleted_after(@now))"},
+    {"page", R"(SELECT address, state, expires_at, changed_at, valid_lifetime, write_id FROM lease
+        WHERE address > $after ORDER BY address LIMIT $limit)"},
     {"due_in_page", R"(SELECT e.last, p.address FROM (SELECT (SELECT address FROM page ORDER BY
         address DESC LIMIT 1) AS last, @now AS now) e LEFT JOIN page p ON p.expires_at <= e.now -
         $margin AND (p.state NOT IN (@reclaimed, @released) OR (p.expires_at <= e.now - $hold AND
-        p.changed_at <= e.now - $mark_kept)))"}};
+        p.changed_at <= e.now - $mark_kept AND NOT @deleted_after(e.now))))"}};
 
 /// Rows: now and the lease columns, which are NULL in a row that only tells the time. MySQL has a
 /// UNION, because a derived table for the clock cost a quarter of the time.
@@ -176,12 +183,8 @@ inline constexpr Statement kMove = {
 inline constexpr Statement kReclaimPage = {
     {"reclaim_page", kReads, "after:bytea limit:bigint margin:bigint hold:bigint mark_kept:bigint",
      kReclaimFragments},
-    R"(WITH page AS MATERIALIZED (SELECT address, state, expires_at, changed_at FROM lease
-                                  WHERE address > $after ORDER BY address LIMIT $limit)
-       @due_in_page)",
-    R"(WITH page AS (SELECT address, state, expires_at, changed_at FROM lease
-                     WHERE address > $after ORDER BY address LIMIT $limit)
-       @due_in_page)"};
+    R"(WITH page AS MATERIALIZED (@page) @due_in_page)",
+    R"(WITH page AS (@page) @due_in_page)"};
 
 inline constexpr Statement kReclaimMark = {
     {"reclaim_mark", kWrites, "addresses:bytea[] margin:bigint write_id:bigint", kReclaimFragments},

@@ -1,6 +1,6 @@
 #pragma once
 // A write_id identifies one write of a row. It is never 0, and has no sign bit, so that SQL's
-// bigint shows the same number. The ids of written offers and of declines begin with a mark
+// bigint shows the same number. The ids of written offers, declines and deletions begin with a mark
 // (lease_marks.h).
 
 #include <algorithm>
@@ -34,6 +34,8 @@ inline std::vector<std::uint64_t> new_write_ids(Random& random, std::span<const 
         const auto holds_slots = [](const Claim& claim) { return !claim.slots.empty(); };
         if (writes.decliner != 0) {
             ids.push_back(decliner_mark(writes.decliner).put_on(id));
+        } else if (writes.deleted_owner) {
+            ids.push_back(deleted_mark(*writes.deleted_owner).put_on(id));
         } else if (std::ranges::any_of(writes.claims, holds_slots)) {
             ids.push_back(kSlotMark.put_on(id));
         } else if (std::ranges::any_of(writes.claims, &Claim::open)) {

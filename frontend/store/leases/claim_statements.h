@@ -15,7 +15,8 @@ inline constexpr Fragment kClaimFragments[] = {
         v.address)"}};
 
 /// `offers` is Claim::offers of all rows, and `seen` has the write_ids of the rows whose
-/// user_context may change. Rows: address, expires_at and changed_at of each row that was taken.
+/// user_context may change, or whose lease may be shortened. Rows: address, expires_at and
+/// changed_at of each row that was taken.
 /// Without IGNORE, every lost race would be an error on MySQL. With it, long text is cut silently,
 /// so screening.h checks the lengths before.
 inline constexpr Statement kClaim = {
@@ -123,7 +124,7 @@ inline constexpr Statement kRenew = {
          FROM @claims v, (SELECT @now AS now OFFSET 0) t
          WHERE l.address = v.address AND l.owner = v.owner AND l.state = v.state
          AND l.prefix_length = v.prefix_length AND l.expires_at > t.now
-         AND l.user_context = v.user_context
+         AND l.user_context = v.user_context AND l.valid_lifetime <= v.valid_lifetime
          RETURNING l.address, l.expires_at, l.changed_at)",
     kNone, kNone};
 

@@ -164,8 +164,11 @@ bool MemoryDatabase::may_take(const Claim& claim, DatabaseTime now, std::uint64_
     const auto there = rows_.find(wanted.address);
     if (there == rows_.end()) return true;
     const Lease& row = there->second;
+    const bool shortens = row.state == LeaseState::Assigned &&
+                          row.valid_lifetime > wanted.valid_lifetime &&
+                          row.expires_at > end_of(now, wanted.valid_lifetime);
     if (!row.owner.empty() && row.owner == wanted.owner &&
-        row.user_context != wanted.user_context && row.write_id != wanted.write_id) {
+        (row.user_context != wanted.user_context || shortens) && row.write_id != wanted.write_id) {
         return false;
     }
     // A prefix of another length was given after what this claim goes by.

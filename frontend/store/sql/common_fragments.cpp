@@ -18,6 +18,7 @@ constexpr Fragment kCommonFragments[] = {
     number("ipv4", LeaseKind::V4), number("ipv6", LeaseKind::Na), number("prefix", LeaseKind::Pd),
     number("infinite", kInfiniteLifetime), number("never", DatabaseTime::never().us),
     number("skew", kSkewMargin.us), number("amendment", kAmendment.us),
+    number("deleted_first", kDeletedMark.first()), number("deleted_last", kDeletedMark.last()),
     // The database's clock in microseconds. PostgreSQL's now() stands still at BEGIN, and SQLite
     // 3.40 answers NULL to unixepoch('subsec').
     {"now", "(extract(epoch FROM statement_timestamp())*1000000)::bigint",
@@ -65,7 +66,9 @@ constexpr Fragment kCommonFragments[] = {
            AND @old(expires_at) > # + @skew + @old(valid_lifetime) * 1000000))"},
     // may_claim(). A client's own prefix is renewed only in the length that it has: after
     // delegated-len has changed, a slow renewal would resize the one that it was given since.
-    {"may_claim", R"(CASE WHEN @same(owner) AND @old(user_context) <> @new(user_context)
+    {"may_claim", R"(CASE WHEN @same(owner) AND (@old(user_context) <> @new(user_context)
+                  OR @old(state) = @assigned AND @old(valid_lifetime) > @new(valid_lifetime)
+                     AND @old(expires_at) > @new(expires_at))
              AND NOT COALESCE(@old(write_id) IN ($seen*), FALSE) THEN FALSE
         WHEN @ended(@new(changed_at)) THEN TRUE
         WHEN @same(owner) THEN $offers = 0 AND @same(prefix_length)

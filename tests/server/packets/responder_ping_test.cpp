@@ -33,6 +33,29 @@ TEST(ResponderPing, OffersWithoutAPingWhereTooManyWait) {
     EXPECT_EQ(lab.observer.pings_skipped, 1U);
 }
 
+TEST(ResponderPing, PingsNothingInAStorm) {
+    Lab lab(pinging_config("192.0.2.10", "192.0.2.250"));
+    std::vector<Datagram> storm;
+    for (std::size_t i = 1; i <= kStormBatchMin; ++i) {
+        storm.push_back(datagram(discover(static_cast<std::uint8_t>(i))));
+    }
+    ASSERT_TRUE(lab.hear(storm));
+    EXPECT_TRUE(lab.pinged.empty());
+    EXPECT_EQ(lab.sent.size(), kStormBatchMin);
+}
+
+TEST(ResponderPing, DoesNotOfferAnAddressInUseThatItCannotPingAgain) {
+    Lab lab(pinging_config("192.0.2.10", "192.0.2.10"));
+    ASSERT_TRUE(lab.hear({datagram(discover(1))}));
+    ASSERT_TRUE(lab.end_ping(/*in_use=*/true));
+    lab.now = lab.now + seconds(2);
+    lab.room_for_pings = 0;
+    ASSERT_TRUE(lab.hear({datagram(discover(2))}));
+    EXPECT_TRUE(lab.sent.empty());
+    EXPECT_EQ(lab.observer.events.back(), EventKind::PoolExhausted);
+    EXPECT_EQ(lab.database->rows().at(0).state, LeaseState::Declined);
+}
+
 TEST(ResponderPing, LeavesTheLeaseOfWhoGotTheAddressMeanwhile) {
     Lab lab(pinging_config("192.0.2.10", "192.0.2.10"));
     ASSERT_TRUE(lab.hear({datagram(discover(1))}));

@@ -37,7 +37,7 @@ def test_an_address_that_a_client_declines_is_given_to_nobody(database):
 @case("sqlite", soak=("postgres", "mariadb"))
 def test_an_address_that_replies_to_a_ping_is_given_to_nobody(database):
     with Lab(database) as lab:
-        frontends = lab.start_frontends(2, hooks_libraries=[{"library": "libdhcp_ping_check.so"}])
+        frontends = lab.start_frontends(2)
         lab.start_relay()
         taken = str(lab.pool[0])
         lab.squatter(taken).route("default", lab.router_address)

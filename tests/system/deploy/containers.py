@@ -30,11 +30,14 @@ class Replicated(Composition):
         services: dict[str, dict[str, Any]] = {
             **{name: {"image": f"{PROJECT}-patroni", **no_dns} for name in ("secrets", "sql", "page", *DATABASES, *MEMBERS)},
             "db-init": {**leasehold, "build": {"context": context, **arguments}}, "frontend": leasehold,
-            "relay": {**leasehold, "command": ["sleep", "infinity"], "stop_signal": "SIGKILL", "depends_on": ["db-init"]}}
+            "relay": {**leasehold, "command": ["sleep", "infinity"], "stop_signal": "SIGKILL", "depends_on": ["db-init"],
+                      "networks": ["default", "clients"]}}
+        # Without a network of the clients' subnet, the frontends' pings would leave by this machine's default route.
+        networks = {"clients": {"internal": True, "ipam": {"config": [{"subnet": "10.80.0.0/16"}]}}}
         services["secrets"]["build"] = {"context": FOLDER, **arguments}
         path = os.path.join(self.folder, "overrides.yml")
         with open(path, "w", encoding="utf-8") as file:
-            json.dump({"services": services}, file)
+            json.dump({"services": services, "networks": networks}, file)
         return path
 
     def start(self, *words: str) -> None:

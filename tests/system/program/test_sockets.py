@@ -95,12 +95,6 @@ def test_capabilities_are_enough_and_the_one_that_is_missing_is_named():
         ends_with(frontend, "cannot open a raw socket on clients0", "CAP_NET_RAW")
         frontend.prefix = capabilities()
         ends_with(frontend, "cannot listen on 192.0.2.253:67", "CAP_NET_BIND_SERVICE")
-        pings = alone(configuration(lab, "clients0", **{"dhcp-socket-type": "udp"}))
-        pings["Dhcp4"]["hooks-libraries"] = [{"library": "libdhcp_ping_check.so"}]
-        frontend.configure(pings)
-        frontend.prefix = capabilities("net_bind_service")
-        ends_with(frontend, "cannot ping addresses (libdhcp_ping_check)", "CAP_NET_RAW")
-        frontend.configure(alone(configuration(lab, "clients0")))
         frontend.prefix = capabilities("net_raw", "net_bind_service")
         frontend.start()
         lab.client("udhcpc", "alice").start().wait_for("bound")

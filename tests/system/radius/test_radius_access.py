@@ -113,7 +113,7 @@ def test_the_log_warns_of_a_framed_address_that_no_client_can_use() -> None:
         frontend = lab.serve(asking(lab, [server.entry()]))
         for family, address in ((4, "192.0.2.255"), (6, CLIENTS)):
             Relay(lab, family).tell(1)
-            frontend.process.wait_for(f"HOOK_RESERVATION .*from RADIUS: {address} is the first or last address")
+            frontend.process.wait_for(f"HOOK_RESERVATION .*from RADIUS: {address} is the (broadcast|routers' anycast)")
 
 
 @case()

@@ -1,0 +1,58 @@
+#include "domain/pools/ping_witnesses.h"
+
+#include <algorithm>
+
+namespace leasehold {
+namespace {
+
+constexpr std::uint64_t kLookedAtMax = 1024;
+
+/// Adds up to `count` addresses, evenly spread over the range.
+void add_spread(const IpRange& range, std::uint64_t count, std::vector<Ip>& addresses) {
+    count = std::min(count, range.size());
+    for (std::uint64_t i = 0; i < count; ++i) {
+        addresses.push_back(range.first.plus(i * range.size() / count));
+    }
+}
+
+/// Keeps `count` of the addresses, evenly spread.
+void thin_out(std::vector<Ip>& addresses, std::size_t count) {
+    if (addresses.size() <= count) return;
+    for (std::size_t i = 0; i < count; ++i) addresses[i] = addresses[i * addresses.size() / count];
+    addresses.resize(count);
+}
+
+}  // namespace
+
+std::vector<Ip> ping_witnesses(const Subnet& subnet, const PoolView& view) {
+    const auto is_explained = [&](const Ip& address) {
+        return subnet.reserved.contains(address) || subnet.used.contains(address) ||
+               view.known_hosts().contains(address, view.now()) ||
+               (view.believed_taken(address) && !view.pinged().contains(address));
+    };
+    std::vector<Ip> inside;
+    for (const Pool& pool : subnet.pools) {
+        add_spread(pool.range, kLookedAtMax / subnet.pools.size() + 1, inside);
+    }
+    const std::size_t looked_at = inside.size();
+    std::erase_if(inside, is_explained);
+    thin_out(inside, kWitnessesMax);
+    const bool is_most_of_pools = inside.size() >= kWitnessesMin && 2 * inside.size() >= looked_at;
+    if (inside.size() == kWitnessesMax || is_most_of_pools) return inside;
+
+    // The last few addresses of a busy pool may well be in use, so the rest of the subnet must
+    // answer too.
+    std::vector<Ip> outside;
+    add_spread({subnet.prefix.first(), subnet.prefix.last()}, kLookedAtMax, outside);
+    std::erase_if(outside, [&](const Ip& address) {
+        const bool is_end = address == subnet.prefix.first() || address == subnet.prefix.last();
+        return is_end || subnet.pool_of(address) != nullptr || is_explained(address);
+    });
+    if (outside.size() < kWitnessesMin) return {};
+    thin_out(inside, kWitnessesMax / 2);
+    thin_out(outside, kWitnessesMax - inside.size());
+    inside.append_range(outside);
+    return inside;
+}
+
+}  // namespace leasehold

@@ -1,0 +1,17 @@
+#pragma once
+// A firewall or a router with proxy ARP may answer pings for every address of a link. To tell that
+// from hosts with hand-set addresses, a frontend pings *witnesses*: addresses without a lease, so
+// many and so widely spread that hosts would hardly use all of them. A pure function.
+
+#include <vector>
+
+#include "domain/pools/pool_view.h"
+
+namespace leasehold {
+
+inline constexpr std::size_t kWitnessesMax = 64, kWitnessesMin = 8;
+
+/// For an IPv4 subnet. Empty if it has too few such addresses to tell.
+std::vector<Ip> ping_witnesses(const Subnet& subnet, const PoolView& view);
+
+}  // namespace leasehold

@@ -1,0 +1,51 @@
+#include "domain/pools/ping_witnesses.h"
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+
+#include "tests/domain/world.h"
+
+namespace leasehold {
+namespace {
+
+Subnet witness_subnet(const char* prefix, const char* first, const char* last) {
+    Subnet subnet;
+    subnet.prefix = Prefix::from_text(prefix).value();
+    subnet.pools = {{{ip(first), ip(last)}, 0, {}}};
+    return subnet;
+}
+
+std::size_t count_in_pools(const Subnet& subnet, const std::vector<Ip>& addresses) {
+    return static_cast<std::size_t>(std::ranges::count_if(
+        addresses, [&](const Ip& address) { return subnet.pool_of(address) != nullptr; }));
+}
+
+TEST(PingWitnesses, AreSpreadOverALargePool) {
+    const Subnet subnet = witness_subnet("10.0.0.0/8", "10.1.0.0", "10.1.255.255");
+    const std::vector<Ip> witnesses = ping_witnesses(subnet, PoolView());
+    ASSERT_EQ(count_in_pools(subnet, witnesses), kWitnessesMax);
+    EXPECT_GT(witnesses.back(), ip("10.1.240.0"));
+}
+
+TEST(PingWitnesses, TheLastAddressesOfABusyPoolAreNotEnough) {
+    const Subnet subnet = witness_subnet("192.0.2.0/24", "192.0.2.10", "192.0.2.109");
+    PoolView view;
+    for (unsigned i = 0; i < 90; ++i) {
+        Lease row;
+        row.address = ip("192.0.2.10").plus(i);
+        row.expires_at = DatabaseTime{} + seconds(600);
+        view.learn(row);
+    }
+    const std::vector<Ip> witnesses = ping_witnesses(subnet, view);
+    EXPECT_EQ(witnesses.size(), kWitnessesMax);
+    EXPECT_EQ(count_in_pools(subnet, witnesses), 10U);
+}
+
+TEST(PingWitnesses, ATinySubnetHasNone) {
+    const Subnet subnet = witness_subnet("192.0.2.0/29", "192.0.2.2", "192.0.2.6");
+    EXPECT_EQ(ping_witnesses(subnet, PoolView()), std::vector<Ip>{});
+}
+
+}  // namespace
+}  // namespace leasehold
