@@ -133,7 +133,8 @@ def simulator(choice: Choice) -> Plan:
         # The oracle must be able to fail: without each of these parts, a seed must break a promise. The exit code does not
         # show that, because a scenario also fails if it never uses the part.
         scenarios = {"claim": "contention", "outbox": "everything", "revocation": "stalled-commits", "repair": "failover",
-                     "refusal": "failover", **dict.fromkeys(("revision-check", "revision-race", "revision-read"), "revisions")}
+                     "ping": "hosts-in-pools", "refusal": "failover",
+                     **dict.fromkeys(("revision-check", "revision-race", "revision-read"), "revisions")}
         jobs += [simulate(f"simulate-break-{part}", "--scenario", scenario, "--break", part, finding=f"FAIL {scenario}, seed ")
                  for part, scenario in scenarios.items()]
     return Plan(["simulate"], dict(jobs))

@@ -177,7 +177,7 @@ int main(int argc, char** argv) {
     app.add_option("--seed,--seeds", seeds, "one seed, or a range such as 1..1000")
         ->capture_default_str();
     app.add_option("--break", broken_part, "removes a safety to show that the oracle sees")
-        ->check(CLI::IsMember({"claim", "outbox", "refusal", "repair", "revision-check",
+        ->check(CLI::IsMember({"claim", "outbox", "ping", "refusal", "repair", "revision-check",
                                "revision-race", "revision-read", "revocation"}));
     app.add_option("--jobs", arguments.jobs, "seeds at once; each is one thread's own")
         ->check(CLI::Range(1, 256))
@@ -204,6 +204,7 @@ int main(int argc, char** argv) {
     if (arguments.options.verbose) arguments.jobs = 1;
     arguments.options.break_claim = broken_part == "claim";
     arguments.options.break_outbox = broken_part == "outbox";
+    arguments.options.break_ping = broken_part == "ping";
     arguments.options.break_refusal = broken_part == "refusal";
     arguments.options.break_repair = broken_part == "repair";
     arguments.options.break_revocation = broken_part == "revocation";

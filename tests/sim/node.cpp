@@ -73,8 +73,12 @@ Node::Node(const Surroundings& surroundings, Random random, NodeIdentity identit
              repair_.get(), *choice_),
       housekeeping_store_(around_.database, session(random.split(), housekeeper_), around_.oracle,
                           around_.counts, repair_.get(), *choice_),
-      responder_(store_, config4_, pools_, views_.v4, observer_,
-                 [&process = *process_] { return process.clock(); }),
+      responder_(
+          store_, config4_, pools_, views_.v4, observer_,
+          [&process = *process_] { return process.clock(); }, nullptr,
+          [this](const Datagram& discover, const PingOrder& order) {
+              return pinger_ && pinger_->wait(discover, order);
+          }),
       responder6_(store_, config6_, pools6_, views_.v6, observer_,
                   [&process = *process_] { return process.clock(); }) {
     const bool renewals = around_.config.current()->renewals_in_outage;
@@ -95,6 +99,10 @@ Node::Node(const Surroundings& surroundings, Random random, NodeIdentity identit
         if (around_.dns == nullptr) break;
         keepers_.push_back(std::make_unique<KeeperPart>(around_, *process_, random.split(), family,
                                                         "f" + std::to_string(identity_.number)));
+    }
+    if (around_.pinged != nullptr) {
+        pinger_.emplace(*around_.pinged, *process_,
+                        [this](Datagram discover) { receive(std::move(discover)); });
     }
     if (around_.subscriber != nullptr) reader_.emplace(around_, *process_);
     const Random cluster_random = random.split();

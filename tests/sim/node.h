@@ -10,6 +10,7 @@
 #include "dns/keeper_part.h"
 #include "events/reader_part.h"
 #include "failover/gated_store.h"
+#include "hardships/hosts_in_pools.h"
 #include "revisions/revision_part.h"
 #include "server/packets/responder.h"
 #include "server/queues/lanes.h"
@@ -52,6 +53,7 @@ struct Surroundings {
     DnsWorld* dns = nullptr;                ///< nullptr: frontends run no keepers
     SubscriberWorld* subscriber = nullptr;  ///< nullptr: nobody reads events
     RevisionWorld* revisions = nullptr;     ///< nullptr: frontends serve the two holders above
+    HostsInPools* pinged = nullptr;         ///< nullptr: frontends cannot ping
     bool repairs_failovers = false;
     bool refuses_old_primaries = true;
 };
@@ -138,6 +140,7 @@ class Node {
     Responder6 responder6_;
     std::vector<std::unique_ptr<KeeperPart>> keepers_;
     std::optional<ReaderPart> reader_;
+    std::optional<PingPart> pinger_;
     std::optional<RevisionPart> revisions_;
     std::optional<MonotonicTime> waiting_since_;
     DatabaseTime refreshed_;  ///< the free maps know the changes up to then

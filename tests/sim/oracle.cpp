@@ -90,8 +90,8 @@ void Oracle::database_changed(const std::vector<Lease>& rows, DatabaseTime now) 
             promises_[row.address][row.owner].push_back({row.prefix_length, now, row.expires_at});
         }
         if (before == row) continue;
-        if (limits_ != nullptr && lives(before, now)) {
-            limits_->lease_changed(before, row, stays && lives(row, now));
+        if (limits_ != nullptr && lives(before, now) && !(stays && lives(row, now))) {
+            limits_->lease_ended(before);
         }
         before = row;
     }

@@ -27,6 +27,7 @@ struct Hardships {
     bool restores = false;       ///< every minute or so, from a backup of up to 40 s before
     unsigned commit_stalls = 0;  ///< of 1,000 commits, for up to 25 s
     bool greedy_clients = false;
+    bool hosts_in_pools = false;  ///< hardships/hosts_in_pools.h
 };
 
 struct Scenario {

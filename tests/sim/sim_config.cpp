@@ -1,6 +1,7 @@
 #include "sim_config.h"
 
 #include "hardships/greed.h"
+#include "hardships/hosts_in_pools.h"
 
 namespace leasehold::sim {
 namespace {
@@ -39,6 +40,7 @@ std::vector<Subnet> make_subnets(const Plan& plan, const Layout& layout, unsigne
         subnet.renewal_times.rebind = layout.hardships.rebind_after;
         subnet.rapid_commit = true;
         if (layout.shared) subnet.network = 0;
+        if (layout.hardships.hosts_in_pools && i == 0) put_hosts_in_pool(subnet);
         for (const Reservation& host : layout.reservations) {
             const Ip reserved = reserved_for(host).front().address;
             if (subnet.prefix.contains(reserved)) subnet.reserved.add(reserved);
@@ -77,7 +79,8 @@ std::shared_ptr<const Config> make_config(const Scenario& scenario, const Layout
     config->subnets = std::move(subnets);
     if (config->subnets.size() > 1) config->shared_networks = {{"floor", {1, kSecondSubnet}}};
     config->reservations = Reservations(reservations_of(family, layout));
-    config->decline_probation_s = layout.hardships.greedy_clients ? 3600 : 30;
+    const bool outlasts_run = layout.hardships.greedy_clients || layout.hardships.hosts_in_pools;
+    config->decline_probation_s = outlasts_run ? 3600 : 30;
     if (layout.hardships.greedy_clients)
         config->client_limits = {kGreedLeasesMax, kGreedDeclinesMax};
     config->hold_reclaimed_s = 60;

@@ -86,6 +86,10 @@ World::World(const Scenario& scenario, std::uint64_t seed, const RunOptions& opt
                                 oracle_, result_.counts, surroundings_.cluster.tell);
     }
     if (scenario.fails_over) begin_failovers();
+    if (layout_.hardships.hosts_in_pools) {
+        hosts_.emplace(first, timeline_, random_.split(), result_.counts);
+        if (!options.break_ping) surroundings_.pinged = &*hosts_;
+    }
     add_nodes_and_clients();
     if (scenario.hardships) {
         begin_hardships();
@@ -213,6 +217,7 @@ void World::to_client(unsigned from, const Outgoing& outgoing) {
     tell(told + " by " + name_of_node(from));
     if (revisions_) revisions_->check_reply(nodes_[from]->revisions().batch(), outgoing, *answer);
     oracle_.answered(*answer, asker, database_.rows, timeline_.now());
+    if (auto wrong = hosts_ ? hosts_->check(*answer) : std::nullopt) oracle_.broken(*wrong);
     answers_.answered(number, *answer, from);
     const bool gives = answer->kind == Answer::Kind::Lease;
     if (gives) leases_.given(asker, *answer);
@@ -278,7 +283,7 @@ void World::check_hardships(const std::vector<Lease>& rows) {
 void World::check() {
     const std::vector<Lease> rows = database_.rows.rows();
     oracle_.clients_checked(first_clients(clients_.size()), rows, timeline_.now());
-    if (scenario_.hardships) check_hardships(rows);
+    if (scenario_.hardships) check_hardships(hosts_ ? hosts_->in_truth(rows) : rows);
     if (gossip_oracle_.verdict()) oracle_.broken(*gossip_oracle_.verdict());
     if (answers_.verdict()) oracle_.broken(*answers_.verdict());
     if (gossips_ && views_should_agree()) check_views();

@@ -28,6 +28,8 @@ struct RunOptions {
     bool break_revocation = false;
     /// Events are not written in the transactions of their leases.
     bool break_outbox = false;
+    /// Frontends offer addresses without a ping.
+    bool break_ping = false;
     /// Frontends ignore failovers.
     bool break_repair = false;
     /// Frontends take the first server that takes writes.

@@ -96,6 +96,7 @@ class World {
     std::optional<DnsWorld> dns_;
     std::optional<RevisionWorld> revisions_;
     std::optional<Failovers> failovers_;
+    std::optional<HostsInPools> hosts_;
     Surroundings surroundings_;
     std::uint16_t visitors_ = 0;
     std::vector<std::unique_ptr<Client>> clients_;

@@ -2,6 +2,36 @@
 
 namespace leasehold::sim {
 
+static Scenario greedy_scenario() {
+    return {.name = "greedy",
+            .story = "a router asks for ever more prefixes, and two hosts decline every address",
+            .frontends = 2,
+            .clients = 3,
+            .clients6 = 3,
+            .addresses = 32,
+            .frontend_dies = 2,
+            .client_releases = 20,
+            .crowds = 5,
+            .hardships = Hardships{.prefix_pool = 54, .greedy_clients = true},
+            .promises = {"declines", "IPv6 declines", "messages of the greedy router"}};
+}
+
+static Scenario hosts_in_pools_scenario() {
+    return {.name = "hosts-in-pools",
+            .story =
+                "the pools hold the subnet's first address, the relay, a server and hand-set hosts",
+            .frontends = 2,
+            .clients = 9,
+            .clients6 = 8,
+            .addresses = 16,
+            .frontend_dies = 2,
+            .client_releases = 20,
+            .crowds = 5,
+            .hardships = Hardships{.prefix_pool = 54, .hosts_in_pools = true},
+            .promises = {"pings answered", "addresses of hosts that have left", "pool exhausted",
+                         "IPv6 pool exhausted"}};
+}
+
 std::vector<Scenario> hardship_scenarios() {
     return {
         {.name = "restore",
@@ -59,17 +89,8 @@ std::vector<Scenario> hardship_scenarios() {
                                 .renew_after = 3,
                                 .rebind_after = 6},
          .promises = {"database slow", "IPv6 releases"}},
-        {.name = "greedy",
-         .story = "a router asks for ever more prefixes, and two hosts decline every address",
-         .frontends = 2,
-         .clients = 3,
-         .clients6 = 3,
-         .addresses = 32,
-         .frontend_dies = 2,
-         .client_releases = 20,
-         .crowds = 5,
-         .hardships = Hardships{.prefix_pool = 54, .greedy_clients = true},
-         .promises = {"declines", "IPv6 declines", "messages of the greedy router"}},
+        greedy_scenario(),
+        hosts_in_pools_scenario(),
     };
 }
 

@@ -28,21 +28,13 @@ void PromiseLimits::replying(const ReplySource& source, bool relayed) {
     relayed_ = relayed;
 }
 
-void PromiseLimits::lease_changed(const Lease& before, const Lease& after, bool goes_on) {
+void PromiseLimits::lease_ended(const Lease& before) {
     const auto is_of_pair = [&](const Twins& twins) {
         return std::get<1>(twins) == before.address || std::get<2>(twins) == before.address;
     };
-    const char* cause = nullptr;
-    if (goes_on) {
-        if (after.valid_lifetime < before.valid_lifetime && after.expires_at < before.expires_at) {
-            cause = "limit: shortened unheard";
-        }
-    } else if (std::ranges::any_of(twins_, is_of_pair)) {
-        cause = "limit: second lease kept instead";
-    }
-    if (cause == nullptr) return;
+    if (std::ranges::none_of(twins_, is_of_pair)) return;
     EarlyEnd& end = early_ends_[{before.hwaddr, before.address, before.prefix_length}];
-    if (end.promised < before.expires_at) end = {before.expires_at, cause};
+    if (end.promised < before.expires_at) end = {before.expires_at};
 }
 
 bool PromiseLimits::allows_refusal(const Lease& row) {
@@ -100,9 +92,10 @@ bool PromiseLimits::explains_loss(const Client& client, const Leased& lease, boo
         early_ends_.find({to_bytes(client.hwaddr()), lease.space.address, lease.space.length});
     if (found == early_ends_.end() || found->second.promised < client.lease_end()) return false;
     EarlyEnd& end = found->second;
-    if (!std::exchange(end.is_counted, true)) note(end.cause, client.hwaddr(), lease.space);
+    const std::string cause = "limit: second lease kept instead";
+    if (!std::exchange(end.is_counted, true)) note(cause, client.hwaddr(), lease.space);
     if (is_taken && !std::exchange(end.is_counted_as_taken, true)) {
-        note(std::string(end.cause) + " and leased to another", client.hwaddr(), lease.space);
+        note(cause + " and leased to another", client.hwaddr(), lease.space);
     }
     return true;
 }

@@ -29,8 +29,8 @@ class PromiseLimits {
 
     /// Call it for each reply, before the oracle sees the reply.
     void replying(const ReplySource& source, bool relayed);
-    /// A write has changed a live lease. `goes_on`: the same client still has it.
-    void lease_changed(const Lease& before, const Lease& after, bool goes_on);
+    /// A write has taken a live lease from its client.
+    void lease_ended(const Lease& before);
 
     /// P3: may the current reply withhold this live lease from its client?
     bool allows_refusal(const Lease& row);
@@ -44,7 +44,6 @@ class PromiseLimits {
   private:
     struct EarlyEnd {
         DatabaseTime promised;  ///< the end before the write
-        const char* cause = "";
         bool is_counted = false, is_counted_as_taken = false;
     };
     using Twins = std::tuple<Bytes, Ip, Ip>;

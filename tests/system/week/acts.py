@@ -15,7 +15,7 @@ from week import conditions
 from week.audit import RELEASED, read_table
 from week.messages import Identity
 from week.site import BRIEF_SUBNET, LASTING_SECONDS, LASTING_SUBNET, generation_of, pools_of, subnet_of
-from week.story import Story
+from week.story import RECOVERY_SECONDS, Story
 
 COMMAND_SECONDS = 8
 # Of each family. Together they overflow the lane of each of the three frontends.
@@ -144,6 +144,8 @@ def lease_commands(story: Story, family: int = 0) -> None:
 def storm(story: Story) -> None:
     """Far more clients than the pools have addresses ask for an offer at once, and take none."""
     story.tell("a storm of invented clients arrives")
+    # A fault may keep the storm in the frontends' queues for the rest of the episode.
+    story.ledger.unpinged = time.time() + RECOVERY_SECONDS, conditions.NO_PING_IN_STORM
     for family in (4, 6):
         story.crowd.solicit_once([story.crowd.identify(family, LASTING_SUBNET) for _ in range(STORM_CLIENTS)])
 

@@ -19,5 +19,6 @@ RENEWAL_WAITS = Condition("reference/hooks.md", "A DHCPv4 client that renews may
 LATE_ALARM = Condition("understand/high-availability.md", "have waited for over 60 s")
 SLOW_WALK = Condition("reference/devices.md", "a busy machine or a slow database can delay the list by minutes")
 ENTRIES_IN_MEMORY = Condition("operate/audit-trail.md", "Entries that exist only in a frontend's memory are lost when it ends")
+NO_PING_IN_STORM = Condition("reference/addresses.md", "In a storm, addresses are offered without a ping")
 
 ALL = [value for value in list(globals().values()) if isinstance(value, Condition)]

@@ -20,7 +20,8 @@ from lab.relay_sockets import SO_RCVBUFFORCE
 from week.conditions import BOTH_KEPT, LATE_COPY, NOT_SWITCHED, UNKNOWN_LEASE
 from week.ledger import Condition, Ledger
 from week.messages import Answer, Identity, Message, decode4, decode6, encode4, encode6
-from week.site import BRIEF_SUBNET, CLIENT_NETWORKS4, CROWD_HOST, LASTING_SUBNET, LINE_LIMIT, Site
+from week.site import (BRIEF_SUBNET, CLIENT_NETWORKS4, CROWD_HOST, LASTING_SUBNET, LINE_LIMIT, Site, hand_set_addresses,
+                       name_server_of)
 
 IP_PKTINFO = 8  # the socket module has it only from Python 3.12
 TICK = 0.05
@@ -85,6 +86,11 @@ class Crowd:
         self.era = 0  # of the lines' names
         host, self.relay = site.host("relay2", CROWD_HOST), addresses_of(CROWD_HOST)
         host.ip(f"route add local {CLIENT_NETWORKS4} dev lo")
+        host.run("nft", "-f", "-", input="table ip crowd { chain input { type filter hook input priority 0; icmp type "
+                                         f"echo-request ip daddr != {{ {', '.join(hand_set_addresses())} }} drop; }}; }}\n")
+        ledger.hosts = {**dict.fromkeys(hand_set_addresses(), True), name_server_of(4): False, name_server_of(6): False}
+        if not site.is_upgraded:
+            ledger.unguarded_until = math.inf
         # By frontend, family and new subnet: when the frontend first showed that it serves the subnet.
         self.switched_at: dict[tuple[str, int, int], float] = {}
         self.servers = {frontend.name: addresses_of(11 + index) for index, frontend in enumerate(site.frontends)}

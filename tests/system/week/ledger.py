@@ -1,5 +1,5 @@
-"""What clients have heard, and so believe. It notices at once if two of them believe in one lease (promise P1), or if a
-live lease is refused (P3). It knows nothing of the product but its manual."""
+"""What clients have heard, and so believe. It notices at once if two of them believe in one lease (promise P1), if a
+live lease is refused (P3), or if a client gets another host's address (P12). It knows nothing of the product but its manual."""
 import collections
 import dataclasses
 import threading
@@ -61,6 +61,17 @@ class Ledger:
         self.renewals: dict[tuple[str, int], list[tuple[float, float, Condition | None]]] = collections.defaultdict(list)
         self.withdrawn: set[Condition] = set()
         self.acknowledgements = 0
+        self.hosts: dict[str, bool] = {}  # the addresses of hosts without a lease; True: only a ping finds that host
+        self.unguarded_until = 0.0  # the last release gives such addresses away
+        self.unpinged: tuple[float, Condition | None] = (0, None)  # until when offers may lack their ping, and why
+
+    def check_hosts(self, lease: str, client: int) -> None:
+        """A client that has such an address may keep it, so its host counts as gone from then on."""
+        needs_ping = self.hosts.pop(lease, None)
+        if needs_ping is not None and time.time() > self.unguarded_until:
+            until, condition = self.unpinged
+            self.judge(lease, f"P12: {lease} is given to client {client}, but another host uses it",
+                       condition if needs_ping and time.time() < until else None)
 
     def note(self, lease: str, text: str) -> None:
         self.history[lease].append((time.time(), f"{lease}: {text}"))
@@ -75,6 +86,7 @@ class Ledger:
         with self.lock:
             now, believers = time.time(), self.beliefs[lease]
             self.note(lease, f"{by} gives it to client {client} for {ends - now:.0f} s")
+            self.check_hosts(lease, client)
             own = believers.pop(client, None)
             for other in believers.values():
                 if other.ends > now:

@@ -11,7 +11,8 @@ from lab.process import LabError
 from lab.programs import BIN
 from week import acts, faults, moved_site
 from week.accounts import Accounts, SiteWithSignOn
-from week.story import Story, Violation
+from week.audit import read_table
+from week.story import SERVICE_SECONDS, Story, Violation
 
 FAULTS = {fault.__name__: fault for fault in (*faults.OF_DATABASE, *faults.OF_FRONTENDS, *faults.OF_SERVICES)}
 EPISODES = (*FAULTS, "restore")
@@ -51,6 +52,11 @@ def play_rolling_upgrade(story: Story) -> None:
         story.wait_for_service()
         acts.upgrade(story, frontend)
     story.site.is_upgraded = True
+    # A client may return to an address that the last release has offered, or has given in a lost answer.
+    with story.ledger.lock:
+        taken = read_table(story.site).keys()
+        story.ledger.hosts = {address: pinged for address, pinged in story.ledger.hosts.items() if address not in taken}
+        story.ledger.unguarded_until = time.time() + SERVICE_SECONDS
     acts.reload_all(story)
 
 

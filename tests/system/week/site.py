@@ -62,6 +62,16 @@ def generation_of(lease: str) -> int:
     return (number >> 82) % (1 << 14) if "/" in lease else number % 65536 // 1024 - 1
 
 
+def name_server_of(family: int) -> str:
+    """It lies in the first brief pool, and answers no ping."""
+    return str(network(family, BRIEF_SUBNET)[1024 + 3])
+
+
+def hand_set_addresses() -> list[str]:
+    """Devices in the first brief pool have these, and answer pings."""
+    return [str(network(4, BRIEF_SUBNET)[1024 + offset]) for offset in range(8, 128, 16)]
+
+
 def subnet_of(family: int, number: int) -> Settings:
     lifetime = BRIEF_SECONDS if number == BRIEF_SUBNET else LASTING_SECONDS
     return {"id": number, "subnet": str(network(family, number)), "valid-lifetime": lifetime,
@@ -134,7 +144,8 @@ class Site(EventsLab):
         line = {"name": "line", "template-test": "relay4[1].hex" if family == 4 else "relay6[0].option[18].hex",
                 "user-context": {"limits": {"address-limit": LINE_LIMIT}}}
         longer = {"name": "longer", "valid-lifetime": POOL_SECONDS}
-        return {"client-classes": [line, longer], "decline-probation-period": 20,
+        name_server = {"name": "domain-name-servers" if family == 4 else "dns-servers", "data": name_server_of(family)}
+        return {"client-classes": [line, longer], "decline-probation-period": 20, "option-data": [name_server],
                 f"subnet{family}": [subnet_of(family, number) for number in (BRIEF_SUBNET, LASTING_SUBNET)]}
 
     def batch_max(self) -> int:
