@@ -243,6 +243,10 @@ constexpr Case kConditions[] = {
     {"match('^.*foo.*$', 'is it foo or bar')", "true"},
     {"match('[0-9]{2,3}', '1234')", "false"},
     {"match('', '')", "true"},
+    {"match('^(?=.*b)(?!.*x).*', 'abc')", "true"},
+    {"match('x|(?!.*b).*', 'abc')", "false"},
+    {"match('((?!bc).)*', 'abd')", "true"},
+    {"match('a[(?=]*b', 'a=b')", "true"},
     // precedence: not over and over or
     {"not 'a' == 'b'", "true"},
     {"not ('foo' == 'bar')", "true"},
@@ -278,6 +282,14 @@ constexpr Case kConditions[] = {
 TEST(Expression, DecidesTheConditionsOfKeasManual) {
     for (const Case& row : kConditions) EXPECT_EQ(condition(row.source), row.result) << row.source;
 }
+
+constexpr const char* kMovingLookAhead =
+    "column 7: a look-ahead with '*', '+' or '{n,}' may stand only at the start of the pattern, "
+    "outside all groups, because matching must take linear time. Move it there, or write it as "
+    "another match(): '(?=.*a(?=.*b)).*' is '.*a.*b.*'";
+constexpr const char* kHeavyPattern =
+    "column 7: expected a regular expression of at most 2000 characters and groups, with its "
+    "repetitions written out";
 
 constexpr Case kRefusals[] = {
     {"", "column 1: expected a value or a condition, got the end"},
@@ -319,9 +331,13 @@ constexpr Case kRefusals[] = {
     {"match('(', 'a')",
      "column 7: '(' is no regular expression: Mismatched '(' and ')' in regular expression"},
     {"match('(a)\\1', 'aa')", "column 7: back references are not taken: they can cost any time"},
-    {"match('((a{99}){99}){99}', 'a')",
-     "column 7: expected a regular expression of at most 2000 characters and groups, with its "
-     "repetitions written out"},
+    {"match('.*(?=.*a)b', 'a')", kMovingLookAhead},
+    {"match('(?=.*-(?=.*-phone)).*', 'a')", kMovingLookAhead},
+    {"match('((?!a{2,}).)*', 'a')", kMovingLookAhead},
+    {"match('\\c[.*(?=(a+))]', 'a')", kMovingLookAhead},
+    {"match('.*(?=a{99})', 'a')", kHeavyPattern},
+    {"match('(a{99}[)]){99}', 'a')", kHeavyPattern},
+    {"match('((a{99}){99}){99}', 'a')", kHeavyPattern},
     {"substring('a', 'b', 1) == ''",
      "column 16: expected a start from -2147483647 to 2147483647, got the text 'b'"},
     {"substring('a', 0, some) == ''",

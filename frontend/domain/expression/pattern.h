@@ -1,6 +1,6 @@
 #pragma once
 // The regular expression of match(): ECMAScript, the whole text. Matching takes time in proportion
-// to the text, whatever the pattern: back references, which would not, are refused.
+// to the text, whatever the pattern: back references and look-aheads that would not are refused.
 
 #include <memory>
 #include <regex>
@@ -18,7 +18,7 @@ class ExpressionPattern {
     /// False too where the library gives up.
     bool matches(std::string_view text) const;
 
-    /// Characters and groups, repetitions multiplied out: what the stack of the matcher bears.
+    /// Characters and groups, repetitions multiplied out: the most steps for each character.
     static constexpr std::uint64_t kWeightMax = 2000;
 
   private:
