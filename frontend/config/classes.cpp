@@ -107,17 +107,23 @@ class ClassReader {
         }
     }
 
+    /// A class that sets only limits leaves the rest at 0, to be inherited for each client.
+    static std::optional<Lifetimes> read_class_lifetimes(const Section& entry,
+                                                         const std::string& key) {
+        const bool has_min = entry.has("min-" + key), has_max = entry.has("max-" + key);
+        if (!entry.has(key) && !has_min && !has_max) return std::nullopt;
+        const Lifetimes times = read_lifetimes(Chain({&entry}), key);
+        if (entry.has(key)) return times;
+        return Lifetimes{0, has_min ? times.min : 0, has_max ? times.max : 0};
+    }
+
     void read_values(const Section& entry, ClientClass& made) const {
         const OptionSchema schema = read_option_defs(entry, &schema_);
         made.options = read_options(entry, schema);
         made.configured_identifier = configured_identifier(made.options, entry.family());
         const Chain own({&entry});
-        const auto times = [&](const std::string& key) -> std::optional<Lifetimes> {
-            if (!entry.has(key) && !entry.has("min-" + key) && !entry.has("max-" + key)) return {};
-            return read_lifetimes(own, key);
-        };
-        made.lifetimes = times("valid-lifetime");
-        made.preferred = times("preferred-lifetime");
+        made.lifetimes = read_class_lifetimes(entry, "valid-lifetime");
+        made.preferred = read_class_lifetimes(entry, "preferred-lifetime");
         Subnet fields;
         read_boot_fields(own, fields);
         read_switches(own, fields);

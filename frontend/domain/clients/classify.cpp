@@ -1,6 +1,7 @@
 #include "domain/clients/classify.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "codec/option_defs.h"
 #include "codec/option_defs6.h"
@@ -197,29 +198,62 @@ std::span<const Pool> allowed_pools(const Request& request) {
     return request.subnet->pools;
 }
 
-const ClientClass* class_with_lifetimes(const Request& request, const PoolPlace& place,
-                                        std::optional<Lifetimes> ClientClass::* which) {
-    const auto first_of = [&](const ClassSet& classes) -> const ClientClass* {
+namespace {
+
+struct ChosenLifetimes {
+    Lifetimes times;
+    const ClientClass* source = nullptr;  ///< nullptr: the subnet decides `times.standard`
+};
+
+/// Applies the limits of a class that sets no lifetime of its own.
+void apply_limits(const Lifetimes& limits, Lifetimes& times) {
+    if (limits.min != 0) times.standard = std::max(times.standard, limits.min);
+    if (limits.max != 0) times.standard = std::min(times.standard, limits.max);
+    times.min = limits.min != 0 ? limits.min : std::min(times.min, times.standard);
+    times.max = limits.max != 0 ? limits.max : std::max(times.max, times.standard);
+}
+
+ChosenLifetimes choose_lifetimes(const Request& request, const PoolPlace& place,
+                                 std::optional<Lifetimes> ClientClass::* which) {
+    const auto choose = [&](const ClassSet& classes) {
+        const bool is_valid = which == &ClientClass::lifetimes;
+        ChosenLifetimes chosen{is_valid ? place.subnet->lifetimes : place.subnet->preferred};
+        std::vector<std::pair<Lifetimes, const ClientClass*>> limiting;
         for (const std::string& name : classes) {
             const ClientClass* found = request.config->client_class(name);
-            if (found != nullptr && found->*which) return found;
+            const auto times = found == nullptr ? std::nullopt : found->*which;
+            if (!times) continue;
+            if (times->standard != 0) {
+                chosen = {*times, found};
+                break;
+            }
+            limiting.emplace_back(*times, found);
         }
-        return nullptr;
+        // The first class wins, so its limits are applied last.
+        for (const auto& [limits, limiter] : std::views::reverse(limiting)) {
+            const std::uint32_t before = chosen.times.standard;
+            apply_limits(limits, chosen.times);
+            if (chosen.times.standard != before) chosen.source = limiter;
+        }
+        return chosen;
     };
-    if (!request.config->additional_class_lifetimes) return first_of(request.classes);
-    return first_of(classes_of_answer(request, place));
+    if (!request.config->additional_class_lifetimes) return choose(request.classes);
+    return choose(classes_of_answer(request, place));
 }
 
-const Lifetimes& lifetimes_of(const Request& request, const PoolPlace& place) {
-    const ClientClass* found = class_with_lifetimes(request, place, &ClientClass::lifetimes);
-    if (found != nullptr && found->lifetimes) return *found->lifetimes;
-    return place.subnet->lifetimes;
+}  // namespace
+
+const ClientClass* class_with_lifetimes(const Request& request, const PoolPlace& place,
+                                        std::optional<Lifetimes> ClientClass::* which) {
+    return choose_lifetimes(request, place, which).source;
 }
 
-const Lifetimes& preferred_of(const Request& request, const PoolPlace& place) {
-    const ClientClass* found = class_with_lifetimes(request, place, &ClientClass::preferred);
-    if (found != nullptr && found->preferred) return *found->preferred;
-    return place.subnet->preferred;
+Lifetimes lifetimes_of(const Request& request, const PoolPlace& place) {
+    return choose_lifetimes(request, place, &ClientClass::lifetimes).times;
+}
+
+Lifetimes preferred_of(const Request& request, const PoolPlace& place) {
+    return choose_lifetimes(request, place, &ClientClass::preferred).times;
 }
 
 const OfferLifetime& offer_lifetime_of(const Request& request, const Subnet& subnet) {

@@ -36,13 +36,14 @@ const Pool* allowed_pool(const Request& request, const Ip& address);
 /// guarded.
 std::span<const Pool> allowed_pools(const Request& request);
 
-/// The client's first class that sets these lifetimes, or nullptr.
+/// The class that decides this lifetime for the client; nullptr: the subnet does.
 const ClientClass* class_with_lifetimes(const Request& request, const PoolPlace& place,
                                         std::optional<Lifetimes> ClientClass::* which);
-/// The valid lifetimes of that class, else those of the subnet, as in Kea.
-const Lifetimes& lifetimes_of(const Request& request, const PoolPlace& place);
+/// The valid lifetimes of the client's first class that sets valid-lifetime, else those of the
+/// subnet. The limits of earlier classes apply to them.
+Lifetimes lifetimes_of(const Request& request, const PoolPlace& place);
 /// The same for the preferred lifetimes of DHCPv6.
-const Lifetimes& preferred_of(const Request& request, const PoolPlace& place);
+Lifetimes preferred_of(const Request& request, const PoolPlace& place);
 const OfferLifetime& offer_lifetime_of(const Request& request, const Subnet& subnet);
 
 }  // namespace leasehold

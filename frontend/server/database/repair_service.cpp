@@ -45,7 +45,7 @@ std::string writes_file_name(const DatabaseConfig& database, const std::string& 
 std::uint32_t longest_lifetime(const Configs& configs) {
     std::uint32_t longest = 0;
     const auto add = [&](const Lifetimes& lifetimes) {
-        longest = std::max({longest, lifetimes.standard, lifetimes.max});
+        longest = std::max({longest, lifetimes.min, lifetimes.standard, lifetimes.max});
     };
     for (const Family family : configs.families()) {
         const Config& config = *configs.of(family);
