@@ -10,6 +10,7 @@
 #include "domain/limits/limits.h"
 #include "domain/rehearsal/refusal_texts.h"
 #include "domain/v4/engine4.h"
+#include "domain/v4/owner.h"
 #include "domain/v4/stashed_information.h"
 #include "domain/v4/subnet_select.h"
 #include "domain/v6/engine6.h"
@@ -109,7 +110,7 @@ class Rehearser {
             return true;
         }
         const Subnet* leased = subnet_of_renewed_lease(*request, facts);
-        if (leased == nullptr) return false;
+        if (leased == nullptr) return separate_from_clone(*request, facts);
         request = with_host(read_request4(request->packet, request->arrival, stage_.config,
                                           identifiers_, request->recalled, leased));
         if (request) request->recalls_from = nullptr;

@@ -11,6 +11,7 @@
 #include "domain/clients/plain_link.h"
 #include "domain/clients/radius_clients.h"
 #include "domain/v4/engine4_rules.h"
+#include "domain/v4/owner.h"
 #include "domain/v4/stashed_information.h"
 #include "domain/v4/subnet_select.h"
 
@@ -61,10 +62,7 @@ Result<ClientId> identity_of(const Packet4& packet, bool match_client_id) {
         return ClientId{ClientId::Kind::ClientIdentifier, *identifier};
     }
     if (packet.hlen == 0) return fail("neither client identifier nor hardware address");
-    Writer value;
-    value.u8(packet.htype);
-    value.bytes(packet.hwaddr());
-    return ClientId{ClientId::Kind::HardwareAddress, value.take()};
+    return hardware_identity(packet);
 }
 
 /// The lengths of what the rules read (RFC 2132; RFC 4702 §2, RFC 3011 §2).

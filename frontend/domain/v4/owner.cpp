@@ -1,5 +1,7 @@
 #include "domain/v4/owner.h"
 
+#include <algorithm>
+
 #include "domain/clients/network.h"
 #include "domain/v4/reserved.h"
 
@@ -21,6 +23,31 @@ Bytes owner_of(const Request4& request) {
 bool is_clients_own(const Lease& row, const Request4& request) {
     return name_one_client(row.owner, owner_of(request)) ||
            names_it_both_ways(row, request.packet) || is_of_its_host(row, request);
+}
+
+ClientId hardware_identity(const Packet4& packet) {
+    Writer value;
+    value.u8(packet.htype);
+    value.bytes(packet.hwaddr());
+    return {ClientId::Kind::HardwareAddress, value.take()};
+}
+
+bool separate_from_clone(Request4& request, const Facts& facts) {
+    const auto reserved = reserved_address(request);
+    // With replace-client-id, the identifier is meant to outlast the hardware.
+    if (!reserved || request.client.kind != ClientId::Kind::ClientIdentifier ||
+        request.packet.hlen == 0 || request.config->replaces_client_id) {
+        return false;
+    }
+    const IdentifierType type = request.host->identifier.type;
+    if (type == IdentifierType::ClientId || type == IdentifierType::Duid) return false;
+    const auto is_of_clone = [&](const Lease& row) {
+        return row.address != *reserved && !row.hwaddr.empty() &&
+               !equal(row.hwaddr, request.packet.hwaddr());
+    };
+    if (std::ranges::none_of(facts.mine, is_of_clone)) return false;
+    request.client = hardware_identity(request.packet);
+    return true;
 }
 
 }  // namespace leasehold

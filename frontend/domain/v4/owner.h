@@ -11,5 +11,11 @@ Bytes owner_of(const Request4& request);
 /// clients by this, and one whose match-client-id has changed; so does a host its reserved address,
 /// whatever client identifier it has now.
 bool is_clients_own(const Lease& row, const Request4& request);
+/// RFC 2131 §4.2: the identity of a client without a client identifier.
+ClientId hardware_identity(const Packet4& packet);
+/// Cloned machines send one client identifier. If a host has its reservation by something else, and
+/// other hardware has a lease under that identifier, the host is identified by its hardware address
+/// instead, so that both have a lease. Returns true if it was, and `facts` must be read again.
+bool separate_from_clone(Request4& request, const Facts& facts);
 
 }  // namespace leasehold

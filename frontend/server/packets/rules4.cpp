@@ -141,6 +141,8 @@ bool Rules4::reread_with_leases(Exchanges<Rules4>& open, const ServerIdentifiers
             request = std::move(*again);
             request.recalls_from = nullptr;
             any = true;
+        } else if (separate_from_clone(request, facts)) {
+            any = true;
         }
     }
     return any;
