@@ -64,6 +64,22 @@ std::optional<LeaseMove> move_into(const Subnet& subnet, const Lease& row, const
     return move;
 }
 
+/// A lease in the right subnet may still have an owner key that names another subnet of its former
+/// shared network, and its client would not find it. Returns the move that corrects only the key.
+/// The new key names the lease's own subnet, so it works in any frontend's configuration.
+std::optional<LeaseMove> correct_key(const Subnet& subnet, const Lease& row, const Config& config) {
+    if (subnet.id != row.subnet_id) return std::nullopt;
+    auto move = move_into(subnet, row, config);
+    if (move) move->owner = owner_key_in_subnet(row.owner, subnet.id);
+    return move;
+}
+
+/// True if a subnet may have left its shared network.
+bool networks_differ(const Config& one, const Config& other) {
+    return !std::ranges::equal(one.shared_networks, other.shared_networks, {},
+                               &SharedNetwork::subnet_ids, &SharedNetwork::subnet_ids);
+}
+
 std::string describe_misplaced(const Lease& row, const Subnet* right) {
     return (row.kind == LeaseKind::Pd ? space_of(row).text() : row.address.text()) +
            " has subnet id " + std::to_string(row.subnet_id) + ", but belongs to " +
@@ -75,13 +91,16 @@ std::string describe_misplaced(const Lease& row, const Subnet* right) {
 Result<void> LeaseChecker::step(LeaseStore& store) {
     if (auto current = configs_.current(); current != config_) {
         const bool is_due = config_ == nullptr || pass_ || !check_alike(*config_, *current);
+        const bool is_urgent = (pass_ && pass_->is_urgent) || fixes_leases(*current) ||
+                               asks_to_delete(*current) ||
+                               (config_ != nullptr && networks_differ(*config_, *current));
         pass_.reset();
         config_ = std::move(current);
-        if (is_due && config_->lease_checks != LeaseChecks::None) pass_.emplace(*config_);
+        if (is_due) pass_.emplace(*config_).is_urgent = is_urgent;
     }
     if (!pass_) return {};
     const std::vector<LeaseFilter> places = places_of_leases(config_->family);
-    const int pages_max = config_->lease_checks == LeaseChecks::Warn ? kPagesToWarn : kPagesToFix;
+    const int pages_max = pass_->is_urgent || pass_->moved > 0 ? kPagesToFix : kPagesToWarn;
     for (int pages = 0; pass_ && pages < pages_max; ++pages) {
         const auto page = store.list(places[pass_->place], {pass_->after, kCheckedRows});
         if (!page) return std::unexpected(page.error());
@@ -104,12 +123,14 @@ Result<void> LeaseChecker::check_page(LeaseStore& store, std::span<const Lease> 
     std::vector<const Lease*> deleted;
     for (const Lease& row : rows) {
         const Subnet* right = pass_->finder.subnet_of(row);
-        if (right != nullptr && fixes_leases(*config_)) {
-            auto wanted = move_into(*right, row, *config_);
+        if (right != nullptr) {
+            const bool fixes = fixes_leases(*config_);
+            auto wanted =
+                fixes ? move_into(*right, row, *config_) : correct_key(*right, row, *config_);
             if (wanted && (wanted->owner.empty() || new_owners.insert(wanted->owner).second)) {
                 moves.push_back(std::move(*wanted));
             }
-            continue;
+            if (fixes) continue;
         }
         const bool is_over =
             row.state == LeaseState::Released || row.state == LeaseState::ExpiredReclaimed;
@@ -163,7 +184,7 @@ void LeaseChecker::report() const {
             LogTopic::Leases, "DHCPSRV_LEASE_SANITY_FIXED",
             "moved " + counted(pass_->moved, "lease") + " to the right subnet (lease-checks)");
     }
-    if (pass_->left == 0) return;
+    if (pass_->left == 0 || config_->lease_checks == LeaseChecks::None) return;
     std::string text =
         "found " + counted(pass_->left, "lease") + " in a wrong subnet: " + pass_->example;
     if (!fixes_leases(*config_)) text += ". If a subnet's id has changed, set lease-checks to fix";

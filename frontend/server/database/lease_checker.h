@@ -1,7 +1,8 @@
 #pragma once
 // Implements sanity-checks.lease-checks for one family. After a start, or a reload that changes the
 // subnets, it finds leases whose subnet id does not fit their address, and logs, moves or deletes
-// them. Runs on the housekeeping thread.
+// them. Whatever the keyword says, it also corrects the owner keys of a subnet that has left its
+// shared network. Runs on the housekeeping thread.
 
 #include <memory>
 #include <optional>
@@ -31,6 +32,7 @@ class LeaseChecker {
         SubnetFinder finder;
         std::size_t place = 0;  ///< which of the ascending ranges of addresses is being read
         std::optional<Ip> after;
+        bool is_urgent = false;  ///< clients may be waiting for its moves
         std::size_t moved = 0, left = 0;
         std::string example;  ///< the first lease that was left in a wrong subnet
     };

@@ -85,6 +85,25 @@ TEST(LeaseChecker, MovesAddressesAndPrefixesWithTheirKeysAfterAReload) {
     EXPECT_TRUE(table.logged("DHCPSRV_LEASE_SANITY_FIXED moved 2 leases")) << table.file.text();
 }
 
+TEST(LeaseChecker, AlwaysCorrectsTheKeysOfASubnetThatHasLeftItsSharedNetwork) {
+    const std::tuple<Config, LeaseKind, Ip> leases[] = {
+        {small_config(), LeaseKind::V4, ip("192.0.2.10")},
+        {small_config6(), LeaseKind::Na, ip("2001:db8:1::10")},
+        {small_config6(), LeaseKind::Pd, ip("2001:db8:100:100::")}};
+    for (const auto& [config, kind, address] : leases) {
+        for (const LeaseChecks checks : {LeaseChecks::None, LeaseChecks::Warn}) {
+            CheckedTable table;
+            table.add(kind, address, 1);
+            const LeaseMove into_network{address, table.lab.database->rows().at(0).write_id, 1,
+                                         CheckedTable::key_in(77, kind, address)};
+            ASSERT_EQ(table.lab.memory.move_leases({&into_network, 1}), 1U);
+            table.check(config, checks);
+            EXPECT_EQ(table.lab.database->rows().at(0).owner,
+                      CheckedTable::key_in(1, kind, address));
+        }
+    }
+}
+
 TEST(LeaseChecker, KeepsWhatMayLieOutsideItsSubnetAndWhatIsDeclined) {
     CheckedTable table;
     table.add(LeaseKind::Na, ip("2001:db8:9::1"), 9, LeaseState::Declined);
