@@ -9,6 +9,7 @@
 #include "config/remembered_interfaces.h"
 #include "config/subscribers/event_subscribers.h"
 #include "domain/settings/process_settings.h"
+#include "domain/v4/stashed_information.h"
 
 namespace leasehold {
 namespace {
@@ -224,6 +225,7 @@ class SectionCompiler {
         finish_classes(dhcp, config);
         finish_hooks(dhcp, json_, context_.read_file, config);
         read_event_libraries(dhcp, json_, context_, config);
+        if (depends_on_relay_information(config)) config.stash_agent_options = true;
     }
 
     /// Adds the sockets of Control-agent, and this server's urls in high-availability.

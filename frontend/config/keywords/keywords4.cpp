@@ -169,7 +169,7 @@ constexpr Keyword kKeywords4[] = {
     {kServer, "parked-packet-limit", Integer, NoEffect, "messages that wait for a ping or a hook have limits of their own", "256", {"256", kShown}},
 
     // behaviour switches
-    {Scope::Dhcp4, "stash-agent-options", Boolean, {"false", kShown}, kFromDatabase, "Applies a lease's stored option 82 to renewals that bypass the relay.", "stash_agent_options.talk"},
+    {Scope::Dhcp4, "stash-agent-options", Boolean, {"false", kShown}, kFromDatabase, "Applies a lease's stored option 82 to renewals that bypass the relay, even if no answer depends on it.", "stash_agent_options.talk"},
     {Scope::Dhcp4, "compatibility", {Map, Scope::Compatibility4}, "", kFromDatabase, "Switches for clients and relays that break the standard.", "ConfigKeywords.RefusesWhatIsNotBuiltYet"},
     {Scope::Compatibility4 | Scope::Compatibility6, "lenient-option-parsing", Boolean, NoEffect, "an option that cannot be read is left out, and the rest of the packet is read", "true", "", kFromDatabase},
     {Scope::Compatibility4, "ignore-dhcp-server-identifier", Boolean, "false", kFromDatabase, "Answers requests even if they name another server.", "ignore_server_identifier.talk"},

@@ -92,29 +92,6 @@ IdentifierType read_radius_identifier(const Section& parameters, const Config& c
     return chosen;
 }
 
-/// A DHCPv4 client renews without its relay, so RADIUS would hear something else about it then.
-void warn_of_missing_stash(const Section& service, const RadiusAccess& access,
-                           const Config& config) {
-    const auto reads_relay = [](const std::optional<Expression>& expression) {
-        return expression && std::ranges::any_of(expression->nodes(), [](const auto& node) {
-                   const bool is_option =
-                       node.op == ExpressionOp::Option || node.op == ExpressionOp::SubOption;
-                   return is_option && node.first == option4::kRelayAgentInformation;
-               });
-    };
-    const bool uses_flex_id =
-        access.identifier == IdentifierType::FlexId ||
-        (config.replaces_client_id && access.identifier == IdentifierType::ClientId);
-    const bool needs_relay =
-        access.identifier == IdentifierType::CircuitId ||
-        (uses_flex_id && reads_relay(config.flex_id)) ||
-        std::ranges::any_of(access.attributes, reads_relay, &ConfiguredAttribute::expression);
-    if (config.family == Family::V6 || config.stash_agent_options || !needs_relay) return;
-    service.problems().warn(service.origin(), service.path(),
-                            "the requests depend on option 82, which renewals lack, so RADIUS may "
-                            "reject them: set 'stash-agent-options' to true");
-}
-
 RadiusAccess read_radius_access(const Section& parameters, const Section& service,
                                 const Config& config) {
     RadiusAccess access;
@@ -245,7 +222,6 @@ RadiusSettings read_radius_services(const Section& parameters, const ReadFile& r
             service->boolean("require-message-authenticator").value_or(true);
         access.attributes = read_radius_attributes(*service, RadiusCode::AccessRequest, dictionary,
                                                    config.option_schema);
-        warn_of_missing_stash(*service, access, config);
     }
     if (const auto service = parameters.map("accounting")) {
         settings.accounting_servers =

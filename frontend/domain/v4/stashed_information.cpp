@@ -1,8 +1,10 @@
 #include "domain/v4/stashed_information.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "base/text.h"
+#include "domain/hooks/radius_settings.h"
 #include "domain/v4/engine4.h"
 
 namespace leasehold {
@@ -31,6 +33,46 @@ std::optional<Bytes> stashed_information(const std::string& user_context) {
     if (end == std::string::npos || end == at) return std::nullopt;
     const auto bytes = from_hex(user_context.substr(at, end - at));
     return bytes ? std::optional(*bytes) : std::nullopt;
+}
+
+bool reads_relay_information(const Expression& expression) {
+    return std::ranges::any_of(expression.nodes(), [](const ExpressionNode& node) {
+        const bool is_option =
+            node.op == ExpressionOp::Option || node.op == ExpressionOp::SubOption;
+        return is_option && node.first == option4::kRelayAgentInformation;
+    });
+}
+
+bool depends_on_relay_information(const Config& config) {
+    if (config.family != Family::V4) return false;
+    // The configuration does not show what a hook looks at, nor what a hosts database contains.
+    if (config.hook != nullptr) return true;
+    const auto is_by_port = [](const Reservation& host) {
+        return host.identifier.type == IdentifierType::CircuitId;
+    };
+    if (std::ranges::contains(config.host_identifiers, IdentifierType::CircuitId) &&
+        (config.asks_hosts_databases ||
+         std::ranges::any_of(config.reservations.all(), is_by_port))) {
+        return true;
+    }
+    const auto reads = [](const std::optional<Expression>& expression) {
+        return expression && reads_relay_information(*expression);
+    };
+    if (config.radius != nullptr && config.radius->decides()) {
+        const RadiusAccess& access = config.radius->access;
+        if (access.identifier == IdentifierType::CircuitId ||
+            std::ranges::any_of(access.attributes, reads, &ConfiguredAttribute::expression)) {
+            return true;
+        }
+    }
+    const DdnsTuning& tuning = config.ddns_tuning;
+    return reads(config.flex_id) || reads(tuning.hostname) ||
+           std::ranges::any_of(std::views::values(tuning.by_subnet), reads) ||
+           std::ranges::any_of(config.client_classes, reads, &ClientClass::test) ||
+           std::ranges::any_of(config.flexible_options, reads_relay_information,
+                               &FlexibleOption::expression) ||
+           std::ranges::any_of(config.binding_variables, reads_relay_information,
+                               &BindingVariable::expression);
 }
 
 const Subnet* subnet_to_recall(const Packet4& packet, MessageType4 type, const Config& config) {

@@ -15,6 +15,11 @@ std::string user_context_with(ByteView information);
 /// Option 82 out of a user_context of this shape, with any blanks; nothing: there is none.
 std::optional<Bytes> stashed_information(const std::string& user_context);
 
+/// True if the expression reads option 82 or one of its sub-options.
+bool reads_relay_information(const Expression& expression);
+/// True if an answer may depend on option 82, so that it is stashed without stash-agent-options.
+bool depends_on_relay_information(const Config& config);
+
 /// The subnet whose lease may know more of this message: it extends or releases a lease and was
 /// heard without a relay; nullptr: what it says is all.
 const Subnet* subnet_to_recall(const Packet4& packet, MessageType4 type, const Config& config);

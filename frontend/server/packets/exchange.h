@@ -48,6 +48,9 @@ inline void mark_as_taken(const Ip& address, Facts& facts) {
 /// The step that an exchange needs next.
 enum class NextStep { LookUp, Commit, SearchPools, None };
 
+/// How far RateCheck::drop_by_late_classes() is with an exchange.
+enum class LateRates : std::uint8_t { Due, DueAfterStash, Counted };
+
 template <class Rules>
 struct Exchange {
     const Datagram* datagram = nullptr;
@@ -56,9 +59,10 @@ struct Exchange {
     NextStep next = NextStep::LookUp;
     unsigned rounds_left = kAttemptsMax;
     unsigned searches_left = kSearchesMax;
-    bool durable = false;                  ///< `writes` are committed
-    bool is_guessed = false;               ///< the decision rests on guessed facts (extensions.h)
-    bool repeats_for_lack = false;         ///< this round is for a grant that found no address
+    bool durable = false;           ///< `writes` are committed
+    bool is_guessed = false;        ///< the decision rests on guessed facts (extensions.h)
+    bool repeats_for_lack = false;  ///< this round is for a grant that found no address
+    LateRates late_rates = LateRates::Due;
     std::vector<Reservation> hosts_found;  ///< the answer to request.host_question
     std::vector<Grant> grants;             ///< never empty
     typename Rules::State state;           ///< only the family's rules use this

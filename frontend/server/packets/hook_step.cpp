@@ -10,10 +10,6 @@
 namespace leasehold {
 namespace {
 
-/// A renewal is asked about with the stashed option 82, or the hook might not know its client.
-bool awaits_stash(const Request4& request) { return request.recalls_from != nullptr; }
-bool awaits_stash(const Request6&) { return false; }
-
 template <class Rules>
 void use_verdict(Exchange<Rules>& exchange, std::shared_ptr<const Verdict> verdict,
                  const ClusterView& cluster, Observer& observer) {

@@ -7,6 +7,7 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <utility>
 
 #include "cluster/election.h"
 #include "domain/v4/hook4.h"
@@ -35,10 +36,30 @@ class HookAccess {
     virtual void consult(std::span<Consultation> batch, MonotonicTime now) = 0;
 };
 
+/// True for a renewal whose stashed option 82 has not been read yet. Without that option, RADIUS or
+/// the hook might not know the client, and its classes are not final.
+inline bool awaits_stash(const Request4& request) { return request.recalls_from != nullptr; }
+inline bool awaits_stash(const Request6&) { return false; }
+
 /// Gets the verdicts for the exchanges that need one, and removes those that must wait. Call it
 /// once their reservations are known, and again after a lease has supplied option 82.
 template <class Rules>
 void consult_hook(Exchanges<Rules>& open, const ClusterView& cluster, BatchContext& context);
+
+/// For a batch whose leases cannot be read: its renewals stop waiting for their stashed option 82,
+/// and get their verdicts without it.
+template <class Rules>
+void consult_hook_in_outage(Exchanges<Rules>& open, const ClusterView& cluster,
+                            BatchContext& context) {
+    if constexpr (Rules::kFamily == Family::V4) {
+        bool any = false;
+        for (Exchange<Rules>& exchange : open) {
+            if (!exchange.request.config->renewals_in_outage) return;
+            any = std::exchange(exchange.request.recalls_from, nullptr) != nullptr || any;
+        }
+        if (any) consult_hook(open, cluster, context);
+    }
+}
 
 /// True if RADIUS or the hook must still be asked about the message.
 template <class Request>

@@ -1,9 +1,11 @@
 #include "server/packets/rate_check.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "domain/clients/hosts.h"
 #include "domain/limits/limits.h"
+#include "domain/v4/stashed_information.h"
 #include "server/packets/hook_step.h"
 #include "server/packets/rules4.h"
 #include "server/packets/rules6.h"
@@ -18,15 +20,22 @@ std::vector<AppliedRate> counted_rates(const Request& request) {
     return rates;
 }
 
-/// The rates that apply whatever a hook or a hosts database will say about the client.
-std::vector<AppliedRate> early_rates(const Request& request) {
+/// The rates that apply whatever a hook, a hosts database or the stashed option 82 will say about
+/// the client.
+template <class AnyRequest>
+std::vector<AppliedRate> early_rates(const AnyRequest& request) {
     std::vector<AppliedRate> rates = counted_rates(request);
     const Config& config = *request.config;
-    if (!config.may_ask_for_verdicts() && !config.asks_hosts_databases) return rates;
+    const bool lacks_stash = awaits_stash(request);
+    const bool asks_others = config.may_ask_for_verdicts() || config.asks_hosts_databases;
+    if (!asks_others && !lacks_stash) return rates;
     std::erase_if(rates, [&](const AppliedRate& rate) {
+        if (rate.subnet_id != 0) return asks_others;
+        if (rate.class_name == "UNKNOWN") return true;
         const ClientClass* found = config.client_class(rate.class_name);
-        return rate.subnet_id != 0 || rate.class_name == "UNKNOWN" ||
-               (found != nullptr && found->test && !found->test->classes().empty());
+        if (found == nullptr || !found->test) return false;
+        return !found->test->classes().empty() ||
+               (lacks_stash && reads_relay_information(*found->test));
     });
     return rates;
 }
@@ -43,7 +52,7 @@ bool exceeds_rate(const Request& request, std::span<const AppliedRate> rates,
 }  // namespace
 
 template <class Rules>
-bool RateCheck<Rules>::drops(const Datagram& datagram, const Request& request,
+bool RateCheck<Rules>::drops(const Datagram& datagram, const typename Rules::Request& request,
                              BatchContext& context) {
     return datagram.first_seen && exceeds_rate(request, early_rates(request), context);
 }
@@ -54,10 +63,16 @@ void RateCheck<Rules>::drop_by_late_classes(Exchanges<Rules>& open,
                                             BatchContext& context) {
     for (Exchange<Rules>& exchange : open) {
         const Request& request = exchange.request;
+        if (exchange.late_rates == LateRates::Counted) continue;
+        if (awaits_stash(exchange.request)) {
+            exchange.late_rates = LateRates::DueAfterStash;
+            continue;
+        }
         const bool has_hook = request.config->may_ask_for_verdicts();
-        // The hook is asked about such a message only after its stashed option 82 has been read.
         if (has_hook && awaits_verdict(exchange.request)) continue;
-        const bool may_have_more = request.config->asks_hosts_databases || has_hook;
+        const bool had_stash =
+            std::exchange(exchange.late_rates, LateRates::Counted) == LateRates::DueAfterStash;
+        const bool may_have_more = request.config->asks_hosts_databases || has_hook || had_stash;
         // A message that returns from a ping has been here before.
         if (!may_have_more || !exchange.datagram->pings.empty()) continue;
         std::vector<AppliedRate> rates = counted_rates(request);

@@ -10,9 +10,10 @@ template <class Rules>
 struct RateCheck {
     /// Call it after the election, and before the message waits for anything. Counts a message that
     /// is seen for the first time, and returns true if it must be dropped.
-    static bool drops(const Datagram& datagram, const Request& request, BatchContext& context);
-    /// Call it once the hook and the hosts databases have answered. Counts the messages toward the
-    /// classes and subnets that those have added, and removes the ones that exceed a rate.
+    static bool drops(const Datagram& datagram, const typename Rules::Request& request,
+                      BatchContext& context);
+    /// Call it whenever the hook, the hosts databases or a lease have added to the messages. Counts
+    /// those whose classes and subnet are now final, and removes the ones that exceed a rate.
     static void drop_by_late_classes(Exchanges<Rules>& open, const ServerIdentifiers& identifiers,
                                      BatchContext& context);
 };

@@ -67,6 +67,8 @@ Result<void> ResponderBy<Rules>::respond(std::span<const Datagram> batch, const 
     for (Exchange<Rules>& exchange : open) {
         if (exchange.is_guessed) forget_guess(exchange);
     }
+    consult_hook_in_outage(open, *cluster, context_);
+    RateCheck<Rules>::drop_by_late_classes(open, cluster->identifiers, context_);
     renew_known_leases(open, *cluster, context_);
     replies.flush(send);
     report_unserved(open, round.error(), context_);
@@ -184,6 +186,7 @@ Result<void> ResponderBy<Rules>::look_up(Open& open, Open& uncounted, const Clus
     while (done && Rules::reread_with_leases(open, cluster.identifiers)) {
         HostLookup<Rules>::find_for_clients(open, cluster, context_);
         consult_hook(open, cluster, context_);
+        RateCheck<Rules>::drop_by_late_classes(open, cluster.identifiers, context_);
         done = read_leases(open, cluster);
     }
     if (done) usage.read(open, uncounted);

@@ -110,13 +110,19 @@ TEST(ConfigRadius, ExplainsEachMistakeWithoutRepeatingAPassword) {
     }
 }
 
+TEST(ConfigRadius, StashesOption82IfTheRequestsDependOnIt) {
+    const auto stashes = [](const std::string& expression) {
+        const auto access = radius_access("attributes: [{type: 87, expr: '" + expression + "'}]");
+        return with_radius(access).configs.v4->stash_agent_options;
+    };
+    EXPECT_TRUE(stashes("relay4[1].hex"));
+    EXPECT_FALSE(stashes("option[12].hex"));
+}
+
 TEST(ConfigRadius, WarnsOfSettingsThatFailOnlyLater) {
     const auto warnings = [](const std::string& parameters, const std::string& more) {
         return lines_of_problems(with_radius(parameters, more).notes);
     };
-    const std::string by_line = radius_access("attributes: [{type: 87, expr: 'relay4[1].hex'}]");
-    EXPECT_NE(warnings(by_line, "subnet4: []").find("set 'stash-agent"), std::string::npos);
-    EXPECT_EQ(warnings(by_line, "stash-agent-options: true").find("stash"), std::string::npos);
     EXPECT_NE(warnings("accounting: {" + std::string(kRadiusServer) + "}", "subnet4: []")
                   .find("each frontend would send its own NAS-IP-Address"),
               std::string::npos);

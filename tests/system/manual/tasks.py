@@ -94,13 +94,11 @@ def classes(page: Page, host: Host, devices: Devices) -> None:
 
 
 def relays(page: Page, host: Host, devices: Devices) -> None:
-    host.load(sample := page.sample())
+    host.load(page.sample())
     is_from(devices.lease(1, relay=RELAY), "198.51.100.100")
     is_from(devices.lease(2, relay=ROUTER), "203.0.113.100")
     is_from(devices.lease(3, {82: b"\1\5port7"}, RELAY), "198.51.100.7", 1)
     devices.renews(3, "198.51.100.7")
-    host.load(sample.replace("stash-agent-options: true", ""))
-    devices.renews(3, "198.51.100.7", NAK)
 
 
 def shared_networks(page: Page, host: Host, devices: Devices) -> None:
