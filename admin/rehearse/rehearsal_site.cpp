@@ -13,6 +13,7 @@
 #include "config/objects/tags_in_use.h"
 #include "config/setting_scopes.h"
 #include "domain/clients/hosts.h"
+#include "domain/overlap.h"
 #include "domain/settings/process_settings.h"
 #include "store/hosts/whole_host.h"
 #include "store/open/session_factory.h"
@@ -131,6 +132,16 @@ std::vector<Reservation> RehearsalSite::find_hosts(const HostQuestion& question)
     }
     for (const Ip& ip : question.addresses) {
         for (auto [at, end] = hosts_by_address_.equal_range(ip); at != end; ++at) add(*at->second);
+    }
+    const auto add_between = [&](const Ip& first, const Ip& last) {
+        const auto end = hosts_by_address_.upper_bound(last);
+        for (auto at = hosts_by_address_.lower_bound(first); at != end; ++at)
+            found.push_back(*at->second);
+    };
+    for (const Prefix& prefix : question.prefixes) {
+        add_between(prefix.first(), prefix.last());
+        for (const Prefix& larger : prefixes_around(prefix))
+            add_between(larger.address, larger.address);
     }
     return found;
 }

@@ -72,8 +72,12 @@ struct HostQuestion {
     std::vector<HostIdentifier> identifiers;  ///< in the order of host-reservation-identifiers
     std::vector<std::uint32_t> subnet_ids;    ///< kGlobalReservations among them if those count
     std::vector<Ip> addresses;
+    /// DHCPv6: the answer also has the reservations of all subnets that overlap one of these.
+    std::vector<Prefix> prefixes = {};
 
-    bool empty() const { return subnet_ids.empty() || (identifiers.empty() && addresses.empty()); }
+    bool empty() const {
+        return subnet_ids.empty() || (identifiers.empty() && addresses.empty() && prefixes.empty());
+    }
     bool operator==(const HostQuestion&) const = default;
 };
 

@@ -168,4 +168,31 @@ bool is_kept_for_other(const Request& request, const Ip& address, const Facts& f
     return others && !own;
 }
 
+std::vector<Prefix> reserved_in_way(const Request& request, const Prefix& wanted,
+                                    const std::optional<Prefix>& excluded, const Facts& facts) {
+    const auto holds = [](const std::optional<Prefix>& outer, const Prefix& inner) {
+        return outer && outer->length <= inner.length && outer->contains(inner.address);
+    };
+    std::vector<Prefix> in_way;
+    for (const Reservation& host : facts.reservations) {
+        if (std::ranges::contains(request.identifiers, host.identifier)) {
+            // Several may have it, if ip-reservations-unique is false.
+            if (std::ranges::contains(host.prefixes, wanted)) return {};
+            continue;
+        }
+        const bool is_served =
+            host.subnet_id == kGlobalReservations || request.config->subnet(host.subnet_id);
+        if (!is_served || !keeps_others_off(request, host.subnet_id, wanted.address)) continue;
+        for (std::size_t i = 0; i < host.prefixes.size(); ++i) {
+            const Prefix& reserved = host.prefixes[i];
+            const bool is_on_link = i < host.excluded.size() && holds(host.excluded[i], wanted);
+            if ((holds(reserved, wanted) && !is_on_link) ||
+                (holds(wanted, reserved) && !holds(excluded, reserved))) {
+                in_way.push_back(reserved);
+            }
+        }
+    }
+    return in_way;
+}
+
 }  // namespace leasehold

@@ -39,5 +39,10 @@ Result<void> settle_host(Request& request, std::span<const Reservation> found,
 
 /// Is the address reserved, and not for this client?
 bool is_kept_for_other(const Request& request, const Ip& address, const Facts& facts);
+/// DHCPv6: the addresses and prefixes that hosts databases reserve for other clients and that
+/// overlap `wanted`. A lease may lie in the excluded part of a prefix (RFC 6603); `excluded` is
+/// that of `wanted`.
+std::vector<Prefix> reserved_in_way(const Request& request, const Prefix& wanted,
+                                    const std::optional<Prefix>& excluded, const Facts& facts);
 
 }  // namespace leasehold

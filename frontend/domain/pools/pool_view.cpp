@@ -114,6 +114,10 @@ void PoolView::learn(const Lease& row) {
         note_last_resort(row.address, end);
 }
 
+void PoolView::avoid(const Prefix& reserved) {
+    if (numbers_.is_misfit(reserved) && misfits_.add(reserved)) mark_misfit(reserved, true);
+}
+
 /// The address stays free, but probes pass over it.
 void PoolView::note_last_resort(const Ip& address, DatabaseTime until) {
     numbers_.for_each_at(address, [&](std::uint32_t number) {

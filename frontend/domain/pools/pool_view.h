@@ -68,6 +68,8 @@ class PoolView {
     void learn(const Lease& row);
     /// The address stands free: there is no row, or one that anybody may claim.
     void mark_free(const Ip& address);
+    /// Probes pass over this reserved IPv6 prefix, as over a misfit, until its pool is read again.
+    void avoid(const Prefix& reserved);
     bool believed_taken(const Ip& address) const;
     /// How many of the pool's units, from the first on, the view keeps track of: all of them,
     /// unless the pool is sparse (unit_numbers.h).

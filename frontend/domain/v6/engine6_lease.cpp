@@ -247,7 +247,8 @@ class Choosing {
         if (!may_have_address(subnet, kind_, prefix.address, source, grant_.facts)) return false;
         const bool reserved =
             (subnet.reserved.contains(prefix.address) && !subnet.used.contains(prefix.address)) ||
-            is_kept_for_other(request_, prefix.address, grant_.facts);
+            is_kept_for_other(request_, prefix.address, grant_.facts) ||
+            !stored_reservations_in_way(request_, kind_, prefix, grant_.facts).empty();
         return !reserved && is_claimable(prefix.address) && !is_of_others(prefix);
     }
 
@@ -374,6 +375,17 @@ std::optional<Prefix> excluded_of(const Request6& request, const Lease& lease) {
     // From before delegated-len changed it may have another length.
     if (pool == nullptr || !pool->excluded || pool->length() != whole.length) return std::nullopt;
     return excluded_around(lease.address, whole.length, *pool->excluded);
+}
+
+std::vector<Prefix> stored_reservations_in_way(const Request6& request, LeaseKind kind,
+                                               const Prefix& wanted, const Facts& facts) {
+    if (facts.reservations.empty()) return {};
+    Lease lease;
+    lease.kind = kind;
+    lease.address = wanted.address;
+    lease.prefix_length = wanted.length;
+    const auto excluded = kind == LeaseKind::Pd ? excluded_of(request, lease) : std::nullopt;
+    return reserved_in_way(request, wanted, excluded, facts);
 }
 
 Claim claim_of(const Request6& request, const Lease& lease) {

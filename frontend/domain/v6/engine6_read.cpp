@@ -130,12 +130,24 @@ std::vector<Ip> named_addresses(const Request6& request) {
     return named;
 }
 
+/// Adds what a lease at this address would take in each pool that has it, whatever its guard.
+void add_pool_units(const Request6& request, const Ip& address, std::vector<Prefix>& units) {
+    if (request.subnet == nullptr) return;
+    for (const std::uint32_t id : ids_of_network(*request.subnet, *request.config)) {
+        for (const LeaseKind kind : {LeaseKind::Na, LeaseKind::Pd}) {
+            const Pool* pool = request.config->subnet(id)->pool_of(address, kind);
+            if (pool != nullptr) units.push_back({address, pool->length()});
+        }
+    }
+}
+
 HostQuestion first_host_question(const Request6& request) {
     HostQuestion question;
     question.subnet_ids = ids_with_stored_hosts(request);
     if (question.subnet_ids.empty()) return {};
     question.identifiers = host_identifiers(request);
     question.addresses = named_addresses(request);
+    for (const Ip& named : question.addresses) add_pool_units(request, named, question.prefixes);
     return question;
 }
 
@@ -269,10 +281,18 @@ HostQuestion ask_hosts(const Request6& request, std::size_t index, const Questio
         if (std::ranges::find(known, address) != known.end()) return;
         known.push_back(address);
         asked.addresses.push_back(address);
+        add_pool_units(request, address, asked.prefixes);
     };
-    if (const Lease* own = own_row(request, index, facts)) add(own->address);
+    if (const Lease* own = own_row(request, index, facts)) {
+        add(own->address);
+        // A live prefix keeps its length after delegated-len has changed.
+        const Pool* pool = place_of(request, own->kind, own->address).pool;
+        if (pool != nullptr && own->prefix_length < pool->length())
+            asked.prefixes.push_back({own->address, own->prefix_length});
+    }
     for (const Ip& candidate : question.candidates) add(candidate);
-    if (!asked.addresses.empty()) asked.subnet_ids = ids_with_stored_hosts(request);
+    if (!asked.addresses.empty() || !asked.prefixes.empty())
+        asked.subnet_ids = ids_with_stored_hosts(request);
     return asked;
 }
 

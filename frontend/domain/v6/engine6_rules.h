@@ -88,5 +88,8 @@ std::vector<const Lease*> held_rows(std::span<const Lease* const> own, const Fac
 /// address, under another key, or with another length. Notes in `lease` which rows stay held.
 std::vector<Change> let_go_of_others(const Request6& request, std::size_t index, const Facts& facts,
                                      Lease& lease);
+/// What hosts databases reserve for other clients and would keep this client from leasing `wanted`.
+std::vector<Prefix> stored_reservations_in_way(const Request6& request, LeaseKind kind,
+                                               const Prefix& wanted, const Facts& facts);
 
 }  // namespace leasehold

@@ -4,11 +4,38 @@
 #include <utility>
 
 #include "domain/clients/hosts.h"
+#include "domain/v6/engine6_rules.h"
 #include "server/packets/outage.h"
 #include "server/packets/rules4.h"
 #include "server/packets/rules6.h"
 
 namespace leasehold {
+namespace {
+
+/// Makes the next probes skip what is reserved for other clients.
+void avoid_reserved(const GrantRef<Rules4>& ref, const HostQuestion&, PoolView& view) {
+    const Facts& facts = ref.grant().facts;
+    for (const Reservation& host : facts.reservations) {
+        if (!host.address || !is_kept_for_other(ref.request(), *host.address, facts)) continue;
+        view.held_offers().hold(*host.address, host.identifier.value, view.now() + kOfferHold);
+    }
+}
+
+void avoid_reserved(const GrantRef<Rules6>& ref, const HostQuestion& asked, PoolView& view) {
+    const Grant& grant = ref.grant();
+    for (const Prefix& wanted : asked.prefixes) {
+        for (const Prefix& reserved :
+             stored_reservations_in_way(ref.request(), grant.question.kind, wanted, grant.facts)) {
+            if (reserved == wanted) {
+                view.held_offers().hold(wanted.address, {}, view.now() + kOfferHold);
+            } else {
+                view.avoid(reserved);
+            }
+        }
+    }
+}
+
+}  // namespace
 
 template <class Rules>
 void HostLookup<Rules>::find_for_clients(Exchanges<Rules>& open, const ClusterView& cluster,
@@ -73,18 +100,9 @@ Result<void> HostLookup<Rules>::find_for_candidates(std::span<const GrantRef<Rul
         std::vector<Reservation>& known = asking[i].grant().facts.reservations;
         known.insert(known.end(), (*answers)[i].begin(), (*answers)[i].end());
     }
-    // Hold the addresses that are reserved for other clients, so that the next probes skip them.
     context.view.with([&](PoolView& view) {
-        for (const GrantRef<Rules>& ref : asking) {
-            const Facts& facts = ref.grant().facts;
-            for (const Reservation& host : facts.reservations) {
-                for (const Ip& address : addresses_of(host)) {
-                    if (!is_kept_for_other(ref.request(), address, facts)) continue;
-                    view.held_offers().hold(address, host.identifier.value,
-                                            view.now() + kOfferHold);
-                }
-            }
-        }
+        for (std::size_t i = 0; i < asking.size(); ++i)
+            avoid_reserved(asking[i], questions[i], view);
     });
     return {};
 }

@@ -102,6 +102,19 @@ inline constexpr Statement kReservations6 = {
        WHERE address IN ($addresses*) AND subnet_id + 0 IN ($subnets*))",
     kNone, kPrepared};
 
+/// The rows of all subnets that are at one of `addresses`, or in a range from `first` to `last`.
+/// PostgreSQL compares them as addresses, and the others as texts.
+inline constexpr Statement kReservationsNear6 = {
+    {"reservations_near6", kReads, "addresses:text[] first:text[] last:text[]", kHostFragments},
+    R"(SELECT @host6 FROM reservation_ipv6 WHERE address = ANY($addresses::inet[])
+       UNION ALL SELECT @host6 FROM unnest($first, $last) AS v (low, high)
+       CROSS JOIN LATERAL (SELECT * FROM reservation_ipv6
+                           WHERE address BETWEEN v.low::inet AND v.high::inet OFFSET 0) r)",
+    R"(SELECT @host6 FROM reservation_ipv6
+       WHERE address IN ($addresses*) {+ OR address BETWEEN $first AND $last})",
+    R"(SELECT @host6 FROM reservation_ipv6 FORCE INDEX (reservation6_address_key)
+       WHERE address IN ($addresses*) {+ OR address BETWEEN $first AND $last})"};
+
 inline constexpr Statement kReserve = {
     {"reserve", kWrites, "subnet:bigint[] type:text[] identifier:text[] address:text[] "
      "hostname:text[] next_server:text[] server_hostname:text[] boot_file_name:text[] "

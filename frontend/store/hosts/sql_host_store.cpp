@@ -1,17 +1,28 @@
 #include "store/hosts/sql_host_store.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "domain/clients/hosts.h"
+#include "domain/overlap.h"
 #include "store/cells.h"
 #include "store/hosts/host_row.h"
 #include "store/hosts/host_statements.h"
+#include "store/hosts/prefix_texts.h"
 
 namespace leasehold {
 namespace {
 
 /// Bounds the statement's parameters, and the work of matching each row with each question.
 constexpr std::size_t kHostQuestionsAtOnce = 64;
+/// Each prefix takes up to 129 addresses and five ranges, and SQLite allows 1,000 conditions.
+constexpr std::size_t kHostPrefixesAtOnce = 128;
+
+template <class Values>
+void make_unique_values(Values& values) {
+    std::ranges::sort(values);
+    values.erase(std::unique(values.begin(), values.end()), values.end());
+}
 
 /// The parameters of kReservations for a whole batch, with the texts that they look at.
 class Asked {
@@ -22,15 +33,19 @@ class Asked {
             for (const HostIdentifier& identifier : question.identifiers) {
                 identifiers_.push_back(stored_identifier(identifier));
             }
-            for (const Ip& address : question.addresses) addresses_.push_back(address.text());
+            for (const Ip& address : question.addresses) {
+                // read_rows_near() reads the first address of each prefix.
+                if (std::ranges::contains(question.prefixes, address, &Prefix::address)) continue;
+                addresses_.push_back(address.text());
+            }
             subnets_.insert(subnets_.end(), question.subnet_ids.begin(), question.subnet_ids.end());
         }
-        make_unique(identifiers_);
-        make_unique(addresses_);
-        make_unique(subnets_);
+        make_unique_values(identifiers_);
+        make_unique_values(addresses_);
+        make_unique_values(subnets_);
     }
 
-    bool nothing() const { return subnets_.empty(); }
+    bool nothing() const { return identifiers_.empty() && addresses_.empty(); }
     std::vector<Argument> arguments() const {
         std::vector<Argument> lists(3, Argument::list({}));
         for (const std::string& text : identifiers_) lists[0].values.emplace_back(text);
@@ -40,15 +55,70 @@ class Asked {
     }
 
   private:
-    template <class Values>
-    static void make_unique(Values& values) {
-        std::ranges::sort(values);
-        values.erase(std::unique(values.begin(), values.end()), values.end());
-    }
-
     std::vector<std::string> identifiers_, addresses_;
     std::vector<std::uint32_t> subnets_;
 };
+
+/// Reads the rows that may overlap these prefixes: a larger prefix begins at one of few addresses,
+/// and a smaller one lies in their range.
+Result<std::vector<Row>> read_rows_near(Database& database, std::span<const Prefix> prefixes) {
+    const bool compares_addresses = database.session().dialect() == Dialect::Postgres;
+    std::vector<Ip> starts;
+    std::vector<TextRange> ranges;
+    for (const Prefix& prefix : prefixes) {
+        starts.push_back(prefix.address);
+        for (const Prefix& larger : prefixes_around(prefix)) starts.push_back(larger.address);
+        if (prefix.length == 128) continue;
+        if (compares_addresses) {
+            ranges.push_back({prefix.first().text(), prefix.last().text()});
+        } else {
+            ranges.append_range(text_ranges_of(prefix));
+        }
+    }
+    make_unique_values(starts);
+    const auto addresses =
+        starts | std::views::transform(&Ip::text) | std::ranges::to<std::vector>();
+    std::vector<Argument> lists(3, Argument::list({}));
+    for (const std::string& text : addresses) lists[0].values.emplace_back(text);
+    for (const TextRange& range : ranges) {
+        lists[1].values.emplace_back(range.first);
+        lists[2].values.emplace_back(range.last);
+    }
+    auto answer = database.run(statements::kReservationsNear6, lists);
+    if (!answer) return std::unexpected(answer.error());
+    return std::move(answer->rows);
+}
+
+/// The rows that may answer these questions. A row may come more than once.
+Result<std::vector<Row>> read_host_rows(Database& database, Family family,
+                                        std::span<const HostQuestion> questions) {
+    std::vector<Row> rows;
+    if (const Asked asked(questions); !asked.nothing()) {
+        auto answer = database.run(
+            family == Family::V4 ? statements::kReservations : statements::kReservations6,
+            asked.arguments());
+        if (!answer) return std::unexpected(answer.error());
+        rows = std::move(answer->rows);
+    }
+    std::vector<Prefix> prefixes;
+    for (const HostQuestion& question : questions) prefixes.append_range(question.prefixes);
+    for (const auto some : std::views::chunk(prefixes, kHostPrefixesAtOnce)) {
+        auto near = read_rows_near(database, some);
+        if (!near) return near;
+        rows.append_range(std::views::as_rvalue(*near));
+    }
+    return rows;
+}
+
+/// As in the file, a prefix that contains its host's own subnet with pools leaves that link out
+/// (RFC 6603). Otherwise no other client could get an address there.
+void exclude_own_link(const Subnet& subnet, Reservation& host) {
+    if (host.prefixes.empty() || subnet.pools.empty() || host.excluded.front()) return;
+    const Prefix& prefix = host.prefixes.front();
+    if (prefix.length < subnet.prefix.length && prefix.contains(subnet.prefix.address)) {
+        host.excluded.front() = subnet.prefix;
+    }
+}
 
 template <class Values, class Value>
 bool has(const Values& values, const Value& value) {
@@ -57,6 +127,12 @@ bool has(const Values& values, const Value& value) {
 
 /// What all questions of the batch asked for together brought this one too.
 bool answers(const HostQuestion& question, const Reservation& host) {
+    for (const Prefix& reserved : host.prefixes) {
+        const auto overlaps = [&](const Prefix& asked) {
+            return asked.contains(reserved.address) || reserved.contains(asked.address);
+        };
+        if (std::ranges::any_of(question.prefixes, overlaps)) return true;
+    }
     const std::vector<Ip> its = addresses_of(host);
     return has(question.subnet_ids, host.subnet_id) &&
            (has(question.identifiers, host.identifier) ||
@@ -105,16 +181,12 @@ Result<std::vector<std::vector<Reservation>>> SqlHostStore::look_up(
 
 Result<void> SqlHostStore::read_hosts(Family family, std::span<const HostQuestion> questions,
                                       std::span<std::vector<Reservation>> found) {
-    const Asked asked(questions);
-    if (asked.nothing()) return {};
-    const bool is_v4 = family == Family::V4;
-    auto answer = database_.run(is_v4 ? statements::kReservations : statements::kReservations6,
-                                asked.arguments());
-    if (!answer) return std::unexpected(answer.error());
-    if (answer->rows.empty()) return {};
-    if (!is_v4) sort_hosts6(answer->rows);
+    auto rows = read_host_rows(database_, family, questions);
+    if (!rows) return std::unexpected(rows.error());
+    if (rows->empty()) return {};
+    if (family == Family::V6) sort_hosts6(*rows);
     const std::shared_ptr<const Config> config = config_(family);
-    for (const Row& row : answer->rows) {
+    for (const Row& row : *rows) {
         auto host = read_host(row, config->option_schema);
         if (!host) {
             tell_(host.error().message);
@@ -123,6 +195,7 @@ Result<void> SqlHostStore::read_hosts(Family family, std::span<const HostQuestio
         if (const Subnet* subnet = config->subnet(host->reservation.subnet_id)) {
             std::string problem = misplacement(host->reservation, subnet->prefix);
             if (!problem.empty()) host->problems.push_back(std::move(problem));
+            exclude_own_link(*subnet, host->reservation);
         }
         for (const std::string& problem : host->problems)
             tell_(describe_host_row(host->reservation) + ": " + problem);

@@ -27,7 +27,7 @@ class SqlHostStore final : public HostStore {
         Family family, std::span<const HostQuestion> questions) override;
 
   private:
-    /// Adds the answers of one statement to `found`.
+    /// Adds the answers to some questions to `found`.
     Result<void> read_hosts(Family family, std::span<const HostQuestion> questions,
                             std::span<std::vector<Reservation>> found);
 

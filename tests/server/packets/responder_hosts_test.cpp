@@ -39,6 +39,12 @@ class HostsInMemory : public HostStore {
         const auto has = [](const auto& all, const auto& one) {
             return std::ranges::find(all, one) != all.end();
         };
+        for (const Prefix& asked : question.prefixes) {
+            for (const Prefix& reserved : host.prefixes) {
+                if (asked.contains(reserved.address) || reserved.contains(asked.address))
+                    return true;
+            }
+        }
         return has(question.subnet_ids, host.subnet_id) &&
                (has(question.identifiers, host.identifier) ||
                 std::ranges::any_of(addresses_of(host), [&](const Ip& address) {
@@ -247,6 +253,33 @@ TEST(ResponderHosts6, GivesWhatADatabaseReservesToItsClientAlone) {
     EXPECT_EQ(lab.say(MessageType6::Request, 1, reserved), others) << "whatever it asks for";
     EXPECT_EQ(lab.say(MessageType6::Solicit, 9), reserved);
     EXPECT_EQ(lab.say(MessageType6::Request, 9, reserved), reserved);
+}
+
+TEST(ResponderHosts6, AStoredPrefixProtectsAllItsAddresses) {
+    HostsLab6 lab;
+    lab.hosts.hosts.front().prefixes = {Prefix::from_text("2001:db8:1::/112").value(),
+                                        Prefix::from_text("2001:db8:100::/48").value()};
+    EXPECT_EQ(lab.say(MessageType6::Solicit, 1), Texts{});
+    EXPECT_EQ(lab.say(MessageType6::Request, 1, {"2001:db8:1::11", "2001:db8:100:100::"}), Texts{});
+}
+
+TEST(ResponderHosts6, DelegatesNoPrefixAroundAStoredOne) {
+    HostsLab6 lab;
+    lab.hosts.hosts.front().prefixes = {Prefix::from_text("2001:db8:100:f0::/60").value()};
+    EXPECT_EQ(lab.say(MessageType6::Request, 1, {"2001:db8:1::10", "2001:db8:100::"}),
+              (Texts{"2001:db8:1::10", "2001:db8:100:100::"}));
+}
+
+TEST(ResponderHosts6, FindsTheOnlyPrefixBesideALargeStoredOne) {
+    HostsLab6 lab;
+    Config values = *lab.config.current();
+    values.subnets.front().pd_pools = {
+        pool_of_prefixes("2001:db8:100::", "2001:db8:200:ff:ffff:ffff:ffff:ffff", 56)};
+    lab.view.with([&](PoolView& pools) { pools.serve(values.subnets); });
+    lab.config.publish(std::make_shared<const Config>(std::move(values)));
+    lab.hosts.hosts.front().prefixes = {Prefix::from_text("2001:db8:100::/40").value()};
+    EXPECT_EQ(lab.say(MessageType6::Solicit, 1).back(), "2001:db8:200::");
+    EXPECT_EQ(lab.say(MessageType6::Solicit, 9).back(), "2001:db8:100::");
 }
 
 // RFC 6603 §3.

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include <algorithm>
+#include <set>
 
 #include "store/hosts/sql_host_store.h"
 #include "tests/store/contract.h"
@@ -204,6 +205,48 @@ class HostContract6 : public HostContract {
     }
     static Prefix prefix(std::string_view text) { return Prefix::from_text(text).value(); }
 };
+
+TEST_P(HostContract6, FindsWhatOverlapsAPrefixInAnySubnet) {
+    const std::vector<Prefix> stored = {
+        prefix("2001:db8::/44"),          prefix("2001:db8::1:0:0:0/80"),
+        prefix("2001:db8:0:f0::/60"),     prefix("2001:db8:100:5f0::/60"),
+        prefix("2001:db8:100:5000::/60"), prefix("2001:db8:100:600::/56"),
+        prefix("2001:db8:100::5/128"),    prefix("2001:db8:1::1000/116")};
+    for (unsigned i = 0; i < stored.size(); ++i) {
+        reserve6(i + 1, ", address, prefix_len",
+                 ", '" + stored[i].address.text() + "', " + std::to_string(stored[i].length));
+    }
+    for (const char* text :
+         {"2001:db8::/56", "2001:db8:100:500::/56", "2001:db8:100::/48", "2001:db8:100::/56",
+          "2001:db8:100:640::/64", "2001:db8:1::1abc/128", "2001:db8:100:700::/56"}) {
+        const Prefix asked = prefix(text);
+        std::set<std::string> expected, found;
+        for (const Prefix& one : stored) {
+            if (one.contains(asked.address) || asked.contains(one.address))
+                expected.insert(one.text());
+        }
+        const Hosts hosts = look_up({{{}, {7}, {asked.address}, {asked}}}, Family::V6).at(0);
+        for (const Reservation& host : hosts) found.insert(host.prefixes.at(0).text());
+        EXPECT_EQ(found, expected) << text;
+    }
+}
+
+TEST_P(HostContract6, TakesAnyNumberOfPrefixes) {
+    reserve6(1, ", address, prefix_len", ", '2001:db8:100:5f0::', 60");
+    HostQuestion question{{}, {1}, {}};
+    for (unsigned i = 2000; i-- > 0;)
+        question.prefixes.push_back({prefix("2001:db8:100::/56").address.plus_prefixes(i, 56), 56});
+    EXPECT_EQ(look_up({question}, Family::V6).at(0).size(), 1U);
+}
+
+TEST_P(HostContract6, APrefixAroundItsOwnSubnetExcludesThatLink) {
+    Subnet& subnet = config6_->subnets.emplace_back();
+    subnet.id = 1;
+    subnet.prefix = prefix("2001:db8:1::/64");
+    subnet.pools.emplace_back();
+    reserve6(1, ", address, prefix_len", ", '2001:db8:1::', 56");
+    EXPECT_EQ(found6(1).at(0).excluded.at(0), subnet.prefix);
+}
 
 TEST_P(HostContract6, FindsAllThatAClientHas) {
     // Not in their order.

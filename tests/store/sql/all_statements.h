@@ -37,6 +37,7 @@ inline std::span<const Statement* const> all() {
         &kDutyTake, &kDutyRelease, &kDutyFence, &kSubscribers, &kSubscribe, &kUnsubscribe,
         &kSubscriberDropped, &kEventsInsert, &kEventAdd, &kEventsRead, &kEventsOldest,
         &kEventsCount, &kEventsErase, &kEventsFloor, &kReservations, &kReservations6, &kReserve,
+        &kReservationsNear6,
         &kReserve6, &kHostSearch, &kHostSearch6, &kHostList, &kHostList6, &kHostsOfSubnet,
         &kHostsOfSubnet6, &kHostForget, &kHostForget6, &kReservingSubnets, &kReservingSubnets6,
         &kRecordNew,
