@@ -277,18 +277,20 @@ std::optional<RelayedMessage> relayed_message(const Request& request) {
                           hash_with(request.client.value, relay ^ (waited_ms << 40 | transaction))};
 }
 
-std::optional<std::string> answered_by_other(const Request& request, const ClusterView& cluster) {
+std::optional<std::string> answered_by_other(const Request& request, const ClusterView& cluster,
+                                             Duration measured) {
     const Election* election = deciding(request, cluster);
     if (election == nullptr) return std::nullopt;
     const Heard heard = request.heard();
-    if (!heard.by_all || election->answers(heard.bucket, heard.waited)) return std::nullopt;
+    const Duration waited = std::max(heard.waited, measured);
+    if (!heard.by_all || election->answers(heard.bucket, waited)) return std::nullopt;
     const auto relayed = cluster.relays_heard ? relayed_message(request) : std::nullopt;
     const auto can_answer = [&](const std::string& member) {
         if (relayed && !is_listed(*cluster.relays_heard, member, relayed->relay)) return false;
         return cluster.subnets_lacking == nullptr || request.subnet == nullptr ||
                !is_listed(*cluster.subnets_lacking, member, request.subnet->id);
     };
-    return election->answerer(heard.bucket, heard.waited, std::cref(can_answer),
+    return election->answerer(heard.bucket, waited, std::cref(can_answer),
                               /*steps_in=*/relayed.has_value());
 }
 

@@ -150,8 +150,10 @@ struct RelayedMessage {
 std::optional<RelayedMessage> relayed_message(const Request& request);
 
 /// The frontend that answers this message in place of this one; nothing: this one does. A client is
-/// left only to a member that has its subnet and hears its relay.
-std::optional<std::string> answered_by_other(const Request& request, const ClusterView& cluster);
+/// left only to a member that has its subnet and hears its relay. `measured` counts as the client's
+/// wait if the message claims a shorter one.
+std::optional<std::string> answered_by_other(const Request& request, const ClusterView& cluster,
+                                             Duration measured = {});
 
 /// A client of a partner that does not answer, and is not given up yet.
 struct Unanswered {

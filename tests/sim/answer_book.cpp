@@ -1,5 +1,9 @@
 #include "answer_book.h"
 
+#include <algorithm>
+
+#include "domain/clients/repeat_timer.h"
+
 namespace leasehold::sim {
 
 void AnswerBook::asked(unsigned client, const Saying& saying, bool strictly, bool always_one) {
@@ -14,6 +18,18 @@ void AnswerBook::asked(unsigned client, const Saying& saying, bool strictly, boo
     broadcast.wants_offers = saying.about == ClientState::Selecting;
     broadcast.strictly = strictly;
     broadcast.always_one = always_one;
+    broadcast.hwaddr = saying.hwaddr;
+}
+
+void AnswerBook::delivered(const Saying& saying, unsigned frontend) {
+    Repeats& repeats = repeats_[{saying.hwaddr, frontend}];
+    unsigned& messages = repeats.by_transaction[saying.transaction];
+    if (saying.about == ClientState::Selecting) {
+        messages = ++repeats.searches;
+        return;
+    }
+    messages = std::max(messages, repeats.searches) + 1;
+    if (saying.about == ClientState::Requesting) repeats.searches = 0;
 }
 
 void AnswerBook::answered(unsigned client, const Answer& answer, unsigned frontend) {
@@ -21,6 +37,10 @@ void AnswerBook::answered(unsigned client, const Answer& answer, unsigned fronte
     if (found == open_.end() || found->second.transaction != answer.transaction) return;
     const bool is_first = answer.kind == Answer::Kind::Offer || answer.at_once;
     if (is_first == found->second.wants_offers) found->second.answered_by.insert(frontend);
+    const Repeats& repeats = repeats_[{found->second.hwaddr, frontend}];
+    const auto heard = repeats.by_transaction.find(answer.transaction);
+    if (heard != repeats.by_transaction.end() && heard->second >= RepeatTimer::kMessagesMin)
+        found->second.strictly = false;
 }
 
 void AnswerBook::close(unsigned client, const Broadcast& broadcast) {

@@ -192,7 +192,10 @@ void World::transmit(unsigned client, const Saying& saying) {
 void World::send(const Saying& saying, const Message& message) {
     for (unsigned i = 0; i < nodes_.size(); ++i) {
         if (!message.to_all && frontend_identifier(saying.family(), i) != saying.server) continue;
-        through_network([this, i, datagram = message.datagram] { to_node(i, datagram); });
+        through_network([this, i, saying, datagram = message.datagram] {
+            if (gossips_) answers_.delivered(saying, i);
+            to_node(i, datagram);
+        });
     }
 }
 

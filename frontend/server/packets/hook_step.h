@@ -13,6 +13,7 @@
 #include "domain/v4/hook4.h"
 #include "domain/v6/hook6.h"
 #include "server/packets/batch_context.h"
+#include "server/packets/timed_election.h"
 
 namespace leasehold {
 
@@ -67,16 +68,17 @@ bool awaits_verdict(const Request& request) {
     return needs_verdict(request, Authority::Radius) || needs_verdict(request, Authority::Hook);
 }
 
-/// Like answered_by_other(), but the election must not depend on the verdict. Only the frontend
+/// Like left_to_other(), but the election must not depend on the verdict. Only the frontend
 /// that has asked knows it, so that frontend answers.
 template <class Request>
-std::optional<std::string> elected_other(Request& request, const ClusterView& cluster) {
+std::optional<std::string> elected_other(Request& request, MonotonicTime received,
+                                         const ClusterView& cluster, SharedPoolView& view) {
     if (request.verdict != nullptr) return std::nullopt;
     if (request.subnet != nullptr || !request.config->may_ask_for_verdicts()) {
-        return answered_by_other(request, cluster);
+        return left_to_other(request, received, cluster, view);
     }
     request.subnet = subnet_of_link(request);
-    auto answerer = answered_by_other(request, cluster);
+    auto answerer = left_to_other(request, received, cluster, view);
     request.subnet = nullptr;
     return answerer;
 }

@@ -5,6 +5,7 @@
 
 #include "domain/v4/engine4.h"
 #include "server/packets/hook_step.h"
+#include "server/packets/timed_election.h"
 #include "server/runtime/clock.h"
 
 namespace leasehold {
@@ -138,7 +139,7 @@ bool WorkerGroup::another_answers(const Datagram& datagram, const ServedFamily& 
     if (const auto relayed = relayed_message(*request); relayed && datagram.first_seen) {
         context_.relayed(*relayed, datagram.received);
     }
-    auto answerer = answered_by_other(*request, *cluster);
+    auto answerer = left_to_other(*request, datagram.received, *cluster, family.view);
     if (!answerer) return false;
     if (datagram.first_seen) context_.observer.received(datagram);
     context_.observer.decided(*request, {EventKind::NotElected, {}, std::move(*answerer)});

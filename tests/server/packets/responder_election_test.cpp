@@ -3,6 +3,7 @@
 
 #include "domain/pools/shares.h"
 #include "tests/server/lab.h"
+#include "tests/server/lab6.h"
 
 namespace leasehold {
 namespace {
@@ -21,6 +22,7 @@ struct Pair {
         a.cluster.publish(std::make_shared<const ClusterView>(one_of_two("a")));
         b.cluster.publish(std::make_shared<const ClusterView>(one_of_two("b")));
     }
+    void wait(Duration length) { a.now = b.now = a.now + length; }
     /// How many of the two answer.
     std::size_t answers(const Datagram& datagram) {
         const std::size_t before = a.sent.size() + b.sent.size();
@@ -52,6 +54,60 @@ TEST(ResponderElection, HeirHelpsWhoWaitsLong) {
     EXPECT_EQ(pair.answers(datagram(packet)), 1U);
     packet.secs = 10;
     EXPECT_EQ(pair.answers(datagram(packet)), 2U);
+}
+
+TEST(ResponderElection, HeirTimesAClientThatAlwaysClaimsNoWait) {
+    Pair pair;
+    Packet4 packet = discover();
+    for (const std::size_t expected : {1U, 1U, 1U, 2U}) {
+        ++packet.xid;
+        EXPECT_EQ(pair.answers(datagram(packet)), expected);
+        pair.wait(seconds(4));
+    }
+    EXPECT_EQ(pair.answers(request_of(1, "192.0.2.15")), 2U) << "the heir completes its offer";
+    pair.wait(seconds(4));
+    EXPECT_EQ(pair.answers(datagram(packet)), 1U) << "a new search begins anew";
+}
+
+TEST(ResponderElection, OtherMessagesAreRepeatsOnlyWithinTheirTransaction) {
+    Pair pair;
+    Packet4 packet = informing("192.0.2.77");
+    for (int i = 0; i < 5; ++i) {
+        ++packet.xid;
+        pair.wait(seconds(6));
+        EXPECT_EQ(pair.answers(datagram(packet)), 1U);
+    }
+    for (const std::size_t expected : {1U, 2U}) {
+        pair.wait(seconds(6));
+        EXPECT_EQ(pair.answers(datagram(packet)), expected);
+    }
+}
+
+TEST(ResponderElection, CopiesAndRareMessagesAreNoRepeats) {
+    Pair pair;
+    for (const Duration gap : {Duration{}, seconds(20), seconds(3600), seconds(3600)}) {
+        pair.wait(gap);
+        EXPECT_EQ(pair.answers(datagram(discover())), 1U);
+        EXPECT_EQ(pair.answers(datagram(discover())), 1U);
+    }
+}
+
+TEST(ResponderElection, HeirTimesADhcpv6Client) {
+    Lab lab(small_config6());
+    SharedPoolView view{Family::V6};
+    Responder6 responder{lab.memory,  lab.config,   view,
+                         lab.cluster, lab.observer, [&] { return host_time(lab.now); }};
+    const Packet6 solicit = message6(MessageType6::Solicit, 1);
+    ClusterView cluster =
+        one_of_two(one_of_two("a").election.owner(bucket_of(solicit)) == "a" ? "b" : "a");
+    cluster.identifiers.duids = {kServerDuid};
+    lab.cluster.publish(std::make_shared<const ClusterView>(std::move(cluster)));
+    for (const std::size_t expected : {0U, 0U, 1U}) {
+        Datagram sent = datagram(solicit);
+        sent.received = host_time(lab.now = lab.now + seconds(5));
+        ASSERT_TRUE(responder.respond({&sent, 1}, into(lab.sent)));
+        EXPECT_EQ(lab.sent.size(), expected);
+    }
 }
 
 TEST(ResponderElection, TellsWhoAnswersAndAsksTheStoreNothing) {

@@ -66,6 +66,14 @@ def test_a_frontend_that_has_lost_one_interface_answers_last_on_the_other(databa
 
 
 @case("sqlite")
+def test_clients_that_claim_no_wait_are_served_while_their_owner_is_not_on_their_link(database: str) -> None:
+    with Lab(database, direct=True) as lab:
+        absent, present = lab.start_frontends(2, cluster={**SLOW_TO_SUSPECT, "max-ack-delay": 1000})
+        lab.client_link.namespace.ip(f"link set {absent.host.name} nomaster")
+        expect(Crowd(lab).answered_by(secs=0) == {present.client_address}, "the other frontend still hears the link")
+
+
+@case("sqlite")
 def test_the_cluster_is_down_when_its_only_link_loses_its_carrier(database: str) -> None:
     with Lab(database, direct=True) as lab:
         frontend, = lab.start_frontends(1, interfaces_config={"interfaces": ["clients0"]},
