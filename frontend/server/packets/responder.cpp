@@ -238,6 +238,10 @@ Result<void> ResponderBy<Rules>::read_leases(Open& open, const ClusterView& clus
             PoolSearch<Rules>::mark_unwanted_as_taken(asking[i], view);
         }
     });
+    context_.view.with_commits([&](const RecentCommits& commits) {
+        for (const GrantRef<Rules>& ref : asking)
+            commits.correct_wait(ref.grant().facts, ref.exchange.datagram->received);
+    });
     if (auto read = Rules::read_replaced_leases(asking, context_); !read) return read;
     return HostLookup<Rules>::find_for_candidates(asking, context_);
 }
@@ -385,6 +389,8 @@ template <class Rules>
 void ResponderBy<Rules>::after_commit(Exchange<Rules>& exchange, const Outcome& outcome) {
     context_.view.with(
         [&](PoolView& view) { learn(view, exchange.grants, exchange.writes, outcome); });
+    context_.view.with_commits(
+        [&](RecentCommits& commits) { commits.note(outcome.claimed, context_.now); });
     exchange.durable = true;
     context_.observer.committed(exchange.request, exchange.writes);
     queue_reply(exchange);
