@@ -53,6 +53,13 @@ def stores(options: Options) -> Iterator[Step]:
                {**everything, "LEASEHOLD_KILL_STRIDE": "1"})
 
 
+def mysql(_: Options) -> Iterator[Step]:
+    """the tests of the suite `mysql`, on MySQL 8.4"""
+    for program, chosen in mysql_server.TESTS.items():
+        yield Step(f"{program} on MySQL {mysql_server.OLDER}", gtest(BIN / program, chosen), obstacle=mysql_server.install(),
+                   environment={"LEASEHOLD_MYSQL": str(mysql_server.folder())})
+
+
 def sanitized_system(preset: str, *names: str) -> Iterator[Step]:
     yield building(f"{preset}: build the programs", "./dev", "build", preset, "programs", "dhcpload", "session_settings")
     programs = {"LEASEHOLD_BIN": str(ROOT / "build" / preset / "bin")}
@@ -207,8 +214,8 @@ def quick(_: Options) -> Iterator[Step]:
 
 
 PARTS = {part.__name__: part
-         for part in (quick, stores, mutations, simulator, system, week, replicas, manual, released, kea3, debian13, testing,
-                      image, sanitizers, includes, tidy, analyzer, fuzz)}
+         for part in (quick, stores, mysql, mutations, simulator, system, week, replicas, manual, released, kea3, debian13,
+                      testing, image, sanitizers, includes, tidy, analyzer, fuzz)}
 # These build what they need by themselves.
 WITHOUT_RELEASE_BUILD = {"debian13", "testing", "includes", "tidy", "analyzer", "fuzz"}
 

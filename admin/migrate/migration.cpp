@@ -130,6 +130,7 @@ Result<SchemaVersion> Migration::run(MigrationKind kind) {
 }
 
 Result<void> Migration::lock() {
+    if (auto named = name_migration_lock(session_); !named) return named;
     if (auto set = execute(statements_.wait_not); !set) return session_failed(set.error());
     auto locked = take_lock();
     if (!locked && locked.error().kind == SessionError::Kind::Retry) {

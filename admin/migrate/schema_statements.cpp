@@ -1,5 +1,13 @@
 #include "admin/migrate/schema_statements.h"
 
+#include <openssl/evp.h>
+
+#include <memory>
+#include <optional>
+
+#include "base/bytes.h"
+#include "base/text.h"
+
 namespace leasehold {
 
 namespace {
@@ -107,11 +115,9 @@ constexpr SchemaStatements kMySql = {
         SELECT CONCAT('session ', ID, ' of ', USER, '@', HOST) FROM information_schema.PROCESSLIST
          WHERE COMMAND = 'Query' AND TIME >= 1 AND ID <> CONNECTION_ID() LIMIT 10)sql",
     .blocker_advice = "SELECT trx_mysql_thread_id, trx_started FROM information_schema.INNODB_TRX",
-    .lock =
-        "SELECT CAST(GET_LOCK(CONCAT('leasehold ', MD5(DATABASE())),"
-        " COALESCE(@leasehold_wait, 0)) AS CHAR)",
-    .unlock = "DO RELEASE_LOCK(CONCAT('leasehold ', MD5(DATABASE())))",
-    .abandon_lock = "DO RELEASE_LOCK(CONCAT('leasehold ', MD5(DATABASE())))",
+    .lock = "SELECT CAST(GET_LOCK(@leasehold_lock, COALESCE(@leasehold_wait, 0)) AS CHAR)",
+    .unlock = "DO RELEASE_LOCK(@leasehold_lock)",
+    .abandon_lock = "DO RELEASE_LOCK(@leasehold_lock)",
     .lock_answer = "1",
     .list_tables = R"sql(
         SELECT TABLE_NAME FROM information_schema.TABLES WHERE TABLE_SCHEMA = DATABASE()
@@ -125,7 +131,31 @@ constexpr SchemaStatements kMySql = {
     .finish_answer = "",
 };
 
+/// The digest is only a name, so it is computed even on a host whose OpenSSL is in FIPS mode.
+std::optional<Bytes> md5_of_name(std::string_view name) {
+    constexpr std::size_t kMd5Size = 16;
+    const std::unique_ptr<OSSL_LIB_CTX, decltype(&OSSL_LIB_CTX_free)> library(OSSL_LIB_CTX_new(),
+                                                                              OSSL_LIB_CTX_free);
+    Bytes digest(kMd5Size);
+    const int done = EVP_Q_digest(library.get(), "MD5", "-fips", name.data(), name.size(),
+                                  digest.data(), nullptr);
+    return done == 1 ? std::optional(digest) : std::nullopt;
+}
+
 }  // namespace
+
+Result<void> name_migration_lock(Session& session) {
+    if (session.dialect() != Dialect::MySql) return {};
+    const auto database = session.run_raw("SELECT COALESCE(DATABASE(), '')");
+    if (!database) return fail(database.error().message);
+    // MySQL has had no MD5() since 9.6.
+    const auto digest = md5_of_name(std::get<std::string>(database->rows.at(0).at(0)));
+    if (!digest) return fail("cannot name the lock: enable OpenSSL's default provider, for MD5");
+    const auto set =
+        session.run_raw("SET @leasehold_lock = 'leasehold " + lower_case(to_hex(*digest)) + "'");
+    if (!set) return fail(set.error().message);
+    return {};
+}
 
 const SchemaStatements& schema_statements(Dialect dialect) {
     switch (dialect) {

@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/result.h"
 #include "store/session.h"
 
 namespace leasehold {
@@ -41,6 +42,9 @@ struct SchemaStatements {
 };
 
 const SchemaStatements& schema_statements(Dialect dialect);
+
+/// Call it before `lock`. MySQL's locks are server-wide, so the lock is named after the database.
+Result<void> name_migration_lock(Session& session);
 
 // The bookkeeping (migrations/0000_bookkeeping), alike for all dialects.
 std::string read_statements_done(std::string_view step);

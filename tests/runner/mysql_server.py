@@ -8,37 +8,41 @@ import threading
 
 from runner.process import ROOT
 
-VERSION = "8.4"
+# The suite `mysql` runs on the newest 9.x, and the soak on the older long-term release too.
+OLDER, NEWEST = "8.4", "9"
 INSTALL_SECONDS_MAX = 600
+# The tests of MariaDB in which MySQL may differ, by program.
+TESTS = {"store_tests": "*Contract*/MariaDb:*Registry*/MariaDb:Deadlock*/MariaDb:MariaDbPlan*:MariaDbServer*-*Galera*",
+         "admin_tests": "On/Reservation*/MariaDb:On/MigratorTest*/MariaDb:Recipes*MariaDb*:On/Check*/MariaDb-*Galera*"}
 
 _installing = threading.Lock()
 
 
-def folder() -> pathlib.Path:
+def folder(version: str = OLDER) -> pathlib.Path:
     """The folder that LEASEHOLD_MYSQL names, or a default. That of root must be readable by the user mysql."""
     given = os.environ.get("LEASEHOLD_MYSQL")
     if given:
         return pathlib.Path(given)
     parent = pathlib.Path("/opt") if os.geteuid() == 0 else ROOT / "build"
-    return parent / f"leasehold-mysql-{VERSION}"
+    return parent / f"leasehold-mysql-{version}"
 
 
-def install() -> str:
+def install(version: str = OLDER) -> str:
     """Installs MySQL if it is missing. Returns why that is impossible, or an empty string."""
     with _installing:
-        return _install()
+        return _install(version)
 
 
-def _install() -> str:
-    place = folder()
+def _install(version: str) -> str:
+    place = folder(version)
     if (place / "bin" / "mysqld").exists():
         return ""
     if shutil.which("micromamba") is None:
-        return f"no MySQL: install micromamba, or name the folder of MySQL {VERSION} by LEASEHOLD_MYSQL"
+        return f"no MySQL: install micromamba, or name the folder of MySQL {version} by LEASEHOLD_MYSQL"
     try:
         made = subprocess.run(
             ["micromamba", "create", "--yes", "--prefix", str(place), "--channel", "conda-forge", "--override-channels",
-             f"mysql-server={VERSION}", f"mysql-client={VERSION}"],
+             f"mysql-server={version}", f"mysql-client={version}"],
             stdin=subprocess.DEVNULL, capture_output=True, text=True, check=False, timeout=INSTALL_SECONDS_MAX,
             umask=0o022)  # the user mysql reads it
     except subprocess.TimeoutExpired:

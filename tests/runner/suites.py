@@ -79,14 +79,13 @@ def unit(choice: Choice) -> Plan:
 
 def mysql(choice: Choice) -> Plan:
     """Runs MariaDB's tests on a real MySQL, where the two may differ."""
-    chosen = {"store_tests": "*Contract*/MariaDb:*Registry*/MariaDb:Deadlock*/MariaDb:MariaDbPlan*:MariaDbServer*",
-              "admin_tests": "On/Reservation*/MariaDb:On/MigratorTest*/MariaDb:Recipes*MariaDb*:On/Check*/MariaDb"}
+    chosen, version = mysql_server.TESTS, mysql_server.NEWEST
 
     def test(program: str) -> Tally:
-        if why := mysql_server.install():
+        if why := mysql_server.install(version):
             return unavailable(choice, f"mysql-{program}: {why}")
-        return by_gtest(f"mysql-{program}", BIN / program, chosen[program] + "-*Galera*",
-                        {"LEASEHOLD_MYSQL": str(mysql_server.folder())})
+        return by_gtest(f"mysql-{program}", BIN / program, chosen[program],
+                        {"LEASEHOLD_MYSQL": str(mysql_server.folder(version))})
 
     return Plan(list(chosen), {f"mysql-{program}": partial(test, program) for program in chosen})
 

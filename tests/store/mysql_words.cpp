@@ -5,8 +5,8 @@
 // it up in the manuals of both, then add it to its list.
 namespace leasehold::test::mysql_words {
 
-// Reserved: not to be used as names. Of MySQL 8.4 too (manual, parallel, qualify, tablesample), so
-// that an upgrade of the server breaks nothing.
+// Reserved: not to be used as names. Of MySQL 8.4 and 9 too (library, manual, parallel, qualify,
+// tablesample), so that an upgrade of the server breaks nothing.
 constexpr std::string_view kReservedInMySql =
     "accessible add all alter analyze and as asc asensitive before between bigint binary blob "
     "both by call cascade case change char character check collate column condition "
@@ -19,7 +19,7 @@ constexpr std::string_view kReservedInMySql =
     "having high_priority hour_microsecond hour_minute hour_second if ignore in index infile "
     "inner inout insensitive insert int int1 int2 int3 int4 int8 integer intersect interval "
     "into io_after_gtids io_before_gtids is iterate join json_table key keys kill lag "
-    "last_value lateral lead leading leave left like limit linear lines load localtime "
+    "last_value lateral lead leading leave left library like limit linear lines load localtime "
     "localtimestamp lock long longblob longtext loop low_priority manual master_bind "
     "master_ssl_verify_server_cert match maxvalue mediumblob mediumint mediumtext middleint "
     "minute_microsecond minute_second mod modifies natural no_write_to_binlog not nth_value "

@@ -67,7 +67,7 @@ THIRD_PARTY = {
     r"boost/": r"frontend/server/(cluster/gossip_loop\.cpp|(control/control|queries/bulk)_\w+\.(h|cpp))",
     r"curl/": r"frontend/server/receivers/http_client\.cpp",
     r"prometheus/": r"frontend/control/monitoring/(exposition|metric_rows)\.(h|cpp)",
-    r"openssl/": r"frontend/domain/limits/limits\.cpp|"
+    r"openssl/": r"frontend/domain/limits/limits\.cpp|admin/migrate/schema_statements\.cpp|"
                  r"frontend/(cluster/gossip_seal|control/configuration/config_hash|dns/dhcid|dns/wire/\w+"
                  r"|events/webhook_request|server/receivers/http_client|codec/base64|codec/radius/radius_message)\.cpp",
     r"sodium\.h": r"frontend/store/access/hashing\.cpp",
@@ -137,7 +137,7 @@ BANS = [
      r"\bcatch\s*\(",
      "only the file that adapts a driver or library catches: return Result<T>"),
     # Drivers have only a text for some errors, and so has the table dns_record.
-    ("error-text", r"(frontend|admin)/", r"frontend/store/(postgres|mysql|sqlite)/|frontend/dns/jobs\.",
+    ("error-text", r"(frontend|admin)/", r"frontend/store/(postgres|mysql|sqlite)/|frontend/dns/(jobs|working_set)\.",
      r"(\.|->)(message|error|what\(\))\.(r?find|starts_with|ends_with)\(",
      "decide by the error's kind, or by a value beside it, and not by its text"),
     ("singleton", r"(frontend|admin|tests)/", r"", r"\binstance\s*\(\s*\)",

@@ -199,7 +199,14 @@ TEST_P(MigrationTest, WaitsForAnotherMigrationAndSaysSo) {
     said_.clear();
     const auto other = database_.session();
     const SchemaStatements& statements = schema_statements(other->dialect());
+    ASSERT_TRUE(name_migration_lock(*other));
     ASSERT_TRUE(other->run_raw(statements.lock));
+    if (other->dialect() == Dialect::MySql) {
+        // Earlier releases take the lock by this name, and must wait too.
+        const auto held =
+            other->run_raw("SELECT IS_FREE_LOCK(CONCAT('leasehold ', MD5(DATABASE())))");
+        EXPECT_EQ(held.value().rows.at(0).at(0), Cell(std::int64_t{0}));
+    }
     const auto session = database_.session();
     const std::vector<Step> steps = history(2);
     const Progress let_go = [&](const std::string& line) {
