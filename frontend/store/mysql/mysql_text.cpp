@@ -52,7 +52,10 @@ std::string mysql_statement(std::string_view text, std::span<const Argument> arg
     return out;
 }
 
-bool mysql_takes_no_writes(int code) { return code == 1290 || code == 1792 || code == 1836; }
+bool mysql_takes_no_writes(int code) {
+    // 1036 and 1874 come with innodb_read_only.
+    return code == 1036 || code == 1290 || code == 1792 || code == 1836 || code == 1874;
+}
 
 SessionError::Cause mysql_error_cause(int code, std::string_view message) {
     using enum SessionError::Cause;

@@ -9,9 +9,11 @@ namespace leasehold::statements {
 
 /// MySQL only. From a table, if only a derived one: a Galera node that is cut off from the others,
 /// or has not caught up with them, refuses that (1047), but tells its variables.
-/// MariaDB 12 answers OFF where all others answer 0.
+/// MariaDB 12 answers OFF where all others answer 0. A reader of Amazon Aurora has only
+/// innodb_read_only on.
 inline constexpr std::string_view kTakesNoWrites =
-    "SELECT * FROM (SELECT CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF')) AS server";
+    "SELECT * FROM (SELECT CAST(@@GLOBAL.read_only AS CHAR) NOT IN ('0', 'OFF')"
+    " OR CAST(@@GLOBAL.innodb_read_only AS CHAR) NOT IN ('0', 'OFF') AS refuses) AS server";
 
 /// PostgreSQL only: 1 on a standby, and under default_transaction_read_only.
 inline constexpr std::string_view kIsReadOnly =

@@ -72,6 +72,16 @@ TEST(MariaDbHosts, MayCallReadOnlyByAWord) {
         EXPECT_TRUE(has(answering(word), "the server is read-only")) << answering(word);
 }
 
+/// A reader of Amazon Aurora leaves read_only off.
+TEST(MariaDbHosts, OneWhoseInnoDbIsReadOnlyIsPassedOver) {
+    const std::string asked = "@@GLOBAL.innodb_read_only";
+    std::string word = "1";
+    word.resize(asked.size(), ' ');
+    const TcpProxy reader(first_port(), {{asked, word}});
+    EXPECT_EQ(ask(with_hosts(on_loopback(reader.port()) + "," + on_loopback(second_port())), kPort),
+              std::to_string(second_port()));
+}
+
 TEST(MariaDbHosts, OneThatSwallowsPacketsLeavesTimeForTheNext) {
     const BlackHole hole;
     expect_time_left_for_second_host(
