@@ -6,8 +6,8 @@ from typing import Any
 from lab.databases.mariadb import MariaDb
 from lab.lab import SERVER_NETWORK
 from lab.network import Namespace
-from lab.process import PATIENCE, LabError, run, until
-from replicas.pages import DOCS
+from lab.process import PATIENCE, LabError, expect, run, until
+from replicas.pages import DOCS, block
 from replicas.replica_lab import PROXY_PORT, LaggingProxy, ReplicaLab
 
 MYSQL = os.environ.get("LEASEHOLD_MYSQL", "")
@@ -21,7 +21,8 @@ class MariaDbServer(MariaDb):
     POSITION, WAIT = "SELECT @@gtid_binlog_pos", "SELECT MASTER_GTID_WAIT('{}', 1)"
 
     def options(self) -> list[str]:
-        return ["--log-bin=binlog", "--relay-log=relay", "--binlog-format=ROW", "--log-slave-updates", "--sync-binlog=1"]
+        lines = block("operate/mariadb-replica.md", "settings").splitlines()
+        return [f"--{line.replace(' = ', '=')}" for line in lines if " = " in line]
 
     def client_command(self) -> list[str]:
         return ["mariadb", "--no-defaults", f"--socket={self.socket}", "--user=root"]
@@ -60,6 +61,8 @@ class MysqlPair:
         (first, self.other) = ((lab.host(f"db{number}", 4 + number), str(SERVER_NETWORK[4 + number])) for number in (1, 2))
         self.addresses = f"{first[1]},{self.other[1]}"
         self.primary = self.new_server(*first)
+        durable = self.primary.client("SELECT @@sync_binlog, @@innodb_flush_log_at_trx_commit").split()
+        expect(durable == ["1", "1"], "with the page's settings, a crash of the primary's host loses leases")
         self.primary.client("CREATE USER replicator; GRANT REPLICATION SLAVE ON *.* TO replicator")
         self.settings = self.primary.create("leasehold", "leasehold", "a secret of this run").configuration()
         self.heal()
