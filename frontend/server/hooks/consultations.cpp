@@ -52,11 +52,15 @@ void Consultations::admit(Consultation& consultation, const HookQuestion& questi
                 dropping_verdict(log_.authority(), "too many messages of this client wait for " +
                                                        name_of(log_.authority()));
             break;
-        case OpenQuestions::Admission::Full:
-            verdict = fallback(
-                question, HookIncident::Overload,
-                "too many messages that came by " + came_by(request) + " wait for answers", now);
+        case OpenQuestions::Admission::Full: {
+            // This is no failure: with on-failure, any flood would get past the check.
+            const std::string why =
+                "too many messages that came by " + came_by(request) + " wait for answers";
+            log_.report(HookIncident::Overload,
+                        question.client() + ": " + why + "; the message is dropped", now);
+            verdict = dropping_verdict(log_.authority(), why);
             break;
+        }
     }
 }
 

@@ -20,9 +20,9 @@ class Consultations {
 
     /// `questions_max` limits the open questions, unless it is 0.
     void configure(const FailureRules& rules, std::size_t questions_max = 0);
-    /// Gives the message a cached verdict, or lets it wait. While `outage` is set, or if too many
-    /// wait, the message fails at once. The answer is cached only if `cache_epoch` is still the
-    /// current one when it arrives.
+    /// Gives the message a cached verdict, or lets it wait. While `outage` is set it fails at
+    /// once, and if too many wait it is dropped. The answer is cached only if `cache_epoch` is
+    /// still the current one when it arrives.
     void admit(Consultation& consultation, const HookQuestion& question, const std::string& outage,
                std::uint64_t cache_epoch, MonotonicTime now);
     /// From now on, messages without a cached verdict are dropped. Their clients ask another

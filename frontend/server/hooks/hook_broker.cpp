@@ -147,6 +147,7 @@ bool HookBroker::take_answer(const HookAnswer& answer, MonotonicTime now) {
         const auto late = overdue_.extract(answer.id);
         if (late.empty()) return false;
         forget_silence();
+        if (answer.verdict != nullptr) questions.note_answer(answer.id, now);
         const auto& [subject, cache_epoch] = late.mapped();
         if (!subject.empty() && answer.verdict != nullptr && settings_ != nullptr) {
             consultations_.answer_late(subject, cache_epoch, answer.verdict, answer.cache, now);
@@ -164,6 +165,7 @@ bool HookBroker::take_answer(const HookAnswer& answer, MonotonicTime now) {
     if (!answer.note.empty()) {
         log_.report(HookIncident::Note, entry->question.client() + ": " + answer.note, now);
     }
+    questions.note_answer(answer.id, now);
     consultations_.answer(std::move(*entry), answer.verdict, answer.cache, now);
     return true;
 }
@@ -172,7 +174,7 @@ MonotonicTime HookBroker::expire(MonotonicTime now) {
     const std::lock_guard lock(mutex_);
     OpenQuestions& questions = consultations_.questions();
     while (const auto id = questions.oldest()) {
-        const MonotonicTime deadline = questions.oldest_asked_at() + settings_->timeout;
+        const MonotonicTime deadline = questions.oldest_turn_at() + settings_->timeout;
         if (now < deadline) return deadline;
         OpenQuestions::Entry entry = questions.take(*id).value();
         note_unanswered(*id, entry, now);

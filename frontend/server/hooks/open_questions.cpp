@@ -52,8 +52,13 @@ std::optional<std::uint64_t> OpenQuestions::oldest() const {
     return by_id_.empty() ? std::nullopt : std::optional(by_id_.begin()->first);
 }
 
-MonotonicTime OpenQuestions::oldest_asked_at() const {
-    return by_id_.empty() ? MonotonicTime::never() : by_id_.begin()->second.asked_at;
+MonotonicTime OpenQuestions::oldest_turn_at() const {
+    return by_id_.empty() ? MonotonicTime::never() : by_id_.begin()->second.turn_at;
+}
+
+void OpenQuestions::delay_successor(std::uint64_t id, MonotonicTime until) {
+    const auto next = by_id_.upper_bound(id);
+    if (next != by_id_.end()) next->second.turn_at = std::max(next->second.turn_at, until);
 }
 
 std::optional<OpenQuestions::Entry> OpenQuestions::take(std::uint64_t id) {
@@ -62,6 +67,7 @@ std::optional<OpenQuestions::Entry> OpenQuestions::take(std::uint64_t id) {
     by_text_.erase(found->second.question.text);
     Entry entry = std::move(found->second);
     by_id_.erase(found);
+    delay_successor(id, entry.turn_at);
     for (const Waiter& waiter : entry.waiters) {
         subtract_in(messages_of_client_, waiter.sender.client, 1);
         subtract_in(places_of_origin_, waiter.sender.origin, waiter.places);

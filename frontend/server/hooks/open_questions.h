@@ -38,6 +38,7 @@ class OpenQuestions {
         MonotonicTime asked_at;
         std::uint64_t cache_epoch = 0;
         std::vector<Waiter> waiters = {};  ///< never empty
+        MonotonicTime turn_at = asked_at;  ///< see oldest_turn_at()
     };
     enum class Admission : std::uint8_t {
         Waits,
@@ -67,13 +68,20 @@ class OpenQuestions {
 
     /// The id of the oldest question.
     std::optional<std::uint64_t> oldest() const;
-    /// never() if there is no question.
-    MonotonicTime oldest_asked_at() const;
+    /// The start of the oldest question's timeout: when it was asked, or when an earlier one was
+    /// last answered. So a storm cannot make the questions of a working authority time out in the
+    /// queue. never() if there is no question.
+    MonotonicTime oldest_turn_at() const;
+    /// Call it for each valid answer, even a late one.
+    void note_answer(std::uint64_t id, MonotonicTime now) { delay_successor(id, now); }
     /// Removes the question, if it is open.
     std::optional<Entry> take(std::uint64_t id);
 
   private:
     using Counts = std::map<std::uint64_t, std::size_t>;
+
+    /// Only the next question is marked. take() passes the mark on to those behind it.
+    void delay_successor(std::uint64_t id, MonotonicTime until);
 
     std::map<std::uint64_t, Entry> by_id_;
     std::map<std::string_view, Entry*> by_text_;

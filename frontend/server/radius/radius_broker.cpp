@@ -159,6 +159,7 @@ void RadiusBroker::take_outcome(const RadiusClient::Outcome& outcome, MonotonicT
     log_.counters().add(read.drop ? Counter::RadiusRejects : Counter::RadiusAccepts);
     const auto verdict = std::make_shared<const Verdict>(std::move(read));
     if (entry) {
+        consultations_.questions().note_answer(outcome.id, now);
         consultations_.answer(std::move(*entry), verdict, cache, now);
     } else if (!probe.empty()) {
         consultations_.forget_failures();
@@ -172,12 +173,12 @@ MonotonicTime RadiusBroker::expire(MonotonicTime now) {
     const Duration patience = client_->settings().patience() + seconds(1);
     OpenQuestions& questions = consultations_.questions();
     while (const auto id = questions.oldest()) {
-        const MonotonicTime deadline = questions.oldest_asked_at() + patience;
+        const MonotonicTime deadline = questions.oldest_turn_at() + patience;
         if (now < deadline) return deadline;
         client_->cancel(*id);
         consultations_.fail(questions.take(*id).value(), HookIncident::Timeout,
                             "no answer within " + std::to_string(patience.us / seconds(1).us) +
-                                " s, because too many requests were ahead of it",
+                                " s, neither to it nor to the requests ahead of it",
                             now);
     }
     return MonotonicTime::never();

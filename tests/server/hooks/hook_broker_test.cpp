@@ -115,6 +115,27 @@ TEST_F(HookBrokerTest, KeepsRoomForOtherRelaysDuringAFlood) {
     EXPECT_EQ(std::ranges::count(file.text(), '\n'), HookLog::kLinesPerMinute);
 }
 
+TEST_F(HookBrokerTest, AdmitsNobodyUncheckedWhenTooManyWait) {
+    configure({.socket = "/hook", .failures = {.drops = false}});
+    for (unsigned client = 0; client < OpenQuestions::kPlaces / 2; ++client) bring(client);
+    for (unsigned client = 5000; client < 5005; ++client) EXPECT_TRUE(bring(client)->drop);
+    EXPECT_EQ(broker.trouble(now), "");
+}
+
+TEST_F(HookBrokerTest, StartsATimeoutOnlyWhenTheQuestionsAheadAreAnswered) {
+    for (unsigned client = 1; client <= 10; ++client) bring(client);
+    const auto ids = sent();
+    // The hook ignores the first question and the last, and takes 300 ms for each other one.
+    for (std::size_t i = 1; i < 9; ++i) {
+        now = now + milliseconds(300);
+        broker.expire(now);
+        answer(ids.at(i));
+    }
+    EXPECT_EQ(broker.take_done().size(), 9U);
+    EXPECT_EQ(counters.value(Counter::HookTimeouts), 1U);
+    EXPECT_EQ(broker.expire(now), now + milliseconds(500));
+}
+
 TEST_F(HookBrokerTest, FailsAQuestionAtItsTimeoutAndNamesTheClient) {
     const MonotonicTime start = now;
     EXPECT_TRUE(time_out(7).drop);
