@@ -41,6 +41,7 @@ ATTRIBUTE Acct-Status-Type 40 integer
 ATTRIBUTE Acct-Delay-Time 41 integer
 ATTRIBUTE Acct-Session-Id 44 string
 ATTRIBUTE Acct-Authentic 45 integer
+ATTRIBUTE Acct-Session-Time 46 integer
 ATTRIBUTE Acct-Multi-Session-Id 50 string
 ATTRIBUTE CHAP-Challenge 60 string
 ATTRIBUTE NAS-Port-Type 61 integer
@@ -121,7 +122,7 @@ std::vector<std::size_t> RadiusDictionary::read(std::string_view text) {
     const char line_end = text.find('\n') == std::string_view::npos ? '\r' : '\n';
     std::vector<std::size_t> skipped;
     std::size_t number = 0;
-    bool is_of_vendor = false;
+    std::optional<std::uint32_t> vendor = 0;  // nullopt: in the block of an unknown vendor
     for (const std::string_view line : split(text, line_end)) {
         ++number;
         std::istringstream in(std::string(line.substr(0, line.find('#'))));
@@ -129,45 +130,58 @@ std::vector<std::size_t> RadiusDictionary::read(std::string_view text) {
         for (std::string word; in >> word;) words.push_back(word);
         if (words.empty()) continue;
         // A vendor's attributes have numbers of their own, which must not pass for standard ones.
-        if (words.front() == "BEGIN-VENDOR") is_of_vendor = true;
-        if (is_of_vendor || !read_line(words)) skipped.push_back(number);
-        if (words.front() == "END-VENDOR") is_of_vendor = false;
+        const bool begins = words.front() == "BEGIN-VENDOR", ends = words.front() == "END-VENDOR";
+        if (begins) vendor = words.size() == 2 ? find_vendor(words[1]) : std::nullopt;
+        if (!vendor || (!begins && !ends && !read_line(words, *vendor))) skipped.push_back(number);
+        if (ends) vendor = 0;
     }
     return skipped;
 }
 
-bool RadiusDictionary::read_line(const std::vector<std::string>& words) {
+bool RadiusDictionary::read_line(const std::vector<std::string>& words, std::uint32_t vendor) {
+    if (words.size() == 3 && words[0] == "VENDOR") {
+        const std::uint32_t id = radius_integer_in(words[2]).value_or(0);
+        if (id != 0) vendors_[lower_case(words[1])] = id;
+        return id != 0;
+    }
     if (words.size() != 4) return false;
     const bool is_attribute = words[0] == "ATTRIBUTE";
     const auto number = radius_integer_in(words[is_attribute ? 2 : 3]);
     if (!number || (!is_attribute && words[0] != "VALUE")) return false;
     if (!is_attribute) {
         // Kea's own file has values of attributes that no message can carry.
-        if (const auto attribute = find(words[1])) {
-            constants_[{attribute->number, lower_case(words[2])}] = *number;
+        if (const auto attribute = find(words[1], vendor)) {
+            constants_[{vendor, attribute->number, lower_case(words[2])}] = *number;
         }
         return true;
     }
     if (*number > UINT8_MAX) return true;
     for (const auto& [name, type] : kRadiusTypeNames) {
         if (name != words[3]) continue;
-        const RadiusDefinition definition{words[1], static_cast<std::uint8_t>(*number), type};
-        by_name_[lower_case(definition.name)] = definition;
-        by_number_.emplace(definition.number, definition);
+        const RadiusDefinition definition{words[1], static_cast<std::uint8_t>(*number), type,
+                                          vendor};
+        by_name_[{vendor, lower_case(definition.name)}] = definition;
+        by_number_.emplace(std::pair(vendor, definition.number), definition);
         return true;
     }
     return false;
 }
 
-std::optional<RadiusDefinition> RadiusDictionary::find(std::string_view name) const {
-    const auto found = by_name_.find(lower_case(name));
+std::optional<RadiusDefinition> RadiusDictionary::find(std::string_view name,
+                                                       std::uint32_t vendor) const {
+    const auto found = by_name_.find({vendor, lower_case(name)});
     return found == by_name_.end() ? std::nullopt : std::optional(found->second);
 }
 
-RadiusDefinition RadiusDictionary::find(std::uint8_t number) const {
-    const auto found = by_number_.find(number);
+RadiusDefinition RadiusDictionary::find(std::uint8_t number, std::uint32_t vendor) const {
+    const auto found = by_number_.find({vendor, number});
     if (found != by_number_.end()) return found->second;
-    return {"Attribute-" + std::to_string(number), number};
+    return {"Attribute-" + std::to_string(number), number, RadiusType::String, vendor};
+}
+
+std::optional<std::uint32_t> RadiusDictionary::find_vendor(std::string_view text) const {
+    const auto found = vendors_.find(lower_case(text));
+    return found == vendors_.end() ? radius_integer_in(text) : found->second;
 }
 
 Result<Bytes> RadiusDictionary::value_of(const RadiusDefinition& attribute,
@@ -175,7 +189,8 @@ Result<Bytes> RadiusDictionary::value_of(const RadiusDefinition& attribute,
     if (attribute.type == RadiusType::String) return to_bytes(as_bytes(text));
     if (attribute.type == RadiusType::Integer) {
         if (const auto number = radius_integer_in(text)) return radius_number(*number);
-        const auto constant = constants_.find({attribute.number, lower_case(text)});
+        const auto constant =
+            constants_.find({attribute.vendor, attribute.number, lower_case(text)});
         if (constant != constants_.end()) return radius_number(constant->second);
         return fail("expected a number, or a VALUE of the dictionary");
     }
@@ -197,11 +212,23 @@ std::string RadiusDictionary::text_of(const RadiusAttributes& attributes) const 
     });
 }
 
+RadiusAttribute radius_attribute_of(const RadiusDefinition& attribute, ByteView value) {
+    if (attribute.vendor == 0) return {attribute.number, to_bytes(value)};
+    Writer out;
+    out.u32(attribute.vendor);
+    out.u8(attribute.number);
+    out.u8(static_cast<std::uint8_t>(2 + value.size()));
+    out.bytes(value);
+    return {radius::kVendorSpecific, out.take()};
+}
+
 Result<void> check_radius_value(const RadiusDefinition& attribute, ByteView value) {
     const std::string got = " bytes, got " + std::to_string(value.size());
     if (attribute.type == RadiusType::String) {
+        constexpr std::size_t kVendorHeadSize = 6;
         const bool is_padded = attribute.number == radius::kUserPassword;
-        const std::size_t size_max = is_padded ? kRadiusPasswordSizeMax : kRadiusValueSizeMax;
+        std::size_t size_max = is_padded ? kRadiusPasswordSizeMax : kRadiusValueSizeMax;
+        if (attribute.vendor != 0) size_max = kRadiusValueSizeMax - kVendorHeadSize;
         if (!value.empty() && value.size() <= size_max) return {};
         return fail("expected 1 to " + std::to_string(size_max) + got);
     }

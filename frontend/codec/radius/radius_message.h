@@ -30,11 +30,11 @@ enum class RadiusCode : std::uint8_t {
 namespace radius {
 inline constexpr std::uint8_t kUserName = 1, kUserPassword = 2, kChapPassword = 3,
                               kNasIpAddress = 4, kNasPort = 5, kFramedIpAddress = 8,
-                              kReplyMessage = 18, kClass = 25, kSessionTimeout = 27,
-                              kCallingStationId = 31, kAcctStatusType = 40, kAcctDelayTime = 41,
-                              kAcctSessionId = 44, kMessageAuthenticator = 80, kFramedPool = 88,
-                              kNasIpv6Address = 95, kDelegatedIpv6Prefix = 123,
-                              kFramedIpv6Address = 168;
+                              kReplyMessage = 18, kClass = 25, kVendorSpecific = 26,
+                              kSessionTimeout = 27, kCallingStationId = 31, kAcctStatusType = 40,
+                              kAcctDelayTime = 41, kAcctSessionId = 44, kAcctSessionTime = 46,
+                              kMessageAuthenticator = 80, kFramedPool = 88, kNasIpv6Address = 95,
+                              kDelegatedIpv6Prefix = 123, kFramedIpv6Address = 168;
 }  // namespace radius
 
 inline constexpr std::size_t kRadiusMessageSizeMax = 4096, kRadiusValueSizeMax = 253,

@@ -9,6 +9,7 @@ using enum ValueType;
 using enum KeywordStatus;
 
 constexpr Scopes kRadiusService = Scope::RadiusAccess | Scope::RadiusAccounting;
+constexpr auto kOnlyForTls = "as in Kea, RADIUS over UDP does not use it";
 constexpr auto kOfRadius = "config/radius/radius_library_test.cpp";
 
 // clang-format off
@@ -24,12 +25,15 @@ constexpr Keyword kRadiusKeywords[] = {
     {Scope::RadiusParameters, "identifier-type4", {Word, "client-id|hw-address|duid|circuit-id|flex-id"}, "client-id", kIsPlain, "The User-Name of a DHCPv4 client's Access-Request. A client that lacks it is not served.", kOfRadius},
     {Scope::RadiusParameters, "identifier-type6", {Word, "duid|hw-address|flex-id"}, "duid", kIsPlain, "The same for DHCPv6.", kOfRadius},
     {Scope::RadiusParameters, "dictionary", Text, "", {kReadsFile, "radius"}, "A file in Kea's format that names further RADIUS attributes and values.", kOfRadius},
-    {Scope::RadiusParameters, "timeout", {Integer, 1, 300}, "10", kIsPlain, "Seconds to wait for a RADIUS server before the next try.", kOfRadius},
+    {Scope::RadiusParameters, "timeout", {Integer, 1, 300}, "10", kIsPlain, "Seconds to wait for a RADIUS server before the next try. It doubles for each further repeat, up to 16.", kOfRadius},
     {Scope::RadiusParameters, "retries", {Integer, 0, 100}, "3", kIsPlain, "How often a request is repeated at each RADIUS server.", kOfRadius},
     {Scope::RadiusParameters, "deadtime", Integer, "30", kIsPlain, "Seconds for which a RADIUS server that has stopped answering is tried last (0: never).", kOfRadius},
     {Scope::RadiusParameters, "reselect-subnet-address", Boolean, "false", kIsPlain, "Serves a client from the subnet of its framed address, on whichever link it is.", kOfRadius},
     {Scope::RadiusParameters, "reselect-subnet-pool", Boolean, "false", kIsPlain, "Serves a client from the first subnet of its link that has a pool for its Framed-Pool.", kOfRadius},
     {Scope::RadiusParameters, "nas-ports", {MapList, Scope::RadiusPort}, "", kIsPlain, "The values to send as NAS-Port, instead of the subnets' ids.", kOfRadius},
+    {Scope::RadiusParameters, "use-message-authenticator", Boolean, "true", kIsPlain, "The default of require-message-authenticator. An Access-Request always has one.", kOfRadius},
+    {Scope::RadiusParameters, "protocol", {Word, "UDP|TLS"}, "UDP", kIsPlain, "The transport to the RADIUS servers, for which only UDP works.", kOfRadius, "UDP"},
+    {Scope::RadiusParameters, "tls", Map, NotYet, "RADIUS over TLS, which a proxy such as radsecproxy can provide"},
     {Scope::RadiusParameters, "realm", Text, NoEffect, "Kea does not send it either"},
     {Scope::RadiusParameters, "session-history", Text, NoEffect, "each lease keeps its accounting session in the database"},
     {Scope::RadiusParameters, "thread-pool-size", Integer, NoEffect, "one thread serves all requests of a service", "0"},
@@ -39,8 +43,10 @@ constexpr Keyword kRadiusKeywords[] = {
     {Scope::RadiusPort, "shared-network-name", Text, "", kIsPlain, "The shared network whose subnets have this NAS-Port.", kOfRadius},
     {kRadiusService, "servers", {MapList, Scope::RadiusServer}, "", kIsPlain, "The RADIUS servers, in the order in which they are tried.", kOfRadius},
     {kRadiusService, "attributes", {MapList, Scope::RadiusAttribute}, "", kIsPlain, "Further attributes for each request.", kOfRadius},
+    {kRadiusService, "enabled", Boolean, "true", kIsPlain, "Uses this RADIUS service.", kOfRadius},
+    {kRadiusService, "idle-timer-interval", Integer, NoEffect, "the frontend sends no Status-Server, because real requests find out which servers work", "0"},
     {Scope::RadiusAccess, "require-message-authenticator", Boolean, "true", kIsPlain, "Ignores answers without a Message-Authenticator, which can be forged on their way.", kOfRadius},
-    {Scope::RadiusAccess, "max-pending-requests", Integer, "0", kIsPlain, "The most clients that wait for RADIUS (0: as many as there is room for). Further ones fail.", kOfRadius},
+    {Scope::RadiusAccess, "max-pending-requests", Integer, "0", kIsPlain, "The most clients that wait for RADIUS (0: as many as there is room for). Further messages are dropped.", kOfRadius},
     {Scope::RadiusAccess, "on-failure", {Word, "continue|drop"}, "drop", kIsPlain, "What happens to a message about which RADIUS gives no answer.", kOfRadius},
     {Scope::RadiusAccess, "cache-time", Integer, "3600", kIsPlain, "Seconds for which an Access-Accept is reused, but at most its Session-Timeout.", kOfRadius},
     {Scope::RadiusAccess, "reject-cache-time", Integer, "60", kIsPlain, "Seconds for which an Access-Reject is reused.", kOfRadius},
@@ -53,8 +59,12 @@ constexpr Keyword kRadiusKeywords[] = {
     {Scope::RadiusServer, "port", {Integer, 1, 65535}, "", kIsPlain, "The server's port, by default 1812 for access and 1813 for accounting.", kOfRadius},
     {Scope::RadiusServer, "secret", Text, "", kIsSecret, "The secret that the frontends share with the RADIUS server.", kOfRadius},
     {Scope::RadiusServer, "secret-file", Text, "", {kReadsFile, "radius", "name|port"}, "A file whose first line is that secret.", kOfRadius},
+    {Scope::RadiusServer, "trust-anchor", Text, NoEffect, kOnlyForTls},
+    {Scope::RadiusServer, "cert-file", Text, NoEffect, kOnlyForTls},
+    {Scope::RadiusServer, "key-file", Text, NoEffect, kOnlyForTls},
     {Scope::RadiusAttribute, "name", Text, "", kIsPlain, "The attribute's name, which can replace its type.", kOfRadius},
     {Scope::RadiusAttribute, "type", {Integer, 1, 255}, "", kIsPlain, "The attribute's number, which can replace its name.", kOfRadius},
+    {Scope::RadiusAttribute, "vendor", Text, "", kIsPlain, "The enterprise number of a vendor's attribute, or the vendor's name in the dictionary.", kOfRadius},
     {Scope::RadiusAttribute, "data", Text, "", kIsPlain, "The attribute's value, as text.", kOfRadius},
     {Scope::RadiusAttribute, "raw", Text, "", kIsPlain, "The attribute's value, in hexadecimal.", kOfRadius},
     {Scope::RadiusAttribute, "expr", Text, "", kIsExpression, "An expression for the bytes of the value, only in access. An empty result leaves the attribute out.", kOfRadius},

@@ -18,29 +18,41 @@ std::optional<RadiusDefinition> read_attribute_name(const Section& entry,
                                                     const RadiusDictionary& dictionary) {
     const auto name = entry.text("name");
     const auto number = entry.integer("type");
+    const std::string vendor_text = entry.text("vendor").value_or("");
+    const auto vendor = dictionary.find_vendor(vendor_text.empty() ? "0" : vendor_text);
+    if (!vendor) {
+        entry.error("vendor",
+                    "expected an enterprise number, or a VENDOR of the 'dictionary', got '" +
+                        vendor_text + "'");
+        return std::nullopt;
+    }
     if (!name) {
         if (!number) {
             entry.error("", "expected the 'name' or the 'type' of an attribute");
             return std::nullopt;
         }
-        const RadiusDefinition definition = dictionary.find(static_cast<std::uint8_t>(*number));
-        if (!dictionary.find(definition.name) && !entry.text("data").value_or("").empty()) {
+        const RadiusDefinition definition =
+            dictionary.find(static_cast<std::uint8_t>(*number), *vendor);
+        if (!dictionary.find(definition.name, *vendor) &&
+            !entry.text("data").value_or("").empty()) {
             entry.note("data",
                        "is sent as text, because no dictionary has this type: write a number or an "
                        "address in 'raw'");
         }
         return definition;
     }
-    auto definition = dictionary.find(*name);
+    auto definition = dictionary.find(*name, *vendor);
     if (!definition) {
-        entry.error("name",
-                    "no attribute is called '" + *name +
-                        "': give its 'type' and a 'raw' value, or define it in a 'dictionary' that "
-                        "this frontend can read, without $INCLUDE or vendors");
+        entry.error(
+            "name",
+            "no attribute is called '" + *name +
+                "': give its 'type' and a 'raw' value, or define it in a 'dictionary' that "
+                "this frontend can read, without $INCLUDE. A vendor's attribute needs 'vendor'");
     } else if (number && *number != definition->number) {
         entry.error("type", "expected " + std::to_string(definition->number) + " for " +
                                 definition->name + ": remove 'type' or 'name'");
-    } else if (!number && !definition->name.ends_with("-String") && definition->number == 87) {
+    } else if (!number && *vendor == 0 && !definition->name.ends_with("-String") &&
+               definition->number == 87) {
         entry.note("name", "is sent as attribute 87; to send 5 as Kea does, write NAS-Port");
     }
     return definition;
@@ -48,7 +60,7 @@ std::optional<RadiusDefinition> read_attribute_name(const Section& entry,
 
 bool is_set_by_frontend(std::uint8_t number, RadiusCode request) {
     constexpr std::uint8_t kOfAccounting[] = {radius::kAcctStatusType, radius::kAcctDelayTime,
-                                              radius::kAcctSessionId};
+                                              radius::kAcctSessionId, radius::kAcctSessionTime};
     if (number == radius::kMessageAuthenticator || number == radius::kUserName) return true;
     return request == RadiusCode::AccountingRequest &&
            std::ranges::count(kOfAccounting, number) > 0;
@@ -102,7 +114,7 @@ RadiusDictionary read_radius_dictionary(const Section& parameters, const ReadFil
         parameters.error("dictionary", path + ": " + std::string(why));
     } else if (const auto skipped = dictionary.read(*text); !skipped.empty()) {
         parameters.note("dictionary",
-                        "expected only lines ATTRIBUTE and VALUE, without $INCLUDE or vendors: " +
+                        "expected only attributes, values and vendors, without $INCLUDE: " +
                             counted(skipped.size(), "line") + " of " + path +
                             " skipped, from line " + std::to_string(skipped.front()));
     }
@@ -119,9 +131,10 @@ std::vector<ConfiguredAttribute> read_radius_attributes(const Section& service, 
         const auto definition = read_attribute_name(entry, dictionary);
         const auto key = find_attribute_value(entry);
         if (!definition || !key) continue;
-        if (is_set_by_frontend(definition->number, request)) {
+        const std::uint8_t type = radius_attribute_of(*definition, {}).type;
+        if (is_set_by_frontend(type, request)) {
             entry.note("", "has no effect: the frontend itself sets " + definition->name);
-        } else if (is_accounting && is_radius_password(definition->number)) {
+        } else if (is_accounting && is_radius_password(type)) {
             entry.note("", "has no effect: accounting must not send a password (RFC 2866 §5.13)");
         } else if (key == "expr" && is_accounting) {
             entry.error("expr", "accounting has no message to compute a value from: use 'data'");
@@ -129,7 +142,7 @@ std::vector<ConfiguredAttribute> read_radius_attributes(const Section& service, 
             attributes.push_back(
                 {*definition, {}, read_expression(entry, "expr", ExpressionType::Text, schema)});
         } else if (auto value = attribute_value_in(entry, *key, *definition, dictionary)) {
-            size += 2 + value->size();
+            size += 2 + radius_attribute_of(*definition, *value).value.size();
             attributes.push_back({*definition, std::move(*value)});
         } else {
             entry.error(*key, "for " + definition->name + ", " + value.error().message);

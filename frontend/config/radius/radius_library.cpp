@@ -56,6 +56,7 @@ RadiusServers read_radius_tries(const Section& parameters) {
 RadiusServers read_radius_servers(const Section& service, RadiusServers servers,
                                   std::uint16_t usual_port, const ReadFile& read_file) {
     constexpr std::size_t kRadiusServersMax = 16;
+    if (!service.boolean("enabled").value_or(true)) return servers;
     for (const Section& entry : service.list("servers")) {
         RadiusServer server{entry.text("name").value_or(""),
                             static_cast<std::uint16_t>(entry.integer("port").value_or(usual_port)),
@@ -110,7 +111,7 @@ RadiusAccess read_radius_access(const Section& parameters, const Section& servic
 void add_accounting_subscriber(const Section& service, const RadiusSettings& settings,
                                Config& config) {
     const auto names_cluster = [](const ConfiguredAttribute& attribute) {
-        const std::uint8_t number = attribute.definition.number;
+        const std::uint8_t number = radius_attribute_of(attribute.definition, {}).type;
         return number == radius::kNasIpAddress || number == radius::kNasIpv6Address;
     };
     if (!config.has_own_database &&
@@ -219,7 +220,8 @@ RadiusSettings read_radius_services(const Section& parameters, const ReadFile& r
         RadiusAccess& access = settings.access = read_radius_access(parameters, *service, config);
         access.servers = read_radius_servers(*service, tries, kAccessPort, read_file);
         access.servers.requires_message_authenticator =
-            service->boolean("require-message-authenticator").value_or(true);
+            service->boolean("require-message-authenticator")
+                .value_or(parameters.boolean("use-message-authenticator").value_or(true));
         access.attributes = read_radius_attributes(*service, RadiusCode::AccessRequest, dictionary,
                                                    config.option_schema);
     }
@@ -245,6 +247,11 @@ void read_radius(const Section& dhcp, const Section& hook, bool json, const Read
     if (parameters) {
         check_hook_keywords(parameters->node(), Scope::RadiusParameters, parameters->path(), false,
                             json, hook.problems());
+    }
+    if (parameters && equal_ignoring_case(parameters->text("protocol").value_or(""), "TLS")) {
+        return parameters->error("protocol",
+                                 "RADIUS over TLS is not supported: use UDP, to a proxy such as "
+                                 "radsecproxy on this host");
     }
     if (!parameters || (!parameters->has("access") && !parameters->has("accounting"))) {
         return hook.note("library", "has no effect without 'access' or 'accounting'");

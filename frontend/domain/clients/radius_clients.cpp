@@ -1,6 +1,7 @@
 #include "domain/clients/radius_clients.h"
 
 #include <algorithm>
+#include <charconv>
 
 #include "base/hash.h"
 #include "domain/clients/classify.h"
@@ -38,10 +39,11 @@ bool continues_lease(const Lease& row, const Lease& next, DatabaseTime now) {
            name_one_client(row.owner, next.owner);
 }
 
+constexpr DatabaseTime kSessionEpoch = DatabaseTime{} + seconds(1'520'420'400);
+
 /// Kea's format: the address, and the seconds and milliseconds since 2018-03-07 11:00 UTC.
 std::string session_id_at(const Ip& address, DatabaseTime start) {
-    constexpr DatabaseTime kEpoch = DatabaseTime{} + seconds(1'520'420'400);
-    const std::int64_t since_ms = std::max<std::int64_t>((start - kEpoch).us / 1000, 0);
+    const std::int64_t since_ms = std::max<std::int64_t>((start - kSessionEpoch).us / 1000, 0);
     return address.text() + "@" + std::to_string(since_ms / 1000) + "." +
            std::to_string(1000 + since_ms % 1000).substr(1);
 }
@@ -114,6 +116,17 @@ AccountingSession session_of(const Lease& lease) {
     const bool has_client = lease.owner.size() >= kOwnerKeyHeader;
     const Bytes client = has_client ? owner_key_in_subnet(lease.owner, 0) : Bytes();
     return {lease.address.text() + "@0." + std::to_string(hash64(client, HashSeed::Name))};
+}
+
+std::optional<DatabaseTime> start_of(const AccountingSession& session) {
+    const std::string& id = session.id;
+    const std::size_t at = id.find('@');
+    if (at == std::string::npos) return std::nullopt;
+    double since_s = 0;
+    std::from_chars(id.data() + at + 1, id.data() + id.size(), since_s, std::chars_format::fixed);
+    const bool is_time = since_s >= 1 && since_s <= UINT32_MAX;
+    if (!is_time) return std::nullopt;
+    return kSessionEpoch + milliseconds(static_cast<std::int64_t>(since_s * 1000));
 }
 
 }  // namespace leasehold

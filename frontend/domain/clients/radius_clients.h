@@ -28,4 +28,7 @@ void store_session(const Config& config, const Verdict* verdict, const Facts& fa
 /// its address and client.
 AccountingSession session_of(const Lease& lease);
 
+/// When the session began, as its id tells. nullopt for a lease from before accounting.
+std::optional<DatabaseTime> start_of(const AccountingSession& session);
+
 }  // namespace leasehold

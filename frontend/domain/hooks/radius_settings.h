@@ -1,6 +1,7 @@
 #pragma once
 // The parameters of the library radius: its servers, and what it tells them about clients.
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -28,14 +29,25 @@ struct RadiusServer {
 struct RadiusServers {
     std::vector<RadiusServer> list = {};      ///< empty: the service is off
     std::optional<Ip> source = std::nullopt;  ///< bindaddr
-    Duration timeout = seconds(10);           ///< for one try
+    Duration timeout = seconds(10);           ///< for a first try
     std::uint32_t retries = 3;                ///< further tries at each server
     Duration deadtime = seconds(30);          ///< for so long a silent server is tried last
     bool requires_message_authenticator = true;
 
-    /// How long all tries of a request take.
+    /// How long each try of a round waits; the first round is 0. The pause before a repeat doubles
+    /// up to 16 s (RFC 5080 §2.2.1). No repeat follows the last round, so it needs no back-off.
+    Duration wait_in_round(std::size_t round) const {
+        if (round >= retries) return timeout;
+        const Duration doubled{timeout.us << std::min<std::size_t>(round, 4)};
+        return std::max(timeout, std::min(doubled, seconds(16)));
+    }
+    /// How long all tries of a request take at most.
     Duration patience() const {
-        return {timeout.us * (retries + 1) * static_cast<std::int64_t>(list.size())};
+        Duration of_server;
+        for (std::size_t round = 0; round <= retries; ++round) {
+            of_server = of_server + wait_in_round(round);
+        }
+        return {of_server.us * static_cast<std::int64_t>(list.size())};
     }
     bool operator==(const RadiusServers&) const = default;
 };

@@ -28,7 +28,7 @@ Result<void> add_configured(const Request& request, const ConfiguredAttribute& c
                             RadiusAttributes& attributes) {
     const RadiusDefinition& definition = configured.definition;
     if (!configured.expression) {
-        attributes.push_back({definition.number, configured.value});
+        attributes.push_back(radius_attribute_of(definition, configured.value));
         return {};
     }
     const auto value = evaluate_text(
@@ -39,7 +39,7 @@ Result<void> add_configured(const Request& request, const ConfiguredAttribute& c
     if (const auto fits = check_radius_value(definition, as_bytes(*value)); !fits) {
         return fail("the expression for " + definition.name + ": " + fits.error().message);
     }
-    attributes.push_back({definition.number, to_bytes(as_bytes(*value))});
+    attributes.push_back(radius_attribute_of(definition, as_bytes(*value)));
     return {};
 }
 

@@ -1,5 +1,7 @@
 #include "events/radius/radius_accounting.h"
 
+#include <algorithm>
+
 #include "domain/clients/radius_clients.h"
 #include "events/radius/radius_names.h"
 
@@ -50,9 +52,16 @@ std::optional<RadiusMessage> accounting_request_of(const LeaseEvent& event,
     add_radius_text(attributes, radius::kAcctSessionId, session.id);
     attributes.push_back(
         {radius::kAcctStatusType, radius_number(accounting_status_of(event.kind))});
+    // RFC 2866 §5.7, and RFC 2869 §2.1 for an Interim-Update.
+    if (const auto start = start_of(session); start && event.kind != LeaseEventKind::Assigned) {
+        const std::int64_t length_s = (accounted_time_of(event) - *start).us / seconds(1).us;
+        const auto sent = std::clamp<std::int64_t>(length_s, 0, UINT32_MAX);
+        attributes.push_back(
+            {radius::kAcctSessionTime, radius_number(static_cast<std::uint32_t>(sent))});
+    }
     if (!session.echo.empty()) attributes.push_back({radius::kClass, session.echo});
     for (const ConfiguredAttribute& configured : settings.accounting_attributes) {
-        attributes.push_back({configured.definition.number, configured.value});
+        attributes.push_back(radius_attribute_of(configured.definition, configured.value));
     }
     if (find_attribute(attributes, radius::kNasPort) == nullptr) {
         attributes.push_back(

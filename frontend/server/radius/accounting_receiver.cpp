@@ -185,10 +185,7 @@ class AccountingReceiver final : public Receiver {
         auto request = accounting_request_of(event, settings);
         if (!request) return true;
         forget_successors_of(event);
-        // A lease may be reclaimed long after its end.
-        const bool has_expired = event.kind == LeaseEventKind::Expired;
-        const Duration age =
-            database_clock_.at(now) - (has_expired ? event.lease.expires_at : event.at);
+        const Duration age = database_clock_.at(now) - accounted_time_of(event);
         client_.start(++last_request_, std::move(*request), now - age, now);
         unconfirmed_.emplace(address, UnconfirmedRecord{last_request_, event, now, now});
         return true;

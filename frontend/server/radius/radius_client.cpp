@@ -24,6 +24,12 @@ RadiusNonce new_radius_nonce() {
     return nonce;
 }
 
+/// Takes off up to a tenth, so that the repeats of a storm's requests spread out.
+Duration with_radius_jitter(Duration wait) {
+    const auto jitter_max_us = static_cast<std::uint64_t>(wait.us / 10);
+    return {wait.us - static_cast<std::int64_t>(unpredictable_number() % jitter_max_us)};
+}
+
 /// RFC 2865 §4.1: a request names its sender.
 void add_nas_address(RadiusAttributes& attributes, const Ip& own) {
     if (find_attribute(attributes, radius::kNasIpAddress) != nullptr ||
@@ -75,9 +81,9 @@ std::vector<std::size_t> RadiusClient::order_of_servers(MonotonicTime now) {
 }
 
 void RadiusClient::try_next(std::uint64_t id, Request& request, MonotonicTime now) {
-    ++request.tries;
+    const Duration wait = settings_.wait_in_round(request.tries++ / servers_.size());
     request.sent_at = now;
-    request.deadline = now + settings_.timeout;
+    request.deadline = now + (wait > settings_.timeout ? with_radius_jitter(wait) : wait);
     Server& server = servers_[request.server()];
     const auto sent =
         open(server, now).and_then([&] { return server.link.send(wire_for(id, request, now)); });

@@ -16,6 +16,10 @@ LoadedConfig with_radius(const std::string& parameters,
     const auto read_file = [](const std::string& path) -> Result<std::string> {
         if (path == "/secret") return "from a file\r\nfor people\n";
         if (path == "/dictionary") return "ATTRIBUTE Tariff 200 integer\nVALUE Tariff Gold 7\n";
+        if (path == "/vendors") {
+            return "VENDOR Acme 9\nBEGIN-VENDOR Acme\nATTRIBUTE Acme-Plan 1 integer\n"
+                   "VALUE Acme-Plan Gold 7\nEND-VENDOR Acme\n";
+        }
         if (path == "/spaced") return "sesame \n";
         if (path == "/utf16") return "\xff\xfe#";
         if (path == "/returns") return "# a comment\rATTRIBUTE Tariff 200 integer\r";
@@ -85,6 +89,23 @@ TEST(ConfigRadius, ReadsEveryKeyword) {
     EXPECT_EQ(subscriber.backlog_age_max_s, 60U);
 }
 
+TEST(ConfigRadius, ReadsTheParametersOfKea32) {
+    const LoadedConfig loaded = with_radius(
+        "protocol: UDP, use-message-authenticator: false, dictionary: /vendors, "
+        "accounting: {enabled: false, " +
+        std::string(kRadiusServer) + "}, " +
+        radius_access("idle-timer-interval: 30, attributes: [{name: Acme-Plan, vendor: Acme, "
+                      "data: Gold}, {type: 2, vendor: '3561', raw: '0102'}]"));
+    ASSERT_EQ(lines_of_problems(loaded.errors), "");
+    const RadiusSettings& settings = *loaded.configs.v4->radius;
+    EXPECT_FALSE(settings.access.servers.requires_message_authenticator);
+    EXPECT_TRUE(settings.accounting_servers.list.empty());
+    const std::vector<ConfiguredAttribute> expected{
+        {{"Acme-Plan", 1, RadiusType::Integer, 9}, radius_number(7)},
+        {{"Attribute-2", 2, RadiusType::String, 3561}, {1, 2}}};
+    EXPECT_EQ(settings.access.attributes, expected);
+}
+
 TEST(ConfigRadius, ExplainsEachMistakeWithoutRepeatingAPassword) {
     const std::string long_password = "sesame" + std::string(200, 'x');
     const std::pair<std::string, std::string> mistakes[] = {
@@ -94,6 +115,11 @@ TEST(ConfigRadius, ExplainsEachMistakeWithoutRepeatingAPassword) {
         {"access: {servers: [{name: 'a:1812', secret: b}]}", "without a port"},
         {"bindaddr: '::1', " + radius_access(""), "the same family as 'bindaddr'"},
         {"identifier-type4: flex-id, " + radius_access(""), "needs libdhcp_flex_id.so"},
+        {"protocol: TLS", "a proxy such as radsecproxy"},
+        {"tls: {" + std::string(kRadiusServer) + "}", "a proxy such as radsecproxy"},
+        {radius_access("attributes: [{type: 1, vendor: Acme, data: a}]"), "an enterprise number"},
+        {radius_access("attributes: [{type: 1, vendor: '9', data: " + std::string(248, 'x') + "}]"),
+         "1 to 247 bytes"},
         {"acess: {}", "did you mean 'access'?"},
         {radius_access("attributes: [{name: Nothing, data: a}]"), "no attribute is called"},
         {radius_access("attributes: [{name: NAS-Port, type: 6, data: '1'}]"), "expected 5 for"},

@@ -5,6 +5,7 @@
 #include <future>
 
 #include "codec/context/relay_context.h"
+#include "events/radius/radius_accounting.h"
 #include "server/runtime/clock.h"
 #include "tests/server/log_file.h"
 #include "tests/server/radius/played_server.h"
@@ -71,6 +72,27 @@ TEST_F(AccountingReceiverTest, SendsAStopOnlyAfterItsStartIsConfirmed) {
     EXPECT_EQ(result.kind, Delivery::Kind::Done);
     EXPECT_EQ(counters.value(Counter::RadiusRecords), result.taken);
     EXPECT_GE(result.taken, 2U);
+}
+
+TEST_F(AccountingReceiverTest, TellsTheLengthOfASessionWhoseStartIsKnown) {
+    using enum LeaseEventKind;
+    // Session ids count from 1,520,420,400, so this one began 1,000 s before kNow.
+    const std::string context = with_session("", AccountingSession{"0.0.0.1@279578600.000"});
+    RadiusSettings settings;
+    settings.accounting_servers = {{server.settings()}};
+    const auto length_of = [&](LeaseEventKind kind, const std::string& user_context) {
+        LeaseEvent event = event_of(kind, 1);
+        event.lease.user_context = user_context;
+        event.lease.expires_at = kNow - seconds(400);
+        const RadiusMessage request = accounting_request_of(event, settings).value();
+        const Bytes* length = find_attribute(request.attributes, 46);
+        return length == nullptr ? std::nullopt : std::optional(Reader(*length).u32());
+    };
+    EXPECT_EQ(length_of(Assigned, context), std::nullopt);
+    EXPECT_EQ(length_of(Renewed, context), 1000U);
+    EXPECT_EQ(length_of(Released, context), 1000U);
+    EXPECT_EQ(length_of(Expired, context), 600U);
+    EXPECT_EQ(length_of(Released, ""), std::nullopt);
 }
 
 TEST_F(AccountingReceiverTest, BlamesRecordsAsLongAsTheServerAnswersAnother) {

@@ -209,8 +209,46 @@ TEST_F(RadiusBrokerTest, ServesMoreClientsThanThereAreIdentifiers) {
     EXPECT_EQ(served, 700U);
 }
 
+TEST_F(RadiusBrokerTest, LetsAStormWaitForASlowServerThatAnswers) {
+    settings.access.servers = {{first.settings()}, {}, seconds(1), 0};
+    settings.access.failures.drops = false;
+    configure();
+    for (unsigned client = 1; client <= 1000; ++client) bring(client);
+    std::size_t rejected = 0;
+    for (int round = 0; round < 5; ++round) {
+        std::vector<Bytes> requests;
+        while (auto request = first.receive()) requests.push_back(std::move(*request));
+        now = now + milliseconds(900);
+        for (const Bytes& request : requests) first.answer(request, {RadiusCode::AccessReject});
+        for (const Datagram& message : pass()) rejected += message.verdict->drop ? 1U : 0U;
+    }
+    EXPECT_EQ(rejected, 1000U);
+}
+
+TEST_F(RadiusBrokerTest, DoublesThePauseBeforeEachRepeat) {
+    settings.access.servers = {{first.settings()}, {}, seconds(3), 5};
+    configure();
+    bring(1);
+    for (const Duration pause : {seconds(3), seconds(6), seconds(12), seconds(16), seconds(16)}) {
+        ASSERT_TRUE(first.receive());
+        const MonotonicTime due = broker.advance(now).due;
+        EXPECT_LE(due - now, pause);
+        EXPECT_GE((due - now).us, pause.us * 9 / 10);
+        EXPECT_TRUE(pass(due - now).empty());
+    }
+    EXPECT_EQ(pass(seconds(3)).size(), 1U);
+}
+
+TEST_F(RadiusBrokerTest, WrapsAVendorsAttribute) {
+    settings.access.attributes = {{{"Line", 2, RadiusType::String, 3561}, {7, 8}}};
+    configure();
+    bring(1);
+    EXPECT_EQ(attribute_in(first.request(), 26), (Bytes{0, 0, 0x0d, 0xe9, 2, 4, 7, 8}));
+}
+
 TEST_F(RadiusBrokerTest, LimitsThePendingRequests) {
     settings.access.pending_max = 1;
+    settings.access.failures.drops = false;
     configure();
     EXPECT_EQ(bring(1), nullptr);
     EXPECT_TRUE(bring(2)->drop);

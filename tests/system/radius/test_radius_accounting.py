@@ -66,6 +66,8 @@ def play(database: str, count: int, outage_seconds: float, kills: tuple[int, ...
         wrong = {name: types for name, types in sessions.items() if (types[0], types[-1]) != ("Start", "Stop")}
         expect(len(sessions) == count and not wrong, f"{len(sessions)} sessions, of them wrong: {list(wrong.items())[:5]}")
         expect(sum("Interim-Update" in types for types in sessions.values()) >= count // 2, "renewals are missing")
+        expect(all(("Acct-Session-Time" in one) == (one["Acct-Status-Type"] != "Start") for one in server.accounting()),
+               "every record but a Start must have Acct-Session-Time")
         delay = max(int(record["Acct-Delay-Time"]) for record in server.accounting())
         expect(outage_seconds / 2 <= delay <= time.monotonic() - stopped + PATIENCE, f"the longest delay is {delay} s")
         repeats = sum(len(types) - len(set(types)) for types in sessions.values())

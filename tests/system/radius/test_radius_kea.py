@@ -102,6 +102,10 @@ def settings_of(scenario: Scenario, server: FreeRadius) -> Settings:
     return {**COMMON, **scenario.settings, "hooks-libraries": libraries}
 
 
+# Kea sends no Acct-Session-Time.
+NOT_COMPARED = ("Timestamp", "NAS-IP-Address", "Acct-Session-Time")
+
+
 def heard(requests: list[Request], sender: str, conversation: Conversation) -> list[Request]:
     """One server's requests, without what must differ. Sessions are numbered in the order of their appearance."""
     sessions: dict[str, int] = {}
@@ -109,7 +113,7 @@ def heard(requests: list[Request], sender: str, conversation: Conversation) -> l
     for request in requests:
         if request["NAS-IP-Address"] != sender or request["User-Name"].endswith("ff"):  # the probes' client
             continue
-        fields = {name: value for name, value in request.items() if name not in ("Timestamp", "NAS-IP-Address")}
+        fields = {name: value for name, value in request.items() if name not in NOT_COMPARED}
         for name in {"Framed-IP-Address", "Framed-IPv6-Address", "Delegated-IPv6-Prefix"} & fields.keys():
             address, slash, length = fields[name].partition("/")
             fields[name] = conversation.named(address).partition(" ")[0] + slash + length
