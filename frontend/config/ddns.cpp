@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "codec/domain_name.h"
+#include "config/dns/names.h"
 #include "config/document/value.h"
 #include "config/keywords/keywords.h"
 
@@ -116,10 +117,24 @@ void check_publishing(const Section& own, const Section& dhcp, const DdnsRules& 
     }
 }
 
+void check_reverse_zone(const Section& own) {
+    constexpr std::string_view kKey = "ddns-reverse-zone";
+    // The 32 labels of an IPv6 address must fit before it.
+    constexpr std::size_t kReverseZoneMax = 189;
+    const std::string text = own.text(kKey).value_or("");
+    if (text.empty()) return;
+    if (const auto name = canonical_dns_name(text); !name) {
+        own.error(kKey, name.error().message);
+    } else if (name->size() > kReverseZoneMax) {
+        own.error(kKey, "expected at most 189 characters, so that an address fits before it");
+    }
+}
+
 void check_own_rules(const Section& own, const DdnsRules& rules) {
     check_ttl(own, rules);
     check_name_part(own, "ddns-generated-prefix", "", "-255-255-255-255");
     check_name_part(own, "ddns-qualifying-suffix", "a.", "");
+    check_reverse_zone(own);
     const auto checks = own.boolean("ddns-use-conflict-resolution");
     if (checks && *checks != (rules.conflict_mode == ConflictMode::CheckWithDhcid)) {
         own.note("ddns-use-conflict-resolution",
@@ -212,6 +227,8 @@ DdnsRules read_ddns_rules(const Chain& chain) {
         inherited_setting(chain, "ddns-replace-client-name", "replace-client-name").text()));
     rules.generated_prefix = inherited_setting(chain, "ddns-generated-prefix", "generated-prefix")
                                  .text(rules.generated_prefix);
+    const auto reverse_zone = chain.setter("ddns-reverse-zone").text("ddns-reverse-zone");
+    rules.reverse_zone = canonical_dns_name(reverse_zone.value_or("")).value_or("");
     for (const Section* section : chain.sections()) {
         const auto mode = own_conflict_mode(*section);
         if (!mode) continue;

@@ -244,7 +244,9 @@ Result<void> LeaseFollower::walk(const KeeperContext& context, std::vector<DnsRe
     if (table_is_done && next.in_records && has_reserved) next.reserved_from = Ip();
     walk_ = next;
     if (round_is_over) walks_fast_ = false;
-    const Duration pause = round_is_over ? context.relaxed(kWalkPause) : period;
+    Duration pause = round_is_over ? kWalkPause : period;
+    // A renewal keeps changed_at, so only the walk finds it, and the cluster still counts as idle.
+    if (round_is_over && !updates_on_renewal(context.config)) pause = context.relaxed(pause);
     walk_due_ = context.now + (walks_fast_ ? Duration{} : pause);
     return {};
 }

@@ -37,8 +37,8 @@ std::string advice_to_allow(const DnsServer& server) {
 std::string advice_for_name(const DnsJob& job, const DnsServer& server) {
     const std::string start =
         server.text() + " takes updates of " + job.zone.name + ", but refuses this name: ";
-    const std::string types =
-        is_marked(job.record) ? "A, AAAA, PTR and TXT" : "A, AAAA, PTR and DHCID";
+    const std::string types = is_marked(job.heir.value_or(job.record)) ? "A, AAAA, PTR and TXT"
+                                                                       : "A, AAAA, PTR and DHCID";
     if (server.gss) {
         return start +
                "another account may own the record. Delete it, or give the frontends' principal "
@@ -87,6 +87,11 @@ bool is_move(const DnsJob& job, UpdateStep step) {
     return step == UpdateStep::ReplaceMarked && job.displaced;
 }
 
+UpdateStep first_step_of(const DnsJob& job) {
+    return job.heir ? handover_step(job.record, *job.heir, job.forward)
+                    : first_step(job.record, job.dhcpd, job.forward, job.adds);
+}
+
 bool is_below_apex(const DnsJob& job) {
     return job.owner.substr(job.owner.find('.') + 1) == job.zone.name;
 }
@@ -103,7 +108,7 @@ void DnsJobs::add(DnsJob job) {
     if (job.forward) names_.insert(job.record.name);
     addresses_.insert(job.record.id.address);
     lane_of(job).waiting.push_back(next_id_);
-    const UpdateStep step = first_step(job.record, job.dhcpd, job.forward, job.adds);
+    const UpdateStep step = first_step_of(job);
     jobs_.emplace(next_id_++, Running{std::move(job), step});
 }
 
@@ -135,15 +140,18 @@ void DnsJobs::send(std::uint64_t id, Running& running) {
     if (job.through_kea) {
         // kea-dhcp-ddns knows no markers, and without a check it could remove a static record.
         const ConflictMode mode = is_marked(record) ? ConflictMode::CheckWithDhcid : record.mode;
-        return sender_.send(id,
-                            NameChange{job.adds, job.forward, job.reverse, record.name,
-                                       record.id.address, record.dhcid, record.ttl, mode},
-                            *job.through_kea);
+        return sender_.send(
+            id,
+            NameChange{job.adds, job.forward, job.reverse, record.name, record.id.address,
+                       record.dhcid, record.ttl, mode, job.reverse_zone},
+            *job.through_kea);
     }
     job.route = route_to(*running.server);
     DnsUpdate update{job.zone.name};
     if (running.probe == Probe::None && is_move(job, running.step)) {
         update = marked_move(record, *job.displaced, job.zone.name);
+    } else if (running.probe == Probe::None && job.heir && running.step == first_step_of(job)) {
+        update = handover_update(record, *job.heir, job.zone.name, job.owner);
     } else if (running.probe == Probe::None) {
         update = update_for(running.step, record, job.dhcpd, job.zone.name, job.owner);
     } else if (running.probe == Probe::Neighbour) {
@@ -235,6 +243,11 @@ void DnsJobs::advance(std::uint64_t id, Running& running, DnsCode code, Monotoni
     }
     if (result.kind == Kind::Conflict && is_move(job, running.step)) {
         running.job.displaced.reset();  // an earlier try may have moved the name already
+        return send(id, running);
+    }
+    if (result.kind == Kind::Conflict && job.heir) {
+        running.job.heir.reset();
+        running.step = first_step_of(job);
         return send(id, running);
     }
     if (result.kind == Kind::Alias) return finish(id, DnsJob::Outcome::Alias);

@@ -63,6 +63,7 @@ struct NameChange {
     Bytes dhcid;
     std::uint32_t ttl = 0;
     ConflictMode mode = ConflictMode::CheckWithDhcid;
+    std::string reverse_zone = {};  ///< as in DdnsRules
     bool operator==(const NameChange&) const = default;
 };
 

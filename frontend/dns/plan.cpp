@@ -47,7 +47,7 @@ DnsState when_unwanted(bool forward, const DnsRecord& record, const PlanContext&
     const DnsState state = forward ? record.forward : record.reverse;
     // A record without a zone was never sent, even if the publisher has not marked it yet.
     if (state == DnsState::Adding && context.zones != nullptr &&
-        place_of(record, forward, *context.zones).zone == nullptr) {
+        place_of(record, forward, *context.zones, context.config).zone == nullptr) {
         return DnsState::Unused;
     }
     if (state == DnsState::Unused || state == DnsState::NoZone || state == DnsState::Invalid) {
@@ -179,8 +179,25 @@ bool wants_dns(const Lease& lease) {
            (lease.fqdn_forward || lease.fqdn_reverse);
 }
 
-DnsPlace place_of(const DnsRecord& record, bool forward, const DnsSettings& zones) {
-    return forward ? zones.forward_place(record.name) : zones.reverse_place(record.id.address);
+const std::string& reverse_domain_of(const Ip& address, const Config& config) {
+    const Subnet* subnet = config.subnet_of(address);
+    if (subnet == nullptr) return config.ddns.reverse_zone;
+    const Pool* pool = subnet->pool_of(address, address.is_v4() ? LeaseKind::V4 : LeaseKind::Na);
+    return (pool != nullptr && pool->ddns ? *pool->ddns : subnet->ddns).reverse_zone;
+}
+
+DnsPlace place_of(const DnsRecord& record, bool forward, const DnsSettings& zones,
+                  const Config& config) {
+    if (forward) return zones.forward_place(record.name);
+    return zones.reverse_place(record.id.address, reverse_domain_of(record.id.address, config));
+}
+
+bool updates_on_renewal(const Config& config) {
+    const auto in_pool = [](const Pool& pool) { return pool.ddns && pool.ddns->update_on_renew; };
+    const auto in_subnet = [&](const Subnet& subnet) {
+        return subnet.ddns.update_on_renew || std::ranges::any_of(subnet.pools, in_pool);
+    };
+    return config.ddns.update_on_renew || std::ranges::any_of(config.subnets, in_subnet);
 }
 
 std::vector<DnsRecord> plan(const Ip& address, const Lease* lease, std::vector<DnsRecord> records,

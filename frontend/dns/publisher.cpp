@@ -34,11 +34,12 @@ DnsZone zone_for(const DhcpDdnsClient& kea) {
 }
 
 /// Ends the attempt to add the forward record. As in Kea, no PTR points to a name that is not ours.
-void give_up_forward(DnsRecord& record, DnsState state, const DnsSettings* zones) {
+void give_up_forward(DnsRecord& record, DnsState state, const KeeperContext& context) {
     record.forward = state;
     if (record.reverse != DnsState::Adding) return;
     // A withheld PTR is removed when its lease ends, which would get stuck without a zone.
-    const bool has_zone = zones == nullptr || place_of(record, false, *zones).zone != nullptr;
+    const bool has_zone = context.zones == nullptr ||
+                          place_of(record, false, *context.zones, context.config).zone != nullptr;
     record.reverse = has_zone ? DnsState::Withheld : DnsState::NoZone;
 }
 
@@ -148,7 +149,9 @@ std::vector<DnsRecord> DnsPublisher::take_candidates(const KeeperContext& contex
                                                      const std::vector<DnsJob>& finished) {
     const DnsZone kea = zone_for(context.config.dhcp_ddns);
     const auto zone_of = [&](const DnsRecord& record, bool forward) {
-        return context.zones == nullptr ? &kea : place_of(record, forward, *context.zones).zone;
+        return context.zones == nullptr
+                   ? &kea
+                   : place_of(record, forward, *context.zones, context.config).zone;
     };
     // The PTRs that follow finished jobs start first. A candidate that then found no room would
     // lose its place in the queue.
@@ -239,7 +242,7 @@ void DnsPublisher::note_outcome(const DnsJob& job, WorkingSet& set, const Keeper
     if (job.outcome == DnsJob::Outcome::Alias) return note_alias(job, record, set, context);
     if (job.outcome == DnsJob::Outcome::Refused) {
         state_of(record, job.forward) = job.adds ? DnsState::Refused : DnsState::Stuck;
-        if (job.adds && job.forward) give_up_forward(record, DnsState::Refused, context.zones);
+        if (job.adds && job.forward) give_up_forward(record, DnsState::Refused, context);
         if (job.forward) set.wake_superseded(record);
         if (job.record.error != record.error || job.record.attempted_at > job.record.planned_at)
             events_(DnsEvent::Refused, text + ": " + job.error);
@@ -277,15 +280,16 @@ void DnsPublisher::note_conflict(DnsRecord& record, WorkingSet& set, const Keepe
         record.dhcid = partner->dhcid;
         return;
     }
-    give_up_forward(record, DnsState::Conflict, context.zones);
+    give_up_forward(record, DnsState::Conflict, context);
     set.wake_superseded(record);
     record.error =
-        "the name belongs to another client or to a static record: give the client another name, "
+        std::string(kNameIsTaken) +
+        "another client or to a static record: give the client another name, "
         "or delete the record and resend. For a dual-stack host, use check-exists-with-dhcid";
     if (is_reserved(record)) {
-        record.error =
-            "the name belongs to a client or to a static record: rename the reservation, or delete "
-            "the record and run dns-repair with apply";
+        record.error = std::string(kNameIsTaken) +
+                       "a client or to a static record: rename the reservation, or delete "
+                       "the record and run dns-repair with apply";
     }
     events_(DnsEvent::Conflict, text_of(record, true) + ": " + record.error);
 }
@@ -293,7 +297,7 @@ void DnsPublisher::note_conflict(DnsRecord& record, WorkingSet& set, const Keepe
 void DnsPublisher::note_alias(const DnsJob& job, DnsRecord& record, WorkingSet& set,
                               const KeeperContext& context) {
     if (job.forward) {
-        give_up_forward(record, DnsState::Conflict, context.zones);
+        give_up_forward(record, DnsState::Conflict, context);
         set.wake_superseded(record);
         record.error =
             "the name is an alias (CNAME), which can have no address: give the client "
@@ -325,16 +329,45 @@ void DnsPublisher::start(const DnsRecord& record, WorkingSet& set, const KeeperC
         if (context.zones != nullptr) job.dhcpd = set.dhcpd_name_of(record);
         // The PTR waits for claim_dhcpd_pointer().
         if (!forward && job.dhcpd.guard && record.forward == DnsState::Removing) continue;
+        if (job.adds && forward && yields_name(record, set, context)) continue;
         if (job.adds && !may_add(record, forward, set)) continue;
         const bool ready = context.zones != nullptr ? prepare_update(job, set, context)
                                                     : prepare_request(job, context);
         if (!ready || !may_send(job, set, context)) continue;
         if (job.adds && forward) job.displaced = set.marked_address_displaced_by(record);
+        const DnsRecord* heir =
+            job.adds || job.through_kea ? nullptr : set.heir_of(record, forward);
+        if (heir != nullptr) job.heir = *heir;
         // This is committed before the update is sent, so it survives a crash in between.
         if (job.adds && forward) set.supersede_others(record);
         job.record = record;
         return jobs_.add(std::move(job));
     }
+}
+
+/// In check-with-dhcid the DNS server guards a client's name, and no-check-with-dhcid is meant to
+/// give it to the latest client. In the other two modes only the keeper can guard it.
+bool DnsPublisher::yields_name(const DnsRecord& record, WorkingSet& set,
+                               const KeeperContext& context) {
+    const bool is_guarded_here = record.mode == ConflictMode::CheckExistsWithDhcid ||
+                                 record.mode == ConflictMode::NoCheckWithoutDhcid;
+    if (!is_guarded_here || is_reserved(record)) return false;
+    if (context.zones != nullptr && context.zones->forward_place(record.name).zone == nullptr) {
+        return false;
+    }
+    const DnsRecord* holder = set.holder_against(record);
+    if (holder == nullptr) {
+        if (has_lost_conflict(record)) set.edit(record).error.clear();
+        return false;
+    }
+    DnsRecord& loser = set.edit(record);
+    give_up_forward(loser, DnsState::Conflict, context);
+    loser.attempted_at = context.database_now;
+    loser.error = std::string(kNameIsTaken) + "the host at " + holder->id.address.text() +
+                  ": give the client another name, or end that host's lease";
+    set.wake_superseded(loser);
+    events_(DnsEvent::Conflict, text_of(loser, true) + ": " + loser.error);
+    return true;
 }
 
 bool DnsPublisher::may_add(const DnsRecord& record, bool forward, WorkingSet& set) {
@@ -352,7 +385,7 @@ bool DnsPublisher::may_add(const DnsRecord& record, bool forward, WorkingSet& se
 }
 
 bool DnsPublisher::prepare_update(DnsJob& job, WorkingSet& set, const KeeperContext& context) {
-    auto [zone, owner] = place_of(job.record, job.forward, *context.zones);
+    auto [zone, owner] = place_of(job.record, job.forward, *context.zones, context.config);
     // A client that is named like a zone must not change the zone's own addresses.
     if (zone != nullptr && (!job.forward || zone->name != owner)) {
         job.zone = *zone;
@@ -374,7 +407,7 @@ bool DnsPublisher::prepare_update(DnsJob& job, WorkingSet& set, const KeeperCont
     if (!job.adds && zone != nullptr) return false;
     // The zone may only be missing on this frontend, so the removal is kept for a later try.
     if (!job.adds) state_of(record, job.forward) = DnsState::Stuck;
-    if (job.adds && job.forward) give_up_forward(record, DnsState::NoZone, context.zones);
+    if (job.adds && job.forward) give_up_forward(record, DnsState::NoZone, context);
     record.error = job.forward ? "no zone in forward-ddns contains the name: add the zone, set "
                                  "ddns-qualifying-suffix, or reserve a name for the client"
                                : "no zone in reverse-ddns contains " + owner + ": add the zone";
@@ -388,6 +421,7 @@ bool DnsPublisher::prepare_request(DnsJob& job, const KeeperContext& context) {
     job.reverse = job.reverse || job.record.reverse == job.record.forward;
     job.through_kea = context.config.dhcp_ddns;
     job.zone = zone_for(*job.through_kea);
+    job.reverse_zone = reverse_domain_of(job.record.id.address, context.config);
     return true;
 }
 

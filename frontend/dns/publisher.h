@@ -68,6 +68,8 @@ class DnsPublisher {
     /// False: this direction needs no job now.
     bool prepare_update(DnsJob& job, WorkingSet& set, const KeeperContext& context);
     bool prepare_request(DnsJob& job, const KeeperContext& context);
+    /// True if the record leaves its name to another host's live lease, and is now in conflict.
+    bool yields_name(const DnsRecord& record, WorkingSet& set, const KeeperContext& context);
     /// False: the job has to wait, or has become needless.
     bool may_add(const DnsRecord& record, bool forward, WorkingSet& set);
     bool may_send(const DnsJob& job, WorkingSet& set, const KeeperContext& context);

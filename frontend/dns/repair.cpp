@@ -125,7 +125,7 @@ DnsRepair::DnsRepair(std::vector<std::shared_ptr<const Config>> families,
                      const DnsSettings& settings, DnsLookup& lookup, RepairOptions options)
     : families_(std::move(families)),
       options_(std::move(options)),
-      zones_(settings, lookup, options_.zone, options_.records_max),
+      zones_(families_, settings, lookup, options_.zone, options_.records_max),
       pools_(merged_pools(families_)) {}
 
 RepairReport DnsRepair::report() const {

@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "codec/domain_name.h"
+#include "dns/plan.h"
 
 namespace leasehold {
 namespace {
@@ -29,7 +30,7 @@ void add_to_node(DnsNode& node, DnsRr rr) {
 /// The address that a PTR record's name spells. The caller checks it by computing the name again.
 std::optional<Ip> address_in_reverse_name(std::string_view name,
                                           const std::optional<Ip>& classless_first) {
-    const bool is_v6 = name.ends_with(".ip6.arpa");
+    const bool is_v6 = !classless_first && std::ranges::count(name, '.') >= 32;
     Bytes octets(is_v6 ? 16 : 4);
     if (classless_first) octets = to_bytes(classless_first->bytes());
     const std::size_t labels = classless_first ? 1 : is_v6 ? 32 : 4;
@@ -47,9 +48,10 @@ std::optional<Ip> address_in_reverse_name(std::string_view name,
 
 }  // namespace
 
-RepairZones::RepairZones(const DnsSettings& settings, DnsLookup& lookup, const std::string& only,
+RepairZones::RepairZones(std::vector<std::shared_ptr<const Config>> families,
+                         const DnsSettings& settings, DnsLookup& lookup, const std::string& only,
                          std::size_t records_max)
-    : settings_(settings), lookup_(lookup), room_(records_max) {
+    : families_(std::move(families)), settings_(settings), lookup_(lookup), room_(records_max) {
     const auto add = [&](const DnsZone& zone, const std::optional<Ip>& classless_first) {
         if (!only.empty() && zone.name != only) return;
         index_[&zone] = zones_.size();
@@ -106,8 +108,12 @@ Result<void> RepairZones::transfer(Zone& zone, const DnsServer& server) {
 }
 
 DnsPlace RepairZones::place_of(const DnsRecord& record, bool forward) const {
-    return forward ? settings_.forward_place(record.name)
-                   : settings_.reverse_place(record.id.address);
+    const Ip& address = record.id.address;
+    for (const auto& config : families_) {
+        if ((config->family == Family::V4) != address.is_v4()) continue;
+        return leasehold::place_of(record, forward, settings_, *config);
+    }
+    return forward ? settings_.forward_place(record.name) : settings_.reverse_place(address);
 }
 
 const DnsNode* RepairZones::copy_of(const DnsPlace& place) const {

@@ -4,12 +4,14 @@
 
 #include <deque>
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <unordered_map>
 #include <vector>
 
 #include "dns/lookup.h"
+#include "domain/config.h"
 #include "domain/dns/dns_record.h"
 
 namespace leasehold {
@@ -40,8 +42,8 @@ class RepairZones {
   public:
     /// Covers the zone named `only`, or all if that is empty. The copies together hold at most
     /// `records_max` records. The references must outlive this object.
-    RepairZones(const DnsSettings& settings, DnsLookup& lookup, const std::string& only,
-                std::size_t records_max);
+    RepairZones(std::vector<std::shared_ptr<const Config>> families, const DnsSettings& settings,
+                DnsLookup& lookup, const std::string& only, std::size_t records_max);
 
     /// Tries one server of one zone. False: there was nothing left to try.
     bool transfer_next();
@@ -73,6 +75,7 @@ class RepairZones {
 
     Result<void> transfer(Zone& zone, const DnsServer& server);
 
+    std::vector<std::shared_ptr<const Config>> families_;
     const DnsSettings& settings_;
     DnsLookup& lookup_;
     std::size_t room_;

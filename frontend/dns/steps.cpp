@@ -19,6 +19,19 @@ DnsType address_type_of(const DnsRecord& record) {
     return record.id.address.is_v4() ? DnsType::A : DnsType::Aaaa;
 }
 
+DnsType other_address_type_of(const DnsRecord& record) {
+    return record.id.address.is_v4() ? DnsType::Aaaa : DnsType::A;
+}
+
+/// Each type has its own marker, because a prerequisite can only match all TXT records of a name at
+/// once.
+std::string marker_name(DnsType type, const std::string& owner) {
+    const std::string_view suffix = type == DnsType::Ptr ? "ptr"
+                                    : type == DnsType::A ? "a"
+                                                         : "aaaa";
+    return "_leasehold-" + std::string(suffix) + "." + owner;
+}
+
 /// dhcpd gives a PTR no DHCID, so it looks static. If there is no forward record to prove the
 /// opposite, the lease file's word counts.
 bool may_have_static_pointer(const DnsRecord& record, const DhcpdName& dhcpd) {
@@ -61,7 +74,7 @@ class UpdateWriter {
     /// other family. NXRRSET: it has another owner, or other addresses of this family.
     void require_sole_address() {
         require_any(DnsType::Any);
-        require_none(record_.id.address.is_v4() ? DnsType::Aaaa : DnsType::A);
+        require_none(other_address_type_of(record_));
         require_ownership();
         require(address_type_of(record_));
     }
@@ -138,14 +151,12 @@ void write_guarded_step(UpdateWriter& update, UpdateStep step, const DnsRecord& 
     }
 }
 
-/// The marker has the record's name and address. Each type has its own, because a prerequisite can
-/// only match all TXT records of a name at once. `replaced` is what ReplaceMarked expects in DNS.
+/// The marker has the record's name and address. `replaced` is what ReplaceMarked expects in DNS.
 DnsUpdate marked_update(UpdateStep step, const DnsRecord& record, const DnsRecord& replaced,
                         const std::string& zone, const std::string& owner) {
     const bool forward = owner == record.name;
     const DnsType type = forward ? address_type_of(record) : DnsType::Ptr;
-    const std::string_view suffix = !forward ? "ptr" : type == DnsType::A ? "a" : "aaaa";
-    const std::string below = "_leasehold-" + std::string(suffix) + "." + owner;
+    const std::string below = marker_name(type, owner);
     UpdateWriter update(record, zone, owner), marker(record, zone, below);
     if (step == UpdateStep::RemoveMarked) {
         marker.require(DnsType::Txt);
@@ -165,6 +176,17 @@ DnsUpdate marked_update(UpdateStep step, const DnsRecord& record, const DnsRecor
         marker.replace(DnsType::Txt);
         update.replace(type);
     }
+    update.include(marker.take());
+    return update.take();
+}
+
+DnsUpdate shared_dhcid_removal(UpdateStep step, const DnsRecord& record, const std::string& zone) {
+    const DnsType other = other_address_type_of(record);
+    const std::string below = marker_name(other, record.name);
+    UpdateWriter update(record, zone, record.name), marker(record, zone, below);
+    if (step == UpdateStep::RemoveLoneDhcid) update.require_none(other);
+    if (step == UpdateStep::RemoveOutdatedDhcid) marker.require_any(DnsType::Txt);
+    update.remove(DnsType::Dhcid);
     update.include(marker.take());
     return update.take();
 }
@@ -191,6 +213,7 @@ UpdateStep first_step(const DnsRecord& record, const DhcpdName& dhcpd, bool forw
 
 DnsUpdate update_for(UpdateStep step, const DnsRecord& record, const DhcpdName& dhcpd,
                      const std::string& zone, const std::string& owner) {
+    if (step >= UpdateStep::RemoveLoneDhcid) return shared_dhcid_removal(step, record, zone);
     const DnsType address = address_type_of(record);
     const bool with_dhcid = writes_dhcid(record.mode);
     UpdateWriter update(record, zone, owner);
@@ -259,6 +282,41 @@ DnsUpdate update_for(UpdateStep step, const DnsRecord& record, const DhcpdName& 
     return update.take();
 }
 
+UpdateStep handover_step(const DnsRecord& record, const DnsRecord& heir, bool forward) {
+    const bool ends_dhcid = writes_dhcid(record.mode) && !writes_dhcid(heir.mode);
+    return forward && ends_dhcid ? UpdateStep::HandOverShared : UpdateStep::HandOver;
+}
+
+DnsUpdate handover_update(const DnsRecord& record, const DnsRecord& heir, const std::string& zone,
+                          const std::string& owner) {
+    const bool forward = owner == record.name;
+    const DnsType type = forward ? address_type_of(record) : DnsType::Ptr;
+    const std::string below = marker_name(type, owner);
+    UpdateWriter update(record, zone, owner), marker(record, zone, below), next(heir, zone, owner);
+    update.require(type);
+    if (forward) update.require_ownership();
+    if (!forward && checks(record.mode)) update.require_any(DnsType::Dhcid);
+    if (is_marked(record)) {
+        marker.require(DnsType::Txt);
+        marker.remove(DnsType::Txt);
+    }
+    if (is_marked(heir)) marker.replace(DnsType::Txt);
+    if (writes_dhcid(heir.mode)) {
+        // A lease of the other family could no longer remove its address under another DHCID.
+        if (forward && record.mode == ConflictMode::CheckWithDhcid && record.dhcid != heir.dhcid) {
+            update.require_none(other_address_type_of(record));
+        }
+        next.replace(DnsType::Dhcid);
+    } else if (!forward && writes_dhcid(record.mode)) {
+        next.remove_all(DnsType::Dhcid);
+    }
+    // This also keeps the update from being empty, which Knot would check against all deny rules.
+    next.add(type);
+    update.include(marker.take());
+    update.include(next.take());
+    return update.take();
+}
+
 DnsUpdate marked_move(const DnsRecord& record, const Ip& displaced, const std::string& zone) {
     return marked_update(UpdateStep::ReplaceMarked, record, {{displaced}, record.name}, zone,
                          record.name);
@@ -318,6 +376,12 @@ StepResult after_step(UpdateStep step, ConflictMode mode, DnsCode code) {
             return {Kind::Next, accepted ? UpdateStep::RemoveGuard : UpdateStep::RemoveAddress};
         case UpdateStep::RemoveGuard:
             return {Kind::Next, UpdateStep::RemoveAddress};
+        case UpdateStep::HandOver:
+            return {accepted ? Kind::Done : Kind::Conflict};
+        case UpdateStep::HandOverShared:
+            return {accepted ? Kind::Next : Kind::Conflict, UpdateStep::RemoveLoneDhcid};
+        case UpdateStep::RemoveLoneDhcid:
+            return {accepted ? Kind::Done : Kind::Next, UpdateStep::RemoveOutdatedDhcid};
         default:
             return {};  // a removal whose prerequisite fails has nothing of ours left to remove
     }
@@ -325,7 +389,7 @@ StepResult after_step(UpdateStep step, ConflictMode mode, DnsCode code) {
 
 bool confirms_change(UpdateStep step) {
     return step != UpdateStep::RemoveAmongOthers && step != UpdateStep::RemoveDhcid &&
-           step != UpdateStep::KeepStaticPointer;
+           step != UpdateStep::KeepStaticPointer && step < UpdateStep::HandOver;
 }
 
 std::string name_fault(const std::string& name) {

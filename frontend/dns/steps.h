@@ -36,6 +36,12 @@ enum class UpdateStep : std::uint8_t {
     SwapGuard,       ///< replace the guard with our DHCID
     RemoveGuarded,   ///< remove the address
     RemoveGuard,     ///< provided that it guards no address any more
+    // These steps leave the address or PTR record in DNS, and replace its DHCID or marker by that
+    // of an heir (handover_step()).
+    HandOver,
+    HandOverShared,       ///< keeps the DHCID, which the other family's handover still needs
+    RemoveLoneDhcid,      ///< provided that the name has no address of the other family
+    RemoveOutdatedDhcid,  ///< provided that the other family has its marker
 };
 
 /// The outcome of an answer.
@@ -50,6 +56,12 @@ UpdateStep first_step(const DnsRecord& record, const DhcpdName& dhcpd, bool forw
 /// `owner` is the name that the update changes: the client's, or the reverse name of its address.
 DnsUpdate update_for(UpdateStep step, const DnsRecord& record, const DhcpdName& dhcpd,
                      const std::string& zone, const std::string& owner);
+/// The first step of a removal if `heir` wants the same record. If it ends in a Conflict, nothing
+/// has changed, and first_step() follows.
+UpdateStep handover_step(const DnsRecord& record, const DnsRecord& heir, bool forward);
+/// The update for the result of handover_step().
+DnsUpdate handover_update(const DnsRecord& record, const DnsRecord& heir, const std::string& zone,
+                          const std::string& owner);
 /// ReplaceMarked for a name that has the address of another marked record instead.
 DnsUpdate marked_move(const DnsRecord& record, const Ip& displaced, const std::string& zone);
 /// An update that changes nothing: it removes the record from a name beside `owner` that no host

@@ -23,6 +23,17 @@ bool has_or_gets_name(const DnsRecord* record) {
     return is_published(record->forward) || record->forward == DnsState::Adding;
 }
 
+bool is_same_host(const DnsRecord& one, const DnsRecord& other) {
+    return one.id.key == other.id.key || (!one.hwaddr.empty() && one.hwaddr == other.hwaddr);
+}
+
+/// Orders the records that are being added under one name; the lowest gets it. A holder that is
+/// only sent again goes before new records, and those go before the losers of earlier conflicts.
+auto rank_of_claim(const DnsRecord& record) {
+    return std::tuple(has_lost_conflict(record), record.attempted_at == DatabaseTime{},
+                      record.since, record.id);
+}
+
 const DnsRecord* newest_in(const std::vector<const DnsRecord*>& records, DnsState state) {
     const auto found = std::ranges::find(records, state, &DnsRecord::forward);
     return found == records.end() ? nullptr : *found;
@@ -30,10 +41,10 @@ const DnsRecord* newest_in(const std::vector<const DnsRecord*>& records, DnsStat
 
 }  // namespace
 
+bool has_lost_conflict(const DnsRecord& record) { return record.error.starts_with(kNameIsTaken); }
+
 bool is_dual_stack(const DnsRecord& one, const DnsRecord& other) {
-    const bool same_host =
-        one.id.key == other.id.key || (!one.hwaddr.empty() && one.hwaddr == other.hwaddr);
-    return same_host && one.name == other.name &&
+    return is_same_host(one, other) && one.name == other.name &&
            one.id.address.is_v4() != other.id.address.is_v4();
 }
 
@@ -159,6 +170,28 @@ const DnsRecord* WorkingSet::removal_before(const DnsRecord& record, bool forwar
     // The name's previous owner must leave first, or the new one would run into a conflict.
     const auto others = forward ? namesakes(record, true) : std::vector<const DnsRecord*>();
     return newest_in(others, DnsState::Removing);
+}
+
+const DnsRecord* WorkingSet::heir_of(const DnsRecord& record, bool forward) const {
+    for (const DnsRecord* other : namesakes(record, /*same_family=*/true)) {
+        if (other->id.address != record.id.address) continue;
+        const DnsState state = forward ? other->forward : other->reverse;
+        // An heir fails while the server refuses the handover.
+        const bool wants =
+            state == DnsState::Adding || state == DnsState::Conflict || state == DnsState::Refused;
+        if (wants && (is_reserved(record) || is_reserved(*other))) return other;
+    }
+    return nullptr;
+}
+
+const DnsRecord* WorkingSet::holder_against(const DnsRecord& record) const {
+    for (const DnsRecord* other : namesakes(record, /*same_family=*/true)) {
+        if (is_same_host(record, *other) || !has_or_gets_name(other)) continue;
+        if (is_published(other->forward) || rank_of_claim(*other) < rank_of_claim(record)) {
+            return other;
+        }
+    }
+    return nullptr;
 }
 
 bool WorkingSet::is_superseded(const DnsRecord& record) const {

@@ -7,6 +7,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "codec/context/dhcpd_name.h"
@@ -16,6 +17,10 @@ namespace leasehold {
 
 /// True if the records are the IPv4 and the IPv6 lease of one host, under one name.
 bool is_dual_stack(const DnsRecord& one, const DnsRecord& other);
+
+/// The start of DnsRecord::error after a conflict. It stays while the record is tried again.
+inline constexpr std::string_view kNameIsTaken = "the name belongs to ";
+bool has_lost_conflict(const DnsRecord& record);
 
 class WorkingSet {
   public:
@@ -43,6 +48,12 @@ class WorkingSet {
     /// A removal that must come before this record is added, because it could undo that; or
     /// nullptr.
     const DnsRecord* removal_before(const DnsRecord& record, bool forward) const;
+    /// The row that wants the record that this one removes, if one of the two is a reservation's;
+    /// or nullptr.
+    const DnsRecord* heir_of(const DnsRecord& record, bool forward) const;
+    /// The record of another host in this family that has the name or the first claim to it; or
+    /// nullptr.
+    const DnsRecord* holder_against(const DnsRecord& record) const;
     /// True if a newer lease that competes with this one has the name in DNS.
     bool is_superseded(const DnsRecord& record) const;
     /// Another record of the same host that has or gets the name with another DHCID; or nullptr.

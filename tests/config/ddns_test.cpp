@@ -39,6 +39,7 @@ TEST(ConfigDdns, InheritsEverySetting) {
         "ddns-generated-prefix: pc, ddns-ttl-min: 10, ddns-use-conflict-resolution: false, "
         "shared-networks: [{name: n, ddns-override-no-update: true, ddns-ttl-max: 90, "
         "ddns-replace-client-name: when-not-present, subnet4: [{id: 1, subnet: 192.0.2.0/24, "
+        "ddns-reverse-zone: Rev.Example., "
         "ddns-override-client-update: true, ddns-update-on-renew: true, ddns-ttl-percent: 0.5, "
         "pools: [{pool: 192.0.2.128/25, ddns-send-updates: false, ddns-ttl: 7, "
         "ddns-conflict-resolution-mode: check-exists-with-dhcid}, {pool: 192.0.2.0/25}]}]}]"));
@@ -51,6 +52,7 @@ TEST(ConfigDdns, InheritsEverySetting) {
     expected.override_no_update = expected.override_client_update = expected.update_on_renew = true;
     expected.replace_name = ReplaceName::WhenNotPresent;
     expected.ttl_max = 90;
+    expected.reverse_zone = "rev.example";
     expected.ttl_percent = 0.5;
     EXPECT_EQ(ddns_at(config, LeaseKind::V4, "192.0.2.1"), expected);
     expected.send_updates = false;

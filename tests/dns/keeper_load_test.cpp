@@ -187,6 +187,10 @@ TEST_F(KeeperLoad, KeepsTheLimitOnKeysWithManyServers) {
 
 TEST_F(KeeperLoad, ManyClientsLoseOneName) { share_one_name(ConflictMode::CheckWithDhcid); }
 
+TEST_F(KeeperLoad, ManyClientsLoseOneNameWithoutDhcids) {
+    share_one_name(ConflictMode::NoCheckWithoutDhcid);
+}
+
 TEST_F(KeeperLoad, ManyClientsTakeOneName) { share_one_name(ConflictMode::NoCheckWithDhcid); }
 
 }  // namespace

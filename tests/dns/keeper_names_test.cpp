@@ -105,13 +105,47 @@ TEST_P(KeeperModes, RemovesEverythingWhenTheLeaseEnds) {
 TEST_P(KeeperModes, GivesEachClientOfANameItsTurn) {
     const Lease rival = give(second, 2, kName);
     run();
-    const bool first_stays = rules.conflict_mode == ConflictMode::CheckWithDhcid;
+    const bool first_stays = rules.conflict_mode != ConflictMode::NoCheckWithDhcid;
     EXPECT_EQ(resolve(kName), (first_stays ? first : second).text());
     EXPECT_EQ(pointer(second), first_stays ? "" : kName);
     end(first_stays ? lease : rival);
     run();
     EXPECT_EQ(resolve(kName), (first_stays ? second : first).text());
     EXPECT_EQ(pointer(first_stays ? second : first), kName);
+}
+
+TEST_P(KeeperModes, LeavesTheNameWithItsHolderWhenAllItsClientsAreSentAgain) {
+    if (rules.conflict_mode == ConflictMode::NoCheckWithDhcid) return;
+    if (rules.conflict_mode == ConflictMode::CheckWithDhcid && !zones) return;
+    rules.update_on_renew = true;
+    reload();
+    Lease rival = give(second, 2, kName);
+    run();
+    // The holder's renewal is the latest, so its row is the newest.
+    give(address(3, family), 3, kName);
+    rival.expires_at = database_now() + seconds(rival.valid_lifetime);
+    lease.expires_at = rival.expires_at + milliseconds(1);
+    change(rival);
+    change(lease);
+    run(seconds(10));
+    EXPECT_EQ(resolve(kName), first.text());
+    EXPECT_EQ(row(second).forward, DnsState::Conflict);
+}
+
+TEST_P(KeeperModes, PutsThePointerUnderTheReverseZoneOfTheRules) {
+    end(lease);
+    run();
+    rules.reverse_zone = "rev.example.net";
+    if (zones) zones->reverse["example.net"] = {"example.net", {{kServer}}};
+    server.zones.insert("example.net");
+    reload();
+    change(lease);
+    run();
+    EXPECT_EQ(resolve(reverse_name(first, rules.reverse_zone)), kName);
+    EXPECT_EQ(pointer(first), "");
+    end(lease);
+    run();
+    EXPECT_TRUE(is_clean());
 }
 
 TEST_P(KeeperModes, HandsAddressAndNameToAnotherClient) {
@@ -135,15 +169,18 @@ TEST_P(KeeperModes, FollowsTheTtl) {
 
 TEST_P(KeeperModes, UpdatesOnRenewalIfAskedTo) {
     rules.update_on_renew = true;
+    for (Frontend& frontend : frontends) frontend.store.tells_quiet = true;
     reload();
     run(seconds(10));
-    server.names.clear();
-    run(seconds(10));
-    EXPECT_EQ(resolve(kName), "");
-    lease.expires_at = database_now() + seconds(lease.valid_lifetime);
-    database.overwrite({&lease, 1});
-    run(seconds(7));
-    EXPECT_EQ(resolve(kName), first.text());
+    for (int renewal = 0; renewal < 3; ++renewal) {
+        server.names.clear();
+        run(seconds(10));
+        EXPECT_EQ(resolve(kName), "");
+        lease.expires_at = database_now() + seconds(lease.valid_lifetime);
+        database.overwrite({&lease, 1});
+        run(seconds(7));
+        EXPECT_EQ(resolve(kName), first.text());
+    }
 }
 
 class KeeperNames : public KeeperBed, public testing::Test {

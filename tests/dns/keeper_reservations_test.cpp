@@ -41,6 +41,21 @@ class KeeperReservations : public KeeperBed, public testing::Test {
         run();
     }
 
+    /// Reloads, and checks at each moment that the records of `switch1` are in DNS.
+    void reload_without_a_gap(const std::vector<Ip>& addresses) {
+        const std::string before = resolve(switch1);
+        reload();
+        for (int moment = 0; moment < 2000; ++moment) {
+            run(milliseconds(1));
+            ASSERT_EQ(resolve(switch1), before);
+            for (const Ip& at : addresses) ASSERT_EQ(pointer(at), switch1);
+        }
+        for (const Ip& at : addresses) {
+            EXPECT_EQ(row(at).forward, DnsState::Present);
+            EXPECT_EQ(row(at).reverse, DnsState::Present);
+        }
+    }
+
     const std::string switch1 = "switch1.example.org";
     const Ip v4 = address(2000), v6 = address(2000, Family::V6);
 };
@@ -257,19 +272,60 @@ TEST_F(KeeperReservations, GoOnceSambaHasTheirZoneAgain) {
     EXPECT_TRUE(is_clean());
 }
 
-TEST_F(KeeperReservations, ChangeBetweenDhcidAndMarkerWithTheMode) {
-    reserve(v4, 1, "switch1");
-    for (const ConflictMode mode :
-         {ConflictMode::NoCheckWithoutDhcid, ConflictMode::CheckWithDhcid}) {
-        rules.conflict_mode = mode;
-        reload();
-        run();
-        EXPECT_EQ(is_marked(row(v4)), mode == ConflictMode::NoCheckWithoutDhcid);
-        EXPECT_EQ(row(v4).forward, DnsState::Present);
-        EXPECT_EQ(row(v4).reverse, DnsState::Present);
+TEST_F(KeeperReservations, ResolveWhileTheModeSwapsDhcidAndMarker) {
+    using enum ConflictMode;
+    for (const std::vector<Ip>& addresses : {std::vector{v4}, {v6}, {v4, v6}}) {
+        for (const Ip& at : addresses) reserve(at, 1, "switch1");
+        for (const ConflictMode mode : {NoCheckWithoutDhcid, CheckWithDhcid, NoCheckWithoutDhcid,
+                                        CheckExistsWithDhcid, NoCheckWithoutDhcid}) {
+            rules.conflict_mode = mode;
+            reload_without_a_gap(addresses);
+            EXPECT_EQ(is_marked(row(addresses.front())), mode == NoCheckWithoutDhcid);
+            EXPECT_EQ(server.node(switch1).contains(DnsType::Dhcid), mode != NoCheckWithoutDhcid);
+        }
+        rules.conflict_mode = CheckWithDhcid;
+        unreserve_all();
+        EXPECT_TRUE(is_clean());
     }
-    unreserve_all();
-    EXPECT_TRUE(is_clean());
+}
+
+TEST_F(KeeperReservations, ResolveWhileTheyReplaceALeasesRecordsAndHandThemBack) {
+    for (int mode = 0; mode < 4; ++mode) {
+        rules.conflict_mode = static_cast<ConflictMode>(mode);
+        rules.publishes_reservations = false;
+        reserve(v4, 1, "switch1");
+        const Lease lease = give(v4, 1, switch1);
+        run();
+        for (const bool publishes : {true, false}) {
+            rules.publishes_reservations = publishes;
+            reload_without_a_gap({v4});
+            EXPECT_EQ(is_reserved(row(v4)), publishes);
+        }
+        end(lease);
+        unreserve_all();
+        EXPECT_TRUE(is_clean()) << mode;
+    }
+}
+
+TEST_F(KeeperReservations, ResolveWhileTheServerRefusesTheirMarkers) {
+    reserve(v4, 1, "switch1");
+    server.refused_types = {DnsType::Txt};
+    rules.conflict_mode = ConflictMode::NoCheckWithoutDhcid;
+    reload();
+    run(seconds(400));
+    EXPECT_EQ(resolve(switch1), v4.text());
+    server.refused_types.clear();
+    run(seconds(400));
+    EXPECT_EQ(resolve(switch1) + " " + pointer(v4), v4.text() + " " + switch1);
+    EXPECT_TRUE(is_marked(row(v4)));
+}
+
+TEST_F(KeeperReservations, KeepAClientFromTheirNameWithoutDhcids) {
+    rules.conflict_mode = ConflictMode::NoCheckWithoutDhcid;
+    reserve(v4, 1, "switch1");
+    give(address(5), 9, switch1);
+    run();
+    EXPECT_EQ(resolve(switch1), v4.text());
 }
 
 TEST_F(KeeperReservations, TakeOverWhatAnEarlierServerWroteWhenTheirHostGetsALease) {

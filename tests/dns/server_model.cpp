@@ -135,7 +135,7 @@ bool DnsServerModel::change_forward(const NameChange& change) {
 void DnsServerModel::change(const NameChange& change) {
     if (change.forward && !change_forward(change) && change.adds) return;
     if (!change.reverse) return;
-    const std::string owner = reverse_name(change.address);
+    const std::string owner = reverse_name(change.address, change.reverse_zone);
     if (change.adds || resolve(owner) == change.name) names.erase(owner);
     if (!change.adds) return;
     put(owner, DnsType::Ptr, pointer_data(change.name), change.ttl);

@@ -128,7 +128,7 @@ class ZoneReader {
         if (*range) return add_classless(domain, {**range, std::move(zone)});
         if (!is_reverse_zone(zone.name)) {
             note(domain,
-                 "has no effect: no address belongs to it; expected a name such as "
+                 "no address belongs to it, except by ddns-reverse-zone; expected a name such as "
                  "2.0.192.in-addr.arpa, 0/26.2.0.192.in-addr.arpa or 8.b.d.0.1.0.0.2.ip6.arpa");
         }
         add(domain, zone, settings_.reverse);

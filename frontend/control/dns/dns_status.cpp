@@ -9,6 +9,7 @@
 #include "dns/dhcid.h"
 #include "dns/keeper.h"
 #include "dns/plan.h"
+#include "domain/clients/dns_name.h"
 #include "domain/settings/process_settings.h"
 
 namespace leasehold {
@@ -95,6 +96,10 @@ std::string why_no_record(const Lease& lease, const Config& config) {
         return "the lease has no name: reserve a hostname, or set ddns-replace-client-name";
     }
     if (wants_dns(lease)) return "";
+    const Subnet* subnet = config.subnet(lease.subnet_id);
+    if (subnet != nullptr && needs_reservation(lease.hostname, subnet->hostnames_of(lease))) {
+        return "other hosts trust this name, so a client cannot choose it: reserve the hostname";
+    }
     return "the lease has neither fqdn-fwd nor fqdn-rev: wait for its renewal if updates were off "
            "when it was given, or set ddns-override-no-update if its client asks for none";
 }

@@ -21,7 +21,7 @@ std::string kea_timestamp(WallTime when) {
 Bytes encode_name_change(const NameChange& change, WallTime now) {
     const bool resolves_conflicts = change.mode == ConflictMode::CheckWithDhcid ||
                                     change.mode == ConflictMode::CheckExistsWithDhcid;
-    const nlohmann::ordered_json members = {
+    nlohmann::ordered_json members = {
         {"change-type", change.adds ? 0 : 1},
         {"forward-change", change.forward},
         {"reverse-change", change.reverse},
@@ -35,6 +35,7 @@ Bytes encode_name_change(const NameChange& change, WallTime now) {
         {"conflict-resolution-mode", kConflictModeNames[static_cast<std::size_t>(change.mode)]},
         // Kea 2.2 knows only this one.
         {"use-conflict-resolution", resolves_conflicts}};
+    if (!change.reverse_zone.empty()) members["reverse-zone"] = change.reverse_zone + ".";
     const std::string json = members.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
     Writer out;
     out.u16(static_cast<std::uint16_t>(json.size()));

@@ -147,10 +147,17 @@ class Naming {
         return reserved_hostname(rules_.generated_prefix + "-" + address, names_);
     }
 
+    /// hostname-expr may have replaced a reserved name by one that the client has chosen.
+    bool is_forbidden() const {
+        if (!needs_reservation(name_.hostname, names_)) return false;
+        return !is_reserved_ ||
+               name_.hostname != reserved_hostname(request_.host->hostname, names_);
+    }
+
     DnsName finish() {
         if (name_.generated) name_.hostname = generated_name();
         name_.hostname = lower_case(name_.hostname);
-        if (skips_ddns(request_)) {
+        if (skips_ddns(request_) || is_forbidden()) {
             name_.forward = name_.reverse = false;
             if (name_.fqdn) say_no_updates(*name_.fqdn);
         }
@@ -180,6 +187,14 @@ DnsName dns_name_of(const Request& request, const Lease& lease) {
     const AnyPacket packet = request.message();
     Naming naming(request, lease);
     return packet.v4() != nullptr ? naming.of(*packet.v4()) : naming.of(*packet.v6());
+}
+
+bool needs_reservation(std::string_view name, const HostnameRules& rules) {
+    // Hosts find their proxy, their IPv6 router and their mail server by these names.
+    constexpr std::string_view kLabels[] = {"wpad", "isatap", "localhost", "autodiscover",
+                                            "autoconfig"};
+    const bool is_domain = !name.empty() && name == lower_case(rules.suffix);
+    return is_domain || std::ranges::contains(kLabels, name.substr(0, name.find('.')));
 }
 
 bool skips_ddns(const Request& request) {

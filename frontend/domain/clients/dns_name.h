@@ -5,9 +5,11 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "codec/client_fqdn.h"
 #include "domain/exchange.h"
+#include "domain/hostname.h"
 
 namespace leasehold {
 
@@ -24,6 +26,10 @@ struct DnsName {
 /// The name for a lease whose kind, address and subnet_id are set. A delegated prefix has no
 /// generated name.
 DnsName dns_name_of(const Request& request, const Lease& lease);
+
+/// True if only a reservation may put this name into DNS, because other hosts look it up by
+/// themselves and trust the answer, as with `wpad`. `name` is in lower case.
+bool needs_reservation(std::string_view name, const HostnameRules& rules);
 
 /// True if ddns_tuning keeps this client out of DNS, because it is in the class SKIP_DDNS.
 bool skips_ddns(const Request& request);

@@ -14,8 +14,8 @@ namespace leasehold {
 enum class ConflictMode : std::uint8_t {
     CheckWithDhcid,        ///< RFC 4703: a client may change only a name that has its own DHCID
     NoCheckWithDhcid,      ///< the latest client takes the name, whatever is there
-    CheckExistsWithDhcid,  ///< a client may take a name that has any DHCID, but no static name
-    NoCheckWithoutDhcid,   ///< like NoCheckWithDhcid, without DHCID records
+    CheckExistsWithDhcid,  ///< a client may take a name with any DHCID, unless a live lease has it
+    NoCheckWithoutDhcid,   ///< it may take any name that no live lease has; no DHCID records
 };
 inline constexpr std::string_view kConflictModeNames[] = {
     "check-with-dhcid", "no-check-with-dhcid", "check-exists-with-dhcid", "no-check-without-dhcid"};
@@ -38,6 +38,8 @@ struct DdnsRules {
     ConflictMode conflict_mode = ConflictMode::CheckWithDhcid;
     std::optional<std::uint32_t> ttl = {}, ttl_min = {}, ttl_max = {};
     std::optional<double> ttl_percent = {};
+    /// ddns-reverse-zone, in lower case and without a dot at its end. Empty: the usual one.
+    std::string reverse_zone = {};
 
     /// The TTL of the records of a lease with this lifetime, in seconds.
     std::uint32_t ttl_for(std::uint32_t valid_lifetime) const;

@@ -21,18 +21,19 @@ DnsPlace DnsSettings::forward_place(std::string_view name) const {
     return {longest_zone(forward, name), std::string(name)};
 }
 
-DnsPlace DnsSettings::reverse_place(const Ip& address) const {
-    if (const auto after = classless.upper_bound(address); after != classless.begin()) {
+DnsPlace DnsSettings::reverse_place(const Ip& address, std::string_view domain) const {
+    std::string owner = reverse_name(address, domain);
+    const auto after = classless.upper_bound(address);
+    if (after != classless.begin() && owner == reverse_name(address)) {
         const auto& [range, zone] = std::prev(after)->second;
         if (range.contains(address)) {
             return {&zone, std::to_string(address.bytes().back()) + "." + zone.name};
         }
     }
-    std::string owner = reverse_name(address);
     return {longest_zone(reverse, owner), std::move(owner)};
 }
 
-std::string reverse_name(const Ip& address) {
+std::string reverse_name(const Ip& address, std::string_view domain) {
     constexpr std::string_view kDigits = "0123456789abcdef";
     std::string name;
     const ByteView octets = address.bytes();
@@ -43,6 +44,7 @@ std::string reverse_name(const Ip& address) {
             name += {kDigits[octet & 15U], '.', kDigits[octet >> 4U], '.'};
         }
     }
+    if (!domain.empty()) return name.append(domain);
     return name + (address.is_v4() ? "in-addr.arpa" : "ip6.arpa");
 }
 

@@ -72,12 +72,13 @@ struct DnsSettings {
 
     /// The place of a client's A or AAAA record, in the longest zone that contains the name.
     DnsPlace forward_place(std::string_view name) const;
-    /// The place of the PTR record. A classless zone takes precedence.
-    DnsPlace reverse_place(const Ip& address) const;
+    /// The place of the PTR record. A classless zone takes precedence, unless `domain` changes
+    /// the reverse_name().
+    DnsPlace reverse_place(const Ip& address, std::string_view domain = "") const;
     bool operator==(const DnsSettings&) const = default;
 };
 
-/// "1.2.0.192.in-addr.arpa", or the 32 nibbles under "ip6.arpa".
-std::string reverse_name(const Ip& address);
+/// "1.2.0.192.in-addr.arpa", or the 32 nibbles under "ip6.arpa". A `domain` replaces those two.
+std::string reverse_name(const Ip& address, std::string_view domain = "");
 
 }  // namespace leasehold

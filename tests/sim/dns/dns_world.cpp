@@ -132,7 +132,8 @@ std::string DnsWorld::fault_of_pointer(const Lease& lease) const {
     const std::string target = network.server.resolve(owner);
     if (is_excused(owner) || target == lease.hostname) return "";
     // The loser of a conflict need not have a PTR.
-    const bool may_lose = mode_ == ConflictMode::CheckWithDhcid || static_.contains(lease.hostname);
+    const bool may_lose =
+        mode_ != ConflictMode::NoCheckWithDhcid || static_.contains(lease.hostname);
     if (target.empty() && (is_excused(lease.hostname) || (may_lose && !publishes(lease))))
         return "";
     return "the PTR of " + lease.address.text() + " is '" + target + "', not " + lease.hostname;

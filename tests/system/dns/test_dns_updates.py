@@ -42,14 +42,14 @@ def test_each_conflict_mode_decides_who_gets_a_name(kind: str) -> None:
         relay.lease(*rivals, *lates)
         wanted, statics_left = set(), set()
         for mode, first, rival, late in groups:
-            wanted |= entries_of(first if mode == "check-with-dhcid" else rival) | {pointer(first.name, first.address)}
+            wanted |= entries_of(rival if mode == "no-check-with-dhcid" else first) | {pointer(first.name, first.address)}
             if mode.startswith("check"):
                 statics_left.add(static[late])
             else:
                 wanted |= entries_of(late)
-        conflicts = wait_for_lines(frontend, "CONFLICT", 6)
+        conflicts = wait_for_lines(frontend, "CONFLICT", 10)
         zones_have(wanted | statics_left)
-        expect(len(conflicts) == 6, f"expected two rivals and four static names to conflict: {conflicts}")
+        expect(len(conflicts) == 10, f"expected six rivals and four static names to conflict: {conflicts}")
 
         relay.release(*firsts, *lates)
         zones_have(entries_of(*rivals) | statics_left)
@@ -126,10 +126,10 @@ def test_a_missing_zone_is_logged_once_and_delays_no_other() -> None:
 @case()
 def test_a_name_that_knot_denies_is_refused_and_the_server_does_not_fail() -> None:
     with DnsLab("sqlite") as lab:
-        denied, good = device(4, 1, "wpad"), device(4, 2, "good")
+        denied, good = device(4, 1, "intranet"), device(4, 2, "good")
         server = lab.dns_server("knot")
         server.denied_name = denied.name
-        below = device(4, 3, "db.wpad")
+        below = device(4, 3, "db.intranet")
         frontend = lab.serve(lab.settings(all_zones_of(server.start())))
         lab.devices().lease(denied, below, good)
         wait_for_zones(server, entries_of(good))
