@@ -22,8 +22,18 @@ services:
   db:
     image: postgres:17
     # The secret becomes POSTGRES_PASSWORD of the server's own process: every image of PostgreSQL knows that
-    # one, and `docker inspect` does not show it.
-    entrypoint: [sh, -c, 'POSTGRES_PASSWORD="$$(cat /run/secrets/db_password)" exec docker-entrypoint.sh postgres']
+    # one, and `docker inspect` does not show it. Frontends need TLS, and recognize the server by its knowledge of
+    # their password, so each start can make a new certificate.
+    entrypoint:
+      - sh
+      - -ec
+      - |
+        mkdir -p /run/tls
+        openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 36500 -subj /CN=db \
+          -keyout /run/tls/key.pem -out /run/tls/cert.pem
+        chown -R postgres /run/tls
+        POSTGRES_PASSWORD="$$(cat /run/secrets/db_password)" exec docker-entrypoint.sh postgres \
+          -c ssl=on -c ssl_cert_file=/run/tls/cert.pem -c ssl_key_file=/run/tls/key.pem
     environment:
       POSTGRES_USER: leasehold
       POSTGRES_DB: leasehold

@@ -14,7 +14,7 @@ _leasehold_admin() {
     local cur prev words cword
     _init_completion || return
     case $prev in
-        -i | --input | -o | --output | --config | --password-file | --trust-anchor | --cert-file | --key-file)
+        -i | --input | -o | --output | --config | --password-file | --trust-anchor | --cert-file | --key-file | --from-trust-anchor)
             _filedir
             return
             ;;
@@ -31,7 +31,7 @@ _leasehold_admin() {
             mapfile -t COMPREPLY < <(compgen -W 'pgsql mysql' -- "$cur")
             return
             ;;
-        --ssl-mode)
+        --ssl-mode | --from-ssl-mode)
             mapfile -t COMPREPLY < <(compgen -W 'disable prefer require verify-ca verify-full' -- "$cur")
             return
             ;;

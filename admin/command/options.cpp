@@ -62,14 +62,14 @@ struct Arguments {
     std::string directory, input, output, duid, schema;
     std::vector<std::string> extra;
     std::string config, from_type, from_host = "localhost", from_user = "kea", from_name = "kea";
-    std::string from_password, from_utc_offset;
+    std::string from_password, from_utc_offset, from_ssl_mode;
     std::int64_t from_shift = 0;
     std::uint16_t port = 0, from_port = 0;
     bool from_password_passed = false;
     bool v4 = false, v6 = false, yes = false, dry_run = false, version = false;
     bool password_passed = false;
     std::string password_file, ssl_mode;
-    DatabaseTls tls;
+    DatabaseTls tls, from_tls;
     std::uint32_t connect_timeout = 5;
     ConfigOptions of_config;
     MoveOptions move;
@@ -87,7 +87,9 @@ void declare_connection(CLI::App& app, Arguments& into) {
     app.add_option("--cert-file", into.tls.cert_file, "TLS: our own certificate");
     app.add_option("--key-file", into.tls.key_file, "TLS: its key");
     app.add_option("--cipher-list", into.tls.cipher_list, "TLS: the ciphers (mysql)");
-    app.add_option("--ssl-mode", into.ssl_mode, "TLS: how much of it is wanted")
+    app.add_option("--ssl-mode", into.ssl_mode,
+                   "TLS: how much of it is wanted; without it, a server on another host must prove "
+                   "its identity")
         ->type_name("disable|prefer|require|verify-ca|verify-full");
 }
 
@@ -138,7 +140,8 @@ void declare_source(CLI::App& app, Arguments& into) {
         "A configuration, Leasehold's or Kea's: which subnets, pools and lifetimes there "
         "are, for import, after-restore, check, convert and rehearse. For config: a frontend's "
         "file, which the "
-        "database's objects may rely on");
+        "database's objects may rely on. For user: the file whose users no account may be named "
+        "after (/etc/leasehold/leasehold.yaml)");
     app.add_option("--from-type", into.from_type,
                    "Kea's database, for import kea-db and config: pgsql or mysql");
     app.add_option("--from-host", into.from_host, "Its host (localhost)");
@@ -149,6 +152,9 @@ void declare_source(CLI::App& app, Arguments& into) {
         ->expected(0, 1)
         ->type_name("[PASSWORD]");
     app.add_option("--from-name", into.from_name, "Kea's database (kea)");
+    app.add_option("--from-trust-anchor", into.from_tls.trust_anchor,
+                   "As --trust-anchor, for Kea's database");
+    app.add_option("--from-ssl-mode", into.from_ssl_mode, "As --ssl-mode, for Kea's database");
     app.add_option("--from-shift", into.from_shift,
                    "Seconds to add to the end of every lease, if Kea's host and its database have "
                    "different time zones");
@@ -237,6 +243,24 @@ Result<void> find_password(const Arguments& arguments, const ReadFile& read_file
     return {};
 }
 
+/// Error: what the configuration of a frontend would refuse as well.
+Result<void> take_tls(const DatabaseTls& tls, const std::string& ssl_mode,
+                      DatabaseConfig& database) {
+    const std::string& prefix = database.option_prefix;
+    database.tls = tls;
+    database.tls.mode = ssl_mode_of(ssl_mode);
+    if (!ssl_mode.empty() && !database.tls.mode)
+        return fail(
+            prefix +
+            "ssl-mode: expected one of disable, prefer, require, verify-ca, verify-full, got " +
+            ssl_mode);
+    if (const auto bad = find_tls_conflict(database.tls))
+        return fail(prefix + bad->keyword + ": " + bad->message);
+    if (database.type != DatabaseType::MySql && !database.tls.cipher_list.empty())
+        return fail("--cipher-list is for mysql");
+    return {};
+}
+
 /// --from-…; error: a backend that Kea has not, or a password file that cannot be read.
 Result<void> take_source(const Arguments& arguments, const ReadFile& read_file,
                          const Environment& environment, AdminOptions& options) {
@@ -253,6 +277,9 @@ Result<void> take_source(const Arguments& arguments, const ReadFile& read_file,
     source.database.user = arguments.from_user;
     source.database.name = arguments.from_name;
     source.database.readonly = true;  // a standby will do
+    source.database.option_prefix = "--from-";
+    if (auto taken = take_tls(arguments.from_tls, arguments.from_ssl_mode, source.database); !taken)
+        return taken;
     source.shift_seconds = arguments.from_shift;
     source.utc_offset = arguments.from_utc_offset;
     if (arguments.from_password_passed) {
@@ -327,22 +354,6 @@ Result<void> take_config_options(const CLI::App& app, const Environment& environ
     return {};
 }
 
-/// What the configuration of a frontend would refuse as well.
-Result<void> check_connection(const DatabaseConfig& database, const std::string& ssl_mode) {
-    if (!ssl_mode.empty() && !database.tls.mode)
-        return fail(
-            "--ssl-mode: expected one of disable, prefer, require, verify-ca, verify-full, "
-            "got " +
-            ssl_mode);
-    if (const auto hosts = database_hosts(database.host, database.port); !hosts)
-        return fail("-h: " + hosts.error().message);
-    if (const auto bad = find_tls_conflict(database.tls))
-        return fail("--" + bad->keyword + ": " + bad->message);
-    if (database.type != DatabaseType::MySql && !database.tls.cipher_list.empty())
-        return fail("--cipher-list is for mysql");
-    return {};
-}
-
 void take_files(const Arguments& arguments, AdminOptions& options) {
     options.input = arguments.input;
     options.output_file = arguments.output;
@@ -389,10 +400,11 @@ std::variant<AdminOptions, AdminAnswer> make_options(const Arguments& arguments,
     }
     if (arguments.name.empty()) options.database.name = "leasehold";
     options.database.connect_timeout_s = arguments.connect_timeout;
-    options.database.tls = arguments.tls;
-    options.database.tls.mode = ssl_mode_of(arguments.ssl_mode);
-    if (const auto fits = check_connection(options.database, arguments.ssl_mode); !fits)
-        return refuse(fits.error().message);
+    options.database.option_prefix = "--";
+    if (const auto taken = take_tls(arguments.tls, arguments.ssl_mode, options.database); !taken)
+        return refuse(taken.error().message);
+    if (const auto hosts = database_hosts(arguments.host, arguments.port); !hosts)
+        return refuse("-h: " + hosts.error().message);
     if (!arguments.directory.empty())
         options.warnings.emplace_back("-d has no effect: the steps are built into this program");
     if (!arguments.extra.empty())

@@ -6,19 +6,22 @@
 #include "config/document/value.h"
 
 namespace leasehold {
+namespace {
+
+/// In the order of SslMode.
+constexpr std::string_view kSslModeNames[] = {"disable", "prefer", "require", "verify-ca",
+                                              "verify-full"};
+
+}  // namespace
 
 std::optional<SslMode> ssl_mode_of(std::string_view word) {
-    constexpr std::pair<std::string_view, SslMode> kModes[] = {
-        {"disable", SslMode::Disable},
-        {"prefer", SslMode::Prefer},
-        {"require", SslMode::Require},
-        {"verify-ca", SslMode::VerifyCa},
-        {"verify-full", SslMode::VerifyFull}};
-    for (const auto& [known, mode] : kModes) {
-        if (equal_ignoring_case(word, known)) return mode;
+    for (std::size_t i = 0; i < std::size(kSslModeNames); ++i) {
+        if (equal_ignoring_case(word, kSslModeNames[i])) return static_cast<SslMode>(i);
     }
     return std::nullopt;
 }
+
+std::string_view name_of(SslMode mode) { return kSslModeNames[std::to_underlying(mode)]; }
 
 std::optional<TlsConflict> find_tls_conflict(const DatabaseTls& tls) {
     if (tls.mode == SslMode::Disable) {

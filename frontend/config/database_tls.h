@@ -11,6 +11,7 @@ namespace leasehold {
 
 /// ssl-mode's words; nullopt for others.
 std::optional<SslMode> ssl_mode_of(std::string_view word);
+std::string_view name_of(SslMode mode);
 
 struct TlsConflict {
     std::string keyword, message;

@@ -1,6 +1,7 @@
 #include "admin/import/kea/kea_advice.h"
 
 #include "admin/import/kea/kea_database.h"
+#include "config/database_tls.h"
 #include "store/open/startup_session.h"
 
 namespace leasehold {
@@ -12,6 +13,9 @@ std::string connection_words(const DatabaseConfig& database, const std::string& 
                              const std::string& dashes) {
     std::string words = " " + dashes + "host " + database.host;
     if (database.port != 0) words += " " + dashes + "port " + std::to_string(database.port);
+    const DatabaseTls& tls = database.tls;
+    if (tls.mode) words += " " + dashes + "ssl-mode " + std::string(name_of(*tls.mode));
+    if (!tls.trust_anchor.empty()) words += " " + dashes + "trust-anchor " + tls.trust_anchor;
     return words + " " + dashes + "user " + database.user + " " + dashes + "name " + name + " " +
            dashes + "password";
 }

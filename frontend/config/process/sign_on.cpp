@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "base/loopback.h"
 #include "base/text.h"
 #include "config/document/secret_text.h"
 #include "config/subscribers/webhook.h"
@@ -115,11 +116,7 @@ SignOnGroup read_sign_on_group(const Section& entry) {
 
 Result<HttpUrl> parse_provider_url(std::string_view text) {
     auto url = parse_http_url(text);
-    if (!url || url->https) return url;
-    const auto address = Ip::from_text(url->host);
-    const bool is_loopback =
-        address && (address->is_v4() ? address->bytes()[0] == 127 : address->text() == "::1");
-    if (is_loopback || url->host == "localhost") return url;
+    if (!url || url->https || is_loopback_host(url->host)) return url;
     return fail("expected a URL that begins with https://; http:// is only for loopback");
 }
 

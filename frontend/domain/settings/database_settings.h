@@ -21,7 +21,7 @@ struct DatabaseTls {
     std::optional<SslMode> mode;
 
     /// `mode` if it is set. Otherwise VerifyCa with a trust anchor, Require with any other setting,
-    /// and nullopt without one, which leaves the choice to the driver.
+    /// and nullopt without one. store/servers/server_proof.h may ask for more.
     std::optional<SslMode> effective_mode() const;
     bool operator==(const DatabaseTls&) const = default;
 };
@@ -42,6 +42,8 @@ struct DatabaseConfig {
     std::optional<std::uint32_t> read_timeout_s, write_timeout_s;  ///< MySQL; 0: no limit
     std::optional<std::uint32_t> tcp_user_timeout_s;  ///< PostgreSQL; 0: the system's default
     DatabaseTls tls;
+    /// For messages: how the options that set `tls` begin, such as "--". Empty: it has keywords.
+    std::string option_prefix;
     bool readonly = false;  ///< hosts databases only: a read-only server is acceptable
     /// For the commands that make a database the newest: use the first server that takes writes.
     bool takes_first_server = false;

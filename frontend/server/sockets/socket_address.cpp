@@ -40,10 +40,6 @@ bool is_link_local(const Ip& address) {
     return !address.is_v4() && bytes[0] == 0xfe && (bytes[1] & 0xc0) == 0x80;
 }
 
-bool is_loopback(const Ip& address) {
-    return address.is_v4() ? address.bytes()[0] == 127 : address == Ip::from_text("::1").value();
-}
-
 bool is_multicast6(const Ip& address) { return !address.is_v4() && address.bytes()[0] == 0xff; }
 
 }  // namespace leasehold

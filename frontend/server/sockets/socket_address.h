@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "base/ip.h"
+#include "base/loopback.h"
 #include "codec/family.h"
 
 namespace leasehold {
@@ -41,8 +42,6 @@ Ip ip_of(const in6_addr& address);
 
 /// RFC 4291 §2.5.6. Such an address is unique only on its own link.
 bool is_link_local(const Ip& address);
-/// RFC 1122 §3.2.1.3, RFC 4291 §2.5.3.
-bool is_loopback(const Ip& address);
 /// RFC 4291 §2.7.
 bool is_multicast6(const Ip& address);
 

@@ -12,6 +12,7 @@
 
 #include "store/mysql/mysql_greeting.h"
 #include "store/mysql/own_sockets.h"
+#include "store/servers/server_proof.h"
 #include "store/sql/server_statements.h"
 
 namespace leasehold {
@@ -86,9 +87,14 @@ std::optional<OwnSocket> drivers_socket(const DatabaseHost& host,
 
 sql::SQLString driver_text(const std::string& text) { return {text.data(), text.size()}; }
 
-void add_tls(const DatabaseTls& tls, sql::ConnectOptionsMap& options) {
-    const auto mode = tls.effective_mode();
-    if (!mode || mode == SslMode::Disable) return;
+/// Without a trust anchor, VerifyFull checks the certificate against the system's authorities.
+SslMode mode_for(const DatabaseConfig& database, const ConnectTarget& target) {
+    if (needs_server_proof(database, target)) return SslMode::VerifyFull;
+    return database.tls.effective_mode().value_or(SslMode::Disable);
+}
+
+void add_tls(const DatabaseTls& tls, SslMode mode, sql::ConnectOptionsMap& options) {
+    if (mode == SslMode::Disable) return;
     options["sslEnforce"] = true;
     options["sslVerify"] = true;  // until the server has greeted: mysql_greeting.h
     if (!tls.trust_anchor.empty() && mode >= SslMode::VerifyCa) {
@@ -105,8 +111,8 @@ sql::ConnectOptionsMap connect_options(const DatabaseConfig& database, const Con
         std::chrono::ceil<std::chrono::seconds>(until - Session::Deadline::clock::now()).count();
     const bool local = target.host.name.starts_with('/');
     // The certificate is compared with the name; otherwise what has been resolved stays so.
-    const bool by_name =
-        target.address.empty() || database.tls.effective_mode() == SslMode::VerifyFull;
+    const SslMode mode = mode_for(database, target);
+    const bool by_name = target.address.empty() || mode == SslMode::VerifyFull;
     std::string host = by_name ? target.host.name : target.address;
     if (host.find(':') != std::string::npos && !local) host = "[" + host + "]";
     sql::ConnectOptionsMap options;
@@ -126,7 +132,7 @@ sql::ConnectOptionsMap connect_options(const DatabaseConfig& database, const Con
     if (const auto given = database.write_timeout_s.value_or(0)) {
         options["OPT_WRITE_TIMEOUT"] = static_cast<int>(given);
     }
-    add_tls(database.tls, options);
+    add_tls(database.tls, mode, options);
     return options;
 }
 
@@ -141,6 +147,16 @@ std::string with_advice(const sql::SQLException& error) {
             "sessions frontends need)";
     }
     return text;
+}
+
+/// What to append to the driver's error if the server has not proved its identity.
+std::string mysql_proof_advice(const DatabaseConfig& database, const ConnectTarget& target,
+                               const sql::SQLException& error) {
+    constexpr int kTlsFailed = 2026;  // CR_SSL_CONNECTION_ERROR
+    if (error.getErrorCode() != kTlsFailed || !needs_server_proof(database, target)) return "";
+    const bool lacks_tls = std::string_view(error.what()).contains("server does not support");
+    return server_proof_advice(database,
+                               lacks_tls ? MissingProof::Encryption : MissingProof::Identity);
 }
 
 SessionResult<void> check_encrypted(const DatabaseTls& tls, const std::string& where,
@@ -170,7 +186,7 @@ SessionResult<MySqlConnection> connect_mysql(const DatabaseConfig& database,
     std::unique_lock lock(connecting(), std::defer_lock);
     if (!lock.try_lock_until(until)) return lost("other sessions take too long to connect");
     const std::vector<OwnSocket> before = own_sockets_to(target.host.name, target.host.port);
-    MySqlGreeting greeting(database.tls.effective_mode().value_or(SslMode::Disable));
+    MySqlGreeting greeting(mode_for(database, target));
     // If the alarm finds no socket, the attempt ends at the greeting or by the driver's own
     // timeout.
     const auto timeout = Alarm::make([&] {
@@ -186,7 +202,8 @@ SessionResult<MySqlConnection> connect_mysql(const DatabaseConfig& database,
     } catch (const sql::SQLException& error) {
         const bool late = Session::Deadline::clock::now() >= until;
         silent_targets().note(target, late);
-        return lost((late ? "timeout expired: " : "") + with_advice(error));
+        if (late) return lost("timeout expired: " + with_advice(error));
+        return lost(with_advice(error) + mysql_proof_advice(database, target, error));
     } catch (const std::exception& error) {
         return lost(error.what());
     }

@@ -8,6 +8,8 @@
 #include <memory>
 #include <new>
 
+#include "config/database_tls.h"
+#include "store/servers/server_proof.h"
 #include "store/sql/server_statements.h"
 
 namespace leasehold {
@@ -87,22 +89,6 @@ SessionResult<void> check_writable(const std::string& where, const PostgresRun& 
     });
 }
 
-std::string_view name_of(SslMode mode) {
-    switch (mode) {
-        case SslMode::Disable:
-            return "disable";
-        case SslMode::Prefer:
-            return "prefer";
-        case SslMode::Require:
-            return "require";
-        case SslMode::VerifyCa:
-            return "verify-ca";
-        case SslMode::VerifyFull:
-            return "verify-full";
-    }
-    return "verify-full";
-}
-
 }  // namespace
 
 std::string postgres_conninfo(const DatabaseConfig& database, const ConnectTarget& target) {
@@ -123,7 +109,11 @@ std::string postgres_conninfo(const DatabaseConfig& database, const ConnectTarge
     add("dbname", database.name);
     add("user", database.user);
     add("password", database.password);
-    if (const auto mode = database.tls.effective_mode()) {
+    const bool needs_proof = needs_server_proof(database, target);
+    // libpq then answers no other request than SCRAM, bound to the certificate that it has seen
+    // (RFC 5802 §6), and refuses a server that lets it in without.
+    if (needs_proof) add("channel_binding", "require");
+    if (const auto mode = needs_proof ? SslMode::Require : database.tls.effective_mode()) {
         add("gssencmode", "disable");
         add("sslmode", std::string(name_of(*mode)));
     }
@@ -131,6 +121,16 @@ std::string postgres_conninfo(const DatabaseConfig& database, const ConnectTarge
     add("sslcert", database.tls.cert_file);
     add("sslkey", database.tls.key_file);
     return text;
+}
+
+std::string postgres_proof_advice(const DatabaseConfig& database, const ConnectTarget& target,
+                                  std::string_view error) {
+    if (!needs_server_proof(database, target)) return "";
+    if (error.contains("does not support SSL"))
+        return server_proof_advice(database, MissingProof::Encryption);
+    if (!error.contains("channel binding")) return "";
+    return "; it needs scram-sha-256 in pg_hba.conf, or a certificate that can be verified" +
+           server_proof_advice(database, MissingProof::Identity);
 }
 
 OwnedPGconn connect_postgres(const std::string& conninfo, Session::Deadline deadline) {

@@ -12,6 +12,10 @@ namespace leasehold {
 /// libpq's connection string for one target.
 std::string postgres_conninfo(const DatabaseConfig& database, const ConnectTarget& target);
 
+/// What to append to libpq's error if the server has not proved its identity. Otherwise empty.
+std::string postgres_proof_advice(const DatabaseConfig& database, const ConnectTarget& target,
+                                  std::string_view error);
+
 /// Connects by a deadline, since libpq's own timeout counts whole seconds, two at least. Throws
 /// pqxx::broken_connection.
 OwnedPGconn connect_postgres(const std::string& conninfo, Session::Deadline deadline);

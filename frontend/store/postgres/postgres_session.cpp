@@ -143,7 +143,9 @@ class PostgresSession final : public Session {
             connection_.emplace(postgres_conninfo(database_, target_), deadline_);
         } catch (const std::exception& error) {
             connection_.reset();
-            return std::unexpected(SessionError{Kind::Lost, where_ + with_advice(error.what())});
+            return std::unexpected(SessionError{
+                Kind::Lost, where_ + with_advice(error.what()) +
+                                postgres_proof_advice(database_, target_, error.what())});
         }
         auto alarm = Alarm::for_socket(PQsocket(&connection_->server.raw()));
         if (!alarm) {

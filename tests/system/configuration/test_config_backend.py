@@ -46,7 +46,8 @@ def test_s4_39_s4_44_s4_45_keas_sample_with_its_libraries_and_an_ipv6_host(datab
             "control-socket": {"socket-type": "unix", "socket-name": f"{lab.directory}/{frontend.name}.control"},
             "server-tag": "office-1",
             "config-control": {"config-databases": [{"type": "mysql", "name": "kea_config_db", "user": "kea",
-                                                     "password": "secure-password", "host": "2001:db8:568::568"}],
+                                                     "password": "secure-password", "host": "2001:db8:568::568",
+                                                     "ssl-mode": "disable"}],
                                "config-fetch-wait-time": 120},
             "hooks-libraries": [{"library": "/usr/lib/kea/hooks/libdhcp_mysql_cb.so"},
                                 {"library": "/usr/lib/kea/hooks/libdhcp_cb_cmds.so"}]}})

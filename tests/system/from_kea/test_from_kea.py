@@ -36,7 +36,7 @@ def import_leases(lab, kea_database, *arguments, code=0):
     start = time.monotonic()
     process = lab.database.host.start("import", [
         LEASEHOLD_ADMIN, "import", "kea-db", backend, "-h", database["host"], "-u", database["user"], "-n",
-        database["name"], *kea_database.import_arguments(), *arguments
+        database["name"], "--ssl-mode", "disable", *kea_database.import_arguments(), *arguments
     ], environment={"LEASEHOLD_DB_PASSWORD": database["password"], "LEASEHOLD_FROM_PASSWORD": PASSWORD})
     ended = process.wait()
     expect(ended == code, f"the import ended with {ended}:\n{process.output()}")
@@ -72,7 +72,7 @@ def dump(lab):
     backend = "pgsql" if database["type"] == "postgresql" else "mysql"
     dumping = lab.database.host.start("dump", [
         LEASEHOLD_ADMIN, "lease-dump", backend, "-4", "-h", database["host"], "-u", database["user"], "-n",
-        database["name"], "-o", file
+        database["name"], "--ssl-mode", "disable", "-o", file
     ], environment={"LEASEHOLD_DB_PASSWORD": database["password"]})
     expect(dumping.wait() == 0, f"the dump failed:\n{dumping.output()}")
     return file

@@ -68,7 +68,8 @@ def config(lab: Lab, verb: str, *arguments: str) -> str:
     """Runs `leasehold-admin config`, and returns both of its outputs."""
     ours = lab.database.configuration()
     return str(lab.relay_host.run(
-        LEASEHOLD_ADMIN, "config", verb, ours["type"], "-h", ours["host"], "-u", ours["user"], "-n", ours["name"], *arguments,
+        LEASEHOLD_ADMIN, "config", verb, ours["type"], "-h", ours["host"], "-u", ours["user"], "-n", ours["name"],
+        "--ssl-mode", "disable", *arguments,
         env={**os.environ, "LEASEHOLD_DB_PASSWORD": ours["password"], "LEASEHOLD_FROM_PASSWORD": PASSWORD}))
 
 

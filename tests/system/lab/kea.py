@@ -80,7 +80,7 @@ class KeaDatabase:
     def import_arguments(self):
         """What `leasehold-admin import kea-db` is told of this database; the password: see environment."""
         return ["--from-type", self.backend, "--from-host", self.server.address, "--from-user", "kea",
-                "--from-name", "kea"]
+                "--from-name", "kea", "--from-ssl-mode", "disable"]
 
 
 def admin(lab, *arguments):

@@ -158,13 +158,13 @@ def test_the_command_for_keas_csv_file_works_after_the_start_that_named_it(datab
 @case("postgres", "mariadb")
 def test_a_database_of_kea_is_refused_with_the_command_that_brings_its_leases(database):
     with Lab(database) as lab:
-        kea = KeaDatabase(lab.database).configuration()
+        kea = KeaDatabase(lab.database).configuration() | {"ssl-mode": "disable"}
         for keyword, value in (("lease-database", kea), ("hosts-databases", [kea])):
             settings = lab.configuration()
             settings["Dhcp4"][keyword] = value
             frontend = lab.frontend(settings).launch()
             until(lambda frontend=frontend: not frontend.process.alive, PATIENCE, f"the start with Kea's {keyword} to fail")
-            for words in ('the database "kea" is Kea\'s own', "leasehold-admin import kea-db"):
+            for words in ('the database "kea" is Kea\'s own', "leasehold-admin import kea-db", "--from-ssl-mode disable"):
                 expect(words in frontend.output(), f"{keyword}: does not say {words}: {frontend.output()}")
 
 

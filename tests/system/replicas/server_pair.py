@@ -71,7 +71,7 @@ class ServerPair:
 
     def admin(self, command: str, *more: str, check: bool = True, program: str = LEASEHOLD_ADMIN) -> str:
         return str(self.lab.relay_host.run(program, *command.split(), self.backend, "-h", self.hosts, "-u", "leasehold",
-                                           "-p", PASSWORD, "-n", "leasehold", *more, check=check))
+                                           "-p", PASSWORD, "-n", "leasehold", "--ssl-mode", "disable", *more, check=check))
 
     def fail_over(self) -> None:
         self.primary.crash()

@@ -228,8 +228,8 @@ def test_frontends_serve_after_pg_upgrade_has_reset_the_timeline() -> None:
         server.as_postgres("initdb", "--auth=trust", "--no-sync", "--no-locale", "--encoding=UTF8", "-D", server.data)
         server.as_postgres("pg_upgrade", "-b", server.binaries, "-B", server.binaries, "-d", old, "-D", server.data, "--no-sync",
                            "-o", "-c listen_addresses=")
-        for name in ("postgresql.conf", "pg_hba.conf"):
-            shutil.copyfile(os.path.join(old, name), os.path.join(server.data, name))
+        for name in ("postgresql.conf", "pg_hba.conf", "server.key", "server.crt"):
+            shutil.move(os.path.join(old, name), os.path.join(server.data, name))
         server.start()
         expect(server.sql("SELECT timeline_id FROM pg_control_checkpoint()").strip() == "1", "the timeline is not reset")
         clients.are_served(time.time())

@@ -116,9 +116,14 @@ class Postgres:
         os.chmod(self.directory, 0o755)
         make_or_copy("postgres", self.data, lambda: self.as_postgres(
             "initdb", "--auth=trust", "--no-sync", "--no-locale", "--encoding=UTF8", "-D", self.data))
+        # As Debian's package does. The manual's commands, which name no ssl-mode, need it.
+        key, certificate = (os.path.join(self.data, f"server.{end}") for end in ("key", "crt"))
+        run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes",
+            "-subj", f"/CN={self.address}", "-keyout", key, "-out", certificate)
+        run("chown", "postgres:postgres", key, certificate)
         with open(os.path.join(self.data, "postgresql.conf"), "a", encoding="utf-8") as file:
             file.write(
-                f"listen_addresses = '{self.address}'\nunix_socket_directories = '{self.directory}'\n")
+                f"listen_addresses = '{self.address}'\nunix_socket_directories = '{self.directory}'\nssl = on\n")
         with open(os.path.join(self.data, "pg_hba.conf"), "a", encoding="utf-8") as file:
             for network in client_networks:
                 file.write(f"host all all {network} scram-sha-256\n")
@@ -206,7 +211,7 @@ class Postgres:
     def configuration(self):
         return {
             "type": "postgresql", "name": self.name, "user": self.user, "password": self.password,
-            "host": self.address, "port": 5432
+            "host": self.address, "port": 5432, "ssl-mode": "disable"
         }
 
     def sql(self, statement, database=None, **keywords):

@@ -93,7 +93,7 @@ class MariaDb:
     def configuration(self):
         return {
             "type": "mysql", "name": self.name, "user": self.user, "password": self.password,
-            "host": self.address, "port": 3306
+            "host": self.address, "port": 3306, "ssl-mode": "disable"
         }
 
     def client(self, statement, database="", **keywords):

@@ -12,5 +12,5 @@ def checked_standbys(frontend: Any, database: Any) -> str:
     settings = database.configuration()
     backend = {"postgresql": "pgsql"}.get(settings["type"], settings["type"])
     output = frontend.host.run(LEASEHOLD_ADMIN, "check", backend, "-h", settings["host"], "-u", settings["user"],
-                               "-p", settings["password"], "-n", settings["name"], check=False)
+                               "-p", settings["password"], "-n", settings["name"], "--ssl-mode", "disable", check=False)
     return next((line for line in output.splitlines() if " standbys  " in line), "")
