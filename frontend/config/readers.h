@@ -218,8 +218,8 @@ void add_control_agent(const Section& file, const ReadFile& read_file,
 
 /// Adds a socket for this server's own url in each relationship of `config`, unless one of
 /// `sockets` already listens there.
-void add_peer_sockets(const Section& dhcp, const ReadFile& read_file, const Config& config,
-                      std::vector<ControlSocketConfig>& sockets);
+void add_peer_sockets(const Section& file, const Section& dhcp, const ReadFile& read_file,
+                      const Config& config, std::vector<ControlSocketConfig>& sockets);
 
 /// lease-history.
 HistoryConfig read_history(const Section& dhcp, const DatabaseConfig& database);

@@ -232,7 +232,7 @@ class SectionCompiler {
     void add_sockets(std::vector<ControlSocketConfig>& sockets) const {
         add_control_agent(file_, context_.read_file, sockets);
         for (const Part& part : parts_) {
-            add_peer_sockets(part.dhcp, context_.read_file, part.config, sockets);
+            add_peer_sockets(file_, part.dhcp, context_.read_file, part.config, sockets);
         }
     }
 

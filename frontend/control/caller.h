@@ -34,6 +34,7 @@ struct Caller {
     std::string token = {};       ///< its name
     /// Those of the account, token or session. A subnet must be within all of them.
     std::vector<SubnetLimit> limits = {};
+    bool only_monitors = false;  ///< see ControlSocketConfig::only_monitoring
 
     bool is_limited() const { return !limits.empty(); }
 };

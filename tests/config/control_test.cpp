@@ -194,42 +194,50 @@ TEST(ConfigControl, NotesWhatMayKeepAClientOutOrLetOthersIn) {
     }
 }
 
-// Kea's library knows more rules than there are roles. Without any, everybody would be an admin.
-TEST(ConfigControl, NotesMissingRolesWhereKeaLimitedUsers) {
-    const auto notes = [](const std::string& text) {
-        const auto read = config_test::parse(text);
-        EXPECT_NE(read.config, nullptr) << texts(read.errors);
-        return texts(read.notes);
+// Kea's library knows more rules than there are roles. Nobody may gain rights by the move.
+TEST(ConfigControl, MakesUsersReadOnlyWhereKeaLimitedThem) {
+    const auto read = [](const std::string& role) {
+        return loaded(
+                   "Dhcp4: {hooks-libraries: [{library: /lib/libdhcp_rbac.so}], control-sockets: "
+                   "[{socket-type: http, " +
+                   role +
+                   "authentication: {accounts: true, clients: [{user: a, password: b}, {user: c, "
+                   "password: d, role: admin}]}}]}")
+            .control_sockets.at(0);
     };
-    const auto read = [](const std::string& socket, const std::string& clients) {
-        return R"({"Dhcp4": {"hooks-libraries": [{"library": "/lib/libdhcp_rbac.so"}],
-            "control-sockets": [{"socket-type": "unix", "socket-name": "k"},
-                {"socket-type": "http", )" +
-               socket + R"("authentication": {"clients": [)" + clients + "]}}]}}";
-    };
-    const std::string plain = R"({"user": "a", "password": "b"})";
-    const std::string limited = R"({"user": "a", "password": "b", "role": "read-only"})";
-    constexpr auto kNote = "rbac limits nobody here";
-    EXPECT_NE(notes(read("", plain + ", " + limited)).find(kNote), std::string::npos);
-    EXPECT_EQ(notes(read("", limited)).find(kNote), std::string::npos);
-    EXPECT_EQ(notes(read(R"("role": "operator", )", plain)).find(kNote), std::string::npos);
-    EXPECT_NE(notes(R"({"Dhcp4": {}, "Control-agent": {
-                  "hooks-libraries": [{"library": "libca_rbac.so"}]}})")
-                  .find("Control-agent: warning: the library rbac limits nobody here"),
-              std::string::npos);
+    EXPECT_EQ(read("").clients,
+              (std::vector<ControlClient>{{"a", "b", Role::ReadOnly}, {"c", "d", Role::Admin}}));
+    EXPECT_EQ(read("").role, Role::Admin) << "accounts keep their roles";
+    EXPECT_EQ(read("role: operator, ").clients.at(0).role, Role::Operator);
 }
 
-TEST(ConfigControl, WarnsOfRbacWhicheverSectionNamesIt) {
+TEST(ConfigControl, FindsRbacWhicheverSectionNamesIt) {
     const std::string rbac = "hooks-libraries: [{library: libdhcp_rbac.so}]";
     for (const std::string& text :
          {"Dhcp4: {control-socket: {socket-type: http}, " + rbac + "}",
           "Dhcp4: {control-sockets: [{socket-type: http}]}\nDhcp6: {" + rbac + "}",
-          "Dhcp4: {" + rbac + "}\nControl-agent: {http-port: 8001}"}) {
-        const config_test::Parsed read = parse(text);
-        ASSERT_NE(read.config, nullptr) << texts(read.errors);
-        EXPECT_TRUE(read.config->control_sockets.at(0).lacks_roles) << text;
-        EXPECT_EQ(std::ranges::count(read.notes, true, &ConfigProblem::is_warning), 1) << text;
+          "Dhcp4: {}\nControl-agent: {" + rbac + "}"}) {
+        EXPECT_EQ(loaded(text).control_sockets.at(0).role, Role::ReadOnly) << text;
     }
+}
+
+TEST(ConfigControl, LeavesOnlyMonitoringToHostsWithoutCredentials) {
+    const auto is_limited = [](const std::string& keywords) {
+        return loaded("Dhcp4: {control-sockets: [{socket-type: http, " + keywords + "}]}")
+            .control_sockets.at(0)
+            .only_monitoring;
+    };
+    const std::string open = "socket-address: '::', ";
+    const std::string tls = open + "trust-anchor: t, cert-file: c, key-file: k";
+    EXPECT_TRUE(is_limited("socket-address: 0.0.0.0"));
+    EXPECT_TRUE(is_limited(tls + ", cert-required: false"));
+    EXPECT_FALSE(is_limited(tls));
+    EXPECT_FALSE(is_limited("socket-address: '::1'"));
+    EXPECT_FALSE(is_limited(open + "role: admin"));
+    EXPECT_FALSE(is_limited(open + "authentication: {accounts: true}"));
+    const std::string agent = "Dhcp4: {}\nControl-agent: {http-host: 192.0.2.1";
+    EXPECT_TRUE(loaded(agent + "}").control_sockets.at(0).only_monitoring);
+    EXPECT_EQ(loaded(agent + ", role: operator}").control_sockets.at(0).role, Role::Operator);
 }
 
 TEST(ConfigControl, ServesTlsWhereCertificatesAreNamed) {
@@ -306,6 +314,11 @@ TEST(ConfigControl, TakesHaCommandsAtTheServersOwnUrl) {
     EXPECT_EQ(plain[0].address.text(), "192.0.2.1");
     EXPECT_EQ(plain[0].port, 8005);
     EXPECT_TRUE(plain[0].restricted);
+    for (const char* open : {"192.0.2.1", "a.example"}) {
+        const std::string text = pair_of(R"("restrict-commands": false, )",
+                                         R"("url": "http://)" + std::string(open) + R"(:8005/")");
+        EXPECT_TRUE(loaded(text).control_sockets.at(0).only_monitoring) << open;
+    }
     const auto guarded = loaded(pair_of(R"("restrict-commands": false, "trust-anchor": "t",
         "cert-file": "c", "key-file": "k", "require-client-certs": false, )",
                                         R"("url": "https://192.0.2.1:8005/", "cert-file": "own",
@@ -317,6 +330,7 @@ TEST(ConfigControl, TakesHaCommandsAtTheServersOwnUrl) {
     EXPECT_EQ(guarded[0].key_file, "k");
     EXPECT_FALSE(guarded[0].cert_required);
     EXPECT_FALSE(guarded[0].restricted);
+    EXPECT_FALSE(guarded[0].only_monitoring);
     EXPECT_EQ(guarded[0].clients, (std::vector<ControlClient>{{"foo", "bar"}}));
     // Where a control socket listens already, it takes these commands too.
     const std::string everywhere = R"("control-sockets": [{"socket-type": "http",

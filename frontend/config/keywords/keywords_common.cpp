@@ -119,7 +119,7 @@ constexpr Keyword kCommonKeywords[] = {
     {kSockets, "http-headers", {MapList, Scope::HttpHeader}, "", kIsPlain, "Further headers for each answer.", "server/control/control_http_test.cpp"},
     {Scope::HttpHeader, "name", Text, "", kIsPlain, "The header's name.", "server/control/control_http_test.cpp"},
     {Scope::HttpHeader, "value", Text, "", kIsPlain, "The header's value.", "server/control/control_http_test.cpp"},
-    {Scope::ControlSocket | Scope::AuthenticationClient, "role", {Word, "read-only|operator|admin"}, "admin", kIsPlain, "The most that this user, or any user of this socket, may do.", "ConfigControl.ReadsRoles"},
+    {kSockets | Scope::AuthenticationClient, "role", {Word, "read-only|operator|admin"}, "", kIsPlain, "The most that this user, or any user of this socket, may do. Without any role that is admin, or read-only beside the library rbac; a socket that other hosts reach without credentials shows only status and statistics.", "ConfigControl.ReadsRoles"},
     {kSockets, "authentication", {Map, Scope::Authentication}, "", kIsPlain, "Who may send commands over HTTP or HTTPS.", "server/control/control_http_test.cpp"},
     {Scope::Authentication, "type", {Word, "basic"}, "", kIsPlain, "The HTTP authentication scheme.", "ConfigControl.ReadsWhoMaySendCommands"},
     {Scope::Authentication, "realm", Text, "", kIsPlain, "The realm that is named when a password is asked for.", "server/control/control_http_test.cpp"},

@@ -212,7 +212,7 @@ constexpr HookLibrary kLibraries[] = {
     {"pgsql_cb", Built, "ConfigHooks.AcceptsLibrariesThatKeaShips"},
     {"ping_check", Built, "ping_check.talk"},
     {"radius", Built, "config/radius/radius_library_test.cpp"},
-    {"rbac", NoEffect, "what users may do is said by their 'role'"},
+    {"rbac", NoEffect, "users are read-only unless they have a 'role'"},
     {"run_script", Built, kOfEvents},
     {"stat_cmds", Built, "transcripts/lease_counts.json"},
     {"subnet_cmds", Built, "ConfigHooks.AcceptsLibrariesThatKeaShips"},

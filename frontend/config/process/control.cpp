@@ -3,6 +3,7 @@
 #include <array>
 #include <optional>
 
+#include "base/loopback.h"
 #include "base/signs.h"
 #include "base/text.h"
 #include "config/document/secret_text.h"
@@ -270,18 +271,38 @@ bool has_rbac(const Section& file) {
     });
 }
 
-/// The rules of rbac have no effect, so a user without a `role` may do everything.
-void expect_roles(const Section& file, const Section& socket, ControlSocketConfig& config) {
-    if (config.type == Type::Unix || socket.has("role") || !has_rbac(file)) return;
-    const auto section = socket.map("authentication");
-    const auto clients = section ? section->list("clients") : std::vector<Section>();
-    const auto has_role = [](const Section& client) { return client.has("role"); };
-    if (config.has_users() && std::ranges::all_of(clients, has_role)) return;
-    config.lacks_roles = true;
-    socket.problems().warn(socket.origin(), socket.path(),
-                           "the library rbac limits nobody here, so users without a 'role' may "
-                           "send all commands: give a 'role' to the control socket, or to each "
-                           "client in its 'authentication'");
+/// The rules of rbac are not read, so nobody that it may have limited gets more than read-only.
+/// `entries` are those of `config.clients`. Accounts and single sign-on bring their own roles.
+void limit_for_rbac(const std::vector<Section>& entries, ControlSocketConfig& config) {
+    if (!config.has_users()) config.role = Role::ReadOnly;
+    for (std::size_t i = 0; i < config.clients.size(); ++i) {
+        if (i >= entries.size() || !entries[i].has("role")) config.clients[i].role = Role::ReadOnly;
+    }
+}
+
+/// A socket that other hosts reach without a password or a certificate answers only monitors.
+void limit_for_strangers(ControlSocketConfig& config) {
+    const bool is_local =
+        config.host.empty() ? is_loopback(config.address) : is_loopback_host(config.host);
+    const bool needs_certificate = config.type == Type::Https && config.cert_required;
+    if (is_local || needs_certificate || config.has_users()) return;
+    config.only_monitoring = true;
+    config.role = Role::ReadOnly;
+}
+
+/// Limits a control socket for which the file names no `role`.
+void apply_default_rights(const Section& file, const Section& socket, ControlSocketConfig& config) {
+    if (config.type == Type::Unix || socket.has("role")) return;
+    if (has_rbac(file)) {
+        const auto section = socket.map("authentication");
+        limit_for_rbac(section ? section->list("clients") : std::vector<Section>(), config);
+    }
+    limit_for_strangers(config);
+    if (config.only_monitoring) {
+        socket.note("",
+                    "shows only status and statistics, because other hosts reach it without a "
+                    "password: for all commands, add 'authentication' or a 'role'");
+    }
 }
 
 ControlSocketConfig read_socket(const Section& socket, const ReadFile& read_file) {
@@ -354,8 +375,9 @@ ControlSocketConfig read_peer_socket(const Section& relationship, const Section&
         socket.clients.push_back(read_client(entry, "", read_file, kKeys));
     } else if (entry.has(kKeys.password)) {
         entry.note(kKeys.password,
-                   "has no effect without 'basic-auth-user': anybody may send ha- commands here");
+                   "has no effect without 'basic-auth-user': this url asks for no password");
     }
+    limit_for_strangers(socket);
     return socket;
 }
 
@@ -381,8 +403,8 @@ void compare_guards(const Section& entry, const ControlSocketConfig& peer,
 
 }  // namespace
 
-void add_peer_sockets(const Section& dhcp, const ReadFile& read_file, const Config& config,
-                      std::vector<ControlSocketConfig>& sockets) {
+void add_peer_sockets(const Section& file, const Section& dhcp, const ReadFile& read_file,
+                      const Config& config, std::vector<ControlSocketConfig>& sockets) {
     std::vector<Section> relationships;
     for (const Section& hook : dhcp.list("hooks-libraries")) {
         const auto parameters = hook.map("parameters");
@@ -397,6 +419,7 @@ void add_peer_sockets(const Section& dhcp, const ReadFile& read_file, const Conf
         for (const Section& entry : relationships[i].list("peers")) {
             if (own == nullptr || entry.text("name") != own->name) continue;
             ControlSocketConfig socket = read_peer_socket(relationships[i], entry, *own, read_file);
+            if (has_rbac(file)) limit_for_rbac({}, socket);
             const auto serves = [&](const ControlSocketConfig& other) {
                 if (other.type == Type::Unix || other.port != socket.port) return false;
                 if (!other.host.empty()) return other.host == socket.host;
@@ -417,7 +440,7 @@ std::vector<ControlSocketConfig> read_control_sockets(const Section& file, const
     std::vector<ControlSocketConfig> sockets;
     const auto read = [&](const Section& section) {
         ControlSocketConfig socket = read_socket(section, read_file);
-        expect_roles(file, section, socket);
+        apply_default_rights(file, section, socket);
         add(section, std::move(socket), sockets);
     };
     if (const auto old = dhcp.map("control-socket"); old && !old->node().empty()) {
@@ -436,8 +459,9 @@ void add_control_agent(const Section& file, const ReadFile& read_file,
     if (!agent) return;
     ControlSocketConfig http;
     http.type = Type::Http;
+    http.role = read_role(*agent, Role::Admin);
     read_http(*agent, "http-host", "http-port", read_file, http);
-    expect_roles(file, *agent, http);
+    apply_default_rights(file, *agent, http);
     if (equal_ignoring_case(agent->text("socket-type").value_or(""), "https") &&
         http.type == Type::Http) {
         agent->problems().warn(

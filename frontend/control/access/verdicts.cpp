@@ -16,7 +16,8 @@ AccessVerdict admitted_as(const AccessAttempt& attempt, const Account& user, Aut
                            .user = user.name,
                            .address = address,
                            .method = method,
-                           .account_id = is_signed_on(user.id) ? 0 : user.id}};
+                           .account_id = is_signed_on(user.id) ? 0 : user.id,
+                           .only_monitors = attempt.socket->only_monitoring}};
     add_limit(verdict.caller, user.limit);
     return verdict;
 }

@@ -11,6 +11,7 @@
 #include "control/kept_secrets.h"
 #include "control/requests/command_audit.h"
 #include "control/requests/limited_commands.h"
+#include "control/requests/monitoring_commands.h"
 
 namespace leasehold {
 namespace {
@@ -212,6 +213,7 @@ std::optional<std::string> refusal(const CommandRow* row, const Caller& caller,
                                    const Json& arguments) {
     if (caller.is_restricted && (row == nullptr || !row->has(kForPartners))) return "";
     if (row == nullptr) return std::nullopt;
+    if (caller.only_monitors && !is_for_monitors(row->name)) return kOnlyForMonitors;
     if (row->role <= caller.role) {
         if (caller.is_limited() && !can_be_limited(*row)) {
             return "'" + std::string(row->name) +

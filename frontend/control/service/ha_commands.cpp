@@ -270,14 +270,6 @@ CommandAnswer cluster_status(const CommandContext& context) {
     }
     const Configs configs = context.served;
     add_radius_status(status, configs, json);
-    for (const ControlSocketConfig& socket : configs.process->control_sockets) {
-        if (!socket.lacks_roles) continue;
-        json["warnings"].push_back(
-            "the library rbac limits nobody, so users without a 'role' may "
-            "send all commands to " +
-            socket.address.text() + " port " + std::to_string(socket.port) +
-            ": give each a 'role'");
-    }
     return {CommandResult::Done, "", std::move(json)};
 }
 

@@ -39,8 +39,8 @@ struct ControlSocketConfig {
     Duration session_lifetime = seconds(43'200), session_idle_time = seconds(1800);
     std::vector<Prefix> trusted_proxies = {};  ///< their X-Forwarded-For names the caller
     bool restricted = false;  ///< restrict-commands: accept only the commands of high availability
-    /// The configuration loads the library rbac, but a user of this socket has no `role`.
-    bool lacks_roles = false;
+    /// Other hosts reach it without credentials, and it has no `role`: it answers only monitors.
+    bool only_monitoring = false;
     /// The DNS name in this server's own `url`. Once it is resolved, it replaces `address`.
     std::string host = {};
     bool operator==(const ControlSocketConfig&) const = default;

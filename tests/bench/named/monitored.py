@@ -69,7 +69,7 @@ def run(chosen, bench):
     with open(bench.held_file, encoding="ascii") as lines:
         hardware = [":".join(line[at:at + 2] for at in range(0, 12, 2)) for line, _ in zip(lines, range(10_000))]
     found, took = {"alone": [], "monitored": []}, {}
-    socket = {"socket-type": "http", "socket-address": "0.0.0.0", "socket-port": PORT}
+    socket = {"socket-type": "http", "socket-address": "0.0.0.0", "socket-port": PORT, "role": "read-only"}
     with bench.serving("ours", kind, pools=(prefill.pool(filled.POOL),), control_sockets=[socket]) as servers:
         url = f"http://{servers[0].address}:{PORT}/"
         servers[0].knows_its_pools()

@@ -110,7 +110,7 @@ def run(chosen: argparse.Namespace, bench: Bench) -> tuple[dict[str, Any], str]:
     fill(bench, kind, chosen.subnets)
     family = bench.family
     subnets = [{"id": 1, "subnet": family.subnet, "pools": [{"pool": family.pool}]}, *map(subnet, range(chosen.subnets))]
-    socket = {"socket-type": "http", "socket-address": "0.0.0.0", "socket-port": PORT}
+    socket = {"socket-type": "http", "socket-address": "0.0.0.0", "socket-port": PORT, "role": "admin"}
     rates: dict[bool, list[float]] = {False: [], True: []}
     with bench.serving("ours", kind, subnet4=subnets, control_sockets=[socket], store_extended_info=True,
                        config_control={"use-lease-database": True}) as servers:

@@ -69,7 +69,7 @@ def test_dhcpcd_gets_the_address_and_the_prefix_that_were_reserved_by_sql(databa
 @case("postgres")
 def test_udhcpc_gets_what_was_reserved_by_command(database):
     with Lab(database) as lab:
-        sockets = [{"socket-type": "http", "socket-address": "0.0.0.0", "socket-port": 8000}]
+        sockets = [{"socket-type": "http", "socket-address": "0.0.0.0", "socket-port": 8000, "role": "admin"}]
         lab.start_frontends(2, hosts_databases=[dict(lab.database.configuration())], control_sockets=sockets)
         lab.start_relay()
         # Whichever frontend answers the client.

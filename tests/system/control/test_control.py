@@ -28,7 +28,7 @@ def controlled(lab, *sockets):
 
 
 def http(port=8000, **more):
-    return {"socket-type": "http", "socket-address": "0.0.0.0", "socket-port": port, **more}
+    return {"socket-type": "http", "socket-address": "0.0.0.0", "socket-port": port, "role": "admin", **more}
 
 
 def unix_path(lab):
@@ -227,23 +227,6 @@ def test_an_own_url_by_dns_avoids_the_loopback_or_warns(database: str) -> None:
             frontend.start()
         first.process.wait_for(f"takes commands at http://{first.address}:8000/")
         second.process.wait_for("WARN.*other hosts cannot reach the url at frontend2.test")
-
-
-@case("sqlite")
-def test_rbac_is_warned_of_until_every_user_has_a_role(database: str) -> None:
-    with Lab(database) as lab:
-        user = {"user": "ops", "password": "secret"}
-        settings = controlled(lab, http(authentication={"clients": [user]}),
-                              {"socket-type": "unix", "socket-name": unix_path(lab)})
-        settings["Dhcp4"]["hooks-libraries"] = [{"library": "libdhcp_rbac.so"}]
-        frontend = lab.frontend(settings).start()
-        frontend.process.wait_for("WARN.*rbac limits nobody")
-        status = ask_unix(unix_path(lab), "cluster-status")["arguments"]
-        expect("rbac" in " ".join(status.get("warnings", [])), f"{status}")
-        user["role"] = "operator"
-        frontend.configure(settings)
-        expect(ask_unix(unix_path(lab), "config-reload")["result"] == 0, "the reload fails")
-        expect("warnings" not in ask_unix(unix_path(lab), "cluster-status")["arguments"], "the warning stays")
 
 
 def locks_of(pid: int) -> set[str]:

@@ -30,7 +30,7 @@ def controlled(lab):
     settings = lab.configuration()
     settings["Dhcp4"]["control-sockets"] = [
         {"socket-type": "unix", "socket-name": os.path.join(lab.directory, "kea4-ctrl-socket")},
-        {"socket-type": "http", "socket-address": "0.0.0.0", "socket-port": 8000}]
+        {"socket-type": "http", "socket-address": "0.0.0.0", "socket-port": 8000, "role": "admin"}]
     return settings
 
 

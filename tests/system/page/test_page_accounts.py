@@ -28,7 +28,7 @@ class Team:
     """Frontends with two admins: the account ada, and the user rescue of their files."""
 
     def __init__(self, lab: Lab, frontends: int) -> None:
-        socket = {"socket-type": "http", "socket-address": "0.0.0.0", "socket-port": OPEN_PORT}
+        socket = {"socket-type": "http", "socket-address": "0.0.0.0", "socket-port": OPEN_PORT, "role": "admin"}
         access = {"type": "basic", "accounts": True, "clients": [{"user": "rescue", "password": FILE_PASSWORD, "role": "admin"}]}
         self.frontends = lab.start_frontends(frontends,
                                              control_sockets=[socket | {"socket-port": PORT, "authentication": access}, socket])
