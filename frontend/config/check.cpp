@@ -35,11 +35,15 @@ class Checker {
     /// `quiet`: something around it was refused, or has no effect, and said so.
     void check_map(const ConfigNode& map, Scope scope, const std::string& path, bool quiet) {
         if (scope == Scope::Free) return;
+        std::optional<bool> has_secret;  // computed at the first unknown keyword
         for (std::size_t i = 0; i < map.keys.size(); ++i) {
             const std::string at = joined(path, map.keys[i]);
             const Keyword* keyword = find_keyword(scope, map.keys[i]);
             if (keyword == nullptr) {
-                unknown(map.keys[i], map.children[i], map.key_origins[i], scope, at);
+                if (!has_secret) has_secret = may_hold_secret(map, scope);
+                const bool hides = *has_secret && map.children[i].key_column > 0;
+                unknown(map.keys[i], map.children[i], map.key_origins[i], scope, hides ? path : at,
+                        hides);
             } else if (is_misshapen_for_hook(map.children[i], *keyword)) {
                 problems_.warn(map.key_origins[i], at,
                                "expected a list of maps: anything else there is ignored");
@@ -79,15 +83,30 @@ class Checker {
         return part ? "; between '{' and '}' text with a ',' needs quotes" : "";
     }
 
+    /// A typing mistake in such a map can turn a part of its secret into a keyword.
+    static bool may_hold_secret(const ConfigNode& map, Scope scope) {
+        static const std::vector<Keyword> kSecretRows = keywords_with(kIsSecret);
+        const auto is_here = [&](const Keyword& row) { return row.scopes.contain(scope); };
+        if (std::ranges::any_of(kSecretRows, is_here)) return true;
+        for (std::size_t i = 0; i < map.keys.size(); ++i) {
+            const std::string_view key = map.keys[i];
+            const bool is_scalar = map.children[i].children.empty();
+            if (is_scalar && names_secret(key.substr(0, key.find_first_of(": =")))) return true;
+        }
+        return false;
+    }
+
+    /// With `hides`, the message gives the keyword's column, and `path` is that of its map.
     void unknown(const std::string& key, const ConfigNode& value, Origin origin, Scope scope,
-                 const std::string& path) {
+                 const std::string& path, bool hides) {
         if (scope == Scope::File && (key == "Logging" || key == "loggers")) {
             return problems_.error(origin, path,
                                    "'Logging' at the top level is Kea 1.x: move its 'loggers' into "
                                    "Dhcp4 or Dhcp6");
         }
-        const std::string message =
-            "unknown keyword in " + std::string(name_of(scope)) + hint_for(key, value, scope);
+        const std::string column = hides ? " at column " + std::to_string(value.key_column) : "";
+        const std::string message = "unknown keyword in " + std::string(name_of(scope)) + column +
+                                    hint_for(key, value, scope);
         if (kLenient.contain(scope)) {
             problems_.note(origin, path, message);
         } else {

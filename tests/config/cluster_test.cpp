@@ -113,7 +113,7 @@ TEST(ConfigCluster, TellsWhatIsOutOfRangeOrUnknown) {
               "test.conf:1: Dhcp4/cluster: expected at least heartbeat-delay, which is 4000, got "
               "3000\n");
     EXPECT_EQ(errors(cluster("seed: []")),
-              "test.conf:1: Dhcp4/cluster/seed: unknown keyword in cluster; did you mean "
+              "test.conf:1: Dhcp4/cluster: unknown keyword in cluster at column 21; did you mean "
               "'seeds'?\n");
     EXPECT_EQ(errors("Dhcp4: { clutser: {} }"),
               "test.conf:1: Dhcp4/clutser: unknown keyword in Dhcp4; did you mean 'cluster'?\n");

@@ -50,14 +50,17 @@ class JsonReader {
     struct Open {
         ConfigNode node;
         std::string key;
-        int key_line = 0;
+        int key_line = 0, key_column = 0;
     };
 
     static char bracket_of(const Open& open) { return open.node.kind == NodeKind::Map ? '{' : '['; }
 
     void token() {
         const char c = text_[position_];
-        if (c == '\n') ++line_;
+        if (c == '\n') {
+            ++line_;
+            line_start_ = position_ + 1;
+        }
         if (c == '\n' || c == ' ') {
             ++position_;
         } else if (c == '"') {
@@ -129,6 +132,7 @@ class JsonReader {
         if (last_ == Last::Keyword) {
             open_.back().key = kind == NodeKind::Null ? "null" : std::move(text);
             open_.back().key_line = line_;
+            open_.back().key_column = static_cast<int>(position_ - whole.size() - line_start_) + 1;
         } else {
             add({kind, line_, std::move(text)});
         }
@@ -165,6 +169,7 @@ class JsonReader {
         if (parent.node.kind == NodeKind::Map) {
             parent.node.keys.push_back(std::move(parent.key));
             parent.node.key_origins.push_back(parent.key_line);
+            node.key_column = parent.key_column;
         }
         parent.node.children.push_back(std::move(node));
     }
@@ -236,7 +241,7 @@ class JsonReader {
 
     std::string_view text_;
     ConfigProblems& problems_;
-    std::size_t position_ = 0;
+    std::size_t position_ = 0, line_start_ = 0;
     int line_ = 1;
     int comma_line_ = 0;
     Last last_ = Last::Open;

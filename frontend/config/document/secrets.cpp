@@ -163,6 +163,10 @@ void add_value(std::string_view text, std::size_t at, const Lines& lines,
         add_secret(value, secrets);
         add_secret(value.substr(std::min(value.find_first_not_of(kMarks), value.size())), secrets);
     }
+    // Between '{' and '}', YAML ends an unquoted text at a comma, and reads on in the secret.
+    for (const std::string_view part : split(rest.substr(0, rest.find_first_of(" \t\"'}]")), ',')) {
+        add_secret(part.substr(std::min(part.find_first_not_of(kMarks), part.size())), secrets);
+    }
 }
 
 /// scheme `mark` user ":" password "@" …

@@ -34,6 +34,8 @@ struct ConfigNode {
     /// The keys of a map and their origins, parallel to `children`.
     std::vector<std::string> keys = {};
     std::vector<Origin> key_origins = {};
+    /// Of a value in a map that was read from a text: where its key begins, from 1. Otherwise 0.
+    int key_column = 0;
 
     bool empty() const { return text.empty() && children.empty(); }
     /// nullptr: this is no map, or it lacks the key. A repeated key is an error; the first is used.

@@ -115,6 +115,7 @@ class TreeBuilder : public YAML::EventHandler {
         std::string key;
         int key_line = 0;
         std::vector<ConfigNode> merged;
+        int key_column = 0;
     };
 
     /// The parser takes a quote that is never closed for one that ends with the file.
@@ -170,6 +171,7 @@ class TreeBuilder : public YAML::EventHandler {
             parent.merges = node.kind == NodeKind::Plain && node.text == kMergeKey;
             parent.key = std::move(node.text);
             parent.key_line = node.origin;
+            parent.key_column = mark.column + 1;
         } else {
             add_entry(parent, std::move(node), mark);
         }
@@ -180,6 +182,7 @@ class TreeBuilder : public YAML::EventHandler {
         if (parent.merges) return add_merged(parent, std::move(node), mark);
         parent.node.keys.push_back(std::move(parent.key));
         parent.node.key_origins.push_back(parent.key_line);
+        node.key_column = parent.key_column;
         parent.node.children.push_back(std::move(node));
     }
 

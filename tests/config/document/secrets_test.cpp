@@ -24,6 +24,31 @@ std::string written(const char* text) {
     return all;
 }
 
+TEST(ConfigSecrets, AreNotShownAsUnknownKeywords) {
+    for (const std::string keywords :
+         {"lease-database: {type: postgresql, passwordHunter2x}",
+          "lease-database: {type: postgresql, pasword:Hunter2x}",
+          "lease-database: {type: postgresql, password: abc,Hunter2x}",
+          "lease-database: {type: postgresql, password: abc, Hunter2x: 1}",
+          "lease-database: {type: postgresql, password: abc,!Hunter2x}",
+          "lease-database: {type: postgresql, password: abc,Hunter2x,Hunter2x}",
+          "lease-database:\n    type: postgresql\n    password: abc\n    Hunter2x",
+          "lease-database: {type: postgresql}\n  passwordHunter2x:", "cluster: {key: abc,Hunter2x}",
+          "control-socket: {socket-type: http, authentication: {clients: [{user: a, Hunter2x}]}}",
+          "hooks-libraries: [{library: libdhcp_legal_log.so, parameters: {password: a, "
+          "Hunter2x}}]"}) {
+        const auto read = parse("Dhcp4:\n  " + keywords + "\n");
+        const std::string said = texts(read.errors) + texts(read.notes);
+        EXPECT_NE(said, "") << keywords;
+        EXPECT_FALSE(said.contains("Hunter2x")) << said;
+    }
+    EXPECT_EQ(texts(parse("Dhcp4:\n  lease-database: {type: memfile, hots: a}").errors),
+              "test.conf:2: Dhcp4/lease-database: unknown keyword in a database at column 35; did "
+              "you mean 'host'?\n");
+    EXPECT_TRUE(
+        texts(parse("{\"Dhcp4\": {\"cluster\":\n {\"x\": 1}}}").errors).contains("at column 3"));
+}
+
 // A colon, a quote or a comma is missing, or the text is where something else belongs.
 TEST(ConfigSecrets, AreInNoMessageWhateverIsWrong) {
     constexpr Mistake kMistakes[] = {
