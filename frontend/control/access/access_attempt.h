@@ -18,6 +18,9 @@ struct SignOnJob;
 /// How long a browser stays known after its first log-in.
 inline constexpr Duration kBrowserKnownFor = seconds(365L * 86'400);
 
+/// How long a password waits for its turn after wrong ones. The page gives a log-in 15 s.
+inline constexpr Duration kPasswordQueuedMax = seconds(8);
+
 /// How long a user may take at the provider of single sign-on.
 inline constexpr Duration kSignOnLasts = seconds(900);
 
@@ -53,6 +56,8 @@ struct AccessAttempt {
     std::string sign_on = {}, origin = {}, query = {};
 
     // The Gatekeeper's progress.
+    Duration queued_for = {};     ///< the wait for its turn, by which `began` has been moved on
+    bool is_out_of_turn = false;  ///< its password is checked although its sender must wait
     std::shared_ptr<HashJob> hash_job = nullptr;
     std::shared_ptr<SignOnJob> sign_on_job = nullptr;
     std::shared_ptr<const IssuedCookies> issued = nullptr;

@@ -140,17 +140,43 @@ Gatekeeper::Pending Gatekeeper::by_password(AccessAttempt& attempt, const std::s
     } else {
         attempt.browser.clear();
     }
-    const Duration wait = passwords_.limiter().wait_of(guesser, now);
-    if (wait.us > 0 && attempt.hash_job == nullptr) {
-        const bool is_real = passwords_.limiter().has_real_user(guesser);
-        AccessVerdict verdict = denied_for(attempt, Denial::Slowed, is_real ? guesser.user : "");
-        verdict.retry_after = wait;
-        return verdict;
+    if (attempt.hash_job == nullptr) {
+        attempt.is_out_of_turn = passwords_.limiter().wait_of(guesser, now).us > 0;
     }
-    if (!is_of_file) return by_account(attempt, guesser, password, now);
+    if (attempt.is_out_of_turn && !looks_generated(password))
+        return await_turn(attempt, guesser, now);
+    Pending verdict = is_of_file ? by_user_of_file(attempt, guesser, password, now)
+                                 : by_account(attempt, guesser, password, now);
+    if (attempt.is_out_of_turn && verdict && verdict->denial == Denial::Password)
+        return slowed(attempt, guesser, now);
+    return verdict;
+}
+
+Gatekeeper::Pending Gatekeeper::await_turn(AccessAttempt& attempt, const Guesser& guesser,
+                                           MonotonicTime now) {
+    attempt.queued_for = attempt.queued_for + (now - attempt.began);
+    if (attempt.queued_for + passwords_.limiter().wait_of(guesser, now) > kPasswordQueuedMax) {
+        attempt.is_out_of_turn = false;
+        return slowed(attempt, guesser, now);
+    }
+    attempt.began = now;
+    return std::nullopt;
+}
+
+AccessVerdict Gatekeeper::slowed(const AccessAttempt& attempt, const Guesser& guesser,
+                                 MonotonicTime now) {
+    GuessLimiter& limiter = passwords_.limiter();
+    AccessVerdict verdict =
+        denied_for(attempt, Denial::Slowed, limiter.has_real_user(guesser) ? guesser.user : "");
+    verdict.retry_after = limiter.wait_of(guesser, now);
+    return verdict;
+}
+
+Gatekeeper::Pending Gatekeeper::by_user_of_file(AccessAttempt& attempt, const Guesser& guesser,
+                                                const std::string& password, MonotonicTime now) {
     const auto* client = passwords_.check_client(attempt.socket->clients, guesser, password, now);
-    if (client == nullptr) return denied_for(attempt, Denial::Password, user);
-    return welcome(attempt, {user, 0, client->role, password}, now);
+    if (client == nullptr) return denied_for(attempt, Denial::Password, guesser.user);
+    return welcome(attempt, {guesser.user, 0, client->role, password}, now);
 }
 
 Gatekeeper::Pending Gatekeeper::by_account(AccessAttempt& attempt, const Guesser& guesser,
@@ -221,8 +247,9 @@ Gatekeeper::Pending Gatekeeper::log_out(const AccessAttempt& attempt, MonotonicT
 
 Gatekeeper::Pending Gatekeeper::release(const AccessAttempt& attempt, MonotonicTime now) const {
     AccessVerdict verdict = *attempt.verdict;
-    if (verdict.denial == Denial::Password && attempt.socket->accounts &&
-        now < attempt.began + kWrongPasswordDelay) {
+    const bool was_wrong = verdict.denial == Denial::Password ||
+                           (verdict.denial == Denial::Slowed && attempt.is_out_of_turn);
+    if (was_wrong && attempt.socket->accounts && now < attempt.began + kWrongPasswordDelay) {
         return std::nullopt;
     }
     if (attempt.purpose == AccessPurpose::LogOut && book_.is_ending(attempt.session)) {

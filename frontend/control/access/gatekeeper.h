@@ -13,7 +13,7 @@ namespace leasehold {
 class Gatekeeper {
   public:
     /// Returns nothing if the attempt must wait; then call it again soon. It decides within 8 s,
-    /// or 14 s for single sign-on.
+    /// or 14 s for single sign-on, after a wait for its turn of up to kPasswordQueuedMax.
     std::optional<AccessVerdict> check(AccessAttempt& attempt, MonotonicTime now);
 
     AccountCache& cache() { return cache_; }
@@ -29,6 +29,11 @@ class Gatekeeper {
     Pending by_session(const AccessAttempt& attempt, MonotonicTime now);
     Pending by_password(AccessAttempt& attempt, const std::string& user,
                         const std::string& password, MonotonicTime now);
+    /// Keeps the attempt waiting if its turn comes soon enough, and otherwise refuses it.
+    Pending await_turn(AccessAttempt& attempt, const Guesser& guesser, MonotonicTime now);
+    AccessVerdict slowed(const AccessAttempt& attempt, const Guesser& guesser, MonotonicTime now);
+    Pending by_user_of_file(AccessAttempt& attempt, const Guesser& guesser,
+                            const std::string& password, MonotonicTime now);
     Pending by_account(AccessAttempt& attempt, const Guesser& guesser, const std::string& password,
                        MonotonicTime now);
     /// Admits a user whose password was right, and issues the cookies of a log-in. For a user of

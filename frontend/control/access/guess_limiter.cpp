@@ -1,6 +1,7 @@
 #include "control/access/guess_limiter.h"
 
 #include <algorithm>
+#include <set>
 
 namespace leasehold {
 namespace {
@@ -15,7 +16,27 @@ constexpr std::size_t kGuessesKept = 3;
 /// Not for longer, because a hash also fails if memory is short.
 constexpr Duration kFailedHashKept = seconds(10);
 
+/// Fewer than one in 10,000 random texts of 24 base64 or 32 hexadecimal digits misses these.
+constexpr std::size_t kGeneratedSizeMin = 20, kGeneratedVarietyMin = 8;
+constexpr int kGeneratedChangesMin = 4;
+
+int character_class(char c) {
+    if (c >= 'a' && c <= 'z') return 0;
+    if (c >= 'A' && c <= 'Z') return 1;
+    return c >= '0' && c <= '9' ? 2 : 3;
+}
+
 }  // namespace
+
+bool looks_generated(std::string_view password) {
+    if (password.size() < kGeneratedSizeMin || password.contains(' ')) return false;
+    int changes = 0;
+    for (std::size_t i = 1; i < password.size(); ++i) {
+        if (character_class(password[i]) != character_class(password[i - 1])) ++changes;
+    }
+    return changes >= kGeneratedChangesMin &&
+           std::set(password.begin(), password.end()).size() >= kGeneratedVarietyMin;
+}
 
 Guesser GuessLimiter::guesser_at(const std::string& user, const Ip& address) {
     if (familiar_.find({user, address}) != nullptr)

@@ -5,6 +5,7 @@
 // Not thread-safe; the caller supplies the time.
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "base/bytes.h"
@@ -21,6 +22,11 @@ struct Guesser {
     bool is_familiar = false;
     auto operator<=>(const Guesser&) const = default;
 };
+
+/// Whether a password looks like a generator's output: at least 20 characters without a blank, in
+/// which capitals, small letters, digits and others alternate. Nobody guesses such a password over
+/// the network, so it is checked even while its sender must wait.
+bool looks_generated(std::string_view password);
 
 class GuessLimiter {
   public:

@@ -44,11 +44,14 @@ class PasswordChecks {
     Bytes keyed(std::string_view password, std::string_view hash = "") const {
         return secret_digest({key_, password, hash});
     }
+    void count_failure(const Guesser& guesser, const Bytes& guess, bool is_real_user,
+                       MonotonicTime now);
     std::shared_ptr<HashJob> enqueue(HashJob job);
 
     const std::string key_ = random_secret();
     GuessLimiter limiter_;
-    RecentMap<std::string, Bytes> right_{kAccountsMax};  ///< by password hash
+    RecentMap<std::string, Bytes> right_{kAccountsMax};              ///< by password hash
+    RecentMap<std::string, MonotonicTime> hashed_at_{kAccountsMax};  ///< by user
     std::deque<std::shared_ptr<HashJob>> jobs_;
 };
 

@@ -169,10 +169,42 @@ TEST_F(GateLab, LetsNoStrangerLockOutAKnownBrowserOrAnotherAddress) {
     const std::string browser_of_other = log_in("ops", "1234").browser;
     for (int i = 0; i < 30; ++i) with_password("user" + std::to_string(i), "guess");
     EXPECT_FALSE(log_in("kim", kPassword).denial);
-    for (int i = 0; i < 5; ++i) with_password("kim", std::to_string(i));
+    for (int i = 0; i < 9; ++i) with_password("kim", std::to_string(i));
     EXPECT_EQ(log_in("kim", kPassword, browser_of_other).denial, Denial::Slowed);
     EXPECT_FALSE(log_in("kim", kPassword, browser).denial);
     EXPECT_FALSE(with_password("kim", kPassword, 2).denial);
+}
+
+TEST_F(GateLab, LetsTheRightPasswordWaitForItsTurn) {
+    for (const auto& [user, password] : {std::pair("ops", "1234"), std::pair("kim", kPassword)}) {
+        for (int i = 0; i < 8; ++i)
+            EXPECT_EQ(with_password(user, std::to_string(i)).denial, Denial::Password);
+        const MonotonicTime sent = now;
+        EXPECT_FALSE(with_password(user, password).denial) << user;
+        EXPECT_GT(now - sent, seconds(7));
+    }
+}
+
+TEST_F(GateLab, NeverLocksOutAGeneratedPassword) {
+    const std::string generated = "pV3-kq9XbT0wLm_7RzYa4cHd";
+    socket.clients[0].password = generated;
+    ASSERT_EQ(store().add_account("lee", Role::Admin, hash_password(generated).value()), true);
+    for (const char* user : {"ops", "lee"}) {
+        for (int i = 0; i < 9; ++i) with_password(user, std::to_string(i));
+        const AccessVerdict refused = with_password(user, "weak");
+        EXPECT_EQ(refused.denial, Denial::Slowed);
+        const AccessVerdict wrong = with_password(user, generated + "x");
+        EXPECT_EQ(wrong.denial, Denial::Slowed);
+        EXPECT_LT(wrong.retry_after, refused.retry_after) << "it does not prolong the wait";
+        EXPECT_FALSE(with_password(user, generated).denial) << user;
+    }
+}
+
+TEST(GuessLimiter, TellsGeneratedPasswordsFromChosenOnes) {
+    EXPECT_TRUE(looks_generated("3f9a0c7be1d24a6f8b5c90e3d7a1f264"));
+    for (const char* chosen : {"Tr0ub4dor&3", "Administrator123456789", "a1a1a1a1a1a1a1a1a1a1a1",
+                               "my dog is 3 years old"})
+        EXPECT_FALSE(looks_generated(chosen)) << chosen;
 }
 
 TEST_F(GateLab, SlowsGuessesForOneUserFromManyAddresses) {
@@ -180,11 +212,9 @@ TEST_F(GateLab, SlowsGuessesForOneUserFromManyAddresses) {
     EXPECT_GT(with_password("ops", "b", 20).retry_after, seconds(30));
     socket.accounts = false;  // refusals take no time
     EXPECT_FALSE(with_password("ops", "1234", 9999).denial);
-    int checked = 20;
-    for (std::uint32_t address = 21; address < 500; ++address) {
-        checked += with_password("ops", "a", address).denial == Denial::Password;
-    }
-    EXPECT_EQ(checked, 100);
+    const MonotonicTime began = now;
+    for (std::uint32_t address = 21; address <= 150; ++address) with_password("ops", "a", address);
+    EXPECT_GE(now - began, seconds(50)) << "one a second from the hundredth on";
     EXPECT_FALSE(with_password("ops", "1234", 9999).denial);
 }
 
