@@ -9,6 +9,7 @@
 #include "admin/migrate/migrator.h"
 #include "base/text.h"
 #include "config/document/secret_text.h"
+#include "config/process/file_users.h"
 #include "store/access/account_store.h"
 #include "store/access/audit_store.h"
 #include "store/open/session_factory.h"
@@ -17,6 +18,7 @@ namespace leasehold {
 namespace {
 
 constexpr std::int64_t kRetentionDaysMax = 36'500;
+constexpr auto kPackagedConfiguration = "/etc/leasehold/leasehold.yaml";
 
 Result<Stores> open_access_stores(const DatabaseConfig& database) {
     return read_schema_version(database).and_then(check_schema).transform([&] {
@@ -33,6 +35,33 @@ Result<std::string> account_name_in(const AdminOptions& options) {
     return name;
 }
 
+Result<std::string> text_in_file(const std::string& path) {
+    return read_text_file(path).transform([](const TextFile& file) { return file.text; });
+}
+
+/// Only parses the file, which therefore need not load on this host.
+Result<ConfigTree> read_file_tree(const std::string& path) {
+    const auto text = text_in_file(path);
+    if (!text) return std::unexpected(text.error());
+    ConfigProblems problems(path);
+    const auto source = read_source(*text, path, text_in_file, problems);
+    auto root = source ? read_tree(*source, problems) : std::nullopt;
+    if (!root) return fail(path + " is not a configuration: check it with leasehold -t");
+    return ConfigTree{std::move(*root), problems.origins()};
+}
+
+/// As account_name_in(), but refuses a user of the file that --config names, or else of the
+/// package's file, if that can be read here.
+Result<std::string> usable_account_name(const AdminOptions& options) {
+    auto name = account_name_in(options);
+    if (!name) return name;
+    const bool is_named = !options.config_file.empty();
+    const auto tree = read_file_tree(is_named ? options.config_file : kPackagedConfiguration);
+    if (!tree && is_named) return std::unexpected(tree.error());
+    if (!tree || find_user_of_file(*tree, *name) == nullptr) return name;
+    return fail(user_of_file_refusal(*tree, *name));
+}
+
 Result<Role> role_option(const AdminOptions& options) {
     return role_named(options.config.role).transform_error([](const Error& wrong) {
         return Error{"--role: " + wrong.message};
@@ -43,9 +72,7 @@ Result<Role> role_option(const AdminOptions& options) {
 Result<std::string> new_password_hash(const AdminOptions& options, const std::string& name,
                                       std::ostream& error) {
     if (!options.input.empty()) {
-        const auto secret = read_secret(options.input, [](const std::string& path) {
-            return read_text_file(path).transform([](const TextFile& file) { return file.text; });
-        });
+        const auto secret = read_secret(options.input, text_in_file);
         if (!secret) return std::unexpected(secret.error());
         if (!secret->doubt.empty()) error << "WARNING/leasehold-admin: " << secret->doubt << "\n";
         return hash_new_password(name, trimmed(secret->text));  // as in a password-file
@@ -77,7 +104,7 @@ int change_account(const AdminOptions& options, std::ostream& out, std::ostream&
 }  // namespace
 
 int user_add(const AdminOptions& options, std::ostream& out, std::ostream& error) {
-    const auto name = account_name_in(options);
+    const auto name = usable_account_name(options);
     if (!name) return refuse(error, name.error());
     const auto role = role_option(options);
     if (!role) return refuse(error, role.error());
@@ -97,6 +124,7 @@ int user_add(const AdminOptions& options, std::ostream& out, std::ostream& error
 }
 
 int user_password(const AdminOptions& options, std::ostream& out, std::ostream& error) {
+    if (const auto name = usable_account_name(options); !name) return refuse(error, name.error());
     const auto change = [&](AccountStore& store, const Account& account) {
         return new_password_hash(options, account.name, error)
             .and_then([&](const std::string& hash) {

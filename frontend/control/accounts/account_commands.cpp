@@ -1,9 +1,12 @@
 // The commands about accounts, their passwords, their tokens and their sessions.
 #include <algorithm>
 
+#include "config/process/file_users.h"
+#include "config/written.h"
 #include "control/accounts/account_call.h"
 #include "control/reports/report_parts.h"
 #include "control/subnet_rights.h"
+#include "domain/settings/process_settings.h"
 #include "store/access/hashing.h"
 
 namespace leasehold {
@@ -45,9 +48,17 @@ CommandAnswer account_list(const CommandContext& context) {
     return found_some(list.size(), "account", {{"accounts", list}});
 }
 
+void refuse_user_of_file(const std::string& name, const Configs& served, AccountCall& call) {
+    for (const ControlSocketConfig& socket : served.process->control_sockets) {
+        if (std::ranges::contains(socket.clients, name, &ControlClient::user))
+            return call.complain(user_of_file_refusal(served.written->tree(), name));
+    }
+}
+
 CommandAnswer account_add(const CommandContext& context) {
     AccountCall call(context);
     const std::string name = call.name();
+    refuse_user_of_file(name, context.served, call);
     const Role role = call.role();
     const auto limit = call.limit(role);
     const std::string hash = call.has("password") ? call.password_hash(name) : "";
@@ -63,6 +74,7 @@ CommandAnswer account_add(const CommandContext& context) {
 
 CommandAnswer account_update(const CommandContext& context) {
     AccountCall call(context);
+    if (call.has("password")) refuse_user_of_file(call.name(), context.served, call);
     const Account account = call.account(call.name());
     AccountChange change;
     if (call.has("role")) change.role = call.role();
