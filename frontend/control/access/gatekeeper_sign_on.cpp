@@ -38,6 +38,18 @@ Result<std::string> redirect_url_for(const SignOnSettings& settings, const std::
                 settings.redirect_urls.front());
 }
 
+/// Begins the cookie of a second try, so that there is no third.
+constexpr std::string_view kSecondTry = "again.";
+
+AccessVerdict send_to_provider(const AccessAttempt& attempt, const ProviderFacts& provider,
+                               const std::string& redirect_url, std::string cookie) {
+    AccessVerdict verdict = admitted_as(attempt, {}, AuthMethod::None);
+    verdict.provider_url = authorization_url(attempt.socket->sign_on.value(), provider,
+                                             redirect_url, FlowSecrets(cookie));
+    verdict.sign_on = std::move(cookie);
+    return verdict;
+}
+
 }  // namespace
 
 Gatekeeper::Pending Gatekeeper::sign_on(AccessAttempt& attempt, MonotonicTime now) {
@@ -58,11 +70,7 @@ Gatekeeper::Pending Gatekeeper::sign_on(AccessAttempt& attempt, MonotonicTime no
     if (!*provider) return sign_on_denial(attempt, provider->error());
     if (attempt.purpose == AccessPurpose::EndSignOn)
         return end_sign_on(attempt, **provider, *redirect_url);
-    AccessVerdict verdict = admitted_as(attempt, {}, AuthMethod::None);
-    verdict.sign_on = random_secret();
-    verdict.provider_url =
-        authorization_url(*settings, **provider, *redirect_url, FlowSecrets(verdict.sign_on));
-    return verdict;
+    return send_to_provider(attempt, **provider, *redirect_url, random_secret());
 }
 
 Gatekeeper::Pending Gatekeeper::end_sign_on(AccessAttempt& attempt, const ProviderFacts& provider,
@@ -73,6 +81,13 @@ Gatekeeper::Pending Gatekeeper::end_sign_on(AccessAttempt& attempt, const Provid
     }
     const SignOnSettings& settings = attempt.socket->sign_on.value();
     const FlowSecrets secrets(attempt.sign_on);
+    if (!attempt.sign_on.starts_with(kSecondTry) &&
+        refuses_groups_scope(settings, provider, attempt.query, secrets)) {
+        ProviderFacts narrower = provider;
+        std::erase(narrower.scopes, "groups");
+        return send_to_provider(attempt, narrower, redirect_url,
+                                std::string(kSecondTry) + random_secret());
+    }
     const auto code = code_of_redirect(settings, provider, attempt.query, secrets);
     if (!code) return sign_on_denial(attempt, code.error());
     attempt.sign_on_job =

@@ -149,7 +149,7 @@ HttpAnswer denial_answer(const AccessAttempt& attempt, const AccessVerdict& verd
 }
 
 Json success_of(const AccessAttempt& attempt, const AccessVerdict& verdict) {
-    if (attempt.purpose == AccessPurpose::BeginSignOn) {
+    if (!verdict.provider_url.empty()) {
         return {{"result", 0}, {"text", "Go to the provider."}, {"url", verdict.provider_url}};
     }
     const bool logs_out = attempt.purpose == AccessPurpose::LogOut;

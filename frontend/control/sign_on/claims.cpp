@@ -27,13 +27,31 @@ const Json* find_claim(const Json& claims, const std::string& path) {
     return inner;
 }
 
+/// The provider's word on whether it has verified a claim, if it gives one (OpenID Connect Core 1.0
+/// §5.1). Cognito sends it as a text.
+std::optional<bool> is_verified(const Json& claims, const std::string& path) {
+    const Json* flag = find_claim(claims, path + "_verified");
+    if (flag == nullptr) return std::nullopt;
+    return *flag == true || *flag == "true";
+}
+
+/// Many providers let users enter any address or number, so those count only once verified.
+bool lacks_verification(const Json& claims, const std::string& path) {
+    const bool is_entered = path.ends_with("email") || path.ends_with("phone_number");
+    return !is_verified(claims, path).value_or(!is_entered);
+}
+
+/// An address that the provider calls unverified may be a colleague's, and so names nobody.
 std::string claimed_name(const Json& claims, const SignOnSettings& settings) {
-    if (!settings.user_claim.empty()) {
-        const Json* name = find_claim(claims, settings.user_claim);
-        return name != nullptr && name->is_string() ? name->get<std::string>() : "";
-    }
+    const auto text_of_claim = [&](const std::string& path) -> std::string {
+        const Json* name = find_claim(claims, path);
+        if (name == nullptr || !name->is_string()) return "";
+        return is_verified(claims, path) == false ? claim_text(claims, "sub")
+                                                  : name->get<std::string>();
+    };
+    if (!settings.user_claim.empty()) return text_of_claim(settings.user_claim);
     for (const char* key : {"preferred_username", "upn", "email"}) {
-        if (std::string name = claim_text(claims, key); !name.empty()) return name;
+        if (std::string name = text_of_claim(key); !name.empty()) return name;
     }
     return "";
 }
@@ -111,12 +129,18 @@ bool has_groups_claim(const Json& claims, const SignOnSettings& settings) {
 }
 
 bool needs_user_info(const Json& claims, const SignOnSettings& settings) {
-    return claimed_name(claims, settings).empty() || !has_groups_claim(claims, settings);
+    return claimed_name(claims, settings).empty() || !has_groups_claim(claims, settings) ||
+           lacks_verification(claims, settings.groups_claim);
 }
 
 void add_missing_claims(const Json& user_info, const SignOnSettings& settings, Json& claims) {
     // Groups may be the keys of a map, which must not grow.
     const Json* groups = find_claim(claims, settings.groups_claim);
+    // A verification holds only for the value that came with it.
+    const Json* other = find_claim(user_info, settings.groups_claim);
+    const bool is_same = groups != nullptr && other != nullptr && *groups == *other;
+    const Json& source = groups != nullptr ? claims : user_info;
+    const bool is_unverified = !is_same && lacks_verification(source, settings.groups_claim);
     std::vector<std::pair<const Json*, Json*>> maps{{&user_info, &claims}};
     while (!maps.empty()) {
         const auto [from, to] = maps.back();
@@ -132,6 +156,7 @@ void add_missing_claims(const Json& user_info, const SignOnSettings& settings, J
             }
         }
     }
+    if (is_unverified) claims[settings.groups_claim + "_verified"] = false;
 }
 
 Result<SignedOnUser> user_of_claims(const Json& claims, const SignOnSettings& settings) {
@@ -146,6 +171,10 @@ Result<SignedOnUser> user_of_claims(const Json& claims, const SignOnSettings& se
         return fail(
             "the user has too many groups for a token: let the provider send only those that are "
             "assigned to this client");
+    }
+    if (has_groups_claim(claims, settings) && lacks_verification(claims, settings.groups_claim)) {
+        return fail("the provider has not verified the claim '" + settings.groups_claim +
+                    "', so it grants nothing: verify it there, or use another groups-claim");
     }
     user.name = storable_entry({.user = user.name.empty() ? user.subject : user.name}).user;
     user.groups = claimed_groups(claims, settings);

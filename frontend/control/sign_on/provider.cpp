@@ -195,6 +195,13 @@ std::string authorization_url(const SignOnSettings& settings, const ProviderFact
                       {"code_challenge_method", "S256"}});
 }
 
+bool refuses_groups_scope(const SignOnSettings& settings, const ProviderFacts& provider,
+                          std::string_view query, const FlowSecrets& secrets) {
+    return settings.scopes.empty() && std::ranges::contains(provider.scopes, "groups") &&
+           form_value(query, "state") == secrets.state &&
+           form_value(query, "error") == "invalid_scope";
+}
+
 Result<std::string> code_of_redirect(const SignOnSettings& settings, const ProviderFacts& provider,
                                      std::string_view query, const FlowSecrets& secrets) {
     if (form_value(query, "state") != secrets.state) {

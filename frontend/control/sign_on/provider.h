@@ -47,6 +47,10 @@ Result<ProviderFacts> discover_provider(const SignOnSettings& settings, const Pr
 /// Where the browser goes to log in.
 std::string authorization_url(const SignOnSettings& settings, const ProviderFacts& provider,
                               const std::string& redirect_url, const FlowSecrets& secrets);
+/// True if the provider has sent the browser back because it refuses the scope "groups", which the
+/// settings do not ask for. Keycloak lists the scopes of all its clients in its metadata.
+bool refuses_groups_scope(const SignOnSettings& settings, const ProviderFacts& provider,
+                          std::string_view query, const FlowSecrets& secrets);
 /// Checks the query with which the provider has sent the browser back, and returns its code.
 Result<std::string> code_of_redirect(const SignOnSettings& settings, const ProviderFacts& provider,
                                      std::string_view query, const FlowSecrets& secrets);

@@ -93,6 +93,32 @@ TEST_F(SignOn, FindsNestedClaimsAndThoseWithDotsInTheirNames) {
     EXPECT_FALSE(user_of_claims(claims, settings));
 }
 
+TEST_F(SignOn, GrantsNothingForAnAddressThatIsNotVerified) {
+    settings.groups_claim = "email";
+    const Json bare{{"sub", "1"}, {"email", "noc"}};
+    const auto with_flag = [&](const Json& flag) {
+        Json claims = bare;
+        claims["email_verified"] = flag;
+        return claims;
+    };
+    for (const Json& flag : {Json(true), Json("true")})
+        EXPECT_EQ(user_of_claims(with_flag(flag), settings).value().role, Role::Operator);
+    for (const Json& flag : {Json(false), Json("false"), Json()})
+        EXPECT_FALSE(user_of_claims(with_flag(flag), settings)) << flag;
+
+    const auto is_admitted = [&](Json token, const Json& user_info) {
+        EXPECT_TRUE(needs_user_info(token, settings));
+        add_missing_claims(user_info, settings, token);
+        return user_of_claims(token, settings).has_value();
+    };
+    EXPECT_TRUE(is_admitted(bare, with_flag(true)));
+    EXPECT_FALSE(is_admitted(bare, {{"email", "another"}, {"email_verified", true}}));
+    EXPECT_FALSE(is_admitted({{"sub", "1"}, {"email_verified", true}}, with_flag(false)));
+
+    settings.groups_claim = "groups";
+    EXPECT_EQ(user_of_claims(with_flag(false), settings).value().name, "1");
+}
+
 TEST_F(SignOn, RefusesMetadataThatLeadsElsewhere) {
     EXPECT_TRUE(discover(Json::object()));
     EXPECT_FALSE(discover({{"issuer", "https://other.example/"}}));

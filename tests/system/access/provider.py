@@ -20,10 +20,11 @@ REDIRECTS_MAX = 10
 
 
 class Provider:
-    """`page` is the URL to which it sends browsers back."""
-    def __init__(self, lab: Lab, page: str = f"http://{PAGE_HOST}/") -> None:
+    """`page` is the URL to which it sends browsers back. `scope` lists the only scopes that it allows Leasehold."""
+    def __init__(self, lab: Lab, page: str = f"http://{PAGE_HOST}/", scope: str = "") -> None:
         page_tools.prepare()
         self.lab, self.page, self.host = lab, page, Lab.host(lab, "provider", 81)
+        self.scope = scope
         self.address = str(SERVER_NETWORK[81])
         self.issuer = f"https://{self.address}:8443"
         self.certificate, self.key = (os.path.join(lab.directory, f"provider.{end}") for end in ("crt", "key"))
@@ -33,6 +34,8 @@ class Provider:
 
     def start(self) -> None:
         client = {"client_id": "leasehold", "client_secret": CLIENT_SECRET, "redirect_uris": [self.page]}
+        if self.scope:
+            client["scope"] = self.scope
         self.process = self.lab.own(self.host.start("provider", [
             "node", str(page_tools.BUILT_TESTS / "sign_on_provider.mjs"), self.issuer, self.certificate, self.key,
             json.dumps(client), json.dumps(GROUPS_OF)]))

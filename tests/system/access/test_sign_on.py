@@ -1,4 +1,5 @@
 """Single sign-on through a real provider, with each step at another frontend."""
+import json
 import signal
 import time
 from typing import Any
@@ -92,3 +93,16 @@ def test_accounts_work_while_the_provider_hangs_and_health_says_so() -> None:
         expect("another openid-connect" in noor.post(east, "/")[1], "a session has outlasted the rights of its group")
         reload_with(lab, east, provider.socket(issuer=provider.issuer + "/"))
         until(lambda: "they must be equal" in lab.trouble(east), PATIENCE, "the alarm about the issuer", pause=0.2)
+
+
+@case()
+def test_a_refused_scope_leads_to_one_more_try() -> None:
+    with AccountsLab("sqlite") as lab:
+        provider = Provider(lab, scope="openid")
+        east, west = lab.open(2, provider.socket())
+        page = Caller(lab.router)
+        status, body = provider.sign_on(page, "Noor", east, west)
+        again = json.loads(body).get("url", "")
+        expect(status == 200 and "scope=openid%20profile&" in again and page.status(east) == 401, f"{status}: {body}")
+        status, body = page.post(east, "/session/end-sign-on?" + provider.request(again, None, {}).partition("?")[2])
+        expect(status == 403 and "set 'scopes'" in body, f"the second refusal gives {status}: {body}")

@@ -3,6 +3,7 @@ from access.provider import Provider
 from access.site import PASSWORD, PORT, AccountsLab
 from lab.cases import case
 from lab.claims import expect
+from lab.lab import SERVER_NETWORK
 from lab.process import PYTHON
 from page import balancer
 from page.browser import Browser, Tab
@@ -85,3 +86,16 @@ def test_a_help_desk_signs_on_and_sees_only_its_branch() -> None:
         refused = lab.trail("outcome = 'refused' AND user_name IN ('dana', 'lee')", "action_name")
         problems = [one for one in dana.do("problems") + noor.do("problems") if not one.startswith(f"asked {provider.issuer}")]
         expect(not refused + problems + faults, f"the page has sent {refused}, and has {problems + faults}")
+
+
+@case()
+def test_a_user_signs_on_although_the_provider_refuses_a_scope_that_it_lists() -> None:
+    """As with Keycloak, if only another client has the scope groups, and a mapper puts ours into the ID token."""
+    with AccountsLab("sqlite") as lab:
+        url = f"http://{SERVER_NETWORK[11]}:{PORT}"
+        provider = Provider(lab, f"{url}/", scope="openid profile")
+        provider.forge(claims={"groups": ["noc"]})
+        lab.open(1, provider.socket())
+        page = lab.own(Browser(lab.host("desk", 77))).open(url).go()
+        sign_on(page, "Noor")
+        page.shows("Overview")

@@ -79,8 +79,12 @@ const LINK_KEY = "leasehold-link";
 export async function beginSignOn(): Promise<void> {
   const reply = await post({ path: "session/begin-sign-on" });
   answerOf(reply);
+  goToProvider(reply.body.url ?? "");
+}
+
+function goToProvider(url: string): void {
   sessionStorage.setItem(LINK_KEY, location.hash);
-  location.assign(reply.body.url ?? "");
+  location.assign(url);
 }
 
 export function isBackFromProvider(): boolean {
@@ -92,7 +96,13 @@ export async function endSignOn(): Promise<void> {
   const query = location.search;
   history.replaceState(null, "", location.pathname + (sessionStorage.getItem(LINK_KEY) ?? ""));
   sessionStorage.removeItem(LINK_KEY);
-  answerOf(await post({ path: `session/end-sign-on${query}` }));
+  const reply = await post({ path: `session/end-sign-on${query}` });
+  answerOf(reply);
+  if (reply.body.url) {
+    // The provider has refused a scope. The page keeps waiting until the browser has left it.
+    goToProvider(reply.body.url);
+    return new Promise(() => {});
+  }
   sessionBegins();
 }
 
