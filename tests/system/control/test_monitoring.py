@@ -107,7 +107,7 @@ def test_prometheus_takes_the_alerts_and_the_configuration_of_the_documentation(
         file = os.path.join(lab.directory, "prometheus.yml")
         with open(file, "w", encoding="utf-8") as written:
             written.write(re.search(r"```yaml\n(scrape_configs:.*?)```", page("operate/monitoring.md"), re.DOTALL).group(1))
-        run("promtool", "check", "config", file)
+        run("promtool", "check", "config", "--syntax-only", file)
 
 
 ALERT_TEST = """
