@@ -27,6 +27,7 @@
 #include "server/own_identifiers.h"
 #include "server/runtime/clock.h"
 #include "server/runtime/within_memory.h"
+#include "server/start_check.h"
 #include "server/startup_control.h"
 #include "threads/thread.h"
 #include "version.h"
@@ -43,7 +44,7 @@ struct Arguments {
     std::string config_file, check_file, test_file, name;
     std::optional<std::string> explained;
     bool debug = false, version = false, version_long = false, build_report = false;
-    bool health = false, unrestricted = false;
+    bool health = false, checks_start = false, unrestricted = false;
     std::optional<Family> as_kea;  ///< set if run as kea-dhcp4 or kea-dhcp6
     std::optional<std::uint16_t> server_port, client_port;
     BuiltInOptions built_in;
@@ -102,6 +103,14 @@ std::string schema_problem(const DatabaseConfig& database) {
     if (!found) return "";
     const auto fits = check_schema(*found);
     return fits ? "" : fits.error().message;
+}
+
+/// As ensure_schema(), but it changes nothing. A frontend creates or upgrades its own SQLite file.
+Result<void> check_schema_of(const DatabaseConfig& database) {
+    const bool is_embedded =
+        database.type == DatabaseType::Sqlite || database.type == DatabaseType::Memory;
+    if (is_embedded && !is_unfit(database)) return {};
+    return read_schema_version(database).and_then(check_schema);
 }
 
 /// Checks the lease database, and registers this frontend in it.
@@ -373,6 +382,10 @@ void add_options(CLI::App& app, Arguments& arguments) {
     app.add_flag(
         "--health", arguments.health,
         "with -c or --database: ask the database whether this frontend serves; 0 if it does");
+    app.add_flag("--check-start", arguments.checks_start,
+                 "with -c or --database: try the configuration and its databases, and change "
+                 "nothing; 0 if a frontend can start")
+        ->excludes("--health");
     if (arguments.as_kea) {
         app.add_flag("-X", arguments.unrestricted, "Kea's: accepted, nothing to lift here");
     }
@@ -416,6 +429,7 @@ int run(int argc, char** argv) {
                            !can_serve_dhcp6(arguments.built_in.interfaces);
     const auto source = arguments.served_source();
     if (!source) return static_cast<int>(failed(source.error().message));
+    if (arguments.checks_start) return static_cast<int>(check_start(*source, check_schema_of));
     return static_cast<int>(arguments.health ? check_health(*source, arguments.name, schema_problem)
                                              : serve(arguments, *source));
 }

@@ -181,6 +181,39 @@ def test_systemd_starts_watches_reloads_and_upgrades_it(database):
         expect(not os.path.exists(machine.folder + LEASES), "the leases are still there after a purge")
 
 
+@case("mariadb", seconds=600, suite="package")
+def test_an_upgrade_that_could_not_start_leaves_the_old_process_running(database):
+    package, = glob.glob(f"{ROOT}/build/leasehold_*.deb")
+    with Lab(database, direct=True) as lab:
+        machine, settings = BareMachine(lab), lab.configuration()
+        os.rename(earlier(package, lab.directory), f"{machine.folder}/earlier.deb")
+        run("cp", package, f"{machine.folder}/later.deb")
+        machine.apt("install", "/earlier.deb")
+        # Only the service's environment has the password.
+        machine.write("/etc/default/leasehold", f"LEASEHOLD_DB_PASSWORD={settings['Dhcp4']['lease-database'].pop('password')}\n")
+        working = json.dumps(settings)
+        machine.write(CONFIGURATION, working)
+        systemd = lab.own(machine.boot(lab.frontend().host))
+        client = lab.client("udhcpc", "alice").start()
+        client.wait_for("bound")
+        before = main_process(systemd)
+
+        # The file of a site whose earlier release did not need this line.
+        del settings["Dhcp4"]["lease-database"]["ssl-mode"]
+        machine.write(CONFIGURATION, json.dumps(settings))
+        said = systemd.run("dpkg", "--install", "/later.deb", check=False)
+        expect("'ssl-mode: disable'" in said and "dpkg --configure leasehold" in said, f"the upgrade names no remedy: {said}")
+        expect(main_process(systemd) == before, "the upgrade has ended the old process")
+        client.renew()
+        client.wait_for("renewed")
+
+        machine.write(CONFIGURATION, working)
+        systemd.run("dpkg", "--configure", "leasehold")
+        expect(main_process(systemd) not in ("0", before), "the finished upgrade restarts nothing")
+        client.renew()
+        client.wait_for("renewed", after=1)
+
+
 @case("sqlite", seconds=900, suite="package")
 def test_it_is_installed_edited_started_upgraded_removed_and_purged(database):
     package, = glob.glob(f"{ROOT}/build/leasehold_*.deb")

@@ -1,0 +1,72 @@
+#include "server/start_check.h"
+
+#include <iostream>
+
+#include "domain/events/legal_log_settings.h"
+#include "domain/events/subscriber_settings.h"
+#include "domain/settings/process_settings.h"
+#include "server/database/host_databases.h"
+#include "server/revisions/with_revision.h"
+#include "store/open/startup_session.h"
+#include "store/revisions/sql_config_store.h"
+
+namespace leasehold {
+namespace {
+
+Result<void> try_newest_revision(const ConfigSource& source, const Configs& file) {
+    const auto store = make_config_store(file.process->config_control.value().database);
+    if (!store) return std::unexpected(store.error());
+    const auto state = read_state(**store, nullptr);
+    if (!state) return std::unexpected(state.error());
+    const auto loaded = with_revision(without_revision(file, /*file_is_edited=*/false), *state,
+                                      compiler_for(source, file));
+    if (loaded) return {};
+    return fail("revision " + std::to_string((*state)->revision.number) +
+                " does not load: " + loaded.error().message);
+}
+
+std::vector<DatabaseConfig> legal_log_databases(const Configs& configs) {
+    std::vector<DatabaseConfig> databases;
+    for (const Family family : configs.families()) {
+        for (const auto& subscriber : configs.of(family)->subscribers) {
+            const auto& log = subscriber->legal_log;
+            if (log && log->type == LegalLogSettings::Type::Database)
+                databases.push_back(log->database);
+        }
+    }
+    return databases;
+}
+
+}  // namespace
+
+ExitCode check_start(const ConfigSource& source, SchemaCheck check_schema_of) {
+    const Configs configs = load_and_report(source).configs;
+    if (configs.empty()) return ExitCode::Failed;
+    ExitCode code = ExitCode::Done;
+    const auto report = [&](std::string_view keyword, const std::string& why) {
+        std::cerr << source.file << ": " << keyword << ": " << why << "\n";
+        code = ExitCode::Failed;
+    };
+    const ProcessSettings& process = *configs.process;
+    const auto leases = check_schema_of(process.lease_database);
+    if (!leases) report("lease-database", leases.error().message);
+    for (const DatabaseConfig& hosts : process.hosts_databases) {
+        const DatabaseState state = look_at_hosts_database(hosts, configs.main_family());
+        if (state.kind != DatabaseState::Kind::Ready) report("hosts-databases", state.message);
+    }
+    for (const DatabaseConfig& log : legal_log_databases(configs)) {
+        const auto session = open_startup_session(log);
+        if (!session) report("legal_log", session.error().message);
+    }
+    if (const auto& control = process.config_control;
+        control && (leases || control->database != process.lease_database)) {
+        const auto loaded = check_schema_of(control->database).and_then([&] {
+            return try_newest_revision(source, configs);
+        });
+        if (!loaded) report("config-control", loaded.error().message);
+    }
+    if (code == ExitCode::Done) std::cout << source.file << ": a frontend can start\n";
+    return code;
+}
+
+}  // namespace leasehold
