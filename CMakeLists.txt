@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 4.4)
-project(leasehold VERSION 0.4.0 LANGUAGES CXX
+project(leasehold VERSION 0.5.0 LANGUAGES CXX
         DESCRIPTION "A cluster of DHCP frontends over one SQL database")
 
 if(NOT CMAKE_BUILD_TYPE AND NOT CMAKE_CONFIGURATION_TYPES)
