@@ -33,14 +33,15 @@ class Checker {
     Checker(bool json, ConfigProblems& problems) : json_(json), problems_(problems) {}
 
     /// `quiet`: something around it was refused, or has no effect, and said so.
-    void check_map(const ConfigNode& map, Scope scope, const std::string& path, bool quiet) {
+    void check_map(const ConfigNode& map, Scope scope, const std::string& path, bool quiet,
+                   bool is_beside_secret = false) {
         if (scope == Scope::Free) return;
         std::optional<bool> has_secret;  // computed at the first unknown keyword
         for (std::size_t i = 0; i < map.keys.size(); ++i) {
             const std::string at = joined(path, map.keys[i]);
             const Keyword* keyword = find_keyword(scope, map.keys[i]);
             if (keyword == nullptr) {
-                if (!has_secret) has_secret = may_hold_secret(map, scope);
+                if (!has_secret) has_secret = is_beside_secret || may_hold_secret(map, scope);
                 const bool hides = *has_secret && map.children[i].key_column > 0;
                 unknown(map.keys[i], map.children[i], map.key_origins[i], scope, hides ? path : at,
                         hides);
@@ -272,8 +273,8 @@ void check_keywords(const ConfigNode& root, bool json, ConfigProblems& problems)
 }
 
 void check_hook_keywords(const ConfigNode& parameters, Scope scope, const std::string& path,
-                         bool refused, bool json, ConfigProblems& problems) {
-    Checker(json, problems).check_map(parameters, scope, path, refused);
+                         bool refused, bool json, ConfigProblems& problems, bool is_beside_secret) {
+    Checker(json, problems).check_map(parameters, scope, path, refused, is_beside_secret);
 }
 
 }  // namespace leasehold

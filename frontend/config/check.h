@@ -12,8 +12,10 @@ namespace leasehold {
 void check_keywords(const ConfigNode& root, bool json, ConfigProblems& problems);
 /// The same for the parameters of a hook library, whose keywords depend on the library. Except for
 /// high availability an unknown one is a note: a library without effect cannot be misread.
-/// `refused`: the library is, and said so.
+/// `refused`: the library is, and said so. `is_beside_secret`: these are only some of its
+/// parameters, and another is a secret.
 void check_hook_keywords(const ConfigNode& parameters, Scope scope, const std::string& path,
-                         bool refused, bool json, ConfigProblems& problems);
+                         bool refused, bool json, ConfigProblems& problems,
+                         bool is_beside_secret = false);
 
 }  // namespace leasehold

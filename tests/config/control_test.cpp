@@ -280,7 +280,7 @@ TEST(ConfigControl, RefusesWhatCannotBeOpened) {
 // Kea 2 had a control agent, with a section of its own in the file.
 TEST(ConfigControl, MapsAControlAgentToControlSockets) {
     const std::string text = R"({ "Dhcp4": {}, "Control-agent": {
-        "http-host": "192.0.2.5", "http-port": 8001, "control-sockets": {
+        "http-host": "192.0.2.5", "http-port": 8001, "role": "admin", "control-sockets": {
             "dhcp4": { "comment": "main", "socket-type": "unix", "socket-name": "/run/kea4" } } } })";
     const config_test::Settings config = loaded(text);
     ASSERT_EQ(config.control_sockets.size(), 2U);

@@ -42,7 +42,8 @@ EventLibrary::EventLibrary(const Section& hook, bool json, const LoadContext& co
         part.key_origins.push_back(node_.key_origins[i]);
         part.children.push_back(node_.children[i]);
     }
-    check_hook_keywords(strict, Scope::HookParameters, path, false, json, hook.problems());
+    check_hook_keywords(strict, Scope::HookParameters, path, false, json, hook.problems(),
+                        /*is_beside_secret=*/lenient.has("password"));
 
     ConfigProblems found(hook.problems().origins());
     check_hook_keywords(lenient, Scope::EventLibrary, path, false, json, found);

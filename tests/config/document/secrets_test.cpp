@@ -42,9 +42,10 @@ TEST(ConfigSecrets, AreNotShownAsUnknownKeywords) {
         EXPECT_NE(said, "") << keywords;
         EXPECT_FALSE(said.contains("Hunter2x")) << said;
     }
-    EXPECT_EQ(texts(parse("Dhcp4:\n  lease-database: {type: memfile, hots: a}").errors),
-              "test.conf:2: Dhcp4/lease-database: unknown keyword in a database at column 35; did "
-              "you mean 'host'?\n");
+    EXPECT_EQ(
+        texts(parse("Dhcp4:\n  lease-database: {type: memfile, hots: a}").errors),
+        "test.conf:2: Dhcp4/lease-database: unknown keyword in lease-database at column 35; did "
+        "you mean 'host'?\n");
     EXPECT_TRUE(
         texts(parse("{\"Dhcp4\": {\"cluster\":\n {\"x\": 1}}}").errors).contains("at column 3"));
 }
