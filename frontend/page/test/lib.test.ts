@@ -107,10 +107,12 @@ test("a summary counts many objects, and names a single one", () => {
 });
 
 test("a lease time has units, and survives its form", () => {
-  for (const text of ["5400", "90 min", "1h30m", "1.5 Hours", "1 hour, 30 minutes"])
+  for (const text of ["5400 s", "90 min", "1h30m", "1.5 Hours", "1 hour, 30 minutes"])
     assert.equal(lifetimeIn("", text), 5400);
   for (const text of ["1 month", "1h30", "-5", "1,5 h", "99999 days"])
     assert.throws(() => lifetimeIn("", text), /expected a time/);
+  for (const text of ["8", " 5400 ", "1.5"])
+    assert.throws(() => lifetimeIn("", text), /add a unit/);
   for (const seconds of [undefined, 0, 1, 4000, 60_060, 691_200, 0xffff_ffff])
     assert.equal(lifetimeIn("", lifetimeText(seconds)), seconds);
 });

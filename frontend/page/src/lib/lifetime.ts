@@ -22,10 +22,12 @@ export function lifetimeText(seconds: number | undefined): string {
   return unit && seconds > 0 ? counted(seconds / unit.seconds, unit.name) : `${seconds} seconds`;
 }
 
-/** A bare number means seconds. Returns undefined for an empty field. */
+/** Only 0 needs no unit. Returns undefined for an empty field. */
 export function lifetimeIn(field: string, typed: string): number | undefined {
-  const text = typed.trim().toLowerCase().replace(/^\d+$/, "$& s");
+  const text = typed.trim().toLowerCase().replace(/^0+$/, "0 s");
   if (text === "") return undefined;
+  if (/^\d+(\.\d+)?$/.test(text))
+    throw new FieldError(field, `add a unit, as in ${text} seconds, ${text} hours or ${text} days`);
   if (["forever", "infinite", "unlimited"].includes(text)) return FOREVER;
   let total = 0;
   const rest = text.replace(/(\d+(?:\.\d+)?)\s*([a-z]+),?\s*/gy, (_, count, word) => {

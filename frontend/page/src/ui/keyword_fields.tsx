@@ -60,7 +60,7 @@ export function KeywordField<T extends object>(props: FieldProps & Edited<T>) {
       <SelectField {...shared} hint={help} options={choices.map((one) => [one, one || unset])} />
     );
   }
-  const units = takesUnits(keyword) ? " Units work too, as in 8 hours." : "";
+  const units = takesUnits(keyword) ? " Give a unit, as in 8 hours." : "";
   const commas = type === "text-list" ? " Separate several with commas." : "";
   const hint = props.hint ?? help + units + commas;
   return <Field {...shared} hint={hint} whenEmpty={unset} problem={problem} />;
