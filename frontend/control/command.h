@@ -45,7 +45,15 @@ struct CommandContext {
         check(store_or_null != nullptr, "only the store thread uses the stores");
         return *store_or_null;
     }
+    /// If true, the command must check all that it can, change nothing, and say what it would do.
+    bool is_dry_run() const { return arguments.contains(kDryRun) && arguments.at(kDryRun) == true; }
 };
+
+/// The answer to a dry run that has found no error. `action` is "delete 3 leases".
+inline CommandAnswer dry_run_answer(const std::string& action) {
+    return {CommandResult::Done, "The dry run found no error. The command would " + action + ".",
+            nullptr};
+}
 
 /// The address family that a command acts on, and so the meaning of the request's "service".
 enum class CommandFamily : std::uint8_t {
@@ -95,6 +103,7 @@ struct CommandRow {
     /// The lowest role that may send it.
     Role role = Role::ReadOnly;
     RunsOn thread = RunsOn::CommandThread;
+    /// A command that writes must list `dry-run` here, and obey CommandContext::is_dry_run().
     KnownArguments arguments = {};
     unsigned flags = 0;
     /// Its heading in the manual. The table fills it in for each file of commands.
@@ -111,6 +120,8 @@ struct CommandRow {
     bool writes() const {
         return (role > Role::ReadOnly || has(kAboutAccounts)) && !has(kOnlyReads);
     }
+    /// Such a command refuses every argument that it does not know.
+    bool is_strict() const { return writes() || arguments.has(kDryRun); }
 };
 
 // The rows of each file of commands.

@@ -118,6 +118,7 @@ struct LeaseFile {
     std::string header;  ///< its first line
     /// Returns more lines at each call, and an empty string after the last.
     std::function<Result<std::string>()> next_lines;
+    bool is_dry_run = false;  ///< only check that the file may be written
 };
 
 /// The part of the frontend that any thread may use.

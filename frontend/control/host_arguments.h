@@ -20,7 +20,7 @@ inline constexpr KnownArguments kSendsHost{
 inline constexpr KnownArguments kDeletesHost{
     "base-revision dry-run identifier identifier-type ip-address operation-target protect-leases "
     "subnet-id",
-    kHostFields, "identifier identifier-type"};
+    kHostFields};
 
 /// Kea has no result code for a duplicate, so programs look for these words in the text.
 inline constexpr auto kDuplicateHost = "Database duplicate entry error: ";

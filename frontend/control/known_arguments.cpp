@@ -46,28 +46,66 @@ std::string_view meant_by(const std::string& key, const ArgumentNames& known) {
     return whole == known.end() ? std::string_view() : *whole;
 }
 
-/// An unknown argument that resembles a known one which is absent.
-struct NearMiss {
-    std::string key, meant;
-    bool is_needless = false;  ///< the command does the same without the known one
-};
+bool checks_itself(const KnownArguments& names) {
+    return names.known.empty() && !names.documented.empty();
+}
 
-std::vector<NearMiss> near_misses(const KnownArguments& names, const Json& arguments) {
-    std::vector<NearMiss> misses;
-    if (!arguments.is_object() || names.known.empty()) return misses;
+/// The keys that are in neither `known` nor `related`.
+std::vector<std::string> unknown_keys(const KnownArguments& names, const Json& arguments) {
+    std::vector<std::string> keys;
+    if (checks_itself(names)) return keys;
     const ArgumentNames known = names_in(names.known), related = names_in(names.related);
-    const ArgumentNames needless =
-        names_in(arguments.contains("ip-address") ? names.needless_with_address : "");
     for (const auto& [key, value] : arguments.items()) {
-        if (std::ranges::count(known, key) > 0 || std::ranges::count(related, key) > 0) continue;
-        const std::string meant(meant_by(key, known));
-        if (meant.empty() || arguments.contains(meant)) continue;
-        misses.push_back({key, meant, std::ranges::count(needless, meant) > 0});
+        if (!std::ranges::contains(known, key) && !std::ranges::contains(related, key))
+            keys.push_back(key);
     }
-    return misses;
+    return keys;
+}
+
+/// The known name that `key` probably misspells, unless the arguments have that one too.
+std::string missing_name(const KnownArguments& names, const Json& arguments,
+                         const std::string& key) {
+    const std::string meant(meant_by(key, names_in(names.known)));
+    return arguments.contains(meant) ? "" : meant;
+}
+
+std::string misspelt(const std::string& key, const std::string& meant) {
+    return "unsupported argument '" + key + "': write '" + meant + "'";
+}
+
+std::string size_fault(const Json& arguments) {
+    if (arguments.size() > kArgumentsMax) {
+        return "the command has more than " + std::to_string(kArgumentsMax) + " arguments";
+    }
+    for (const auto& [key, value] : arguments.items()) {
+        const std::size_t most = key == "subnets" || key == "commands" ? kSubnetListMax : kListMax;
+        if (value.is_array() && value.size() > most) {
+            return "'" + key + "' has more than " + std::to_string(most) +
+                   " entries: send them in several commands";
+        }
+    }
+    return "";
+}
+
+/// A command must not write because it has overlooked a `dry-run` inside one of its objects.
+std::string dry_run_fault(const Json& arguments) {
+    const auto asks = [](const Json& value) { return value.contains(kDryRun); };
+    for (const auto& [key, value] : arguments.items()) {
+        if (key == kDryRun && !value.is_boolean()) return "'dry-run' parameter must be a boolean";
+        // config-apply checks its entries itself, and gives their positions.
+        if (key == "user-context" || key == "commands") continue;
+        if (asks(value) || (value.is_array() && std::ranges::any_of(value, asks)))
+            return "'dry-run' belongs beside '" + key + "', not inside it";
+    }
+    return "";
 }
 
 }  // namespace
+
+bool KnownArguments::has(std::string_view name) const {
+    return std::ranges::contains(names_in(known), name) ||
+           std::ranges::contains(names_in(documented), name);
+}
 
 Result<std::vector<const ArgumentRow*>> describe_arguments(std::string_view command,
                                                            const KnownArguments& names) {
@@ -85,32 +123,39 @@ Result<std::vector<const ArgumentRow*>> describe_arguments(std::string_view comm
     return rows;
 }
 
-std::string argument_fault(const KnownArguments& names, const Json& arguments) {
+std::string write_argument_fault(const KnownArguments& names, const Json& arguments) {
+    if (!arguments.is_object())
+        return arguments.empty() ? "" : "the command needs a map of 'arguments'";
+    if (std::string why = size_fault(arguments); !why.empty()) return why;
+    const std::vector<std::string> unknown = unknown_keys(names, arguments);
+    if (unknown.empty()) return dry_run_fault(arguments);
+    const std::string& key = unknown.front();
+    if (const std::string meant = missing_name(names, arguments, key); !meant.empty())
+        return misspelt(key, meant);
+    const auto expected = names_in(names.documented.empty() ? names.known : names.documented);
+    return "unsupported argument '" + key + "': expected " +
+           (expected.empty() ? "none" : join(expected, ", "));
+}
+
+std::string read_argument_fault(const KnownArguments& names, const Json& arguments) {
     if (!arguments.is_object()) return "";
-    if (arguments.size() > kArgumentsMax) {
-        return "the command has more than " + std::to_string(kArgumentsMax) + " arguments";
-    }
-    for (const auto& [key, value] : arguments.items()) {
-        const std::size_t most = key == "subnets" || key == "commands" ? kSubnetListMax : kListMax;
-        if (value.is_array() && value.size() > most) {
-            return "'" + key + "' has more than " + std::to_string(most) +
-                   " entries: send them in several commands";
-        }
-    }
-    for (const NearMiss& miss : near_misses(names, arguments)) {
-        if (miss.is_needless) continue;
-        return "unsupported argument '" + miss.key + "': write '" + miss.meant + "'";
+    if (std::string why = size_fault(arguments); !why.empty()) return why;
+    const ArgumentNames needless =
+        names_in(arguments.contains("ip-address") ? names.needless_with_address : "");
+    for (const std::string& key : unknown_keys(names, arguments)) {
+        const std::string meant = missing_name(names, arguments, key);
+        if (!meant.empty() && !std::ranges::contains(needless, meant)) return misspelt(key, meant);
     }
     return "";
 }
 
-void note_ignored_arguments(const KnownArguments& names, const Json& arguments,
-                            CommandAnswer& answer) {
-    if (names.needless_with_address.empty()) return;
-    for (const NearMiss& miss : near_misses(names, arguments)) {
-        if (!answer.text.empty()) answer.text += answer.text.ends_with('.') ? " " : ". ";
-        answer.text += "The unknown argument '" + miss.key + "' was ignored.";
-    }
+std::string ignored_arguments_note(const KnownArguments& names, const Json& arguments) {
+    if (!arguments.is_object() || checks_itself(names)) return "";
+    const std::vector<std::string> keys = unknown_keys({names.known}, arguments);
+    if (keys.empty()) return "";
+    const std::string quoted = "'" + join(keys, "', '") + "'";
+    return keys.size() == 1 ? "The argument " + quoted + " was ignored."
+                            : "The arguments " + quoted + " were ignored.";
 }
 
 }  // namespace leasehold

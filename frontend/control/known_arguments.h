@@ -1,7 +1,6 @@
 #pragma once
-// Refuses an argument that looks misspelt, if the command would do something other than its sender
-// meant. Other unknown arguments are ignored, as in Kea: programs send back what they were
-// shown, with fields of their own.
+// Checks the names of a command's arguments. A write refuses every name that it does not know. A
+// read refuses only a likely misspelling, and names the others that it ignores.
 
 #include <span>
 #include <string>
@@ -15,15 +14,20 @@ namespace leasehold {
 
 /// The argument names of a command, separated by spaces.
 struct KnownArguments {
-    /// Empty if the command takes no arguments, or checks their names itself.
+    /// Empty if the command takes no arguments, or if it has `documented` and checks them itself.
     std::string_view known = {};
-    /// Names that the command ignores, but that related commands take or show.
+    /// Names that the command accepts and ignores: Kea takes them, or a related command shows them.
     std::string_view related = {};
     /// Known names that the command does not need once it has `ip-address`.
     std::string_view needless_with_address = {};
     /// If set, the manual lists these instead of `known`: the command checks some names itself.
     std::string_view documented = {};
+
+    /// True if `known` or `documented` has the name.
+    bool has(std::string_view name) const;
 };
+
+inline constexpr char kDryRun[] = "dry-run";
 
 enum class ArgumentType { Boolean, Integer, String, StringOrInteger, List, Map };
 
@@ -44,10 +48,11 @@ constexpr KnownArguments takes(std::string_view known, std::string_view related 
     return {known, related};
 }
 
-/// Describes a misspelt argument or a list that is too long. Empty if there is neither.
-std::string argument_fault(const KnownArguments& names, const Json& arguments);
-/// Adds a note to the answer's text for each misspelt argument that the command did not need.
-void note_ignored_arguments(const KnownArguments& names, const Json& arguments,
-                            CommandAnswer& answer);
+/// Why a command that writes must refuse these arguments. Empty if it need not.
+std::string write_argument_fault(const KnownArguments& names, const Json& arguments);
+/// The same for a command that only reads.
+std::string read_argument_fault(const KnownArguments& names, const Json& arguments);
+/// A sentence that names the arguments which a read ignores. Empty if there are none.
+std::string ignored_arguments_note(const KnownArguments& names, const Json& arguments);
 
 }  // namespace leasehold

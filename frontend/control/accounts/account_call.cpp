@@ -36,12 +36,6 @@ AccountCall::AccountCall(const CommandContext& context)
     : Arguments(context.arguments), context_(context) {
     if (context.store().stores.accounts == nullptr)
         complain(kNoAccounts, CommandResult::Unsupported);
-    // An ignored argument might have been meant to restrict an account or a token.
-    const auto known = split(context.row->arguments.known, ' ');
-    for (const auto& [key, value] : context.arguments.items()) {
-        if (std::ranges::count(known, key) > 0) continue;
-        complain("unsupported argument '" + key + "': expected " + join(known, ", "));
-    }
     // The command may have waited in the queue while its sender was removed or demoted.
     if (context.caller.account_id != 0 && context.row->writes() &&
         own_account("").role < context.caller.role) {
@@ -128,6 +122,7 @@ std::vector<Credential> AccountCall::credentials(const Account& of, CredentialKi
 CommandAnswer AccountCall::update(const Account& account, const AccountChange& change,
                                   std::string success) {
     if (wrong()) return *wrong();
+    if (context_.is_dry_run()) return dry_run_answer("change the account '" + account.name + "'");
     const auto made = store().update(account, change);
     if (!made) return changed(std::unexpected(made.error()), {}, "");
     return changed({}, {.changed = {*made}}, std::move(success));

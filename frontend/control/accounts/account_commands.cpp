@@ -1,6 +1,7 @@
 // The commands about accounts, their passwords, their tokens and their sessions.
 #include <algorithm>
 
+#include "base/text.h"
 #include "config/process/file_users.h"
 #include "config/written.h"
 #include "control/accounts/account_call.h"
@@ -62,10 +63,15 @@ CommandAnswer account_add(const CommandContext& context) {
     const Role role = call.role();
     const auto limit = call.limit(role);
     const std::string hash = call.has("password") ? call.password_hash(name) : "";
-    if (!call.wrong() && !call.take(call.store().add_account(name, role, hash, limit))) {
+    const bool is_new =
+        !call.wrong() &&
+        (context.is_dry_run() ? !call.take(call.store().find(name))
+                              : call.take(call.store().add_account(name, role, hash, limit)));
+    if (!is_new)
         call.complain("The account '" + name + "' exists already.", CommandResult::Conflict);
-    }
     if (call.wrong()) return *call.wrong();
+    if (context.is_dry_run())
+        return call.with_warnings(dry_run_answer("add the account '" + name + "'"), limit);
     const std::string text = hash.empty()
                                  ? "Account added. It has no password, and can only use tokens."
                                  : "Account added.";
@@ -96,6 +102,7 @@ CommandAnswer account_del(const CommandContext& context) {
     AccountCall call(context);
     const Account account = call.account(call.name());
     if (call.wrong()) return *call.wrong();
+    if (context.is_dry_run()) return dry_run_answer("delete the account '" + account.name + "'");
     return call.changed(call.store().remove(account), {.removed = {account}},
                         "Account deleted, with its tokens and sessions.");
 }
@@ -130,11 +137,19 @@ CommandAnswer token_add(const CommandContext& context) {
     if (call.has("lifetime") && token.lifetime.us == 0) {
         call.complain("'lifetime' must be at least 1: leave it out for a token that never expires");
     }
-    if (!call.wrong() && !call.take(call.store().add_token(token))) {
+    const auto is_unused = [&] {
+        return !std::ranges::contains(call.credentials(owner, CredentialKind::Token),
+                                      token.token_name, &Credential::token_name);
+    };
+    if (!call.wrong() &&
+        !(context.is_dry_run() ? is_unused() : call.take(call.store().add_token(token)))) {
         call.complain("The token '" + token.token_name + "' exists already.",
                       CommandResult::Conflict);
     }
     if (call.wrong()) return *call.wrong();
+    if (context.is_dry_run())
+        return call.with_warnings(dry_run_answer("add the token '" + token.token_name + "'"),
+                                  token.limit);
     const std::string text = call.has("lifetime")
                                  ? "Token added. It is shown only now."
                                  : "Token added. It never expires, and is shown only now.";
@@ -146,6 +161,7 @@ CommandAnswer token_del(const CommandContext& context) {
     const std::string name = call.name();
     for (const Credential& token : call.credentials(call.owner(), CredentialKind::Token)) {
         if (token.token_name != name) continue;
+        if (context.is_dry_run()) return dry_run_answer("revoke the token '" + name + "'");
         return call.changed(call.store().revoke({&token.digest, 1}), {.ended = {token.digest}},
                             "Token revoked.");
     }
@@ -176,6 +192,7 @@ CommandAnswer session_wipe(const CommandContext& context) {
                       CommandResult::Empty);
     }
     if (call.wrong()) return *call.wrong();
+    if (context.is_dry_run()) return dry_run_answer("end " + counted(made.ended.size(), "session"));
     return call.changed(call.store().revoke(made.ended), made,
                         "The sessions of '" + owner.name + "' have ended.");
 }
@@ -196,24 +213,24 @@ constexpr CommandRow account_row(std::string_view name, std::string_view says,
 constexpr CommandRow kAccountCommands[] = {
     account_row("account-list", "lists the accounts", account_list, Role::Admin, "", kOnlyReads),
     account_row("account-add", "adds an account", account_add, Role::Admin,
-                "name role password subnets shared-networks"),
+                "name role password subnets shared-networks dry-run"),
     account_row("account-update", "changes an account's role, subnets or password", account_update,
-                Role::Admin, "name role password subnets shared-networks all-subnets"),
+                Role::Admin, "name role password subnets shared-networks all-subnets dry-run"),
     account_row("account-del", "deletes an account with its tokens and sessions", account_del,
-                Role::Admin, "name"),
+                Role::Admin, "name dry-run"),
     account_row("password-set",
                 "changes your password; send the current one by basic authentication", password_set,
-                Role::ReadOnly, "password", kNeedsPassword),
+                Role::ReadOnly, "password dry-run", kNeedsPassword),
     account_row("token-add", "creates a token, and shows it once", token_add, Role::ReadOnly,
-                "name role lifetime account subnets shared-networks"),
-    account_row("token-del", "revokes a token", token_del, Role::ReadOnly, "name account"),
+                "name role lifetime account subnets shared-networks dry-run"),
+    account_row("token-del", "revokes a token", token_del, Role::ReadOnly, "name account dry-run"),
     account_row("token-list", "lists an account's tokens", credential_list<CredentialKind::Token>,
                 Role::ReadOnly, "account", kOnlyReads),
     account_row("session-list", "lists an account's sessions of the web page",
                 credential_list<CredentialKind::Session>, Role::ReadOnly, "account signed-on-user",
                 kOnlyReads),
     account_row("session-wipe", "ends all sessions of an account", session_wipe, Role::ReadOnly,
-                "account signed-on-user"),
+                "account signed-on-user dry-run"),
 };
 
 }  // namespace

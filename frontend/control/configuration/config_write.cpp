@@ -80,6 +80,7 @@ CommandAnswer config_write(const CommandContext& context) {
                           ", which would be lost: name another file by 'filename'");
         }
     }
+    if (context.is_dry_run()) return dry_run_answer("write the configuration to " + *path);
     const std::string text = file_text(document);
     const auto written = frontend.write_file(*path, text);
     if (!written) return failed("Error during config-write: " + written.error().message);
@@ -101,9 +102,11 @@ CommandAnswer backend_pull(const CommandContext& context) {
     if (revisions == nullptr || context.served.merged_from == nullptr) {
         return failed(failure + "this frontend still waits for its first revision");
     }
-    const auto followed =
-        read_state(revisions->store(), context.served.merged_from->state)
-            .and_then([&](const StatePtr& newest) { return revisions->follow(newest); });
+    const auto newest = read_state(revisions->store(), context.served.merged_from->state);
+    if (!newest) return failed(failure + newest.error().message);
+    if (context.is_dry_run())
+        return dry_run_answer("switch to revision " + std::to_string((*newest)->revision.number));
+    const auto followed = revisions->follow(*newest);
     if (!followed) return failed(failure + followed.error().message);
     return {CommandResult::Done, "On demand configuration update successful.", nullptr};
 }
@@ -111,9 +114,10 @@ CommandAnswer backend_pull(const CommandContext& context) {
 constexpr CommandRow kConfigWrite[] = {
     {"config-backend-pull",
      "switches to the newest revision; where config-control is on, it refuses read-only users",
-     backend_pull, CommandFamily::Any, Role::ReadOnly, RunsOn::ConfigThread},
+     backend_pull, CommandFamily::Any, Role::ReadOnly, RunsOn::ConfigThread, takes("dry-run")},
     {"config-write", "saves the configuration in use to its file, or to `filename` beside it",
-     config_write, CommandFamily::Any, Role::Admin, RunsOn::ConfigThread, takes("filename")},
+     config_write, CommandFamily::Any, Role::Admin, RunsOn::ConfigThread,
+     takes("dry-run filename")},
 };
 
 }  // namespace

@@ -51,7 +51,7 @@ Result<ConfigTree> replaced_by(const Json& arguments, const Configs& served, con
     }
     for (const auto& [key, value] : arguments.items()) {
         // Tools send back the hash that config-get gave them.
-        if (key == "hash" || key == kProtectLeases || root.has(key)) continue;
+        if (key == "hash" || key == kDryRun || key == kProtectLeases || root.has(key)) continue;
         return fail("Unsupported '" + key + "' parameter.");
     }
     keep_settings(root, served.written->root());

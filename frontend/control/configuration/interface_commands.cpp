@@ -43,6 +43,8 @@ CommandAnswer interface_list(const CommandContext& context) {
 }
 
 CommandAnswer interface_redetect(const CommandContext& context) {
+    if (context.is_dry_run())
+        return dry_run_answer("look for new interfaces, and serve the configured ones");
     ControlledFrontend& frontend = context.frontend();
     return listed(frontend.interfaces(true));
 }
@@ -57,7 +59,13 @@ CommandAnswer interface_add(const CommandContext& context) {
     if (!names->is_array() || !std::ranges::all_of(*names, &Json::is_string)) {
         return failed("'interfaces' parameter must be a list of names");
     }
-    const auto used = context.frontend().use(with_interfaces(*names, context.asked.configs));
+    ConfigTree tree = with_interfaces(*names, context.asked.configs);
+    if (context.is_dry_run()) {
+        const auto valid = context.frontend().check(std::move(tree));
+        return valid ? dry_run_answer("serve " + to_text(*names) + " too")
+                     : failed(valid.error().message);
+    }
+    const auto used = context.frontend().use(std::move(tree));
     if (!used) return failed("Updating used interfaces failed: " + used.error().message);
     return {CommandResult::Done, "Interface configuration successfully updated.", nullptr};
 }
@@ -86,7 +94,8 @@ CommandAnswer interface_set(const CommandContext& context) {
     const std::string before = frontend.read_file(file).value_or("");
     const std::vector<std::string> kept = interfaces_in(before);
     std::string lines;
-    std::string text = "The interfaces are saved in " + file + ".";
+    std::string text = context.is_dry_run() ? dry_run_answer("save the interfaces in " + file).text
+                                            : "The interfaces are saved in " + file + ".";
     for (const Json& entry : names) {
         const std::string name = entry.is_string() ? entry.get<std::string>() : "";
         if (std::ranges::count(*present, name, &HostInterface::name) == 0 &&
@@ -99,6 +108,7 @@ CommandAnswer interface_set(const CommandContext& context) {
                     numbered("IPv", family) + " address.";
         }
     }
+    if (context.is_dry_run()) return {CommandResult::Done, text, nullptr};
     if (const auto saved = frontend.write_file(file, lines); !saved)
         return failed(saved.error().message);
     const auto used = frontend.use(with_interfaces(Json::array(), context.served.only(family)));
@@ -110,12 +120,12 @@ CommandAnswer interface_set(const CommandContext& context) {
 constexpr CommandRow kInterfaceCommands[] = {
     {"interface-list", "lists this host's network interfaces", interface_list},
     {"interface-redetect", "looks for new interfaces at once, and lists all", interface_redetect,
-     CommandFamily::Any, Role::Admin},
+     CommandFamily::Any, Role::Admin, RunsOn::CommandThread, takes("dry-run")},
     {"interface-add", "serves `interfaces` too, until the file is read again", interface_add,
-     CommandFamily::ByService, Role::Admin, RunsOn::ConfigThread, takes("interfaces")},
+     CommandFamily::ByService, Role::Admin, RunsOn::ConfigThread, takes("dry-run interfaces")},
     {"interface-set", "replaces this host's remembered `interfaces`, which outlast a restart",
      interface_set, CommandFamily::ByService, Role::Admin, RunsOn::ConfigThread,
-     takes("interfaces")},
+     takes("dry-run interfaces")},
 };
 
 }  // namespace

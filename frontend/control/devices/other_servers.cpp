@@ -1,5 +1,6 @@
 // The DHCP servers outside this cluster that clients have chosen: other-server-list and -del.
 
+#include <algorithm>
 #include "config/expected_servers.h"
 #include "control/reports/report_parts.h"
 #include "store/devices/other_server_store.h"
@@ -60,9 +61,16 @@ CommandAnswer other_server_del(const CommandContext& context) {
     if (const auto& wrong = arguments.wrong()) return *wrong;
     OtherServerStore* const store = context.store().stores.other_servers;
     if (store == nullptr) return without_server_table();
-    const auto removed = store->remove(family, *identifier);
+    const auto is_listed = [&](const auto& servers) {
+        return std::ranges::any_of(servers, [&](const OtherServer& one) {
+            return one.family == family && one.identifier == *identifier;
+        });
+    };
+    const auto removed = context.is_dry_run() ? store->read().transform(is_listed)
+                                              : store->remove(family, *identifier);
     if (!removed) return failed(removed.error().message);
     if (!*removed) return {CommandResult::Empty, "The server is not listed.", nullptr};
+    if (context.is_dry_run()) return dry_run_answer("forget the server " + text);
     return {CommandResult::Done, "The server is forgotten until a client names it again.", nullptr};
 }
 
@@ -70,7 +78,7 @@ constexpr CommandRow kOtherServerCommands[] = {
     {"other-server-list", "lists the other DHCP servers that clients have chosen, by subnet",
      other_server_list, CommandFamily::Any, Role::ReadOnly, RunsOn::StoreThread, takes("")},
     {"other-server-del", "forgets another `server`, which ends its alert", other_server_del,
-     CommandFamily::Any, Role::Operator, RunsOn::StoreThread, takes("server")},
+     CommandFamily::Any, Role::Operator, RunsOn::StoreThread, takes("dry-run server")},
 };
 
 }  // namespace

@@ -44,6 +44,8 @@ CommandAnswer resend_ddns(const CommandContext& context) {
     if (!lease.fqdn_forward && !lease.fqdn_reverse) {
         return refuse("Neither forward nor reverse updates enabled for lease for: " + text);
     }
+    if (context.is_dry_run())
+        return dry_run_answer("send the records of " + lease.hostname + " again");
     const DnsRecord request{{*address}, ""};
     if (const auto asked = store->request({&request, 1}); !asked) {
         return failed(asked.error().message);
@@ -60,11 +62,11 @@ constexpr CommandRow kDnsCommands[] = {
      takes("hostname ip-address")},
     {"dns-repair", "compares the zones with the leases, and with `apply` mends them", dns_repair,
      CommandFamily::ByService, Role::Operator, RunsOn::StoreThread,
-     takes("apply delete-orphans zone")},
+     takes("apply delete-orphans dry-run zone")},
     {"lease4-resend-ddns", kResends, resend_ddns, CommandFamily::V4, Role::Operator,
-     RunsOn::StoreThread, takes("ip-address", kLeaseFields.known)},
+     RunsOn::StoreThread, takes("dry-run ip-address", kLeaseFields.known)},
     {"lease6-resend-ddns", kResends, resend_ddns, CommandFamily::V6, Role::Operator,
-     RunsOn::StoreThread, takes("ip-address", kLeaseFields.known)},
+     RunsOn::StoreThread, takes("dry-run ip-address", kLeaseFields.known)},
 };
 
 }  // namespace

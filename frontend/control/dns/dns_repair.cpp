@@ -93,9 +93,8 @@ class RepairList final : public LongList {
 
 CommandAnswer dns_repair(const CommandContext& context) {
     Arguments arguments(context.arguments);
-    const RepairOptions options{hostname_of(arguments.text("zone", "")),
-                                arguments.flag("apply", false),
-                                arguments.flag("delete-orphans", false)};
+    RepairOptions options{hostname_of(arguments.text("zone", "")), arguments.flag("apply", false),
+                          arguments.flag("delete-orphans", false)};
     if (arguments.has("zone") && options.zone.empty()) {
         arguments.complain("'zone' parameter is empty: leave it out to compare all zones");
     }
@@ -103,6 +102,8 @@ CommandAnswer dns_repair(const CommandContext& context) {
         arguments.complain("'delete-orphans' needs 'apply': leave both out to list the orphans");
     }
     if (arguments.wrong()) return *arguments.wrong();
+    // Without `apply`, the report lists what a repair would mend.
+    if (context.is_dry_run()) options.apply = options.delete_orphans = false;
     const Configs& configs = context.asked.configs;
     std::vector<std::shared_ptr<const Config>> families;
     for (const Family family : configs.families()) {

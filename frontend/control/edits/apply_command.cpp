@@ -21,7 +21,6 @@ struct ListedEdit {
     const CommandRow* row;
     const Json* arguments;
     const Config* config;
-    std::string ignored_key = {};  ///< an unknown key of the entry that resembles a known one
 };
 
 /// nullptr: config-apply does not take this command.
@@ -60,42 +59,11 @@ Result<const Config*> config_for(const CommandRow& row, const Json& entry, const
     return fail(numbered("DHCPv", *family) + " is not served here, or 'service' leaves it out");
 }
 
-bool is_argument_of(const CommandRow& row, std::string_view name) {
-    const std::string known = " " + std::string(row.arguments.known) + " ";
-    return known.find(" " + std::string(name) + " ") != std::string::npos;
-}
-
-/// Fails for a key beside `command` whose sender expects an effect that the entry would not have.
-/// Other unknown keys are ignored, because programs add fields of their own.
-Result<void> check_entry_keys(const Json& entry, const Configs& asked, ListedEdit& listed) {
-    constexpr std::string_view kKeys[] = {"arguments",     "command", "service",
-                                          "base-revision", "dry-run", kProtectLeases};
+Result<void> check_entry_keys(const Json& entry) {
+    constexpr std::string_view kKeys[] = {"command", "arguments", "service", "comment"};
     for (const auto& [key, value] : entry.items()) {
-        if (key == "command" || key == "arguments" || key == "service" || key == "comment")
-            continue;
-        std::string name = lower_case(key);
-        std::ranges::replace(name, '_', '-');
-        const std::string meant(name == "args" ? "arguments" : nearest_word(kKeys, name));
-        const auto refusal = [&, &sent = key](const std::string& remedy) {
-            return fail(("unsupported key '" + sent).append("': ").append(remedy));
-        };
-        if (std::ranges::count(kArgumentsOfList, meant) > 0) {
-            const bool is_off = value.is_null() || value == false;
-            if (!is_off) return refusal("put '" + meant + "' into the arguments of config-apply");
-        } else if (meant == "service" && !entry.contains(meant)) {
-            const Json named{{meant, value.is_string() ? Json::array({value}) : value}};
-            const auto config = config_for(*listed.row, named, *listed.arguments, asked);
-            const bool is_service =
-                named[meant] == Json::array({"dhcp4"}) || named[meant] == Json::array({"dhcp6"});
-            if (is_service && config.value_or(nullptr) != listed.config) {
-                return refusal("write 'service'");
-            }
-        } else if (meant == "arguments" && !entry.contains(meant)) {
-            return refusal("write 'arguments'");
-        } else if (is_argument_of(*listed.row, name) && !listed.arguments->contains(name)) {
-            return refusal("put '" + name + "' into 'arguments'");
-        }
-        if (!meant.empty()) listed.ignored_key = key;
+        if (std::ranges::contains(kKeys, key)) continue;
+        return fail("unsupported key '" + key + "': expected " + join(kKeys, ", "));
     }
     return {};
 }
@@ -120,7 +88,7 @@ Result<ListedEdit> read_listed(const Json& entry, const Configs& asked) {
     if (row->has(kNeedsConfigControl) && !(*config)->follows_database) {
         return fail("the remote- commands need config-control");
     }
-    if (std::string why = argument_fault(row->arguments, arguments); !why.empty()) {
+    if (std::string why = write_argument_fault(row->arguments, arguments); !why.empty()) {
         return fail(std::move(why));
     }
     for (const Json* map : {&entry, &arguments}) {
@@ -129,8 +97,7 @@ Result<ListedEdit> read_listed(const Json& entry, const Configs& asked) {
             return fail("'" + std::string(name) + "' belongs in the arguments of config-apply");
         }
     }
-    ListedEdit listed{row, &arguments, *config};
-    return check_entry_keys(entry, asked, listed).transform([&] { return listed; });
+    return check_entry_keys(entry).transform([&] { return ListedEdit{row, &arguments, *config}; });
 }
 
 CommandAnswer failed_at(const Json& commands, std::size_t place, const std::string& why) {
@@ -210,13 +177,6 @@ CommandAnswer config_apply(const CommandContext& context) {
     CommandAnswer answer = run_change(
         context, edits[0].config->follows_database,
         [&](Workspace& workspace) { return run_listed(commands, edits, workspace, last_edits); });
-    const auto ignoring =
-        std::ranges::find_if(edits, [](const ListedEdit& one) { return !one.ignored_key.empty(); });
-    if (answer.result == CommandResult::Done && ignoring != edits.end()) {
-        add_sentence(answer, "Note: commands[" + std::to_string(ignoring - edits.begin()) +
-                                 "] has the unknown key '" + ignoring->ignored_key +
-                                 "', which was ignored.");
-    }
     const auto place = edit_at_fault(answer.faulty_places, last_edits);
     return place ? failed_at(commands, *place, answer.text) : answer;
 }

@@ -7,9 +7,8 @@ namespace leasehold {
 namespace {
 
 Result<Json> sent_class(const Edit& edit) {
-    auto sent = check_arguments(edit, "client-classes").and_then([&] {
-        return only_entry(edit, "client-classes", "class");
-    });
+    auto sent =
+        check_arguments(edit).and_then([&] { return only_entry(edit, "client-classes", "class"); });
     if (sent && text_at(*sent, "name").empty()) return fail("a class needs a 'name'");
     return sent;
 }
@@ -60,7 +59,7 @@ bool asks_for_member(std::string_view test, const std::string& name) {
 }
 
 CommandAnswer class_del(const Edit& edit) {
-    if (const auto valid = check_arguments(edit, "name"); !valid) {
+    if (const auto valid = check_arguments(edit); !valid) {
         return failed(valid.error().message);
     }
     Arguments arguments(edit.arguments);

@@ -17,20 +17,9 @@ std::string Edit::for_command() const { return " for the '" + std::string(comman
 
 std::string Edit::protocol() const { return numbered("IPv", family()); }
 
-Result<void> check_arguments(const Edit& edit, const std::string& sole) {
-    const Json& given = edit.arguments;
-    if (!given.is_object()) return fail("no arguments specified" + edit.for_command());
-    if (given.contains("server-tags")) {
-        return fail("'server-tags' must not be specified" + edit.for_command() +
-                    ": only the remote- commands choose tags");
-    }
-    if (sole.empty()) return {};
-    for (const auto& entry : given.items()) {
-        if (entry.key() == sole || std::ranges::count(kRunnerArguments, entry.key()) > 0) continue;
-        return fail("unsupported argument '" + entry.key() + "'" + edit.for_command() +
-                    ": expected '" + sole + "'");
-    }
-    return {};
+Result<void> check_arguments(const Edit& edit) {
+    if (edit.arguments.is_object()) return {};
+    return fail("no arguments specified" + edit.for_command());
 }
 
 Result<Json> only_entry(const Edit& edit, const std::string& key, const std::string& noun) {

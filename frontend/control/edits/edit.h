@@ -32,14 +32,8 @@ struct Edit {
     std::string protocol() const;
 };
 
-/// The arguments that the runner reads, for every command that changes objects.
-inline constexpr std::string_view kRunnerArguments[] = {"base-revision", "comment", "dry-run",
-                                                        "protect-leases"};
-
-/// Fails unless the arguments are a map. `sole` names the only argument that the command may have
-/// besides the runner's; if it is empty, others are ignored, as in Kea.
-Result<void> check_arguments(const Edit& edit, const std::string& sole = "");
-
+/// Fails unless the arguments are a map.
+Result<void> check_arguments(const Edit& edit);
 /// The only map in the list under `key`, made fit for an object's body. `noun` is "subnet".
 Result<Json> only_entry(const Edit& edit, const std::string& key, const std::string& noun);
 

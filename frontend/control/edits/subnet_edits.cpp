@@ -17,7 +17,7 @@ namespace {
 
 Result<Json> sent_subnet(const Edit& edit) {
     const std::string key = numbered("subnet", edit.family());
-    return check_arguments(edit, key).and_then([&] { return only_entry(edit, key, "subnet"); });
+    return check_arguments(edit).and_then([&] { return only_entry(edit, key, "subnet"); });
 }
 
 /// Removes `shared-network-name`. Fails if it names another network than the present one.
@@ -190,8 +190,7 @@ CommandAnswer subnet_update(const Edit& edit) {
 }
 
 CommandAnswer subnet_del(const Edit& edit) {
-    if (const auto valid = check_arguments(edit, "id"); !valid)
-        return failed(valid.error().message);
+    if (const auto valid = check_arguments(edit); !valid) return failed(valid.error().message);
     Arguments arguments(edit.arguments);
     const ObjectKey key = subnet_key(edit.family(), arguments.number("id"));
     if (arguments.wrong()) return *arguments.wrong();

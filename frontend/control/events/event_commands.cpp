@@ -114,6 +114,7 @@ LeaseEvent made_up_event(Family family, DatabaseTime now, const Caller& caller) 
 CommandAnswer events_test(const CommandContext& context) {
     const auto rows = chosen_backlogs(context);
     if (!rows) return rows.error();
+    if (context.is_dry_run()) return dry_run_answer("queue " + counted(rows->size(), "test event"));
     EventStore& store = *context.store().stores.events;
     Json queued = Json::array();
     for (const Subscription& row : *rows) {
@@ -196,6 +197,15 @@ class DiscardList final : public LongList {
 CommandAnswer events_discard(const CommandContext& context) {
     auto rows = chosen_backlogs(context);
     if (!rows) return rows.error();
+    if (context.is_dry_run()) {
+        std::uint64_t events = 0;
+        for (const Subscription& row : *rows) {
+            const auto backlog = context.store().stores.events->backlog(row.id);
+            if (!backlog) return failed(backlog.error().message);
+            events += backlog->events;
+        }
+        return dry_run_answer("discard " + counted(events, "event"));
+    }
     // The text goes only to the log.
     return {CommandResult::Done, "started", nullptr,
             std::make_shared<DiscardList>(std::move(*rows))};
@@ -205,9 +215,9 @@ constexpr CommandRow kEventCommands[] = {
     {"events-status", "shows each subscriber's backlog, its holder, and the last error",
      events_status, CommandFamily::ByService, Role::ReadOnly, RunsOn::CommandThread, takes("name")},
     {"events-test", "sends a made-up event to the subscriber `name`", events_test,
-     CommandFamily::ByService, Role::Operator, RunsOn::StoreThread, takes("frontend name")},
+     CommandFamily::ByService, Role::Operator, RunsOn::StoreThread, takes("dry-run frontend name")},
     {"events-discard", "deletes the backlog of the subscriber `name`", events_discard,
-     CommandFamily::ByService, Role::Admin, RunsOn::StoreThread, takes("frontend name")},
+     CommandFamily::ByService, Role::Admin, RunsOn::StoreThread, takes("dry-run frontend name")},
 };
 
 }  // namespace

@@ -231,7 +231,9 @@ std::vector<CommandRow> make_remote_rows() {
     rows.reserve(remote_entries().size());
     for (const auto& [name, entry] : remote_entries()) {
         const auto family = entry.family == Family::V4 ? CommandFamily::V4 : CommandFamily::V6;
-        const KnownArguments arguments{.known = entry.known, .documented = entry.documented};
+        // The answers of the -get commands have these two beside the objects.
+        const KnownArguments arguments{
+            .known = entry.known, .related = "count revision", .documented = entry.documented};
         rows.push_back(is_writing(*entry.row)
                            ? edit_row(name, entry.says, remote_edit, family, arguments)
                            : CommandRow{name, entry.says, remote_read, family, Role::ReadOnly,

@@ -14,7 +14,8 @@ namespace {
 
 /// A password may have been sent under any misspelt name, or without one.
 Json without_account_secrets(Json arguments) {
-    constexpr std::string_view kShown[] = {"name", "account", "role", "lifetime", "all-subnets"};
+    constexpr std::string_view kShown[] = {"name",     "account",     "role",
+                                           "lifetime", "all-subnets", kDryRun};
     if (!arguments.is_object()) return kHiddenSecret;
     for (auto& [key, value] : arguments.get_ref<Json::object_t&>()) {
         const bool is_known = std::ranges::count(kShown, key) > 0;

@@ -7,6 +7,7 @@
 
 #include "base/text.h"
 #include "config/document/section.h"
+#include "control/configuration/change_review.h"
 #include "control/host_arguments.h"
 #include "control/kept_secrets.h"
 #include "control/requests/command_audit.h"
@@ -112,10 +113,38 @@ std::optional<Family> unnamed_family(const Command& command, const Configs& serv
     return std::nullopt;
 }
 
+/// Adds a sentence to the answer that ends a long list.
+class NotedList final : public LongList {
+  public:
+    NotedList(std::shared_ptr<LongList> list, std::string note)
+        : list_(std::move(list)), note_(std::move(note)) {}
+
+    std::string_view name() const override { return list_->name(); }
+    bool is_slow() const override { return list_->is_slow(); }
+    std::optional<CommandAnswer> read(const Stores& stores, const Take& take) override {
+        auto answer = list_->read(stores, take);
+        if (answer) add_sentence(*answer, note_);
+        return answer;
+    }
+
+  private:
+    std::shared_ptr<LongList> list_;
+    std::string note_;
+};
+
+void name_ignored_arguments(const CommandRow& row, const Json& arguments, CommandAnswer& answer) {
+    if (row.is_strict() || answer.result == CommandResult::Error) return;
+    std::string note = ignored_arguments_note(row.arguments, arguments);
+    if (note.empty()) return;
+    if (answer.list == nullptr) return add_sentence(answer, note);
+    answer.list = std::make_shared<NotedList>(std::move(answer.list), std::move(note));
+}
+
 /// Applies the row's checks, and then calls its function.
 CommandAnswer check_and_run(const CommandRow& row, const Command& command, const Caller& caller,
                             ControlledFrontend& frontend, const StoreAccess* access) {
-    if (std::string why = argument_fault(row.arguments, command.arguments); !why.empty()) {
+    const auto fault = row.is_strict() ? write_argument_fault : read_argument_fault;
+    if (std::string why = fault(row.arguments, command.arguments); !why.empty()) {
         return failed(std::move(why));
     }
     if (row.writes() && !keeps_secrets(row.name) && has_hidden_secrets(command.arguments)) {
@@ -138,7 +167,7 @@ CommandAnswer check_and_run(const CommandRow& row, const Command& command, const
     CommandAnswer answer =
         row.run({command.arguments, caller, served, recipient, *served.of(family),
                  uses_store ? nullptr : &frontend, uses_store ? access : nullptr, &row});
-    note_ignored_arguments(row.arguments, command.arguments, answer);
+    name_ignored_arguments(row, command.arguments, answer);
     return answer;
 }
 

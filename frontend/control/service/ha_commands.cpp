@@ -30,9 +30,17 @@ bool asks_both(const CommandContext& context) {
     return context.asked.configs.families().size() > 1;
 }
 
-CommandAnswer order_family(ClusterTopic& frontend, Family family, const std::string& name,
+/// A dry run gives the order to a copy of the relationship.
+CommandAnswer order_family(const CommandContext& context, Family family, const std::string& name,
                            const HaOrder& what) {
-    const auto answer = frontend.order(family, name, what);
+    const HaOrder rehearsal = [what](const Relationship& relationship, MonotonicTime now) {
+        Relationship copy = relationship;
+        HaAnswer answer = what(copy, now);
+        if (answer.result == 0) answer.text = dry_run_answer("answer \"" + answer.text + "\"").text;
+        return answer;
+    };
+    const auto answer =
+        context.frontend().order(family, name, context.is_dry_run() ? rehearsal : what);
     if (!answer) return failed(answer.error().message);
     return {static_cast<CommandResult>(answer->result), answer->text, nullptr};
 }
@@ -77,13 +85,13 @@ CommandAnswer order(const CommandContext& context, const HaOrder& what,
     const auto name = server_name(context.arguments);
     if (!name) return failed(name.error().message);
     ClusterTopic& frontend = context.frontend();
-    CommandAnswer answer = order_family(frontend, asked_family(context), *name, what);
+    CommandAnswer answer = order_family(context, asked_family(context), *name, what);
     const bool goes_on = needs == Needs::AnyFamily || answer.result == CommandResult::Done;
     if (!asks_both(context) || !goes_on) return answer;
     const auto cluster = frontend.cluster();
     if (!cluster) return failed(cluster.error().message);
     for (const std::string& counterpart : counterparts(*cluster, *name)) {
-        const CommandAnswer of_v6 = order_family(frontend, Family::V6, counterpart, what);
+        const CommandAnswer of_v6 = order_family(context, Family::V6, counterpart, what);
         if (of_v6.result != CommandResult::Done) {
             if (needs == Needs::FirstFamily) answer.text += " DHCPv6 is unchanged: " + of_v6.text;
         } else if (answer.result != CommandResult::Done) {
@@ -143,6 +151,7 @@ CommandAnswer reset(const CommandContext& context) {
 CommandAnswer nothing_to_synchronise(const CommandContext& context) {
     if (const auto name = server_name(context.arguments); !name)
         return failed(name.error().message);
+    if (context.is_dry_run()) return dry_run_answer("do nothing, because leases are never copied");
     return {CommandResult::Done,
             "Nothing to synchronize: all servers share one lease database, and leases are never "
             "copied.",
@@ -151,19 +160,19 @@ CommandAnswer nothing_to_synchronise(const CommandContext& context) {
 
 /// Takes a partner's clients of one family, and waits until the partner has let go of them. `name`
 /// selects the relationship.
-CommandAnswer maintain(ClusterTopic& frontend, Family family, const std::string& name,
+CommandAnswer maintain(const CommandContext& context, Family family, const std::string& name,
                        const std::string& partner) {
     const CommandAnswer answer =
-        order_family(frontend, family, name, [partner](Relationship& relationship, MonotonicTime) {
+        order_family(context, family, name, [partner](Relationship& relationship, MonotonicTime) {
             const bool is_us = relationship.config().own_name == partner;
             return relationship.maintain(is_us ? "" : partner);
         });
-    if (answer.result != CommandResult::Done) return answer;
+    if (answer.result != CommandResult::Done || context.is_dry_run()) return answer;
     const auto has_begun = [&](const ClusterStatus& cluster) {
         const auto relationship = find_relationship(cluster, name);
         return !relationship || !awaits_maintenance(**relationship);
     };
-    if (frontend.wait_until(family, has_begun)) return answer;
+    if (context.frontend().wait_until(family, has_begun)) return answer;
     return failed(
         "The partner has been asked to leave its clients to this server, and has not said yet that "
         "it does: see cluster-status before it is shut down.");
@@ -194,7 +203,7 @@ CommandAnswer start_maintenance(const CommandContext& context) {
     const Family family = asked_family(context);
     // Kea's tools send a name only to select the relationship. If it is a partner's name, it also
     // selects the partner to maintain.
-    CommandAnswer answer = maintain(frontend, family, *name, *name);
+    CommandAnswer answer = maintain(context, family, *name, *name);
     if (answer.result != CommandResult::Done) return answer;
     const auto cluster = frontend.cluster_of(family);
     if (!cluster) return failed(cluster.error().message);
@@ -205,10 +214,12 @@ CommandAnswer start_maintenance(const CommandContext& context) {
         if (same == nullptr || same->role == HaRole::Backup) continue;
         if (asks_both(context)) {
             const CommandAnswer of_v6 =
-                maintain(frontend, other.family, selector_of(other), same->name);
+                maintain(context, other.family, selector_of(other), same->name);
             if (of_v6.result == CommandResult::Done) continue;
+            if (context.is_dry_run()) return failed("DHCPv6: " + of_v6.text);
             return failed("DHCPv4 has been handed over, but DHCPv6 has not: " + of_v6.text);
         }
+        if (context.is_dry_run()) continue;
         if (same->interrupted || same->state == HaState::InMaintenance) continue;
         answer.text = "Server has taken the partner's " + numbered("DHCPv", family) +
                       " clients. The partner still serves " + numbered("DHCPv", other.family) +
@@ -283,26 +294,27 @@ constexpr CommandRow kHaCommands[] = {
      kForPartners},
     {"ha-scopes", "answers the clients of these servers, and no others, until the state changes",
      scopes, CommandFamily::ByService, Role::Operator, RunsOn::CommandThread,
-     takes("scopes server-name"), kForPartners},
+     takes("dry-run scopes server-name"), kForPartners},
     {"ha-continue", "leaves a state in which state-machine pauses", resume,
-     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("server-name"),
+     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("dry-run server-name"),
      kForPartners},
     {"ha-reset", "returns to the state waiting", reset, CommandFamily::ByService, Role::Operator,
-     RunsOn::CommandThread, takes("server-name"), kForPartners},
+     RunsOn::CommandThread, takes("dry-run server-name"), kForPartners},
     {"ha-sync", "has no effect: all servers share one database", nothing_to_synchronise,
-     CommandFamily::Any, Role::Operator, RunsOn::CommandThread, takes("server-name"), kForPartners},
+     CommandFamily::Any, Role::Operator, RunsOn::CommandThread,
+     takes("dry-run server-name", "max-period"), kForPartners},
     {"ha-sync-complete-notify", "has no effect: all servers share one database",
      nothing_to_synchronise, CommandFamily::Any, Role::Operator, RunsOn::CommandThread,
-     takes("server-name"), kForPartners},
+     takes("dry-run server-name", "max-period origin origin-id"), kForPartners},
     {"ha-maintenance-start", "takes a partner's clients, so that it can be shut down",
      start_maintenance, CommandFamily::ByService, Role::Operator, RunsOn::CommandThread,
-     takes("server-name"), kForPartners},
+     takes("dry-run server-name"), kForPartners},
     {"ha-maintenance-cancel", "gives the partner its clients back", end_maintenance,
-     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("server-name"),
+     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("dry-run server-name"),
      kForPartners},
     {"ha-maintenance-notify", "leaves this server's clients to the others, or takes them back",
      be_maintained, CommandFamily::ByService, Role::Operator, RunsOn::CommandThread,
-     takes("cancel server-name"), kForPartners},
+     takes("cancel dry-run server-name", "state"), kForPartners},
 };
 
 }  // namespace

@@ -25,6 +25,7 @@ CommandAnswer shutdown(const CommandContext& context) {
             return failed("parameter 'exit-value' is not from 0 to 255");
         }
     }
+    if (context.is_dry_run()) return dry_run_answer("shut this frontend down");
     context.frontend().shut_down(static_cast<int>(exit_value));
     return {CommandResult::Done, "Shutting down.", nullptr};
 }
@@ -50,15 +51,25 @@ Result<std::uint32_t> origin_of(const Json& arguments) {
                 (name.empty() ? "(empty string)" : name));
 }
 
-/// Disables the families that were asked, and returns Kea's text for that.
-std::string disable(const CommandContext& context, std::uint32_t origin,
-                    std::optional<Duration> period) {
+/// "DHCPv6 and DHCPv4", or the one family that was asked.
+std::string asked_protocols(const CommandContext& context) {
     const Configs& configs = context.asked.configs;
-    for (const Family family : configs.families()) {
+    return (configs.families().size() > 1 ? "DHCPv6 and " : "") +
+           numbered("DHCPv", configs.main_family());
+}
+
+CommandAnswer disable(const CommandContext& context, std::uint32_t origin,
+                      std::optional<Duration> period) {
+    const std::string how_long =
+        period ? " for " + std::to_string(period->us / seconds(1).us) + " seconds" : "";
+    if (context.is_dry_run())
+        return dry_run_answer("disable " + asked_protocols(context) + " on this frontend" +
+                              how_long);
+    for (const Family family : context.asked.configs.families()) {
         context.frontend().disable_service(family, origin, period);
     }
-    return (configs.families().size() > 1 ? "DHCPv6 and " : "") +
-           numbered("DHCPv", configs.main_family()) + " service disabled";
+    return {CommandResult::Done, asked_protocols(context) + " service disabled" + how_long,
+            nullptr};
 }
 
 CommandAnswer dhcp_disable(const CommandContext& context) {
@@ -69,17 +80,13 @@ CommandAnswer dhcp_disable(const CommandContext& context) {
     const auto origin = origin_of(arguments);
     if (!origin) return failed(origin.error().message);
     const auto period = arguments.find("max-period");
-    if (period == arguments.end())
-        return {CommandResult::Done, disable(context, *origin, {}), nullptr};
+    if (period == arguments.end()) return disable(context, *origin, {});
     if (!period->is_number_integer()) return failed("'max-period' argument must be a number");
     const auto length = period->get<std::int64_t>();
     if (length <= 0) return failed("'max-period' must be positive integer");
     constexpr std::int64_t kPeriodMax = 0xffffffff;
     if (length > kPeriodMax) return failed("'max-period' must be at most 4294967295");
-    return {
-        CommandResult::Done,
-        disable(context, *origin, seconds(length)) + " for " + std::to_string(length) + " seconds",
-        nullptr};
+    return disable(context, *origin, seconds(length));
 }
 
 CommandAnswer dhcp_enable(const CommandContext& context) {
@@ -88,6 +95,8 @@ CommandAnswer dhcp_enable(const CommandContext& context) {
     }
     const auto origin = origin_of(context.arguments);
     if (!origin) return failed(origin.error().message);
+    if (context.is_dry_run())
+        return dry_run_answer("enable " + asked_protocols(context) + " on this frontend");
     for (const Family family : context.asked.configs.families()) {
         context.frontend().enable_service(family, *origin);
     }
@@ -132,8 +141,7 @@ CommandAnswer traced_clients(const std::vector<ClientTrace>& traces) {
 CommandAnswer trace_client(const CommandContext& context) {
     constexpr std::uint32_t kPeriod = 300;
     const std::vector<ClientTrace> traces = context.frontend().traces();
-    if (context.arguments.is_null() || context.arguments == Json::object())
-        return traced_clients(traces);
+    if (context.arguments.size() == context.arguments.count(kDryRun)) return traced_clients(traces);
     Arguments arguments(context.arguments);
     const HostIdentifier client = client_in(arguments);
     const std::uint32_t period = arguments.number("max-period", kPeriod);
@@ -148,6 +156,11 @@ CommandAnswer trace_client(const CommandContext& context) {
                            " clients are traced: end one by 'max-period' 0");
     }
     if (arguments.wrong()) return *arguments.wrong();
+    if (context.is_dry_run()) {
+        return dry_run_answer(period == 0
+                                  ? "end the trace of " + client.text()
+                                  : "trace " + client.text() + " for " + counted(period, "second"));
+    }
     context.frontend().trace(client, static_cast<std::uint16_t>(period));
     if (period == 0) {
         return {CommandResult::Done, client.text() + " is not traced any more.", nullptr};
@@ -160,16 +173,16 @@ CommandAnswer trace_client(const CommandContext& context) {
 
 constexpr CommandRow kServiceCommands[] = {
     {"shutdown", "ends this frontend, as SIGTERM does; others take its clients", shutdown,
-     CommandFamily::Any, Role::Admin, RunsOn::CommandThread, takes("exit-value")},
+     CommandFamily::Whole, Role::Admin, RunsOn::CommandThread, takes("dry-run exit-value")},
     {"dhcp-disable", "stops serving DHCP, for a time or until dhcp-enable; others take its clients",
      dhcp_disable, CommandFamily::ByService, Role::Operator, RunsOn::CommandThread,
-     takes("max-period origin origin-id"), kForPartners | kOnlyNamedFamilies},
+     takes("dry-run max-period origin origin-id"), kForPartners | kOnlyNamedFamilies},
     {"dhcp-enable", "serves DHCP again, unless another origin has disabled it", dhcp_enable,
-     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("origin origin-id"),
-     kForPartners | kOnlyNamedFamilies},
+     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread,
+     takes("dry-run origin origin-id"), kForPartners | kOnlyNamedFamilies},
     {"trace-client", "logs each decision about one client for a while, on every frontend",
      trace_client, CommandFamily::Any, Role::Operator, RunsOn::CommandThread,
-     takes("circuit-id client-id duid flex-id hw-address max-period")},
+     takes("circuit-id client-id dry-run duid flex-id hw-address max-period")},
 };
 
 }  // namespace

@@ -14,28 +14,32 @@ struct Change {
     bool (*apply)(StatisticHistory& history, const std::string& name, std::uint32_t number);
     // Kea's answers for one statistic and for all.
     std::string_view one, all;
+    std::string_view action;  ///< for a dry run
 };
 
 constexpr Change kReset{"",
                         [](StatisticHistory& history, const std::string& name, std::uint32_t) {
                             return history.reset(name);
                         },
-                        "reset.", "All statistics reset to neutral values."};
+                        "reset.", "All statistics reset to neutral values.", "reset"};
 constexpr Change kRemove{
     "",
     [](StatisticHistory& history, const std::string& name, std::uint32_t) {
         return history.remove(name);
     },
-    "removed.", "Warning: statistic-remove-all command is deprecated. All statistics removed."};
+    "removed.", "Warning: statistic-remove-all command is deprecated. All statistics removed.",
+    "remove"};
 constexpr Change kAge{"duration",
                       [](StatisticHistory& history, const std::string& name, std::uint32_t number) {
                           return history.keep(name, {.age = seconds(number)});
                       },
-                      "duration limit is set.", "All statistics duration limit are set."};
+                      "duration limit is set.", "All statistics duration limit are set.",
+                      "limit the age of the samples of"};
 constexpr Change kCount{"max-samples",
                         [](StatisticHistory& history, const std::string& name,
                            std::uint32_t number) { return history.keep(name, {.count = number}); },
-                        "count limit is set.", "All statistics count limit are set."};
+                        "count limit is set.", "All statistics count limit are set.",
+                        "limit the number of samples of"};
 
 template <const Change& change, bool all>
 CommandAnswer run(const CommandContext& context) {
@@ -51,6 +55,11 @@ CommandAnswer run(const CommandContext& context) {
     const bool is_part = context.asked.configs.families() != context.served.families();
     bool found = all || (!name.empty() && is_counter_of(context.asked.configs, name));
     context.frontend().with_history([&](StatisticHistory& history) {
+        if (context.is_dry_run()) {
+            StatisticHistory copy = history;
+            found = found && change.apply(copy, name, number);
+            return;
+        }
         if (!all || !is_part) {
             found = found && change.apply(history, name, number);
             return;
@@ -60,6 +69,10 @@ CommandAnswer run(const CommandContext& context) {
         }
     });
     if (!found) return failed("No '" + name + "' statistic found");
+    if (context.is_dry_run()) {
+        return dry_run_answer(std::string(change.action) +
+                              (all ? " all statistics" : " '" + name + "'"));
+    }
     return {CommandResult::Done,
             all ? std::string(change.all) : "Statistic '" + name + "' " + std::string(change.one),
             nullptr};
@@ -67,24 +80,25 @@ CommandAnswer run(const CommandContext& context) {
 
 constexpr CommandRow kSampleCommands[] = {
     {"statistic-reset", "lets a counter begin at 0 again", run<kReset, false>,
-     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("name")},
+     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("dry-run name")},
     {"statistic-reset-all", "lets all counters begin at 0 again", run<kReset, true>,
-     CommandFamily::ByService, Role::Operator},
+     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("dry-run")},
     {"statistic-remove", "hides a counter until it counts something", run<kRemove, false>,
-     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("name")},
+     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("dry-run name")},
     {"statistic-remove-all", "hides all counters until they count something", run<kRemove, true>,
-     CommandFamily::ByService, Role::Operator},
+     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("dry-run")},
     {"statistic-sample-age-set", "keeps the samples of a counter for `duration` seconds",
      run<kAge, false>, CommandFamily::ByService, Role::Operator, RunsOn::CommandThread,
-     takes("duration name")},
+     takes("dry-run duration name")},
     {"statistic-sample-age-set-all", "keeps the samples of all counters for `duration` seconds",
      run<kAge, true>, CommandFamily::ByService, Role::Operator, RunsOn::CommandThread,
-     takes("duration")},
+     takes("dry-run duration")},
     {"statistic-sample-count-set", "keeps `max-samples` samples of a counter", run<kCount, false>,
-     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread, takes("max-samples name")},
+     CommandFamily::ByService, Role::Operator, RunsOn::CommandThread,
+     takes("dry-run max-samples name")},
     {"statistic-sample-count-set-all", "keeps `max-samples` samples of all counters",
      run<kCount, true>, CommandFamily::ByService, Role::Operator, RunsOn::CommandThread,
-     takes("max-samples")},
+     takes("dry-run max-samples")},
 };
 
 }  // namespace

@@ -43,9 +43,11 @@ CommandWriter::CommandWriter(const CommandContext& context, std::string_view ver
     : leases_(context.store().leases),
       cause_(std::make_shared<const EventCause>(
           EventCause{.command = numbered("lease", context.config.family) + "-" + std::string(verb),
-                     .caller = context.caller.name})) {}
+                     .caller = context.caller.name})),
+      is_dry_run_(context.is_dry_run()) {}
 
 Result<std::vector<Outcome>> CommandWriter::commit(std::vector<Writes> batch) const {
+    if (is_dry_run_) return std::vector(batch.size(), Outcome{Outcome::Kind::Applied, {}, {}});
     for (Writes& writes : batch) writes.cause = cause_;
     return leases_.commit(batch);
 }
@@ -56,7 +58,21 @@ Result<Outcome> CommandWriter::commit_one(Writes writes) const {
     });
 }
 
+/// What the store would say to a claim whose address is free, without a write.
+Result<Outcome> CommandWriter::predict(const Writes& writes, DatabaseTime now) const {
+    if (auto storable = check_storable(writes); !storable) {
+        return Outcome{Outcome::Kind::Refused, {}, storable.error().message};
+    }
+    const Claim& claim = writes.claims.front();
+    const Result<bool> overlaps =
+        claim.lease.kind == LeaseKind::V4 ? false : overlaps_other_lease(leases_, claim, now);
+    return overlaps.transform([](bool found) {
+        return Outcome{found ? Outcome::Kind::Conflict : Outcome::Kind::Applied, {}, {}};
+    });
+}
+
 Result<Outcome> CommandWriter::put(Writes writes, const Facts& facts) const {
+    if (is_dry_run_) return predict(writes, facts.now);
     const Lease& lease = writes.claims.front().lease;
     if (const Lease* row = facts.at(lease.address); is_larger_prefix(row, lease.prefix_length)) {
         if (is_live(*row, facts)) return shrink(std::move(writes), *row, facts.now);
@@ -70,13 +86,10 @@ Result<Outcome> CommandWriter::put(Writes writes, const Facts& facts) const {
 /// nothing. The second is sent once the first is acknowledged, and therefore remembered.
 Result<Outcome> CommandWriter::shrink(Writes writes, const Lease& larger, DatabaseTime now) const {
     // A smaller lease that the store would not take must leave the old one as it is.
-    if (auto storable = check_storable(writes); !storable) {
-        return Outcome{Outcome::Kind::Refused, {}, storable.error().message};
+    if (auto predicted = predict(writes, now);
+        !predicted || predicted->kind != Outcome::Kind::Applied) {
+        return predicted;
     }
-    const auto overlaps = overlaps_other_lease(leases_, writes.claims.front(), now);
-    if (!overlaps) return std::unexpected(overlaps.error());
-    if (*overlaps) return Outcome{Outcome::Kind::Conflict, {}, {}};
-
     auto outcome = commit_one({{hold_until_end(larger, now)}, {}});
     // Only a conflict without a message proves that nothing was written.
     if (outcome && outcome->kind == Outcome::Kind::Conflict && outcome->message.empty()) {

@@ -1,5 +1,6 @@
 #pragma once
 // Commits the writes of one command, and names the command and its sender in their events.
+// In a dry run it writes nothing, and predicts the outcome.
 
 #include <memory>
 #include <string_view>
@@ -23,10 +24,12 @@ class CommandWriter {
 
   private:
     Result<Outcome> commit_one(Writes writes) const;
+    Result<Outcome> predict(const Writes& writes, DatabaseTime now) const;
     Result<Outcome> shrink(Writes writes, const Lease& larger, DatabaseTime now) const;
 
     LeaseStore& leases_;
     std::shared_ptr<const EventCause> cause_;
+    bool is_dry_run_;
 };
 
 }  // namespace leasehold

@@ -2,10 +2,10 @@
 // leases-reclaim. Frontends keep serving meanwhile, so a command reads the rows first, and its
 // write fails if another writer has changed them since (promises P1 and P4).
 #include <algorithm>
+#include <set>
 
 #include "config/document/secrets.h"
 #include "config/document/section.h"
-#include "control/kept_secrets.h"
 #include "control/known_arguments.h"
 #include "control/stores/command_writer.h"
 #include "control/stores/lease_search.h"
@@ -23,6 +23,21 @@ constexpr std::size_t kWipeMax = 100'000;
 constexpr std::size_t kBulkMax = 10'000;
 /// The most attempts to delete a lease that its client is renewing at the same moment.
 constexpr unsigned kTriesMax = 3;
+
+// Kea's partners add `origin`. An entry of a bulk cannot have its own dry run.
+constexpr auto kOfLease = takes(
+    "client-id cltt comment dry-run duid expire force-create fqdn-fwd fqdn-rev hostname hw-address "
+    "iaid ip-address pool-id preferred-lft prefix-len state subnet-id type user-context valid-lft",
+    "origin update-ddns");
+constexpr auto kOfBulkLease = takes(kLeaseFields.known, kOfLease.related);
+/// A deletion accepts the whole lease, as lease4-get shows it and Kea's partners send it.
+constexpr std::string_view kIgnoredByDeletion =
+    "client-id cltt comment duid expire force-create fqdn-fwd fqdn-rev hostname hw-address iaid "
+    "origin pool-id preferred-lft prefix-len state type update-ddns user-context valid-lft";
+constexpr auto kOfDeletion4 =
+    takes("dry-run identifier identifier-type ip-address subnet-id", kIgnoredByDeletion);
+constexpr auto kOfDeletion6 =
+    takes("dry-run iaid identifier identifier-type ip-address subnet-id type", kIgnoredByDeletion);
 
 std::string text_of(const Lease& lease) {
     if (lease.kind != LeaseKind::Pd) return "address " + lease.address.text();
@@ -73,28 +88,6 @@ std::expected<Writes, CommandAnswer> plan(const WantedLease& wanted, const Facts
     return writes;
 }
 
-/// Converts "expire" to a lifetime by the database's clock. The store cannot backdate a lease, so
-/// one that has already ended gets a lifetime of 0.
-Result<void> expiry_to_lifetime(WantedLease& wanted, DatabaseTime now) {
-    Lease& lease = wanted.lease;
-    const std::int64_t left = wanted.expire - now.us / 1'000'000;
-    const bool has_passed = wanted.expire != 0 && left <= 0;
-    if (has_passed && wanted.expire < lease.valid_lifetime) {
-        return fail("'expire' is less than the lifetime: expected seconds since 1970");
-    }
-    if (has_passed || wanted.ended_as || lease.valid_lifetime == 0) {
-        lease.valid_lifetime = lease.preferred_lifetime = 0;
-        return {};
-    }
-    if (wanted.expire == 0) return {};
-    // An infinite lease that was read and sent back has its start plus the infinite lifetime here.
-    if (lease.valid_lifetime == kInfiniteLifetime && left > kInfiniteLifetime / 2) return {};
-    if (left >= kInfiniteLifetime) return fail("'expire' is too late: expected seconds since 1970");
-    lease.valid_lifetime = static_cast<std::uint32_t>(left);
-    lease.preferred_lifetime = std::min(lease.preferred_lifetime, lease.valid_lifetime);
-    return {};
-}
-
 /// Marks the lease that was just written, unless its client has renewed it meanwhile.
 Result<void> mark_ended(const CommandWriter& writer, const WantedLease& wanted) {
     if (!wanted.ended_as) return {};
@@ -107,16 +100,6 @@ Result<void> mark_ended(const CommandWriter& writer, const WantedLease& wanted) 
     const Writes mark{{{row->address, row->write_id, *wanted.ended_as, /*keep_owner=*/true, 0}},
                       {}};
     return writer.commit({mark}).transform([](const auto&) {});
-}
-
-/// Puts the passwords of the row that the lease replaces where its user-context has "*****".
-Result<void> keep_secrets(Lease& lease, const Lease* replaced) {
-    if (lease.user_context.find(kHiddenSecret) == std::string::npos) return {};
-    const auto context_of = [](const Lease& one) {
-        return Json{{"user-context", stored_json(one.user_context)}};
-    };
-    return with_stored_secrets(context_of(lease), replaced ? context_of(*replaced) : Json())
-        .transform([&](const Json& whole) { lease.user_context = to_text(whole["user-context"]); });
 }
 
 /// As wanted_lease(), whose errors would tell a limited caller about other subnets.
@@ -152,16 +135,19 @@ bool may_write(const CommandContext& context, const WantedLease& wanted, const F
            std::ranges::all_of(facts.mine, may_end);
 }
 
-/// Writes the lease. On success the answer's text is "added" or "updated".
+/// Writes the lease. On success the answer's text is "added" or "updated". A dry run passes the
+/// leases that it has only pretended to delete.
 CommandAnswer put(const CommandContext& context, const CommandWriter& writer, WantedLease wanted,
-                  WriteMode mode) {
+                  WriteMode mode, const std::set<Ip>& deleted = {}) {
     Question question{wanted.lease.kind, wanted.client, wanted.lease.iaid, {}, {}};
     question.candidates.push_back(wanted.lease.address);
     if (!wanted.client.empty()) {
         question.subnet_ids = ids_of_network(*wanted.subnet, context.config);
     }
-    const auto facts = context.store().leases.look_up({&question, 1});
+    auto facts = context.store().leases.look_up({&question, 1});
     if (!facts) return failed(facts.error().message);
+    std::erase_if(facts->front().mine,
+                  [&](const Lease& row) { return deleted.contains(row.address); });
     if (!may_write(context, wanted, facts->front())) {
         return failed("the " + text_of(wanted.lease) +
                       ", or another lease of its client, is outside the subnets to which you are "
@@ -244,10 +230,10 @@ CommandAnswer add(const CommandContext& context) {
     const WantedLease wanted = wanted_in_own_subnet(arguments, context);
     if (arguments.wrong()) return *arguments.wrong();
     CommandAnswer answer = put(context, {context, "add"}, wanted, WriteMode::Add);
-    if (answer.result == CommandResult::Done) {
-        answer.text = "Lease for " + text_of(wanted.lease) + ", subnet-id " +
-                      std::to_string(wanted.lease.subnet_id) + " added.";
-    }
+    if (answer.result != CommandResult::Done) return answer;
+    if (context.is_dry_run()) return dry_run_answer("add the lease of " + text_of(wanted.lease));
+    answer.text = "Lease for " + text_of(wanted.lease) + ", subnet-id " +
+                  std::to_string(wanted.lease.subnet_id) + " added.";
     return answer;
 }
 
@@ -276,9 +262,9 @@ CommandAnswer update(const CommandContext& context) {
     }
     CommandAnswer answer = put(context, {context, "update"}, wanted,
                                wanted.create ? WriteMode::AddOrReplace : WriteMode::Replace);
-    if (answer.result == CommandResult::Done) {
-        answer.text = numbered("IPv", context.config.family) + " lease " + answer.text + ".";
-    }
+    if (answer.result != CommandResult::Done) return answer;
+    if (context.is_dry_run()) return dry_run_answer("write the lease of " + text_of(wanted.lease));
+    answer.text = numbered("IPv", context.config.family) + " lease " + answer.text + ".";
     return answer;
 }
 
@@ -303,6 +289,8 @@ CommandAnswer del(const CommandContext& context) {
         if (!held) return failed(held.error().message);
         if (*held && may_see(context.caller, context.served, **held)) lease = std::move(*held);
     }
+    if (lease && context.is_dry_run())
+        return dry_run_answer("delete the lease of " + text_of(*lease));
     CommandAnswer answer = delete_lease({context, "del"}, lease);
     if (answer.result != CommandResult::Error) {
         answer.text = numbered("IPv", context.config.family) + " " + answer.text +
@@ -313,12 +301,8 @@ CommandAnswer del(const CommandContext& context) {
 
 /// Deletes the leases of one subnet, or of all configured subnets.
 CommandAnswer wipe(const CommandContext& context) {
-    const Json none = Json::object();
-    Arguments arguments(context.arguments.is_null() ? none : context.arguments);
+    Arguments arguments(context.arguments);
     const std::uint32_t subnet_id = arguments.number("subnet-id", 0);
-    if (!context.arguments.empty() && !arguments.has("subnet-id")) {
-        arguments.complain("expected the argument 'subnet-id', or none for all subnets");
-    }
     if (arguments.wrong()) return *arguments.wrong();
     LeaseWalk walk{kinds_of(context.config.family)};
     std::string subnets;
@@ -350,9 +334,13 @@ CommandAnswer wipe(const CommandContext& context) {
     });
     if (!read) done = read;
     if (done) flush();
-    const std::string text = "Deleted " + std::to_string(count) +
-                             numbered(" IPv", context.config.family) + " lease(s) from subnet(s)" +
-                             subnets;
+    const std::string leases = std::to_string(count) + numbered(" IPv", context.config.family) +
+                               " lease(s) from subnet(s)" + subnets;
+    if (context.is_dry_run()) {
+        if (!done) return failed(done.error().message);
+        return dry_run_answer("delete " + leases + (more ? ", and leave more for a repeat" : ""));
+    }
+    const std::string text = "Deleted " + leases;
     if (!done) return failed(text + ", then the database failed: " + done.error().message);
     if (more) return failed(text + ", and there are more: repeat the command");
     return {count == 0 ? CommandResult::Empty : CommandResult::Done, text, nullptr};
@@ -378,7 +366,7 @@ CommandAnswer about_entry(const std::string& list, std::size_t place, const Comm
 /// An entry of a bulk takes the arguments of lease6-del or lease6-update.
 Arguments entry_of_bulk(const KnownArguments& names, const Json& entry) {
     Arguments arguments(entry);
-    if (std::string why = argument_fault(names, entry); !why.empty()) {
+    if (std::string why = write_argument_fault(names, entry); !why.empty()) {
         arguments.complain(std::move(why));
     }
     return arguments;
@@ -399,13 +387,13 @@ CommandAnswer bulk_apply(const CommandContext& context) {
     std::vector<std::optional<Lease>> unwanted;
     std::vector<WantedLease> wanted;
     for (const Json& one : deleted) {
-        Arguments of_lease = entry_of_bulk(kLease6Key, one);
+        Arguments of_lease = entry_of_bulk(takes(kLease6Key.known, kIgnoredByDeletion), one);
         unwanted.push_back(find_lease(of_lease, context));
         if (of_lease.wrong())
             return about_entry("deleted-leases", unwanted.size() - 1, *of_lease.wrong());
     }
     for (const Json& one : leases) {
-        Arguments of_lease = entry_of_bulk(kWritesLease6, one);
+        Arguments of_lease = entry_of_bulk(kOfBulkLease, one);
         wanted.push_back(wanted_in_own_subnet(of_lease, context));
         if (of_lease.wrong()) return about_entry("leases", wanted.size() - 1, *of_lease.wrong());
     }
@@ -419,14 +407,20 @@ CommandAnswer bulk_apply(const CommandContext& context) {
             failures[where].push_back(failure(asked, answer));
         }
     };
+    std::set<Ip> pretended;
     for (std::size_t i = 0; i < unwanted.size(); ++i) {
+        if (const auto& lease = unwanted[i]; lease && context.is_dry_run())
+            pretended.insert(lease->address);
         note(deleted[i], delete_lease(writer, unwanted[i]), "failed-deleted-leases");
     }
     for (std::size_t i = 0; i < wanted.size(); ++i) {
-        note(leases[i], put(context, writer, wanted[i], WriteMode::AddOrReplace), "failed-leases");
+        note(leases[i], put(context, writer, wanted[i], WriteMode::AddOrReplace, pretended),
+             "failed-leases");
     }
+    const std::string number = std::to_string(count) + " IPv6 leases";
     return {count == 0 ? CommandResult::Empty : CommandResult::Done,
-            "Bulk apply of " + std::to_string(count) + " IPv6 leases completed.",
+            context.is_dry_run() ? "The dry run has ended. The command would change " + number + "."
+                                 : "Bulk apply of " + number + " completed.",
             failures.empty() ? Json() : failures};
 }
 
@@ -436,6 +430,10 @@ CommandAnswer reclaim(const CommandContext& context) {
     Arguments arguments(context.arguments);
     const bool remove = arguments.flag("remove");
     if (arguments.wrong()) return *arguments.wrong();
+    if (context.is_dry_run()) {
+        return dry_run_answer(std::string(remove ? "delete" : "reclaim") +
+                              " the ended leases of both families");
+    }
     std::uint32_t hold_seconds = 0;
     const Configs configs = context.served;
     for (const Family family : configs.families()) {
@@ -460,26 +458,25 @@ constexpr auto kWipes = "deletes the leases of `subnet-id`, or of all configured
 
 constexpr CommandRow kLeaseChanges[] = {
     // tidy: table
-    {"lease4-add", kAdds, add, CommandFamily::V4, Role::Operator, RunsOn::StoreThread,
-     kWritesLease4},
-    {"lease6-add", kAdds, add, CommandFamily::V6, Role::Operator, RunsOn::StoreThread,
-     kWritesLease6},
+    {"lease4-add", kAdds, add, CommandFamily::V4, Role::Operator, RunsOn::StoreThread, kOfLease},
+    {"lease6-add", kAdds, add, CommandFamily::V6, Role::Operator, RunsOn::StoreThread, kOfLease},
     {"lease4-update", kUpdates, update, CommandFamily::V4, Role::Operator, RunsOn::StoreThread,
-     kWritesLease4},
+     kOfLease},
     {"lease6-update", kUpdates, update, CommandFamily::V6, Role::Operator, RunsOn::StoreThread,
-     kWritesLease6},
+     kOfLease},
     {"lease4-del", kDeletes, del, CommandFamily::V4, Role::Operator, RunsOn::StoreThread,
-     kLease4Key},
+     kOfDeletion4},
     {"lease6-del", kDeletes, del, CommandFamily::V6, Role::Operator, RunsOn::StoreThread,
-     kLease6Key},
+     kOfDeletion6},
     {"lease4-wipe", kWipes, wipe, CommandFamily::V4, Role::Operator, RunsOn::StoreThread,
-     takes("subnet-id")},
+     takes("dry-run subnet-id")},
     {"lease6-wipe", kWipes, wipe, CommandFamily::V6, Role::Operator, RunsOn::StoreThread,
-     takes("subnet-id")},
+     takes("dry-run subnet-id")},
     {"lease6-bulk-apply", "deletes `deleted-leases`, and adds or replaces `leases`", bulk_apply,
-     CommandFamily::V6, Role::Operator, RunsOn::StoreThread, takes("deleted-leases leases")},
+     CommandFamily::V6, Role::Operator, RunsOn::StoreThread,
+     takes("deleted-leases dry-run leases", "origin")},
     {"leases-reclaim", "marks leases that have ended, as frontends do every 10 s", reclaim,
-     CommandFamily::ByService, Role::Operator, RunsOn::StoreThread, takes("remove")},
+     CommandFamily::ByService, Role::Operator, RunsOn::StoreThread, takes("dry-run remove")},
 };
 
 }  // namespace

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <limits>
 
+#include "config/document/secrets.h"
 #include "config/document/section.h"
+#include "control/kept_secrets.h"
 #include "domain/clients/client_of_lease.h"
 
 namespace leasehold {
@@ -168,6 +170,35 @@ void name_owner(WantedLease& wanted, const Config& config) {
     lease.owner =
         owner_key(lease.kind, network == nullptr ? lease.subnet_id : network->owner_subnet_id(),
                   lease.iaid, wanted.client);
+}
+
+Result<void> expiry_to_lifetime(WantedLease& wanted, DatabaseTime now) {
+    Lease& lease = wanted.lease;
+    const std::int64_t left = wanted.expire - now.us / 1'000'000;
+    const bool has_passed = wanted.expire != 0 && left <= 0;
+    if (has_passed && wanted.expire < lease.valid_lifetime) {
+        return fail("'expire' is less than the lifetime: expected seconds since 1970");
+    }
+    if (has_passed || wanted.ended_as || lease.valid_lifetime == 0) {
+        lease.valid_lifetime = lease.preferred_lifetime = 0;
+        return {};
+    }
+    if (wanted.expire == 0) return {};
+    // An infinite lease that was read and sent back has its start plus the infinite lifetime here.
+    if (lease.valid_lifetime == kInfiniteLifetime && left > kInfiniteLifetime / 2) return {};
+    if (left >= kInfiniteLifetime) return fail("'expire' is too late: expected seconds since 1970");
+    lease.valid_lifetime = static_cast<std::uint32_t>(left);
+    lease.preferred_lifetime = std::min(lease.preferred_lifetime, lease.valid_lifetime);
+    return {};
+}
+
+Result<void> keep_secrets(Lease& lease, const Lease* replaced) {
+    if (lease.user_context.find(kHiddenSecret) == std::string::npos) return {};
+    const auto context_of = [](const Lease& one) {
+        return Json{{"user-context", stored_json(one.user_context)}};
+    };
+    return with_stored_secrets(context_of(lease), replaced ? context_of(*replaced) : Json())
+        .transform([&](const Json& whole) { lease.user_context = to_text(whole["user-context"]); });
 }
 
 }  // namespace leasehold

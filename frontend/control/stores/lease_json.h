@@ -32,5 +32,10 @@ struct WantedLease {
 WantedLease wanted_lease(Arguments& arguments, const Config& config);
 /// Sets the lease's owner from its client_id and hwaddr.
 void name_owner(WantedLease& wanted, const Config& config);
+/// Converts "expire" to a lifetime by the database's clock. The store cannot backdate a lease, so
+/// one that has already ended gets a lifetime of 0.
+Result<void> expiry_to_lifetime(WantedLease& wanted, DatabaseTime now);
+/// Puts the passwords of the row that the lease replaces where its user-context has "*****".
+Result<void> keep_secrets(Lease& lease, const Lease* replaced);
 
 }  // namespace leasehold

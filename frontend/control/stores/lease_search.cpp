@@ -212,8 +212,10 @@ CommandAnswer write_lease_file(const CommandContext& context) {
         return lines;
     };
     const std::string header(kea_csv_header(family == Family::V4 ? KeaFamily::V4 : KeaFamily::V6));
-    const auto path = context.store().topic.write_leases({name, header + ",pool_id", next_lines});
+    const auto path = context.store().topic.write_leases(
+        {name, header + ",pool_id", next_lines, context.is_dry_run()});
     if (!path) return failed(path.error().message);
+    if (context.is_dry_run()) return dry_run_answer("write the leases to '" + *path + "'");
     return {CommandResult::Done, numbered("IPv", family) + " lease database into '" + *path + "'.",
             nullptr};
 }
@@ -261,9 +263,9 @@ constexpr CommandRow kLeaseSearches[] = {
     {"lease6-get-by-state", kGetsByState, get_by_state, CommandFamily::V6, Role::ReadOnly,
      RunsOn::StoreThread, takes("state subnet-id", kLeaseFields.known)},
     {"lease4-write", kWritesFile, write_lease_file, CommandFamily::V4, Role::Admin,
-     RunsOn::StoreThread, takes("filename")},
+     RunsOn::StoreThread, takes("dry-run filename")},
     {"lease6-write", kWritesFile, write_lease_file, CommandFamily::V6, Role::Admin,
-     RunsOn::StoreThread, takes("filename")},
+     RunsOn::StoreThread, takes("dry-run filename")},
 };
 
 }  // namespace

@@ -13,11 +13,6 @@ namespace leasehold {
 inline constexpr KnownArguments kLeaseFields{
     "client-id cltt comment duid expire force-create fqdn-fwd fqdn-rev hostname hw-address iaid "
     "ip-address pool-id preferred-lft prefix-len state subnet-id type user-context valid-lft"};
-/// The same for the commands that write a lease. They find its subnet by its address, and ignore
-/// the fields of the other family.
-inline constexpr KnownArguments kWritesLease4{
-    kLeaseFields.known, "", "cltt duid iaid preferred-lft prefix-len subnet-id type"};
-inline constexpr KnownArguments kWritesLease6{kLeaseFields.known, "", "client-id cltt subnet-id"};
 /// The arguments that identify one lease, for find_lease().
 inline constexpr KnownArguments kLease4Key{"identifier identifier-type ip-address subnet-id",
                                            kLeaseFields.known,

@@ -140,6 +140,11 @@ Result<std::string> replace_lease_file(const LeaseFile& file, const ProcessSetti
     const std::string path = *found, what = "cannot write " + path;
     const auto mode = check_old_file(path, file, process);
     if (!mode) return std::unexpected(mode.error());
+    if (file.is_dry_run) {
+        const std::string folder = std::filesystem::path(path).parent_path();
+        if (access(folder.c_str(), W_OK) != 0) return system_error(what);
+        return path;
+    }
     UnfinishedFile next(path);
     if (!next.exists() || !next.append(file.header + "\n")) return system_error(what);
     for (;;) {

@@ -65,8 +65,8 @@ def test_the_other_frontend_takes_only_the_family_that_is_disabled(database: str
                   PATIENCE, f"both frontends to say: {reason}", pause=0.1)
             send(paused, "dhcp-enable", family)
             comes_to_be_answered_by(lab, relays[family], paused, other)
-        send(paused, "shutdown", 6)
-        expect(paused.process.wait() == 0, "shutdown for one service does not end the frontend")
+        send(paused, "shutdown")
+        expect(paused.process.wait() == 0, "shutdown does not end the frontend")
 
 
 def start_without_dhcp4_link(lab: Lab6) -> Frontend:
