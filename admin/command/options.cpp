@@ -127,9 +127,9 @@ void declare(CLI::App& app, Arguments& into) {
                      "Only IPv4: lease-dump, lease-upload, import kea-csv, import reservations, "
                      "config, rehearse. Other imports ignore -4 and -6");
     app.add_flag("-6", into.v6, "Only IPv6")->excludes(v4);
-    app.add_flag(
-        "-y,--yes", into.yes,
-        "Overwrite the file of lease-dump or convert without asking; confirm a config import");
+    app.add_flag("-y,--yes", into.yes,
+                 "Overwrite the file of lease-dump or convert without asking; confirm a config "
+                 "import or revert");
     app.add_flag("--dry-run", into.dry_run,
                  "Print what would be done, change nothing; not every command takes it");
 }
@@ -183,9 +183,10 @@ void declare_config(CLI::App& app, Arguments& into) {
         ->check(
             CLI::Range(std::int64_t{0}, std::numeric_limits<std::int64_t>::max()).description(""));
     flag("--prune", config.prune, "import, diff: also delete reservations that commands added");
-    flag("--protect-leases", config.protect_leases,
-         "import, revert, diff: fail if live leases in this database would lose their addresses; "
-         "ignores client classes");
+    flag(
+        "--protect-leases", config.protect_leases,
+        "diff: fail if live leases would lose their addresses; import, revert: the same, even with "
+        "--yes or --dry-run");
     flag("--exit-code", config.exit_code, "diff: exit with 1 if anything differs");
     option("--count", config.count, "log: how many revisions to list (20)")
         ->check(CLI::Range(1, 1'000'000).description(""));

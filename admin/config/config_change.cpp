@@ -3,6 +3,8 @@
 #include <pwd.h>
 #include <unistd.h>
 
+#include <format>
+#include <ranges>
 #include <sstream>
 
 #include "admin/config/change_report.h"
@@ -14,8 +16,9 @@
 #include "base/text.h"
 #include "config/document/section.h"
 #include "config/objects/merge.h"
-#include "store/open/session_factory.h"
-#include "store/revisions/lease_impact.h"
+#include "store/open/host_tables.h"
+#include "store/registry/frontend_registry.h"
+#include "store/revisions/address_review.h"
 
 namespace leasehold {
 namespace {
@@ -112,18 +115,53 @@ ProposeChange propose_import(const AdminOptions& options, const ImportSource& so
     };
 }
 
-/// nullopt: the change might affect leases, but this database has none at all.
-Result<std::optional<LeaseImpact>> read_lease_impact(const AdminOptions& options,
-                                                     const AddressChanges& changes) {
-    if (!may_take_leases(changes)) return LeaseImpact{};
-    const auto leases = open_leases(options.database, Random(0), seconds(60));  // it only reads
-    auto impact = find_lease_impact(*leases, changes);
-    if (!impact) return std::unexpected(impact.error());
-    if (!impact->lost.empty()) return std::move(*impact);
+/// The hosts databases of the frontends are unknown here, so this database stands for them.
+AddressReview review_in_database(const DatabaseConfig& database, AddressChanges changes,
+                                 std::string& listing) {
+    const bool reads_leases = may_take_leases(changes);
+    if (!reads_leases && std::ranges::none_of(changes, has_new_subnet)) return {};
+    const auto leases = open_leases(database, Random(0), seconds(60));  // it only reads
+    std::vector<HostTable> tables = open_host_tables({database}, SessionPurpose::commands());
+    std::vector<HostTable*> hosts;
+    if (!tables.empty()) hosts.push_back(&tables.front());
+    AddressReview review = review_addresses(*leases, hosts, std::move(changes));
+    if (!reads_leases || review.needs_confirmation()) return review;
     // Unlike list(), this reads one page whichever family the rows have.
-    return leases->changed_since({}).transform([](const Changes& page) {
-        return page.rows.empty() ? std::nullopt : std::optional(LeaseImpact{});
-    });
+    if (const auto page = leases->changed_since({}); page && page->rows.empty()) {
+        listing +=
+            "This database has no leases. If the frontends keep theirs elsewhere, this change was "
+            "not checked against them.\n";
+    }
+    return review;
+}
+
+/// Warns of the written subnets that no frontend reads. Before the first frontend has started,
+/// nobody can tell.
+std::vector<std::string> unread_subnets(const DatabaseConfig& database,
+                                        std::span<const ConfigUse> frontends, const Draft& draft) {
+    if (frontends.empty()) {
+        const auto registered =
+            make_registry(database).and_then([](const auto& registry) { return registry->read(); });
+        if (!registered || registered->rows.empty()) return {};
+    }
+    std::vector<std::string> warnings;
+    for (const Family family : {Family::V4, Family::V6}) {
+        const ObjectRange subnets = objects_of(draft.changes(), family, ObjectKind::Subnet);
+        const auto count = std::ranges::count_if(subnets, [&](const auto& one) {
+            return one.second != nullptr && !is_read_by_any(frontends, family, *one.second);
+        });
+        if (count == 0) continue;
+        const bool is_followed = std::ranges::any_of(frontends, [&](const ConfigUse& use) {
+            return !(family == Family::V4 ? use.tag4 : use.tag6).empty();
+        });
+        const std::string section = numbered("Dhcp", family);
+        warnings.push_back(std::format(
+            "no frontend will serve {} from the database, because none has {} in {}. Add it to "
+            "their files, and restart them",
+            counted(static_cast<std::size_t>(count), numbered("DHCPv", family) + " subnet"),
+            is_followed ? "a matching server-tag" : "config-control", section));
+    }
+    return warnings;
 }
 
 /// All that the user is told about one proposed change.
@@ -131,7 +169,7 @@ struct ChangeReview {
     std::string listing;  ///< for stdout
     std::string summary;
     std::vector<std::string> warnings = {}, objections = {};
-    bool fails_lease_protection = false;
+    bool needs_confirmation = false;
 
     void print(std::ostream& out, std::ostream& error) const {
         out << listing << std::flush;
@@ -141,6 +179,14 @@ struct ChangeReview {
 
 constexpr char kLeasesUnprotected[] =
     "--protect-leases: live leases would lose their addresses, or could not be checked";
+constexpr char kLeasesUnconfirmed[] =
+    "clients could lose their addresses. Add --yes if you mean that";
+
+std::vector<std::string> warnings_of(const ChangeFindings& findings) {
+    std::vector<std::string> warnings = findings.notes;
+    warnings.append_range(findings.mistakes);
+    return warnings;
+}
 
 ChangeReview review_change(const AdminOptions& options, ConfigStore& store,
                            const ConfigFile& frontend_file, const ConfigObjects& before,
@@ -151,19 +197,18 @@ ChangeReview review_change(const AdminOptions& options, ConfigStore& store,
     ChangeReview review{listing.str(), summary_of_changes(before, draft.changes())};
     review.objections = std::move(remarks.objections);
     const auto frontends = store.uses().value_or(std::vector<ConfigUse>());
-    const auto impact = read_lease_impact(
-        options, address_changes(frontend_file.shared.objects, before, draft.objects(), frontends));
-    if (!impact) {
-        review.warnings = {"the leases could not be checked: " + impact.error().message};
-    } else if (!impact->has_value()) {
-        review.listing +=
-            "This database has no leases. If the frontends keep theirs elsewhere, this change was "
-            "not checked against them.\n";
-    } else {
-        constexpr std::size_t kLeaseWarningsMax = 50;
-        review.warnings = (*impact)->warnings(kLeaseWarningsMax);
+    const AddressReview found = review_in_database(
+        options.database,
+        address_changes(frontend_file.shared.objects, before, draft.objects(), frontends),
+        review.listing);
+    constexpr std::size_t kLeaseWarningsMax = 50;
+    review.warnings = found.warnings();
+    review.warnings.append_range(found.impact.warnings(kLeaseWarningsMax));
+    for (const LeftBehind& left : found.left_behind | std::views::take(kLeaseWarningsMax)) {
+        if (left.reservations > 0) review.warnings.push_back(left.text());
     }
-    review.fails_lease_protection = options.config.protect_leases && !review.warnings.empty();
+    review.warnings.append_range(unread_subnets(options.database, frontends, draft));
+    review.needs_confirmation = found.needs_confirmation();
     return review;
 }
 
@@ -218,29 +263,40 @@ Result<void> print_outcome(const ChangeResult& result, const ChangeRequest& requ
 }
 
 Result<ChangeResult> write_proposed(const AdminOptions& options, ConfigStore& store,
-                                    const ChangeRequest& request, const ConfigFile& frontend_file,
+                                    ChangeRequest request, const ConfigFile& frontend_file,
                                     const ProposeChange& propose, std::ostream& out,
                                     std::ostream& error) {
     ChangeReview review;
+    const auto objections = [&]() -> Result<void> {
+        if (review.objections.empty()) return {};
+        return fail("nothing was written\n  " + join(review.objections, "\n  ", safe_line));
+    };
     const auto edit = [&](Draft& draft, const ConfigState& base) -> Result<void> {
         review = {};
         auto remarks = propose(draft, base.objects);
         if (!remarks) return std::unexpected(remarks.error());
         review = review_change(options, store, frontend_file, base.objects, draft,
                                std::move(*remarks), ChangeDetail::Brief);
-        if (review.fails_lease_protection) review.objections.emplace_back(kLeasesUnprotected);
-        if (review.objections.empty()) return {};
-        std::string text = "nothing was written";
-        for (const std::string& objection : review.objections)
-            text += "\n  " + safe_line(objection);
-        return fail(text);
+        return objections();
+    };
+    // Only a valid change is worth a confirmation. A dry run just says that it needs one.
+    request.review = [&](const ConfigObjects&, const ConfigObjects&) {
+        if (!review.needs_confirmation) return objections();
+        if (options.config.protect_leases) {
+            review.objections.emplace_back(kLeasesUnprotected);
+        } else if (!options.yes && options.dry_run) {
+            review.warnings.push_back(std::format("a real run would stop: {}", kLeasesUnconfirmed));
+        } else if (!options.yes) {
+            review.objections.emplace_back(kLeasesUnconfirmed);
+        }
+        return objections();
     };
     const auto result =
         write_change(store, nullptr, request, edit, frontend_file.whole, compile_anywhere);
     const bool is_valid = result && result->kind != ChangeResult::Kind::Outdated;
     if (is_valid || !review.objections.empty()) review.print(out, error);
     if (!result) return std::unexpected(result.error());
-    for (const std::string& note : result->findings.notes) print_warning(error, note);
+    for (const std::string& warning : warnings_of(result->findings)) print_warning(error, warning);
     return print_outcome(*result, request, review.summary, out).transform([&] { return *result; });
 }
 
@@ -315,7 +371,7 @@ Result<void> print_diff(const AdminOptions& options, const ChangeReview& review,
         print_warning(error, "an import would stop: " + objection);
     }
     out << (differs ? review.summary : "No differences") << ".\n";
-    if (review.fails_lease_protection) return fail(kLeasesUnprotected);
+    if (review.needs_confirmation && options.config.protect_leases) return fail(kLeasesUnprotected);
     if (differs && options.config.exit_code) return fail("--exit-code: there are differences");
     return {};
 }
@@ -346,8 +402,8 @@ Result<void> diff_source(const AdminOptions& options, ConfigStore& store, const 
     if (!remarks) return std::unexpected(remarks.error());
     const auto findings = check_change(source->frontend_file.whole, from, draft, compile_anywhere);
     if (!findings) return std::unexpected(findings.error());
-    for (const auto* warnings : {&source->wanted.warnings, &findings->notes}) {
-        for (const std::string& warning : *warnings) print_warning(error, warning);
+    for (const auto& warnings : {source->wanted.warnings, warnings_of(*findings)}) {
+        for (const std::string& warning : warnings) print_warning(error, warning);
     }
     const ChangeReview review = review_change(options, store, source->frontend_file, from, draft,
                                               std::move(*remarks), ChangeDetail::Full);

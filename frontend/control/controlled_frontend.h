@@ -146,10 +146,18 @@ class StatisticsTopic : public virtual FrontendBasics {
     virtual void with_history(const std::function<void(StatisticHistory&)>& use) = 0;
 };
 
+struct PreparedReload {
+    Result<Configs> wanted;  ///< what the frontend would serve, or why it could not
+    /// Does what ConfigurationTopic::reload() does, without reading the file once more.
+    std::function<Result<void>()> apply;
+};
+
 class ConfigurationTopic : public virtual FrontendBasics {
   public:
     /// Reads the configuration file again. After an error nothing has changed.
     virtual Result<void> reload() = 0;
+    /// Reads the configuration file, so that a command can review what a reload would serve.
+    virtual PreparedReload prepare_reload() = 0;
     /// Uses this configuration until the next reload. After an error nothing has changed. Under
     /// config-control, `tree` replaces MergedFrom::file, and the database's objects are laid over
     /// it.

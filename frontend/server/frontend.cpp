@@ -115,7 +115,7 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, MakeStores maker
     }
     control_ = &commands_->hand_over(
         {.configs = [this] { return families_.configs(); },
-         .actions = {.reload = [this] { return reload(); },
+         .actions = {.reload = [this](const LoadedConfig* file) { return reload(file); },
                      .use = use,
                      .status = [this](FrontendStatus& status) { report(status); },
                      .interfaces = [this](bool look_again) { return interfaces(look_again); },
@@ -349,13 +349,13 @@ bool Frontend::turn(const Signals& signals, Duration patience) {
     return !gave_up_ && !control_->stop_asked();
 }
 
-Result<void> Frontend::reload() {
+Result<void> Frontend::reload(const LoadedConfig* file) {
     // Log files may have been rotated, so reopen them even if the new configuration is wrong.
     if (const auto reopened = log_.reopen(families_.configs().process->loggers); !reopened) {
         log_.error(LogTopic::Server, "DHCP4_CONFIG_LOAD_FAIL", reopened.error().message);
     }
     const auto load = [&](const Configs& in_use) {
-        return read_again(setup_.source, in_use, setup_.source.name, log_);
+        return read_again(setup_.source, in_use, setup_.source.name, log_, file);
     };
     return reconfigure(load, /*is_edit=*/false);
 }

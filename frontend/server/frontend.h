@@ -108,7 +108,7 @@ class Frontend {
     ExitCode leave(const Signals& signals);
 
     // The main loop, or under config-control the config thread.
-    Result<void> reload();
+    Result<void> reload(const LoadedConfig* file);
     /// Switches to the file that `load` returns. `load` logs its own errors.
     Result<void> reconfigure(const std::function<Result<Configs>(const Configs& in_use)>& load,
                              bool is_edit);

@@ -6,7 +6,9 @@
 #include <future>
 #include <utility>
 
+#include "base/text.h"
 #include "config/document/section.h"
+#include "config/objects/merge.h"
 #include "config/readers.h"
 #include "config/remembered_interfaces.h"
 #include "control/configuration/change_review.h"
@@ -14,6 +16,7 @@
 #include "server/file_guard.h"
 #include "server/host_facts.h"
 #include "server/reload.h"
+#include "server/revisions/with_revision.h"
 #include "server/runtime/clock.h"
 #include "server/runtime/config_file.h"
 #include "server/sockets/host_interfaces.h"
@@ -195,7 +198,26 @@ Result<void> FrontendControl::reconfigure(const std::function<Result<void>()>& a
     return done;
 }
 
-Result<void> FrontendControl::reload() { return reconfigure(actions_.reload); }
+Result<void> FrontendControl::reload() {
+    return reconfigure([this] { return actions_.reload(nullptr); });
+}
+
+PreparedReload FrontendControl::prepare_reload() {
+    const auto file = std::make_shared<const LoadedConfig>(load(source_));
+    return {preview(*file),
+            [this, file] { return reconfigure([&] { return actions_.reload(file.get()); }); }};
+}
+
+Result<Configs> FrontendControl::preview(const LoadedConfig& file) const {
+    const Configs running = configs_();
+    if (file.configs.empty()) return fail(join(file.errors, "; ", &ConfigProblem::text));
+    if (const auto fixed = needs_restart(running, file.configs); !fixed.empty())
+        return fail("only a restart can change " + join(fixed, ", "));
+    if (running.merged_from == nullptr) return file.configs;
+    return with_revision(without_revision(file.configs, /*file_is_edited=*/false),
+                         running.merged_from->state, compiler_for(source_, file.configs))
+        .transform([](const LoadedConfig& merged) { return merged.configs; });
+}
 
 void FrontendControl::reload_soon() {
     if (reload_is_queued_.exchange(true)) return;
@@ -204,7 +226,8 @@ void FrontendControl::reload_soon() {
         (void)has_memory_for([this] {
             const Configs before = configs_();
             if (!reload()) return;  // it logs its errors
-            ChangeReview review(*this, /*dry_run=*/false, /*protects_leases=*/false);
+            // A signal cannot carry a confirmation, and the next start would use the file anyway.
+            ChangeReview review(*this, /*dry_run=*/false, LeaseProtection::Confirmed);
             review.check_switch(before);
             const std::string text = review.added_to({CommandResult::Done, "", nullptr}).text;
             if (text.empty()) return;

@@ -28,7 +28,8 @@ namespace leasehold {
 struct LoopActions {
     /// Under config-control the config thread calls these two itself, because they wait for the
     /// follower.
-    std::function<Result<void>()> reload;
+    /// `file` is nullptr unless it has been loaded already.
+    std::function<Result<void>(const LoadedConfig* file)> reload;
     std::function<Result<void>(ConfigTree tree)> use;
     /// Fills in the fields that only the main loop knows.
     std::function<void(FrontendStatus&)> status;
@@ -83,6 +84,8 @@ class FrontendControl final : public Service, private ControlledFrontend {
     void end_work();
     DisabledBy disabled_by() const;
     Result<std::shared_ptr<ControlServer::Opened>> open(const ProcessSettings& process);
+    /// What a reload of this file would serve.
+    Result<Configs> preview(const LoadedConfig& file) const;
     /// Calls LoopActions::reload or use on the right thread.
     Result<void> reconfigure(const std::function<Result<void>()>& action);
     /// Opens the socket at this server's own url once its DNS name is resolved.
@@ -99,6 +102,7 @@ class FrontendControl final : public Service, private ControlledFrontend {
     void with_history(const std::function<void(StatisticHistory&)>& use) override;
     WallTime host_time() const override;
     Result<void> reload() override;
+    PreparedReload prepare_reload() override;
     Result<void> use(ConfigTree tree) override;
     Result<std::string> check(ConfigTree tree) const override;
     LoadedConfig compile(ConfigTree tree) const override;

@@ -141,9 +141,10 @@ std::vector<std::string> needs_restart(const Configs& running, const Configs& wa
 }
 
 Result<Configs> read_again(const ConfigSource& source, const Configs& running,
-                           const std::string& given_name, const Log& log) {
+                           const std::string& given_name, const Log& log,
+                           const LoadedConfig* file) {
     log.info(LogTopic::Server, "DHCP4_DYNAMIC_RECONFIGURATION", "reads " + source.file + " again");
-    const LoadedConfig loaded = load(source);
+    const LoadedConfig loaded = file != nullptr ? *file : load(source);
     std::vector<std::string> errors;
     for (const ConfigProblem& error : loaded.errors) errors.push_back(error.text());
     return fit(loaded, std::move(errors), source.file + ": ", running, given_name, log);

@@ -15,9 +15,10 @@ namespace leasehold {
 std::vector<std::string> needs_restart(const Configs& running, const Configs& wanted);
 
 /// Loads the file again, and checks that the running frontend can switch to it. Each error is also
-/// logged. `given_name` is --name.
+/// logged. `given_name` is --name. `file` is set if the caller has just loaded it.
 Result<Configs> read_again(const ConfigSource& source, const Configs& running,
-                           const std::string& given_name, const Log& log);
+                           const std::string& given_name, const Log& log,
+                           const LoadedConfig* file = nullptr);
 /// The same for a tree from a command.
 Result<Configs> read_sent_tree(ConfigTree tree, const ConfigSource& source, const Configs& running,
                                const std::string& given_name, const Log& log);

@@ -23,6 +23,7 @@
 #include "server/control/control_keys.h"
 #include "server/database/reconnecting_store.h"
 #include "server/file_guard.h"
+#include "server/file_review.h"
 #include "server/folders.h"
 #include "server/host_facts.h"
 #include "server/runtime/clock.h"
@@ -184,6 +185,8 @@ ExitCode check_configuration(const ConfigSource& source, bool on_this_host) {
     const std::vector<std::string> missing = impossible_folders(*configs.process);
     if (!missing.empty()) return failed(missing.front());
     for (const ConfigProblem& note : loaded.notes) std::cout << note.text() << "\n";
+    for (const std::string& finding : review_file(configs, on_this_host))
+        std::cout << file << ": " << finding << "\n";
     const DatabaseType type = configs.process->lease_database.type;
     if (type == DatabaseType::Postgres || type == DatabaseType::MySql) {
         std::cout << file << ": on this host a frontend takes up to "

@@ -18,7 +18,7 @@ constexpr auto kWaits =
 StartupControl::Target waiting_target(Configs configs, std::string name) {
     const auto absent = [] { return absent_stores("this frontend waits for its database"); };
     return {[all = std::move(configs)] { return all; },
-            LoopActions{[]() -> Result<void> { return fail(kWaits); },
+            LoopActions{[](const LoadedConfig*) -> Result<void> { return fail(kWaits); },
                         [](const ConfigTree&) -> Result<void> { return fail(kWaits); },
                         [own = std::move(name)](FrontendStatus& status) {
                             status.name = own;
@@ -37,7 +37,7 @@ StartupControl::StartupControl(ProgramVersion version, ConfigSource source, Conf
           std::move(version), std::move(source), std::move(name),
           [this] { return target_.current()->configs(); }, cluster, counters, log,
           LoopActions{
-              [this] { return target_.current()->actions.reload(); },
+              [this](const LoadedConfig* file) { return target_.current()->actions.reload(file); },
               [this](ConfigTree tree) { return target_.current()->actions.use(std::move(tree)); },
               [this](FrontendStatus& status) { target_.current()->actions.status(status); },
               [this](bool look_again) { return target_.current()->actions.interfaces(look_again); },

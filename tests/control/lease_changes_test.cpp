@@ -244,7 +244,7 @@ TEST(LeaseCommands, MeanTheLeaseInUseOfADeviceThatHasTwo) {
     EXPECT_EQ(desk.ask("lease4-get", named)["arguments"]["ip-address"], "10.0.0.1");
 }
 
-TEST(LeaseCommands, RefuseAMisspeltArgumentAndOverlookAStrangeOne) {
+TEST(LeaseCommands, RefuseAnUnknownArgumentAndAcceptThoseOfKea) {
     const auto added_with = [](const std::string& key) {
         return Desk().ask(
             "lease4-add",
@@ -252,9 +252,9 @@ TEST(LeaseCommands, RefuseAMisspeltArgumentAndOverlookAStrangeOne) {
     };
     EXPECT_EQ(added_with("valid-lifetime")["text"],
               "unsupported argument 'valid-lifetime': write 'valid-lft'");
-    for (const char* key : {"host-name", "clientid", "expires"})
+    for (const char* key : {"host-name", "clientid", "expires", "remote", "id"})
         EXPECT_EQ(added_with(key)["result"], 1) << key;
-    for (const char* key : {"cltt", "origin", "origin-id", "update-ddns", "remote", "id"}) {
+    for (const char* key : {"cltt", "origin", "update-ddns"}) {
         EXPECT_EQ(added_with(key)["result"], 0) << key;
     }
     const Json bulk{{"deleted-leases", Json::array()}, {"lease", Json::array()}};

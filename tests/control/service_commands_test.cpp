@@ -52,7 +52,9 @@ TEST_F(TwoServices, AreNotDisabledByACommandForAnotherProgram) {
 }
 
 TEST_F(TwoServices, EndTogether) {
-    EXPECT_EQ(ask("shutdown", {"dhcp6"})["result"], 0);
+    EXPECT_EQ(ask("shutdown", {"dhcp6"})["result"], 1);
+    EXPECT_EQ(frontend.exit_value(), std::nullopt);
+    EXPECT_EQ(ask("shutdown", {"dhcp4", "dhcp6"})["result"], 0);
     EXPECT_EQ(frontend.exit_value(), 0);
 }
 

@@ -70,6 +70,20 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
         if (!loaded.errors.empty()) return fail(loaded.errors.front().text());
         return take(loaded);
     }
+    PreparedReload prepare_reload() override {
+        return {preview(), [this] { return reload(); }};
+    }
+    Result<Configs> preview() const {
+        const LoadedConfig loaded = parse(file);
+        if (!loaded.errors.empty()) return fail(loaded.errors.front().text());
+        if (!configs_.merged_from) return loaded.configs;
+        auto merged = merge(*tree_in(loaded.configs),
+                            objects_for(configs_.merged_from->state->objects, tags_));
+        if (!merged) return std::unexpected(merged.error());
+        const LoadedConfig whole = compile(std::move(*merged));
+        if (!whole.errors.empty()) return fail(text_of_merged(whole.errors.front()));
+        return whole.configs;
+    }
     Result<void> use(ConfigTree tree) override {
         return check(tree).and_then(
             [&](const auto&) { return take(compile_config(std::move(tree), context())); });
@@ -125,11 +139,16 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
         return {};
     }
     Result<std::vector<HostInterface>> interfaces(bool look_again) override {
+        if (look_again) ++interface_scans;
         HostInterface one{"eth0", 2, "02:00:00:00:00:01", 1};
         one.in_use = look_again;
         one.addresses = {*Ip::from_text("192.0.2.1"), *Ip::from_text("2001:db8::1")};
         one.networks = {{one.addresses.front(), 24}};
         return std::vector{one};
+    }
+    std::size_t clear_hook_cache(Family) override {
+        ++hook_caches_cleared;
+        return 0;
     }
     void shut_down(int exit_value) override { exit_value_ = exit_value; }
     void disable_service(Family family, std::uint32_t origin,
@@ -190,6 +209,7 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
         return tables;
     }
     Result<std::string> write_leases(const LeaseFile& wanted) override {
+        if (!wanted.is_dry_run) ++lease_files_written;
         return wanted.next_lines().transform(
             [&](const std::string&) { return "/data/" + wanted.name; });
     }
@@ -257,6 +277,7 @@ class SmallFrontend : public ControlledFrontend, public StoreTopic, public Revis
 
     std::optional<int> exit_value() const { return exit_value_; }
 
+    std::size_t lease_files_written = 0, interface_scans = 0, hook_caches_cleared = 0;
     bool store_hangs = false;  ///< for wait_for_store()
     /// What check() says of a configuration without errors.
     std::string only_after;

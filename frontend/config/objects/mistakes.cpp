@@ -1,6 +1,7 @@
 #include "config/objects/mistakes.h"
 
 #include <algorithm>
+#include <format>
 #include <map>
 #include <set>
 
@@ -9,6 +10,7 @@
 #include "config/readers.h"
 #include "domain/clients/subnet_ends.h"
 #include "domain/config.h"
+#include "domain/configs.h"
 
 namespace leasehold {
 namespace {
@@ -41,6 +43,21 @@ std::vector<const OptionValue*> values_for(const Config& config, const Subnet& s
     add(config.options, !values.empty());
     for (const Pool& pool : subnet.pools) add(pool.options, false);
     return values;
+}
+
+/// The prefix of a subnet, or one of its pools of prefixes.
+struct SubnetRange {
+    IpRange range;
+    const Subnet* subnet;
+};
+
+/// Kea lets subnets share a prefix if something else tells their clients apart.
+bool are_told_apart(const Subnet& one, const Subnet& other) {
+    const auto selection = [](const Subnet& subnet) {
+        return std::tie(subnet.relay_addresses, subnet.interface, subnet.interface_id,
+                        subnet.classes, subnet.network_classes);
+    };
+    return one.prefix == other.prefix && selection(one) != selection(other);
 }
 
 class MistakeFinder {
@@ -77,6 +94,54 @@ class MistakeFinder {
         } else if (outside != routers.end()) {
             warn(key, "the router " + outside->text() + " is outside " + subnet.text() +
                           ", so clients may not reach it. Give the subnet a router of its own");
+        }
+    }
+
+    /// Warns once of each range that lies in an earlier one, if either subnet passes the test.
+    void check_overlaps(std::vector<SubnetRange> ranges, bool are_delegated,
+                        const Config::SubnetTest& test) {
+        std::ranges::stable_sort(ranges, [](const SubnetRange& left, const SubnetRange& right) {
+            return std::tie(left.range.first, right.range.last) <
+                   std::tie(right.range.first, left.range.last);
+        });
+        std::vector<SubnetRange> around;
+        for (const SubnetRange& inner : ranges) {
+            while (!around.empty() && around.back().range.last < inner.range.first)
+                around.pop_back();
+            const Subnet& subnet = *inner.subnet;
+            const auto outer = std::ranges::find_if(around, [&](const SubnetRange& one) {
+                return (test(*one.subnet) || test(subnet)) && !are_told_apart(*one.subnet, subnet);
+            });
+            if (outer != around.end()) {
+                warn(subnet_key(config_.family, subnet.id),
+                     are_delegated
+                         ? std::format("a pd-pool of {} overlaps one of subnet {}, so routers on "
+                                       "either link get prefixes from it. Check both pools",
+                                       subnet.text(), outer->subnet->id)
+                         : std::format("{} overlaps subnet {} ({}), so clients may get addresses "
+                                       "of the wrong network. Check both prefix lengths",
+                                       subnet.text(), outer->subnet->id, outer->subnet->text()));
+            }
+            around.push_back(inner);
+        }
+    }
+
+    /// Checks the subnets that pass the test, and the reservations that do or lie in such a subnet.
+    void check(const Config::SubnetTest& is_affected,
+               const std::function<bool(const Reservation&)>& is_changed) {
+        std::vector<SubnetRange> links, delegated;
+        for (const Subnet& subnet : config_.subnets) {
+            if (is_affected(subnet)) check_subnet(subnet);
+            links.push_back({{subnet.prefix.first(), subnet.prefix.last()}, &subnet});
+            for (const Pool& pool : subnet.pd_pools) delegated.push_back({pool.range, &subnet});
+        }
+        check_overlaps(std::move(links), /*are_delegated=*/false, is_affected);
+        check_overlaps(std::move(delegated), /*are_delegated=*/true, is_affected);
+        for (const Reservation& host : config_.reservations.all()) {
+            const bool has_changed = is_changed(host);
+            if (has_changed) check_identifier(host);
+            check_addresses(
+                host, [&](const Subnet& subnet) { return has_changed || is_affected(subnet); });
         }
     }
 
@@ -176,16 +241,21 @@ std::vector<std::string> likely_mistakes(const Config& config, const ConfigObjec
             (network != nullptr &&
              changes.contains({family, ObjectKind::Network, network->name}))) {
             affected.insert(subnet.id);
-            finder.check_subnet(subnet);
         }
     }
-    for (const Reservation& host : config.reservations.all()) {
-        const bool is_changed = changes.contains(finder.key_of(host));
-        if (is_changed) finder.check_identifier(host);
-        finder.check_addresses(
-            host, [&](const Subnet& subnet) { return is_changed || affected.contains(subnet.id); });
-    }
+    finder.check([&](const Subnet& subnet) { return affected.contains(subnet.id); },
+                 [&](const Reservation& host) { return changes.contains(finder.key_of(host)); });
     return finder.take_warnings();
+}
+
+std::vector<std::string> likely_mistakes(const Configs& configs) {
+    std::vector<std::string> warnings;
+    for (const Family family : configs.families()) {
+        MistakeFinder finder(*configs.of(family));
+        finder.check([](const Subnet&) { return true; }, [](const Reservation&) { return true; });
+        warnings.append_range(finder.take_warnings());
+    }
+    return warnings;
 }
 
 std::vector<std::string> likely_mistakes(const Config& config, const Reservation& host) {

@@ -10,12 +10,15 @@
 
 namespace leasehold {
 
+struct Configs;
 struct Reservation;
 
 /// One warning for each mistake in the subnets and reservations that the changes affect. `config`
 /// is the result of the changes.
 std::vector<std::string> likely_mistakes(const Config& config, const ConfigObjects& changes);
 
+/// The same for a whole configuration.
+std::vector<std::string> likely_mistakes(const Configs& configs);
 /// The same for a reservation in a hosts database.
 std::vector<std::string> likely_mistakes(const Config& config, const Reservation& host);
 

@@ -6,20 +6,16 @@
 
 #include "base/text.h"
 #include "config/document/section.h"
-#include "control/host_json.h"
-#include "control/stored_hosts.h"
 #include "control/subnet_rights.h"
 #include "store/revisions/config_store.h"
 
 namespace leasehold {
 namespace {
 
-/// A change whose sender has not asked for a review must not wait long for a database that hangs.
+/// A change that its sender has confirmed must not wait long for a database that hangs.
 constexpr Duration kReviewWaitMax = seconds(30), kCasualReviewWaitMax = seconds(3);
 /// The most entries in an answer's text, and in each of its lists.
 constexpr std::size_t kFindingsInTextMax = 3, kFindingsListedMax = 1000;
-/// The reservations are counted for this many deleted subnets, and up to this number for each.
-constexpr std::size_t kCountedSubnetsMax = 100, kCountedHostsMax = 1000;
 
 /// Runs `job` on the store thread. It may still run after an error, so it must own its data.
 template <class Value>
@@ -50,72 +46,6 @@ Result<std::set<std::uint32_t>> subnet_ids_of_leases(const Stores& stores, Famil
         }
     }
     return ids;
-}
-
-Result<void> count_hosts_left(const StoreAccess& access, Family family,
-                              std::map<std::uint32_t, LeftBehind>& deleted) {
-    for (HostTable* table : access.topic.host_tables()) {
-        const auto ids = table->subnet_ids(family);
-        if (!ids) return std::unexpected(ids.error());
-        std::size_t searches = 0;
-        for (auto& [id, left] : deleted) {
-            if (!ids->contains(id)) continue;
-            HostSearch search{id};
-            search.limit = ++searches > kCountedSubnetsMax ? 1 : kCountedHostsMax;
-            const auto hosts = table->find(family, search);
-            if (!hosts) return std::unexpected(hosts.error());
-            left.reservations += hosts->size();
-        }
-    }
-    return {};
-}
-
-Result<void> count_stranded_hosts(const StoreAccess& access, const AddressChange& change,
-                                  std::map<ObjectKey, std::uint64_t>& stranded) {
-    for (const auto& subnet : change.after.subnets) {
-        const SubnetSpace* old = change.before.subnet(subnet.first);
-        if (old == nullptr || old->prefix == subnet.second.prefix) continue;
-        const auto leaves = [&](const std::string& text) {
-            const auto address = Ip::from_text(text);
-            return address && old->prefix.contains(*address) &&
-                   !subnet.second.prefix.contains(*address);
-        };
-        const auto count = [&](const HostRows& rows) {
-            const Json host = host_to_json(rows, change.family);
-            if (leaves(host.value("ip-address", "")) ||
-                std::ranges::any_of(host.value("ip-addresses", std::vector<std::string>()), leaves))
-                ++stranded[subnet_key(change.family, subnet.first)];
-        };
-        for (HostTable* table : access.topic.host_tables()) {
-            if (auto done = for_each_stored_host(*table, change.family, subnet.first, count); !done)
-                return done;
-        }
-    }
-    return {};
-}
-
-std::vector<std::uint32_t> deleted_subnets(const AddressChange& change) {
-    std::vector<std::uint32_t> ids;
-    for (const auto& one : change.before.subnets) {
-        if (change.after.subnet(one.first) == nullptr) ids.push_back(one.first);
-    }
-    return ids;
-}
-
-std::string text_of_left(const LeftBehind& left) {
-    std::string what, remedy;
-    if (left.leases > 0) {
-        what = counted(left.leases, "live lease");
-        remedy = numbered("lease", left.family) + "-wipe";
-    }
-    if (left.reservations > 0) {
-        what += (what.empty() ? "" : " and ") +
-                std::string(left.reservations >= kCountedHostsMax ? "at least " : "") +
-                counted(left.reservations, "reservation") + " in a hosts database";
-        remedy += remedy.empty() ? "reservation-del" : " and reservation-del";
-    }
-    return subnet_key(left.family, left.subnet_id).text() + " leaves behind " + what +
-           ", which a later subnet with this id would inherit: remove them with " + remedy + ".";
 }
 
 void add_lost_leases_to(CommandAnswer& answer, const LeaseImpact& impact) {
@@ -151,43 +81,50 @@ void add_sentence(CommandAnswer& answer, const std::string& sentence) {
     answer.text += sentence;
 }
 
-Result<void> ReviewFindings::protect_leases() const {
-    if (leases_error.empty() && impact.lost.empty()) return {};
-    return fail("Nothing was changed, because of 'protect-leases'. Leave it out to go on");
+LeaseProtection lease_protection_in(Arguments& arguments) {
+    if (!arguments.has(kProtectLeases)) return LeaseProtection::Default;
+    return arguments.flag(kProtectLeases) ? LeaseProtection::Strict : LeaseProtection::Confirmed;
+}
+
+Result<void> ReviewFindings::decide(std::string_view command, LeaseProtection protection,
+                                    bool dry_run) {
+    needs_confirmation = protection != LeaseProtection::Confirmed && review.needs_confirmation();
+    if (protection == LeaseProtection::Default && needs_confirmation) {
+        // These two name the very client that loses its address. Stork edits a reservation by
+        // deleting and adding it, and cannot confirm.
+        const bool names_client = command == "reservation-del" || command == "reservation-update";
+        const auto is_own = [](const LostLeases& group) {
+            return group.cause == kIsNoLongerReserved;
+        };
+        if (names_client && review.leases_error.empty() &&
+            std::ranges::all_of(review.impact.lost, is_own))
+            needs_confirmation = false;
+        if (dry_run) return {};
+    }
+    if (!needs_confirmation) return {};
+    return fail(
+        "Nothing was changed, because clients could lose their addresses. To confirm the change, "
+        "send it with \"protect-leases\": false");
 }
 
 void ReviewFindings::hide_other_subnets(const CommandContext& context) {
     const auto is_other = [&](const LostLeases& group) {
         return !may_use_id(context.caller, context.config, group.subnet_id);
     };
-    has_hidden_leases = std::erase_if(impact.lost, is_other) > 0;
+    has_hidden_leases = std::erase_if(review.impact.lost, is_other) > 0;
 }
 
 void ReviewFindings::add_to(CommandAnswer& answer) const {
-    if (!leases_error.empty()) {
-        add_sentence(answer, "Warning: the leases could not be checked: " + leases_error);
-    }
-    if (!hosts_error.empty()) {
-        add_sentence(answer, "Warning: a hosts database could not be checked: " + hosts_error);
-    }
+    if (needs_confirmation) answer.arguments["needs-confirmation"] = true;
+    for (const std::string& warning : review.warnings())
+        add_sentence(answer, "Warning: " + warning);
     if (has_hidden_leases) {
         add_sentence(answer, "Warning: the change takes the address of a lease in another subnet.");
     }
-    if (!stranded.empty()) {
-        const auto& [subnet, count] = *stranded.begin();
-        const std::string more =
-            stranded.size() == 1 ? ""
-                                 : ", and others in " + counted(stranded.size() - 1, "more subnet");
-        add_sentence(
-            answer,
-            "Warning: reservations in a hosts database have addresses outside the new prefix: " +
-                std::to_string(count) + " in " + subnet.text() + more +
-                ". Give them new addresses.");
-    }
-    if (!impact.lost.empty()) add_lost_leases_to(answer, impact);
-    for (std::size_t i = 0; i < std::min(left_behind.size(), kFindingsListedMax); ++i) {
-        const LeftBehind& left = left_behind[i];
-        if (i < kFindingsInTextMax) add_sentence(answer, "Warning: " + text_of_left(left));
+    if (!review.impact.lost.empty()) add_lost_leases_to(answer, review.impact);
+    for (std::size_t i = 0; i < std::min(review.left_behind.size(), kFindingsListedMax); ++i) {
+        const LeftBehind& left = review.left_behind[i];
+        if (i < kFindingsInTextMax) add_sentence(answer, "Warning: " + left.text());
         answer.arguments["left-behind"].push_back({{"service", numbered("dhcp", left.family)},
                                                    {"subnet-id", left.subnet_id},
                                                    {"leases", left.leases},
@@ -195,53 +132,37 @@ void ReviewFindings::add_to(CommandAnswer& answer) const {
     }
 }
 
-ReviewFindings review_addresses(const StoreAccess& access, const AddressChanges& changes) {
-    ReviewFindings findings;
-    if (auto impact = find_lease_impact(access.leases, changes)) {
-        findings.impact = std::move(*impact);
-    } else {
-        findings.leases_error = impact.error().message;
-    }
-    for (const AddressChange& change : changes) {
-        if (const auto done = count_stranded_hosts(access, change, findings.stranded); !done)
-            findings.hosts_error = done.error().message;
-        std::map<std::uint32_t, LeftBehind> deleted;
-        for (const std::uint32_t id : deleted_subnets(change)) deleted[id] = {change.family, id};
-        if (deleted.empty()) continue;
-        for (const LostLeases& group : findings.impact.lost) {
-            if (group.family == change.family && group.cause == kSubnetIsDeleted) {
-                deleted.at(group.subnet_id).leases = group.count;
-            }
-        }
-        if (const auto done = count_hosts_left(access, change.family, deleted); !done) {
-            findings.hosts_error = done.error().message;
-        }
-        for (const auto& [id, left] : deleted) {
-            if (left.leases + left.reservations > 0) findings.left_behind.push_back(left);
-        }
-    }
-    return findings;
+void ChangeReview::find(AddressChanges changes) {
+    findings_ = {};
+    const bool reads_leases = may_take_leases(changes);
+    const Configs served = frontend_.configs();
+    const bool reads_hosts = std::ranges::any_of(changes, [&](const AddressChange& change) {
+        const auto& config = served.of(change.family);
+        return config != nullptr && config->asks_hosts_databases && has_new_subnet(change);
+    });
+    if (!reads_leases && !reads_hosts) return;
+    const auto shared = std::make_shared<AddressChanges>(std::move(changes));
+    auto found = from_store_thread<AddressReview>(
+        frontend_, reads_leases && comes_first() ? kReviewWaitMax : kCasualReviewWaitMax,
+        [shared](const StoreAccess& access) {
+            return review_addresses(access.leases, access.topic.host_tables(), std::move(*shared));
+        });
+    AddressReview& review = findings_.review;
+    if (found) review = std::move(*found);
+    if (!found) (reads_leases ? review.leases_error : review.hosts_error) = found.error().message;
 }
 
 Result<void> ChangeReview::check(AddressChanges changes) {
-    findings_ = {};
-    if (may_take_leases(changes)) {
-        const auto shared = std::make_shared<const AddressChanges>(std::move(changes));
-        auto found = from_store_thread<ReviewFindings>(
-            frontend_, dry_run_ || protects_leases_ ? kReviewWaitMax : kCasualReviewWaitMax,
-            [shared](const StoreAccess& access) { return review_addresses(access, *shared); });
-        if (found) findings_ = std::move(*found);
-        if (!found) findings_.leases_error = found.error().message;
-    }
-    Result<void> accepted = protects_leases_ ? findings_.protect_leases() : Result<void>();
+    find(std::move(changes));
+    Result<void> accepted = findings_.decide(command_, protection_, dry_run_);
     has_refused_ = !accepted;
     return accepted;
 }
 
 void ChangeReview::check_switch(const Configs& before) {
     // The switch is made, so a lack of memory must not turn it into an error.
-    if (!has_memory_for([&] { (void)check(address_changes(before, frontend_.configs())); })) {
-        findings_.leases_error = "this frontend has too little memory";
+    if (!has_memory_for([&] { find(address_changes(before, frontend_.configs())); })) {
+        findings_.review.leases_error = "this frontend has too little memory";
     }
 }
 

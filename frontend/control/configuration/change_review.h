@@ -1,6 +1,6 @@
 #pragma once
-// What every change of the configuration is checked against: the live leases, and what deleted
-// subnets leave behind in the databases. It runs on the config thread, and waits for the store
+// The review of a command that changes the configuration (store/revisions/address_review.h), its
+// confirmation, and its part of the answer. It runs on the config thread, and waits for the store
 // thread for a limited time.
 
 #include <map>
@@ -9,49 +9,44 @@
 #include <string>
 #include <vector>
 
+#include "control/arguments.h"
 #include "control/command.h"
-#include "store/revisions/lease_impact.h"
+#include "store/revisions/address_review.h"
 
 namespace leasehold {
 
 inline constexpr char kProtectLeases[] = "protect-leases";
 
-/// What the databases still have of a deleted subnet.
-struct LeftBehind {
-    Family family = Family::V4;
-    std::uint32_t subnet_id = 0;
-    std::uint64_t leases = 0;        ///< live ones
-    std::uint64_t reservations = 0;  ///< in hosts databases
+/// What the argument `protect-leases` asks for.
+enum class LeaseProtection : std::uint8_t {
+    Default,    ///< a change that needs a confirmation is refused, and its dry run says so
+    Strict,     ///< true: its dry run fails too
+    Confirmed,  ///< false
 };
+LeaseProtection lease_protection_in(Arguments& arguments);
 
 struct ReviewFindings {
-    LeaseImpact impact = {};
-    std::vector<LeftBehind> left_behind = {};
-    /// Reservations in hosts databases whose addresses leave their subnets, counted by subnet.
-    std::map<ObjectKey, std::uint64_t> stranded = {};
-    /// Why the leases or the hosts databases could not be read. Empty if they could.
-    std::string leases_error = {}, hosts_error = {};
+    AddressReview review = {};
     bool has_hidden_leases = false;
+    bool needs_confirmation = false;
 
-    /// Fails unless the change is known to take no lease.
-    Result<void> protect_leases() const;
+    /// Sets `needs_confirmation`, and fails if the command must not go on. `command` is its name.
+    Result<void> decide(std::string_view command, LeaseProtection protection, bool dry_run);
     /// Leaves out the details of leases in subnets that the caller may not use. Call it after
-    /// protect_leases().
+    /// decide().
     void hide_other_subnets(const CommandContext& context);
-    /// Adds sentences that begin with "Warning:", and the arguments `lost-leases` and
-    /// `left-behind`. It adds nothing if there are no findings.
+    /// Adds sentences that begin with "Warning:", and the arguments `lost-leases`, `left-behind`
+    /// and `needs-confirmation`. It adds nothing if there are no findings.
     void add_to(CommandAnswer& answer) const;
 };
 
-/// For the store thread.
-ReviewFindings review_addresses(const StoreAccess& access, const AddressChanges& changes);
-
 class ChangeReview {
   public:
-    ChangeReview(ControlledFrontend& frontend, bool dry_run, bool protects_leases)
-        : frontend_(frontend), dry_run_(dry_run), protects_leases_(protects_leases) {}
+    ChangeReview(ControlledFrontend& frontend, bool dry_run, LeaseProtection protection,
+                 std::string_view command = {})
+        : frontend_(frontend), command_(command), dry_run_(dry_run), protection_(protection) {}
 
-    /// Replaces the findings of an earlier call. Fails only if the review protects leases.
+    /// Replaces the findings of an earlier call. Fails if the change lacks its confirmation.
     Result<void> check(AddressChanges changes);
     /// The same for a switch that the frontend has just made.
     void check_switch(const Configs& before);
@@ -59,18 +54,24 @@ class ChangeReview {
     /// it would inherit them.
     bool is_used_subnet_id(Family family, std::uint32_t id);
 
-    bool protects_leases() const { return protects_leases_; }
+    /// False if the change may be made first, and reviewed afterwards.
+    bool comes_first() const { return dry_run_ || protection_ != LeaseProtection::Confirmed; }
     void hide_other_subnets(const CommandContext& context) {
         findings_.hide_other_subnets(context);
     }
+    /// Drops a refusal, because the change has failed for another reason.
+    void forget() { has_refused_ = false; }
     /// The answer with the findings, unless it is an error that has another cause.
     CommandAnswer added_to(CommandAnswer answer) const;
 
   private:
+    void find(AddressChanges changes);
     std::set<std::uint32_t> read_used_ids(Family family);
 
     ControlledFrontend& frontend_;
-    const bool dry_run_, protects_leases_;
+    const std::string_view command_;
+    const bool dry_run_;
+    const LeaseProtection protection_;
     ReviewFindings findings_;
     bool has_refused_ = false;
     std::map<Family, std::set<std::uint32_t>> used_ids_;

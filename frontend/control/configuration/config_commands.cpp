@@ -1,9 +1,10 @@
 // The configuration: config-get, config-hash-get, config-test, config-set, config-reload.
 #include "base/text.h"
-#include "config/document/normalise.h"
 #include "config/document/section.h"
 #include "config/document/tool_view.h"
+#include "config/load.h"
 #include "config/objects/merge.h"
+#include "config/objects/mistakes.h"
 #include "config/written.h"
 #include "control/arguments.h"
 #include "control/command.h"
@@ -100,13 +101,51 @@ Result<ConfigTree> sent_tree(const CommandContext& context, ChangeReview& review
                        std::bind_front(&ChangeReview::is_used_subnet_id, &review));
 }
 
-/// Reviews the sent configuration before it is used. It must have passed the loader.
-Result<void> review_sent(const CommandContext& context, ChangeReview& review) {
-    return sent_tree(context, review).and_then([&](ConfigTree tree) {
-        normalise(tree.root);
-        const ConfigObjects after = split(std::move(tree.root));
-        return review.check(address_changes({}, split(context.served.written->root()), after));
-    });
+/// What the review of a whole configuration has found.
+struct WholeReview {
+    Result<void> accepted;
+    std::vector<std::string> mistakes;
+};
+
+WholeReview review_whole(const CommandContext& context, ChangeReview& review,
+                         const Configs& wanted) {
+    return {review.check(address_changes(context.served, wanted)), likely_mistakes(wanted)};
+}
+
+/// nullopt: the tree does not load.
+std::optional<WholeReview> review_tree(const CommandContext& context, ChangeReview& review,
+                                       ConfigTree tree) {
+    const LoadedConfig loaded = context.frontend().compile(std::move(tree));
+    if (loaded.configs.empty()) return std::nullopt;
+    return review_whole(context, review, loaded.configs);
+}
+
+CommandAnswer with_mistakes(CommandAnswer answer, std::optional<WholeReview> found) {
+    if (found) add_mistakes(answer, std::move(found->mistakes));
+    return answer;
+}
+
+/// Fails as config-set would, and changes nothing.
+CommandAnswer try_set(const CommandContext& context, ConfigTree tree) {
+    const auto objection = context.frontend().check(tree);
+    if (!objection || !objection->empty())
+        return failed(objection ? *objection : objection.error().message);
+    if (follows_revisions(context)) {
+        CommandAnswer set = set_shared(context, std::move(tree), /*dry_run=*/true);
+        if (set.result != CommandResult::Done) return set;
+    }
+    return dry_run_answer("use this configuration");
+}
+
+/// The answer after a switch. A confirmed one is reviewed only now, so it never waits for that.
+CommandAnswer switched(const CommandContext& context, ChangeReview& review,
+                       std::optional<WholeReview> found) {
+    if (!found) {
+        review.check_switch(context.served);
+        (void)has_memory_for(
+            [&] { found = WholeReview{{}, likely_mistakes(context.frontend().configs())}; });
+    }
+    return with_mistakes(configured(context), std::move(found));
 }
 
 CommandAnswer set_reviewed(const CommandContext& context, ChangeReview& review) {
@@ -114,12 +153,19 @@ CommandAnswer set_reviewed(const CommandContext& context, ChangeReview& review) 
     if (!tree) return failed(tree.error().message);
     const AllowedFiles files = allowed_files(context);
     tree->may_read = files.for_loader();
-    Result<void> allowed = files.check(tree->root);
-    if (allowed && review.protects_leases()) {
-        allowed = context.frontend().check(*tree).and_then(
-            [&](const std::string&) { return review_sent(context, review); });
+    if (const auto allowed = files.check(tree->root); !allowed)
+        return failed(allowed.error().message);
+    auto found = review.comes_first() ? review_tree(context, review, *tree) : std::nullopt;
+    const bool is_refused = found && !found->accepted;
+    if (context.is_dry_run() || is_refused) {
+        CommandAnswer tried = try_set(context, std::move(*tree));
+        if (tried.result != CommandResult::Done) {
+            review.forget();
+            return tried;
+        }
+        return is_refused ? failed(found->accepted.error().message)
+                          : with_mistakes(std::move(tried), std::move(found));
     }
-    if (!allowed) return failed(allowed.error().message);
     Json revision;
     if (follows_revisions(context)) {
         CommandAnswer set = set_shared(context, std::move(*tree), /*dry_run=*/false);
@@ -128,8 +174,7 @@ CommandAnswer set_reviewed(const CommandContext& context, ChangeReview& review) 
     } else if (const auto done = context.frontend().use(std::move(*tree)); !done) {
         return failed(done.error().message);
     }
-    if (!review.protects_leases()) review.check_switch(context.served);
-    CommandAnswer answer = configured(context);
+    CommandAnswer answer = switched(context, review, std::move(found));
     if (!revision.is_null()) answer.arguments["revision"] = revision;
     return answer;
 }
@@ -143,56 +188,59 @@ CommandAnswer test_reviewed(const CommandContext& context, ChangeReview& review)
     const auto allowed = files.check(tree->root);
     if (!allowed) files.avoid_refused(tree->root);
     const bool is_shared = follows_revisions(context);
-    std::optional<ConfigTree> copy = is_shared ? std::optional(*tree) : std::nullopt;
-    const auto sane = context.frontend().check(std::move(*tree));
+    const auto sane = context.frontend().check(*tree);
     if (!sane) return failed(sane.error().message);
     std::string objection =
         allowed ? *sane : allowed.error().message + ". Such files were not checked.";
-    if (copy && objection.empty()) {
-        objection = set_shared(context, std::move(*copy), /*dry_run=*/true).text;
+    if (is_shared && objection.empty()) {
+        objection = set_shared(context, *tree, /*dry_run=*/true).text;
     }
     // Under config-control, what config-set refuses may be a file without the database's subnets.
+    std::optional<WholeReview> found;
     if (!is_shared || objection.empty()) {
-        const auto accepted = review_sent(context, review);
-        if (!accepted) return failed(accepted.error().message);
-    } else if (review.protects_leases()) {
+        found = review_tree(context, review, std::move(*tree));
+        if (found && !found->accepted) return failed(found->accepted.error().message);
+    } else if (context.arguments.value(kProtectLeases, false)) {
         return failed("the leases were not checked, because config-set would refuse it: " +
                       objection);
     }
-    return {CommandResult::Done,
-            "Configuration seems sane. Control-socket, hook-libraries, and D2 configuration were "
-            "sanity checked, but not applied." +
-                (objection.empty() ? "" : " config-set would refuse it: " + objection),
-            nullptr};
+    return with_mistakes(
+        {CommandResult::Done,
+         "Configuration seems sane. Control-socket, hook-libraries, and D2 configuration were "
+         "sanity checked, but not applied." +
+             (objection.empty() ? "" : " config-set would refuse it: " + objection),
+         nullptr},
+        std::move(found));
 }
 
 CommandAnswer reload_reviewed(const CommandContext& context, ChangeReview& review) {
-    if (review.protects_leases()) {
-        return failed(std::string("config-reload cannot take 'protect-leases': ") +
-                      (follows_revisions(context) ? "move the file's subnets to the database with "
-                                                    "leasehold-admin config import --protect-leases"
-                                                  : "send the file with it to config-test first"));
+    const std::string failure = "Config reload failed: ";
+    const PreparedReload reload = context.frontend().prepare_reload();
+    std::optional<WholeReview> found;
+    if (reload.wanted && review.comes_first())
+        found = review_whole(context, review, *reload.wanted);
+    if (found && !found->accepted) return failed(found->accepted.error().message);
+    if (context.is_dry_run()) {
+        if (!reload.wanted) return failed(failure + reload.wanted.error().message);
+        return with_mistakes(dry_run_answer("read the file again"), std::move(found));
     }
-    const auto done = context.frontend().reload();
-    if (!done) return failed("Config reload failed: " + done.error().message);
-    review.check_switch(context.served);
-    return configured(context);
+    // A wrong file is applied too, so that it fails with its lines in the log.
+    const auto done = reload.apply();
+    if (!done) return failed(failure + done.error().message);
+    return switched(context, review, std::move(found));
 }
 
 template <CommandAnswer (*run)(const CommandContext&, ChangeReview&), bool dry_run = false>
 CommandAnswer with_review(const CommandContext& context) {
-    bool protects_leases = false;
-    if (context.arguments.contains(kProtectLeases)) {
-        Arguments arguments(context.arguments);
-        protects_leases = arguments.flag(kProtectLeases);
-        if (arguments.wrong()) return *arguments.wrong();
-    }
-    ChangeReview review(context.frontend(), dry_run, protects_leases);
+    Arguments arguments(context.arguments);
+    const LeaseProtection protection = lease_protection_in(arguments);
+    if (arguments.has(kProtectLeases) && arguments.wrong()) return *arguments.wrong();
+    ChangeReview review(context.frontend(), dry_run || context.is_dry_run(), protection);
     return review.added_to(run(context, review));
 }
 
 constexpr KnownArguments kSendsConfiguration{
-    .documented = "Control-agent Dhcp4 Dhcp6 DhcpDdns hash protect-leases"};
+    .documented = "Control-agent Dhcp4 Dhcp6 DhcpDdns dry-run hash protect-leases"};
 
 constexpr CommandRow kConfigCommands[] = {
     {"config-get", "shows the configuration in use, and its hash", config_get,
@@ -207,7 +255,8 @@ constexpr CommandRow kConfigCommands[] = {
      with_review<set_reviewed>, CommandFamily::ByService, Role::Admin, RunsOn::ConfigThread,
      kSendsConfiguration, kTakesConfiguration},
     {"config-reload", "reads the configuration file again, as SIGHUP does",
-     with_review<reload_reviewed>, CommandFamily::ByService, Role::Admin, RunsOn::ConfigThread},
+     with_review<reload_reviewed>, CommandFamily::ByService, Role::Admin, RunsOn::ConfigThread,
+     takes("dry-run protect-leases")},
 };
 
 }  // namespace

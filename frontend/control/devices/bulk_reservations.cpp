@@ -10,9 +10,9 @@
 #include "control/edits/changes_json.h"
 #include "control/edits/reservation_edits.h"
 #include "control/edits/runner.h"
-#include "control/stored_hosts.h"
 #include "control/stores/host_review.h"
 #include "control/stores/host_search.h"
+#include "store/hosts/stored_hosts.h"
 
 namespace leasehold {
 

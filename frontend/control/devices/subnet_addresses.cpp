@@ -4,11 +4,11 @@
 
 #include "config/readers.h"
 #include "control/host_json.h"
-#include "control/stored_hosts.h"
 #include "domain/clients/hosts.h"
 #include "domain/clients/lease_identifiers.h"
 #include "domain/clients/restore_hold.h"
 #include "domain/lease_marks.h"
+#include "store/hosts/stored_hosts.h"
 
 namespace leasehold {
 

@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "config/objects/merge.h"
+#include "config/objects/mistakes.h"
 #include "config/written.h"
 #include "control/arguments.h"
 #include "control/configuration/change_review.h"
@@ -14,9 +15,9 @@
 namespace leasehold {
 namespace {
 
-void add_findings(CommandAnswer& answer, const ChangeFindings& findings, bool is_dry_run) {
+void add_findings(CommandAnswer& answer, const ChangeFindings& findings) {
     for (const std::string& note : findings.notes) add_sentence(answer, "Note: " + note);
-    if (is_dry_run) add_mistakes(answer, findings.mistakes);
+    add_mistakes(answer, findings.mistakes);
 }
 
 void show_dry_run(CommandAnswer& answer, const ConfigObjects& before,
@@ -95,28 +96,27 @@ CommandAnswer change_memory(const CommandContext& context, const ChangeRequest& 
     if (request.dry_run) show_dry_run(answer, base, draft.changes());
     if (draft.changes().empty()) return answer;
     ControlledFrontend& frontend = context.frontend();
-    const bool checks_first = request.dry_run || review.protects_leases();
-    auto done = with_changes(tree, draft.changes()).and_then([&](ConfigTree changed) {
-        return checks_first
-                   ? frontend.check(std::move(changed)).transform([](const std::string&) {})
-                   : frontend.use(std::move(changed));
+    const auto accepted = review.check(address_changes({}, base, draft.objects()));
+    const bool only_checks = request.dry_run || !accepted;
+    const auto done = with_changes(tree, draft.changes()).and_then([&](ConfigTree changed) {
+        return only_checks ? frontend.check(std::move(changed)).transform([](const std::string&) {})
+                           : frontend.use(std::move(changed));
     });
-    if (done) {
-        const auto accepted = review.check(address_changes({}, base, draft.objects()));
-        if (!accepted) return failed(accepted.error().message);
-    }
-    if (done && checks_first && !request.dry_run) {
-        done = with_changes(tree, draft.changes()).and_then([&](ConfigTree changed) {
-            return frontend.use(std::move(changed));
-        });
-    }
+    // An error in the change comes before the question whether its sender means it.
+    if (!done) review.forget();
+    if (done && !accepted) return failed(accepted.error().message);
     if (done && !request.dry_run) {
         name_differing_frontends(answer, frontend);
+        const Configs changed = frontend.configs();
+        std::vector<std::string> mistakes;
+        for (const Family family : changed.families())
+            mistakes.append_range(likely_mistakes(*changed.of(family), draft.changes()));
+        add_mistakes(answer, std::move(mistakes));
         return answer;
     }
     const auto findings = check_as_objects(frontend, tree, base, draft);
     if (!done) return findings ? failed(done.error().message) : invalid_change(findings.error());
-    if (findings) add_findings(answer, *findings, request.dry_run);
+    if (findings) add_findings(answer, *findings);
     return answer;
 }
 
@@ -207,7 +207,7 @@ CommandAnswer change_database(const CommandContext& context, ChangeRequest reque
         if (result->changes.empty()) add_sentence(answer, "Nothing had to change.");
         serve_revision(answer, context, result->after);
     }
-    add_findings(answer, result->findings, request.dry_run);
+    add_findings(answer, result->findings);
     return answer;
 }
 
@@ -219,7 +219,8 @@ CommandAnswer run_change(const CommandContext& context, bool in_database, const 
     ChangeRequest request{context.caller.name, arguments.text("comment", comment)};
     if (arguments.has("base-revision")) request.base = arguments.long_number("base-revision");
     request.dry_run = arguments.flag("dry-run", false);
-    ChangeReview review(context.frontend(), request.dry_run, arguments.flag(kProtectLeases, false));
+    ChangeReview review(context.frontend(), request.dry_run, lease_protection_in(arguments),
+                        context.row->name);
     if (arguments.wrong()) return *arguments.wrong();
     CommandAnswer answer = in_database
                                ? change_database(context, std::move(request), change, review)

@@ -43,9 +43,8 @@ Json host_change_json(Family family, const HostRows* before, const HostRows* aft
 CommandAnswer run_reviewed(const CommandContext& context, HostWrite write) {
     Arguments arguments(context.arguments);
     const bool is_dry = arguments.flag("dry-run", false);
-    const bool protects_leases = arguments.flag(kProtectLeases, false);
+    const LeaseProtection protection = lease_protection_in(arguments);
     if (arguments.wrong()) return *arguments.wrong();
-    if (!is_dry && !protects_leases) return write(context);
     Json dry_arguments = context.arguments;
     dry_arguments["dry-run"] = true;
     CommandAnswer answer =
@@ -53,12 +52,18 @@ CommandAnswer run_reviewed(const CommandContext& context, HostWrite write) {
                context.frontend_or_null, context.store_or_null, context.row});
     if (answer.result != CommandResult::Done) return answer;
     Json& changes = answer.arguments.at("changes");
-    ReviewFindings findings =
-        review_addresses(context.store(), {change_of_hosts(context.config, changes)});
+    // The change is in the hosts databases, so their reservations are not read once more.
+    ReviewFindings findings{
+        review_addresses(context.store().leases, {}, {change_of_hosts(context.config, changes)})};
     if (changes.size() > kChangesShownMax)
         changes.get_ref<Json::array_t&>().resize(kChangesShownMax);
-    const auto accepted = protects_leases ? findings.protect_leases() : Result<void>();
-    if (accepted && !is_dry) return write(context);
+    const auto accepted = findings.decide(context.row->name, protection, is_dry);
+    if (accepted && !is_dry) {
+        const Json mistakes = answer.arguments.value("likely-mistakes", Json());
+        answer = write(context);
+        if (answer.result != CommandResult::Done) return answer;
+        if (!mistakes.is_null()) answer.arguments["likely-mistakes"] = mistakes;
+    }
     if (!accepted) answer = failed(accepted.error().message);
     findings.hide_other_subnets(context);
     findings.add_to(answer);

@@ -11,8 +11,8 @@ Json host_change_json(Family family, const HostRows* before, const HostRows* aft
 
 using HostWrite = CommandAnswer (*)(const CommandContext& context);
 
-/// Runs `write`. With `dry-run` or `protect-leases`, it first compares the reservations that a dry
-/// run of `write` lists with the live leases.
+/// Compares the reservations that a dry run of `write` lists with the live leases, and then runs it
+/// unless that needs a confirmation.
 CommandAnswer run_reviewed(const CommandContext& context, HostWrite write);
 
 /// The same as a CommandRow::run.

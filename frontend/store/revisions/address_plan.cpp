@@ -7,7 +7,9 @@
 
 #include "config/document/value.h"
 #include "config/objects/merge.h"
+#include "config/written.h"
 #include "domain/config.h"
+#include "domain/overlap.h"
 
 namespace leasehold {
 namespace {
@@ -44,11 +46,30 @@ std::optional<SubnetSpace> subnet_space(const ConfigNode& body, Family family) {
     return subnet;
 }
 
+/// The bodies of the classes or shared networks in use, by name.
+std::map<std::string, ConfigNode, std::less<>> named_bodies(const ConfigObjects& file,
+                                                            const ConfigObjects& stored,
+                                                            Family family, ObjectKind kind) {
+    std::map<std::string, ConfigNode, std::less<>> bodies;
+    for (const ConfigObjects* source : {&stored, &file}) {
+        // Any class in the database hides all of the file's.
+        if (kind == ObjectKind::Class && !bodies.empty()) break;
+        for (const auto& [key, object] : objects_of(*source, family, kind)) {
+            if (!object->tags.empty()) bodies.try_emplace(key.name, tree_or_nothing(*object));
+        }
+    }
+    return bodies;
+}
+
 /// `touched` has the ids of the subnets whose reservations matter. The global ones always do, and
 /// if one of those has changed, so do all others.
 AddressPlan plan_of_objects(const ConfigObjects& file, const ConfigObjects& stored, Family family,
                             const std::set<std::uint32_t>& touched) {
     AddressPlan plan;
+    const auto networks = named_bodies(file, stored, family, ObjectKind::Network);
+    const auto class_bodies = named_bodies(file, stored, family, ObjectKind::Class);
+    ClassNodes classes;
+    for (const auto& [name, body] : class_bodies) classes.emplace(name, &body);
     std::set<std::pair<Ip, std::uint8_t>> stored_prefixes;
     for (const ConfigObjects* source : {&stored, &file}) {
         const auto is_used = [&](const ObjectKey& key, const ConfigObject& object) {
@@ -56,8 +77,12 @@ AddressPlan plan_of_objects(const ConfigObjects& file, const ConfigObjects& stor
         };
         for (const auto& [key, object] : objects_of(*source, family, ObjectKind::Subnet)) {
             if (!is_used(key, *object)) continue;
-            auto subnet = subnet_space(tree_or_nothing(*object), family);
+            const ConfigNode body = tree_or_nothing(*object);
+            auto subnet = subnet_space(body, family);
             if (!subnet) continue;
+            const auto network = networks.find(body.text_at("shared-network-name"));
+            subnet->admission = read_admission(
+                body, network == networks.end() ? nullptr : &network->second, classes);
             const std::pair prefix(subnet->prefix.address, subnet->prefix.length);
             if (source == &stored) stored_prefixes.insert(prefix);
             if (source == &file && stored_prefixes.contains(prefix)) continue;
@@ -77,20 +102,27 @@ AddressPlan plan_of_objects(const ConfigObjects& file, const ConfigObjects& stor
 
 bool reaches_any(std::span<const ConfigUse> frontends, const ObjectKey& key,
                  const ObjectPtr& object) {
-    return object != nullptr && std::ranges::any_of(frontends, [&](const ConfigUse& use) {
-               const std::string& tag = key.family == Family::V4 ? use.tag4 : use.tag6;
-               return !tag.empty() && object->serves(tag);
-           });
+    return object != nullptr && is_read_by_any(frontends, key.family, *object);
 }
 
-void add_loaded_reservations(const Config& config, AddressPlan& plan) {
-    for (const Reservation& host : config.reservations.all()) {
-        std::vector<Prefix> spaces = host.prefixes;
-        if (host.address) spaces.push_back({*host.address, 32});
-        for (const Prefix& space : spaces) {
-            plan.reserved.emplace(space.address, ReservedSpace{space, host.identifier.text()});
-        }
+AddressPlan subnets_of_loaded(const Configs& configs, Family family) {
+    const WrittenSection& section = configs.written->section(family);
+    const auto networks = section.node->items("shared-networks");
+    ClassNodes classes;
+    for (const ConfigNode& one : section.node->items("client-classes"))
+        classes.emplace(one.text_at("name"), &one);
+    std::map<std::uint32_t, const ConfigNode*> network_of_subnet;
+    for (std::size_t i = 0; i < networks.size(); ++i) {
+        for (const std::uint32_t id : section.network_subnets.at(i))
+            network_of_subnet[id] = &networks[i];
     }
+    AddressPlan plan;
+    for (const Subnet& subnet : configs.of(family)->subnets) {
+        plan.add_subnet(subnet);
+        plan.subnets[subnet.id].admission = read_admission(*section.subnets.at(subnet.id).node,
+                                                           network_of_subnet[subnet.id], classes);
+    }
+    return plan;
 }
 
 }  // namespace
@@ -115,9 +147,66 @@ void AddressPlan::add_reservation(const ObjectKey& key, const ConfigNode& body) 
     for (const ConfigNode& prefix : body.items("prefixes")) add(prefix.text);
 }
 
+void AddressPlan::add_reservation(const Reservation& host) {
+    for (const Prefix& space : reserved_spaces(host))
+        reserved.emplace(space.address, ReservedSpace{space, host.identifier.text()});
+}
+
 const SubnetSpace* AddressPlan::subnet(std::uint32_t id) const {
     const auto found = subnets.find(id);
     return found == subnets.end() ? nullptr : &found->second;
+}
+
+std::vector<Prefix> reserved_spaces(const Reservation& host) {
+    std::vector<Prefix> spaces = host.prefixes;
+    if (host.address) spaces.push_back({*host.address, 32});
+    return spaces;
+}
+
+SubnetsByAddress::SubnetsByAddress(const AddressPlan& plan) {
+    for (const auto& [id, subnet] : plan.subnets) {
+        prefixes_[subnet.prefix.length].emplace(subnet.prefix.first(), id);
+        for (const DelegatedRange& pool : subnet.delegated) {
+            pools_.emplace(pool.range.last, OwnedPool{pool, id});
+        }
+    }
+}
+
+const SubnetsByAddress::OwnedPool* SubnetsByAddress::delegating(const Ip& address) const {
+    const auto found = pools_.lower_bound(address);
+    const bool has_it = found != pools_.end() && found->second.pool.range.contains(address);
+    return has_it ? &found->second : nullptr;
+}
+
+std::uint32_t SubnetsByAddress::holding(const Ip& address, bool is_delegated,
+                                        const std::function<bool(std::uint32_t)>& test) const {
+    const auto passes = [&](std::uint32_t id) { return !test || test(id); };
+    if (is_delegated) {
+        const OwnedPool* found = delegating(address);
+        return found != nullptr && passes(found->subnet_id) ? found->subnet_id : 0;
+    }
+    for (const auto& [length, ids] : prefixes_) {
+        for (auto [one, end] = ids.equal_range(first_of_network(address, length)); one != end;
+             ++one) {
+            if (passes(one->second)) return one->second;
+        }
+    }
+    return 0;
+}
+
+bool is_read_by_any(std::span<const ConfigUse> frontends, Family family,
+                    const ConfigObject& object) {
+    return std::ranges::any_of(frontends, [&](const ConfigUse& use) {
+        const std::string& tag = family == Family::V4 ? use.tag4 : use.tag6;
+        return !tag.empty() && object.serves(tag);
+    });
+}
+
+AddressChange change_to(const ConfigObjects& file, const ConfigObjects& stored, Family family) {
+    return {family,
+            {},
+            plan_of_objects(file, stored, family, {kGlobalReservations}),
+            /*lacks_before=*/true};
 }
 
 AddressChanges address_changes(const ConfigObjects& file, const ConfigObjects& before,
@@ -140,7 +229,10 @@ AddressChanges address_changes(const ConfigObjects& file, const ConfigObjects& b
                 touched.insert(subnet_id_in(one.first));
             }
         }
-        if (touched.empty()) continue;
+        if (touched.empty() && objects_of(changed, family, ObjectKind::Network).empty() &&
+            objects_of(changed, family, ObjectKind::Class).empty()) {
+            continue;
+        }
         changes.push_back({family, plan_of_objects(file, before, family, touched),
                            plan_of_objects(file, served ? *served : after, family, touched)});
     }
@@ -152,14 +244,13 @@ AddressChanges address_changes(const Configs& before, const Configs& after) {
     for (const Family family : before.families()) {
         if (after.of(family) == nullptr) continue;
         const Config &old = *before.of(family), &now = *after.of(family);
-        AddressChange change{family};
-        for (const Subnet& subnet : old.subnets) change.before.add_subnet(subnet);
-        for (const Subnet& subnet : now.subnets) change.after.add_subnet(subnet);
+        AddressChange change{family, subnets_of_loaded(before, family),
+                             subnets_of_loaded(after, family)};
         if (change.before.subnets == change.after.subnets && old.reservations == now.reservations) {
             continue;
         }
-        add_loaded_reservations(old, change.before);
-        add_loaded_reservations(now, change.after);
+        for (const Reservation& host : old.reservations.all()) change.before.add_reservation(host);
+        for (const Reservation& host : now.reservations.all()) change.after.add_reservation(host);
         changes.push_back(std::move(change));
     }
     return changes;

@@ -18,47 +18,8 @@ namespace {
 /// With more ranges than this, one query reads on across the gaps between them.
 constexpr std::size_t kSeparateQueriesMax = 64;
 constexpr std::size_t kLostExamplesMax = 5;
-
-/// Finds the subnet that has an address in its prefix, or a prefix in one of its pools.
-class SubnetsByAddress {
-  public:
-    explicit SubnetsByAddress(const AddressPlan& plan) {
-        for (const auto& [id, subnet] : plan.subnets) {
-            prefixes_[subnet.prefix.length].emplace(subnet.prefix.first(), id);
-            for (const DelegatedRange& pool : subnet.delegated) {
-                pools_.emplace(pool.range.last, OwnedPool{pool, id});
-            }
-        }
-    }
-
-    struct OwnedPool {
-        DelegatedRange pool;
-        std::uint32_t subnet_id;
-    };
-    /// nullptr: no pool of prefixes has the address.
-    const OwnedPool* delegating(const Ip& address) const {
-        const auto found = pools_.lower_bound(address);
-        const bool has_it = found != pools_.end() && found->second.pool.range.contains(address);
-        return has_it ? &found->second : nullptr;
-    }
-
-    /// The id of the narrowest subnet, or 0.
-    std::uint32_t of(const Lease& lease) const {
-        if (lease.kind == LeaseKind::Pd) {
-            const OwnedPool* found = delegating(lease.address);
-            return found == nullptr ? 0 : found->subnet_id;
-        }
-        for (const auto& [length, ids] : prefixes_) {
-            const auto found = ids.find(first_of_network(lease.address, length));
-            if (found != ids.end()) return found->second;
-        }
-        return 0;
-    }
-
-  private:
-    std::map<std::uint8_t, std::map<Ip, std::uint32_t>, std::greater<>> prefixes_;  ///< by length
-    std::map<Ip, OwnedPool> pools_;  ///< by last address
-};
+constexpr char kIsOutsidePrefix[] = "outside the subnet's new prefix";
+constexpr char kIsForAnother[] = "reserved for another client";
 
 IpRange range_of_prefix(const Prefix& prefix) { return {prefix.first(), prefix.last()}; }
 
@@ -73,8 +34,22 @@ void add_uncovered(IpRange range, std::span<const IpRange> covers, std::vector<I
     ranges.push_back(range);
 }
 
+void add_guarded_ranges(const SubnetSpace& old, const SubnetSpace& now,
+                        std::vector<IpRange>& ranges) {
+    if (loses_selector(old.admission, now.admission) ||
+        has_stricter_guard(old.admission, now.admission, std::nullopt)) {
+        ranges.push_back(range_of_prefix(old.prefix));
+        for (const DelegatedRange& pool : old.delegated) ranges.push_back(pool.range);
+    }
+    for (const ClassGuard& guard : now.admission.guards) {
+        if (guard.pool && !std::ranges::contains(old.admission.guards, guard))
+            ranges.push_back(*guard.pool);
+    }
+}
+
 void add_lost_ranges(const SubnetSpace& old, const SubnetSpace* now, std::vector<IpRange>& ranges) {
     if (now != nullptr && *now == old) return;
+    if (now != nullptr) add_guarded_ranges(old, *now, ranges);
     std::vector<IpRange> covers;
     if (now != nullptr) covers = {range_of_prefix(now->prefix)};
     add_uncovered(range_of_prefix(old.prefix), covers, ranges);
@@ -98,6 +73,10 @@ bool has_same_reservation(const AddressPlan& plan, const ReservedSpace& wanted) 
 
 /// The places of all leases that the change might affect: ascending, and apart from each other.
 std::vector<IpRange> affected_ranges(const AddressChange& change) {
+    if (change.lacks_before) {
+        const auto all = Prefix::from_text(change.family == Family::V4 ? "0.0.0.0/0" : "::/0");
+        return {range_of_prefix(all.value())};
+    }
     const AddressPlan &before = change.before, &after = change.after;
     std::vector<IpRange> ranges;
     for (const auto& [id, old] : before.subnets) add_lost_ranges(old, after.subnet(id), ranges);
@@ -156,29 +135,68 @@ bool is_in_pool_of(const SubnetSpace& subnet, const Lease& lease) {
     });
 }
 
+/// The subnet that renews the lease: one whose pool has it, even if the lease names another.
+std::uint32_t renewing_subnet(const AddressPlan& plan, const SubnetsByAddress& subnets,
+                              const Lease& lease) {
+    const auto gives = [&](std::uint32_t id) {
+        const SubnetSpace* subnet = plan.subnet(id);
+        return subnet != nullptr && is_in_pool_of(*subnet, lease);
+    };
+    if (gives(lease.subnet_id)) return lease.subnet_id;
+    const std::uint32_t giving = subnets.holding(lease.address, lease.kind == LeaseKind::Pd, gives);
+    return giving != 0 ? giving : lease.subnet_id;
+}
+
+/// Why a configuration does not renew the lease, whatever came before it. Empty: it does.
+std::string cause_of_misfit(const AddressPlan& plan, const SubnetsByAddress& subnets,
+                            const Lease& lease, std::uint32_t subnet_id) {
+    const bool is_prefix = lease.kind == LeaseKind::Pd;
+    const SubnetSpace* named = plan.subnet(lease.subnet_id);
+    if (named == nullptr || (!is_prefix && !named->prefix.contains(lease.address))) {
+        const std::uint32_t heir = subnets.holding(lease.address, is_prefix);
+        if (heir != 0) return "renumbered to subnet " + std::to_string(heir);
+        return named == nullptr ? "whose subnet this configuration lacks" : kIsOutsidePrefix;
+    }
+    const ReservedFor reserved = reserved_for(plan, lease);
+    if (reserved == ReservedFor::Another) return kIsForAnother;
+    const bool is_given =
+        reserved != ReservedFor::Nobody || is_in_pool_of(*plan.subnet(subnet_id), lease);
+    return is_given ? "" : kIsInNoPool;
+}
+
 /// Why the change takes the lease from its client. Empty: it does not.
 std::string cause_of_loss(const AddressChange& change, const SubnetsByAddress& new_subnets,
-                          const Lease& lease) {
+                          const Lease& lease, std::uint32_t subnet_id) {
     const AddressPlan &before = change.before, &after = change.after;
-    const SubnetSpace *old = before.subnet(lease.subnet_id), *now = after.subnet(lease.subnet_id);
+    if (change.lacks_before) return cause_of_misfit(after, new_subnets, lease, subnet_id);
+    const SubnetSpace *old = before.subnet(subnet_id), *now = after.subnet(subnet_id);
     const ReservedFor was = reserved_for(before, lease), is = reserved_for(after, lease);
     const bool is_outside =
         now != nullptr && lease.kind != LeaseKind::Pd && !now->prefix.contains(lease.address);
-    const std::uint32_t heir = new_subnets.of(lease);
+    const std::uint32_t heir = new_subnets.holding(lease.address, lease.kind == LeaseKind::Pd);
     const bool has_pool_moved = old != nullptr && lease.kind == LeaseKind::Pd && heir != 0 &&
-                                heir != lease.subnet_id && is == ReservedFor::Nobody &&
+                                heir != subnet_id && is == ReservedFor::Nobody &&
                                 is_in_pool_of(*old, lease);
     if (old != nullptr && (now == nullptr || is_outside || has_pool_moved)) {
         if (heir != 0) return "renumbered to subnet " + std::to_string(heir);
-        return now == nullptr ? kSubnetIsDeleted : "outside the subnet's new prefix";
+        return now == nullptr ? kSubnetIsDeleted : kIsOutsidePrefix;
     }
-    if (is == ReservedFor::Another && was != is) return "reserved for another client";
+    if (is == ReservedFor::Another && was != is) return kIsForAnother;
     if (is == ReservedFor::Unknown && was != is) {
         return "reserved by circuit-id or flex-id, perhaps for another client";
     }
-    if (old == nullptr || is != ReservedFor::Nobody || is_in_pool_of(*now, lease)) return "";
-    if (is_in_pool_of(*old, lease)) return "no longer in a pool";
-    return was >= ReservedFor::Unknown ? "no longer reserved, and in no pool" : "";
+    if (old == nullptr) return "";
+    if (is == ReservedFor::Nobody && !is_in_pool_of(*now, lease)) {
+        if (is_in_pool_of(*old, lease)) return kIsInNoPool;
+        if (was >= ReservedFor::Unknown) return kIsNoLongerReserved;
+    }
+    // The classes of a pool do not apply to a reserved address.
+    const auto pooled = is == ReservedFor::Nobody ? std::optional(lease.address) : std::nullopt;
+    if (has_stricter_guard(old->admission, now->admission, pooled))
+        return "behind a new or changed client class";
+    return loses_selector(old->admission, now->admission)
+               ? "whose relay or interface may no longer select the subnet"
+               : "";
 }
 
 /// Visits every row in the ranges.
@@ -209,15 +227,18 @@ Result<void> add_lost_leases(LeaseStore& store, const AddressChange& change,
     const Question nothing;
     const auto facts = store.look_up({&nothing, 1});
     if (!facts) return std::unexpected(facts.error());
-    const SubnetsByAddress new_subnets(change.after);
+    const AddressPlan& serving = change.lacks_before ? change.after : change.before;
+    const SubnetsByAddress old_subnets(serving), new_subnets(change.after);
     std::map<std::pair<std::uint32_t, std::string>, LostLeases> groups;
     const auto visit = [&](const Lease& lease) {
         const bool is_live = lease.state == LeaseState::Assigned && !lease.owner.empty() &&
                              lease.expires_at > facts->front().now && !is_open_offer(lease);
-        const std::string cause = is_live ? cause_of_loss(change, new_subnets, lease) : "";
+        if (!is_live) return;
+        const std::uint32_t subnet_id = renewing_subnet(serving, old_subnets, lease);
+        const std::string cause = cause_of_loss(change, new_subnets, lease, subnet_id);
         if (cause.empty()) return;
-        LostLeases& group = groups[{lease.subnet_id, cause}];
-        if (group.count == 0) group = {change.family, lease.subnet_id, cause};
+        LostLeases& group = groups[{subnet_id, cause}];
+        if (group.count == 0) group = {change.family, subnet_id, cause};
         if (++group.count > kLostExamplesMax) return;
         group.examples.push_back(lease.kind == LeaseKind::Pd ? space_of(lease).text()
                                                              : lease.address.text());

@@ -12,6 +12,8 @@
 namespace leasehold {
 
 inline constexpr char kSubnetIsDeleted[] = "whose subnet is deleted";
+inline constexpr char kIsInNoPool[] = "no longer in a pool";
+inline constexpr char kIsNoLongerReserved[] = "no longer reserved, and in no pool";
 
 /// The leases of one subnet that lose their addresses for one reason.
 struct LostLeases {

@@ -128,11 +128,40 @@ TEST_P(ConfigCommands, ShowsDifferencesAndTheLeasesThatTheyCost) {
     EXPECT_EQ(config("diff", {smaller, "--exit-code"}).exit_code, 1);
     EXPECT_EQ(config("diff", {smaller, "--protect-leases"}).exit_code, 1);
     EXPECT_EQ(config("import", {smaller, "--protect-leases"}).exit_code, 1);
+    expect_refused(config("import", {smaller}), {"192.0.2.80", "Add --yes"});
+    expect_says(config("import", {smaller, "--dry-run"}).errors, {"a real run would stop"});
     EXPECT_EQ(newest(), 1U);
-    EXPECT_EQ(config("import", {smaller}).errors, diff.errors);
+    EXPECT_EQ(config("import", {smaller, "--yes"}).errors, diff.errors);
     EXPECT_EQ(config("diff", {"1", "2"}), diff);
     EXPECT_EQ(config("revert", {"1"}).errors, "");
-    EXPECT_EQ(config("revert", {"2"}).errors, diff.errors);
+    expect_refused(config("revert", {"2"}), {"Add --yes"});
+    EXPECT_EQ(config("revert", {"2", "--yes"}).errors, diff.errors);
+}
+
+TEST_P(ConfigCommands, WarnsOfLikelyMistakes) {
+    const std::string foreign = site_with("data: 192.0.2.1", "data: 10.9.9.1");
+    for (const char* verb : {"diff", "import"})
+        expect_says(config(verb, {foreign}).errors, {"the router 10.9.9.1 is outside"});
+}
+
+TEST_P(ConfigCommands, NeedsAConfirmationToStrandTheReservationsOfAHostsDatabase) {
+    done("import", {file(kSiteFile)});
+    (void)database_.run(
+        "INSERT INTO reservation (subnet_id, identifier_type, identifier, address) "
+        "VALUES (1, 'hw-address', '02:00:00:00:00:02', '192.0.2.20')");
+    expect_refused(config("import", {site_with("id: 1", "id: 2")}),
+                   {"would stop working", "Add --yes"});
+}
+
+TEST_P(ConfigCommands, WarnsOfSubnetsThatNoFrontendReads) {
+    ASSERT_TRUE(store_.report({.frontend = "a", .tag4 = "all"}));
+    EXPECT_EQ(config("import", {file(kSiteFile)}).errors, "");
+    expect_says(config("import", {file("Dhcp6: {subnet6: [{id: 1, subnet: 'fd00::/64'}]}")}).errors,
+                {"no frontend will serve 1 DHCPv6 subnet", "config-control in Dhcp6"});
+    expect_says(
+        config("import", {file("Dhcp4: {subnet4: [{id: 2, subnet: 10.0.0.0/8}]}"), "--tag", "east"})
+            .errors,
+        {"a matching server-tag in Dhcp4"});
 }
 
 TEST_P(ConfigCommands, AfterRestoreHoldsThePoolsOfEveryTag) {

@@ -24,15 +24,15 @@ class ReviewedEdits : public Editing {
 
 INSTANTIATE_TEST_SUITE_P(Families, ReviewedEdits, testing::Values(Family::V4, Family::V6));
 
-TEST_P(ReviewedEdits, GoOnWithAWarningIfTheLeasesCannotBeReadUnlessTheyAreProtected) {
+TEST_P(ReviewedEdits, NeedAConfirmationIfTheLeasesCannotBeRead) {
     for (SmallFrontend* frontend : {&alone(), &following()}) {
         frontend->store_hangs = true;
         EXPECT_TRUE(answers(send(*frontend, "subnet#-add", "`subnet#`: [{`subnet`: `@1`}]"), 0,
                             "may have had the chosen id"));
-        EXPECT_TRUE(answers(send(*frontend, "subnet#-del", "`id`: 1, `protect-leases`: true"), 1,
-                            "could not be checked"));
+        EXPECT_TRUE(answers(send(*frontend, "subnet#-del", "`id`: 1"), 1, "could not be checked"));
         EXPECT_EQ(subnets(*frontend), "1");
-        EXPECT_TRUE(answers(send(*frontend, "subnet#-del", "`id`: 1"), 0, "could not be checked"));
+        EXPECT_TRUE(answers(send(*frontend, "subnet#-del", "`id`: 1, `protect-leases`: false"), 0,
+                            "could not be checked"));
         EXPECT_EQ(subnets(*frontend), "");
     }
 }

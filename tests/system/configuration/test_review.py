@@ -8,6 +8,9 @@ from lab.cases import case
 from lab.claims import expect
 from lab.frontend import Frontend
 from lab.lab6 import Lab6
+from lab.programs import LEASEHOLD
+
+CONFIRMED = {"protect-leases": False}
 
 
 def give_leases(frontend: Frontend, family: int, subnet_id: int, count: int) -> None:
@@ -37,8 +40,9 @@ def expect_review(frontend: Frontend, command: str, arguments: Json, count: int,
     service = None if command in ("config-revert", "config-undo") else family
     dry = ask(frontend, command, arguments | {"dry-run": True}, service)
     expect(dry["result"] == 0 and lost(dry) == count and f"{count} live lease" in dry["text"], f"the dry run of {command}: {dry}")
-    refused = ask(frontend, command, arguments | {"protect-leases": True}, service)
-    expect(refused["result"] == 1 and lost(refused) == count, f"{command} with protect-leases: {refused}")
+    for more in ({}, {"protect-leases": True}):
+        refused = ask(frontend, command, arguments | more, service)
+        expect(refused["result"] == 1 and lost(refused) == count, f"{command} with {more}: {refused}")
 
 
 @case("sqlite", soak=("postgres", "mariadb"))
@@ -60,7 +64,7 @@ def test_commands_count_the_leases_that_a_change_takes(database: str) -> None:
             send(frontend, "reservation-add", reservation(family, 1, 5) | {"protect-leases": True}, family)
             send(frontend, "reservation-get-all", {"subnet-id": 1}, family)
             expect(revision_of(frontend) == newest, "a refused change has made a revision")
-            done = ask(frontend, f"{name}-update", {name: [without_first(family, 3)]})
+            done = ask(frontend, f"{name}-update", {name: [without_first(family, 3)]} | CONFIRMED)
             expect(done["result"] == 0 and done["arguments"]["lost-leases"]["subnets"] == [
                 {"service": f"dhcp{family}", "subnet-id": 1, "cause": "no longer in a pool", "count": 3,
                  "examples": [address_in(family, 1, host) for host in (10, 11, 12)]}], f"the change itself: {done}")
@@ -77,7 +81,7 @@ def test_a_subnet_that_moves_to_a_tag_without_frontends_takes_its_leases(databas
         expect_review(frontend, "remote-subnet4-set", moved, 3, 4)
 
 
-@case("sqlite")
+@case("sqlite", "postgres")
 def test_reloads_and_config_set_count_the_leases_that_they_take(database: str) -> None:
     def write_file(missing: int) -> None:
         settings = own_part(lab, frontend, {})
@@ -96,10 +100,16 @@ def test_reloads_and_config_set_count_the_leases_that_they_take(database: str) -
         frontend.process.send(signal.SIGHUP)
         frontend.process.wait_for("LEASEHOLD_CONFIG_TAKES_LEASES.* 2 live leases")
         write_file(3)
-        expect(lost(ask(frontend, "config-reload")) == 4, "config-reload does not count the leases")
+        checked = frontend.host.run(LEASEHOLD, "-t", frontend.file)
+        for family in FAMILIES:
+            expect(f"DHCPv{family} subnet 1: 3 live leases no longer in a pool" in checked, f"-t says: {checked}")
+        expect("has no router" in checked, f"-t says: {checked}")
+        for more, result in (({"dry-run": True}, 0), ({}, 1), (CONFIRMED, 0)):
+            answer = ask(frontend, "config-reload", more)
+            expect(answer["result"] == result and lost(answer) == 4, f"config-reload with {more}: {answer}")
         shown = send(frontend, "config-get")
         shown["Dhcp6"]["subnet6"] = [without_first(6, 6)]
-        for command, more, result in (("config-test", {}, 0), ("config-set", {"protect-leases": True}, 1), ("config-set", {}, 0)):
+        for command, more, result in (("config-test", {}, 0), ("config-set", {}, 1), ("config-set", CONFIRMED, 0)):
             answer = ask(frontend, command, shown | more)
             expect(answer["result"] == result and lost(answer) == 3, f"{command} with {more}: {answer}")
 
@@ -119,7 +129,7 @@ def test_a_new_subnet_inherits_nothing_from_a_deleted_one(database: str) -> None
             give_leases(frontend, family, 1, 2)
             send(frontend, "reservation-add", reservation(family, 2, 5), family)
             for deleted, leases, reservations in ((1, 2, 0), (2, 0, 1)):
-                left = send(frontend, f"subnet{family}-del", {"id": deleted}).get("left-behind")
+                left = send(frontend, f"subnet{family}-del", {"id": deleted} | CONFIRMED).get("left-behind")
                 expect(left == [{"service": f"dhcp{family}", "subnet-id": deleted, "leases": leases,
                                  "reservations": reservations}], f"subnet {deleted} leaves {left}")
             expect(add(3) == 3, "a new subnet got the id of leases or reservations")
@@ -141,19 +151,18 @@ def test_a_new_subnet_inherits_nothing_from_a_deleted_one(database: str) -> None
 
 
 @case("sqlite")
-def test_config_apply_refuses_only_the_keys_that_would_matter(database: str) -> None:
+def test_config_apply_refuses_the_unknown_keys_of_an_entry(database: str) -> None:
     with Lab6(database) as lab:
         frontend, = start_cluster(lab, FOLLOWS)
         entry = {"command": "class-add", "arguments": {"client-classes": [{"name": "a"}]}}
         for wrong in ({"dry_run": True}, {"DryRun": "yes"}, {"services": ["dhcp6"]}, {"Service": "dhcp6"}, {"base_revision": 7},
-                      {"protect-leases": True}):
+                      {"protect-leases": True}, {"ticket": 7}):
             answer = ask(frontend, "config-apply", {"commands": [entry, entry | wrong]})
             expect(answer["result"] == 1 and answer["arguments"]["position"] == 1 and f"'{[*wrong][0]}'" in answer["text"],
                    f"an entry with {wrong}: {answer}")
         misplaced = {"command": "network4-del", "arguments": {"name": "lab"}, "subnets-action": "delete"}
         expect(ask(frontend, "config-apply", {"commands": [misplaced]})["result"] == 1, "a misplaced argument is ignored")
-        for harmless in ({"dry_run": False}, {"services": ["dhcp4"]}, {"comment": "x", "ticket": 7}):
-            send(frontend, "config-apply", {"commands": [entry | harmless]})
+        send(frontend, "config-apply", {"commands": [entry | {"comment": "x"}]})
 
 
 @case("postgres")

@@ -56,6 +56,8 @@ def answer_to(command: Command, path: str, family: int) -> dict[str, str]:
     """The fields of an answer. The text of an error is a field of its own, since it explains rather than reports."""
     words: dict[str, Any] = {} if command.arguments is None else {"arguments": command.arguments}
     answer = ask_unix(path, command.name.replace("#", str(family)), **words)
+    if answer.get("arguments", {}).pop("likely-mistakes", None) and not answer["arguments"]:
+        del answer["arguments"]
     return {"result": str(answer["result"]), "error" if answer["result"] == 1 else "text": answer.get("text", ""),
             "arguments": json.dumps(answer.get("arguments"), sort_keys=True)}
 

@@ -188,7 +188,7 @@ def test_the_history_tells_commands_releases_and_moves_apart(database: str) -> N
         # The client is moved off both. It renews its new address, and an operator frees the prefix that is held for it.
         site.say(6, f"REQUEST client=1 server=$server na.1={ADDRESS6} pd.2={PREFIX}")
         site.ask("reservation-add", {"reservation": {"subnet-id": 1, "duid": "01:02:03", "ip-addresses": [ADDRESS6],
-                                                     "prefixes": [PREFIX]}})
+                                                     "prefixes": [PREFIX]}, "protect-leases": False})
         site.say(6, f"RENEW client=1 server=$server na.1={ADDRESS6} pd.2={PREFIX}")
 
         def renewal_frees_address() -> bool:

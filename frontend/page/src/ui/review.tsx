@@ -39,6 +39,7 @@ interface Outcome {
   subnets?: { id: number }[];
   "lost-leases"?: LostLeases;
   "left-behind"?: LeftBehind[];
+  "needs-confirmation"?: boolean;
 }
 
 export interface Proposal extends Command {
@@ -74,7 +75,9 @@ async function apply(reviewed: Reviewed, comment: string, removes: boolean): Pro
     dryRun.revision === undefined
       ? {}
       : { "base-revision": dryRun.revision, comment: comment || undefined };
-  const command = { ...proposal, arguments: { ...proposal.arguments, ...guard } };
+  // Only a danger that the review has shown is confirmed. The frontend refuses a new one.
+  const confirmation = dryRun["needs-confirmation"] ? { "protect-leases": false } : {};
+  const command = { ...proposal, arguments: { ...proposal.arguments, ...guard, ...confirmation } };
   const { text, arguments: outcome, result } = await send<Outcome>(command, WRITE_TIMEOUT_MS);
   if (result !== 0 || outcome["in-use"] === false) announce(text, "warn");
   else announce(outcome.revision ? `Applied as revision ${outcome.revision}.` : text);
