@@ -7,7 +7,7 @@ import shutil
 import subprocess
 from typing import Any, Optional
 
-from lab import PATIENCE, LabError, page_tools
+from lab import PATIENCE, LabError, page_tools, until
 from lab.claims import expect
 from lab.network import Namespace
 
@@ -17,6 +17,9 @@ class Browser:
         page_tools.prepare()
         chromium = shutil.which("chromium-headless-shell") or shutil.which("chromium")
         expect(chromium, "Chromium is not installed: run ./dev setup")
+        # Chromium aborts its new connections when an address of its host changes, which leaves the page without its script.
+        until(lambda: not host.run("ip", "-6", "address", "show", "scope", "link", "tentative").strip(), PATIENCE,
+              "the host's link-local addresses to pass their check for duplicates", pause=0.05)
         driver = ["node", str(page_tools.BUILT_TESTS / "browser_driver.mjs"), str(chromium), str(PATIENCE)]
         self.process = subprocess.Popen(["nsenter", f"--net={host.path}", "--", "setpriv", "--pdeathsig", "TERM", *driver],
                                         stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True,
