@@ -7,6 +7,7 @@
 #include "admin/access/recorded_command.h"
 #include "admin/access/user_commands.h"
 #include "admin/check.h"
+#include "admin/clock_confirm.h"
 #include "admin/config/config_commands.h"
 #include "admin/convert_commands.h"
 #include "admin/db_commands.h"
@@ -101,6 +102,9 @@ constexpr std::array kCommands = {
         "Brings a table of reservations that a spreadsheet has saved as CSV (-i), into the\n"
         "subnets of a configuration (--config).",
         import_reservations},
+    AdminCommand{"clock confirm",
+                 "Tells the frontends that the database's clock is right, although it has jumped.",
+                 clock_confirm},
     AdminCommand{"failover accept",
                  "Makes frontends use a database that they refuse as an old primary, because no\n"
                  "newer copy is left. Holds no pool, unlike after-restore.",

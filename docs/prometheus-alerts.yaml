@@ -1,17 +1,41 @@
-# Alerts that are worth waking somebody for. Name this file under `rule_files` of Prometheus. docs/operate/monitoring.md says
-# what to do. Each cluster is watched for itself if it has a job of its own.
+# Alerts of the severity page are worth waking somebody for. Name this file under `rule_files` of Prometheus.
+# docs/operate/monitoring.md says what to do.
+# Each cluster is watched for itself if it has a job of its own.
 groups:
   - name: leasehold
     rules:
       - alert: LeaseholdNobodyServes
-        # Nobody serves, or nobody has been heard of since: the last line is about all jobs.
+        # Nobody serves, or nobody has been heard of since: the last line is about all jobs. A healthy backup serves
+        # nobody, which only the cluster's health shows.
         expr: |
           sum by (job) (leasehold_health{level=~"OK|Impaired"}) == 0
+          or min by (job) (leasehold_cluster_health{level="Down"}) == 1
           or sum by (job) (last_over_time(leasehold_health[1d])) unless sum by (job) (leasehold_health)
           or absent_over_time(leasehold_health[1d])
         for: 1m
         labels: { severity: page }
         annotations: { summary: No frontend answers DHCP clients }
+      - alert: LeaseholdSubnetUnserved
+        # Every frontend misses a link, or a subnet lacks one.
+        expr: |
+          max by (job) (leasehold_troubles{part="subnets"}) > 0
+          or min by (job) (leasehold_troubles{part="sockets"}) > 0
+        for: 2m
+        labels: { severity: page }
+        annotations: { summary: The clients of some subnet or interface are not heard }
+      - alert: LeaseholdFrontendImpaired
+        expr: |
+          max by (job) (leasehold_cluster_members{state="dead"}) > 0
+          or max by (job) (leasehold_troubles{part=~"sockets|database"}) > 0
+        for: 15m
+        labels: { severity: ticket }
+        annotations: { summary: "A frontend has crashed, misses a link, or has trouble with the database" }
+      - alert: LeaseholdClockJumped
+        expr: max by (job) (leasehold_troubles{part="clock"}) > 0
+        # The frontends accept a small jump after 10 minutes.
+        for: 15m
+        labels: { severity: ticket }
+        annotations: { summary: The database's clock has jumped }
       - alert: LeaseholdClientsUnanswered
         expr: sum by (job, reason) (increase(leasehold_packets_dropped_total{reason=~"processing-failed|queue-full|send-failed"}[5m])) > 10
         for: 5m

@@ -17,6 +17,7 @@
 #include "dbschema/schema_version.h"
 #include "domain/settings/process_settings.h"
 #include "server/built_in_config.h"
+#include "server/database/clock_watch.h"
 #include "server/database/database_wait.h"
 #include "server/database/server_watch.h"
 #include "server/explain.h"
@@ -43,6 +44,7 @@ constexpr char kExitCodes[] =
 struct Arguments {
     std::string config_file, check_file, test_file, name;
     std::optional<std::string> explained;
+    std::optional<int> reloaded;  ///< a process id
     bool debug = false, version = false, version_long = false, build_report = false;
     bool health = false, checks_start = false, unrestricted = false;
     std::optional<Family> as_kea;  ///< set if run as kea-dhcp4 or kea-dhcp6
@@ -259,6 +261,7 @@ ExitCode serve(const Arguments& arguments, const ConfigSource& source) {
     if (!signals) return failed(signals.error().message);
     const std::string name = name_of_node(arguments.name, process);
     const auto databases = share_databases(process, name);
+    steady_the_clock_of(process.lease_database);
     auto log = make_log_folders(process).and_then(
         [&] { return Log::open(process.loggers, arguments.debug, configs.main_family(), name); });
     if (!log) return failed(log.error().message);
@@ -333,6 +336,16 @@ ExitCode print_explanation(const std::string& name) {
     return ExitCode::Done;
 }
 
+/// With -t it also prints the file's mistakes, which the frontend only logs.
+ExitCode reload_other(const Arguments& arguments) {
+    const auto done = request_reload(arguments.reloaded.value_or(0));
+    const ExitCode checked =
+        arguments.check_file.empty()
+            ? ExitCode::Done
+            : check_configuration(arguments.source(arguments.check_file), false);
+    return done ? checked : failed(done.error().message);
+}
+
 void add_database_options(CLI::App& app, Arguments& arguments) {
     BuiltInOptions& options = arguments.built_in;
     CLI::Option* const database =
@@ -369,6 +382,11 @@ void add_options(CLI::App& app, Arguments& arguments) {
                    "describe a keyword, DHCP option, command, log id or metric")
         ->type_name("NAME")
         ->excludes("-c", "-t", "-T", "--database");
+    app.add_option("--reload", arguments.reloaded,
+                   "make this running frontend reload; 1 if it refuses the change")
+        ->type_name("PID")
+        ->check(CLI::Range(1, 1 << 22).description(""))
+        ->excludes("-c", "-T", "--database", "--explain");
     app.add_option("-p", arguments.server_port, "listen on this port instead of 67 and 547")
         ->type_name("PORT");
     app.add_option("-P", arguments.client_port, "send all answers to this port (for tests)")
@@ -414,6 +432,7 @@ int run(int argc, char** argv) {
         return 0;
     }
     if (arguments.explained) return static_cast<int>(print_explanation(*arguments.explained));
+    if (arguments.reloaded) return static_cast<int>(reload_other(arguments));
     if (!arguments.check_file.empty()) {
         return static_cast<int>(check_configuration(arguments.source(arguments.check_file), false));
     }

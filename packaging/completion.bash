@@ -41,10 +41,12 @@ _leasehold_admin() {
         choices=$(_parse_help "$1")
     elif ((cword == 1)); then
         choices='db-init db-version db-upgrade after-restore check config duid-add import kea-views lease-dump lease-upload'
-        choices+=' convert failover rehearse stats-recount'
+        choices+=' clock convert failover rehearse stats-recount'
     elif [[ ${words[1]} == convert ]]; then
         _filedir
         return
+    elif [[ $prev == clock ]]; then
+        choices='confirm'
     elif [[ $prev == failover ]]; then
         choices='accept acknowledge'
     elif [[ ${words[1]} == config ]] && ((cword == 2)); then

@@ -39,12 +39,15 @@ enum class TroublePart : std::uint8_t {
     Devices,
     Kerberos,
     Radius,
+    ClockJump,
+    Subnets,
 };
 
 inline constexpr std::string_view kTroubleParts[] = {
     "other",    "service",         "database",       "sockets", "packets", "failover", "split",
     "revision", "config-database", "hosts-database", "hook",    "scripts", "events",   "outbox",
-    "dns",      "pools",           "accounts",       "audit",   "devices", "kerberos", "radius"};
+    "dns",      "pools",           "accounts",       "audit",   "devices", "kerberos", "radius",
+    "clock",    "subnets"};
 
 inline std::string_view name_of(TroublePart part) {
     return kTroubleParts[static_cast<std::size_t>(part)];

@@ -32,6 +32,8 @@ struct MemberStatus {
     std::optional<double> share = std::nullopt;
     /// As another member has last told them. Earlier releases tell none.
     std::vector<Trouble> troubles = {};
+    /// Gossip takes it for dead, but it has since written to the database that it serves.
+    bool serves_out_of_reach = false;
 };
 
 /// One server of a relationship.

@@ -102,6 +102,7 @@ constexpr ArgumentRow kArgumentRows[] = {
     {"name", "account-", ArgumentType::String, "The name of the account."},
     {"name", "class-", ArgumentType::String, "The name of the client class."},
     {"name", "events-", ArgumentType::String, "The name of the subscriber."},
+    {"name", "frontend-", ArgumentType::String, "The name of the frontend, as cluster-status shows it."},
     {"name", "network", ArgumentType::String, "The name of the shared network."},
     {"name", "statistic-", ArgumentType::String, "The name of the counter. Counts of leases can only be read."},
     {"name", "token-", ArgumentType::String, "The name of the token, unique in its account."},

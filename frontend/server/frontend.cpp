@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "config/readers.h"
 #include "domain/settings/process_settings.h"
+#include "server/database/clock_watch.h"
 #include "server/database/obstacle_watch.h"
 #include "server/database/outbox_watch.h"
 #include "server/database/repair_service.h"
@@ -59,7 +60,7 @@ Result<std::unique_ptr<Frontend>> Frontend::make(FrontendSetup setup, const Conf
     frontend->services_.add(std::make_unique<OutboxWatch>(options.subscribers, log));
     frontend->failover_ = failover.get();
     frontend->services_.add(std::move(failover));
-    frontend->services_.add(std::make_unique<ObstacleWatch>(options.obstacles));
+    frontend->services_.add(std::make_unique<ObstacleWatch>(options.obstacles, database));
     if (auto ready = frontend->services_.switch_to(configs, {}); !ready) {
         return std::unexpected(ready.error());
     }
@@ -149,6 +150,7 @@ void Frontend::add_services() {
                               std::span<const Grant> grants, const Writes& writes) {
         setup_.scripts->ended(request, datagram, grants, writes);
         devices_->sightings().note(request, grants);
+        families_.of(datagram.family()).unheard.note(request);
     });
     services_.add(queries_);
     services_.add(gss_keys_);
@@ -157,7 +159,13 @@ void Frontend::add_services() {
         EventsSetup{setup_.name, maker_, log_, counters_,
                     [this](Family family) { return families_.of(family).config.current(); }}));
     services_.add(*devices_);
-    housekeeping_.on_reports_tick([this] { return devices_->tick(); });
+    auto clock = std::make_unique<ClockWatch>(families_.configs().process->lease_database,
+                                              [this] { housekeeping_.fill_again(); });
+    housekeeping_.on_reports_tick([this, watch = clock.get()] {
+        watch->tick();
+        return devices_->tick();
+    });
+    services_.add(std::move(clock));
     services_.add(housekeeping_);
     services_.add_running(cluster_);
     services_.add(std::make_unique<DnsService>(KeeperSetup{
@@ -343,13 +351,14 @@ bool Frontend::turn(const Signals& signals, Duration patience) {
         (void)has_memory_for([&] { report(status); });
     }
     if (cluster_.outdated()) gave_up_ = true;
-    const std::optional<int> signal = signals.wait({});
+    const std::optional<int> signal = signals.wait({}, &reload_requests_);
     if (signal && asks_to_stop(*signal)) return false;
     if (signal) control_->reload_soon();
     return !gave_up_ && !control_->stop_asked();
 }
 
 Result<void> Frontend::reload(const LoadedConfig* file) {
+    const std::vector<int> waiting = reload_requests_.take();
     // Log files may have been rotated, so reopen them even if the new configuration is wrong.
     if (const auto reopened = log_.reopen(families_.configs().process->loggers); !reopened) {
         log_.error(LogTopic::Server, "DHCP4_CONFIG_LOAD_FAIL", reopened.error().message);
@@ -357,7 +366,9 @@ Result<void> Frontend::reload(const LoadedConfig* file) {
     const auto load = [&](const Configs& in_use) {
         return read_again(setup_.source, in_use, setup_.source.name, log_, file);
     };
-    return reconfigure(load, /*is_edit=*/false);
+    auto done = reconfigure(load, /*is_edit=*/false);
+    ReloadRequests::answer(waiting, done.has_value());
+    return done;
 }
 
 Result<void> Frontend::switch_to(const Configs& wanted) {

@@ -99,6 +99,8 @@ class Frontend {
     void report(FrontendStatus& status);
     /// Adds the reasons why messages are not heard or not answered.
     void report_answering(FrontendStatus& status);
+    /// Adds the subnets on this host's links that the configuration keeps it from hearing.
+    void report_unheard_subnets(FrontendStatus& status);
     /// The names of the interfaces that are served.
     std::vector<std::string> interfaces(bool look_again);
     std::string started_text(std::span<FamilyState* const> families) const;
@@ -120,6 +122,7 @@ class Frontend {
     ServedFamilies families_;
     std::shared_ptr<const Listening> listening_;  ///< as follow_interfaces() saw it last
     MonotonicTime started_at_ = MonotonicTime::never(), notify_at_;
+    ReloadRequests reload_requests_;
     AnswerWatch answer_watch_;
     OwnHealth own_health_{cluster_.health(), counters_, log_};
     MakeStores maker_;

@@ -23,8 +23,22 @@ void Frontend::report(FrontendStatus& status) {
     control_->note_failovers(status.failover.failovers);
     hosts_.report(status.troubles, monotonic_now());
     status.impair(TroublePart::Pools, observer_.full_pools().trouble(monotonic_now()));
+    report_unheard_subnets(status);
     report_answering(status);
     own_health_.look(status, workers_.take_longest_wait(), monotonic_now());
+}
+
+void Frontend::report_unheard_subnets(FrontendStatus& status) {
+    using Cause = UnheardSubnet::Cause;
+    families_.find_unheard_subnets();
+    const std::size_t before = status.troubles.size();
+    for (const FamilyState* each : families_.served()) {
+        status.impair(TroublePart::Subnets, each->unheard.text(Cause::NotListed));
+        // Another frontend's host may have the interface.
+        if (cluster_.may_have_peers()) continue;
+        status.impair(TroublePart::Subnets, each->unheard.text(Cause::NoSuchInterface));
+    }
+    cluster_.set_misses_subnets(status.troubles.size() > before);
 }
 
 void Frontend::report_answering(FrontendStatus& status) {
@@ -32,7 +46,11 @@ void Frontend::report_answering(FrontendStatus& status) {
     if (status.has_database && may_serve_any()) {
         const bool is_mute = answering() == Answering::Nobody;
         const HealthLevel level = is_mute ? HealthLevel::Down : HealthLevel::Impaired;
-        const std::string why = answer_watch_.told();
+        std::string why = answer_watch_.told();
+        for (const FamilyState* each : families_.served()) {
+            const std::string subnets = each->unheard.text(UnheardSubnet::Cause::LinkDown);
+            if (!why.empty() && !subnets.empty()) why += "; " + subnets;
+        }
         if (!why.empty()) status.troubles.push_back({TroublePart::Sockets, level, why});
     } else if (status.has_database && plan_.stops_service &&
                !(workers_.all_connected() && housekeeping_.connected())) {

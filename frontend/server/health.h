@@ -15,8 +15,11 @@ inline constexpr Duration kHealthSeen = seconds(15);
 /// The timeout for the whole check.
 inline constexpr Duration kHealthPatience = seconds(4);
 
-/// Error: why the frontend of this name cannot be called healthy.
-Result<void> judge_health(const Registered& table, const std::string& name);
+/// Error: why the frontend of this name cannot be called healthy. `shares_address`: the frontends
+/// answer at a shared address, which a host gives up if this check fails. A frontend that serves
+/// partly then passes unless another one does better.
+Result<void> judge_health(const Registered& table, const std::string& name,
+                          bool shares_address = false);
 
 /// Returns what is wrong with the database's schema, or an empty text.
 using SchemaProblem = std::string (*)(const DatabaseConfig&);

@@ -1,11 +1,13 @@
 #include "server/served_families.h"
 
+#include <set>
 #include <utility>
 
 #include "codec/packet4.h"
 #include "codec/packet6.h"
 #include "control/controlled_frontend.h"
 #include "server/runtime/within_memory.h"
+#include "server/sockets/host_interfaces.h"
 
 namespace leasehold {
 
@@ -57,11 +59,26 @@ bool ServedFamilies::publish(const Configs& configs) {
         each->config.publish(config);
     }
     configs_.publish(std::make_shared<const Configs>(configs));
+    examined_ = nullptr;
     return was_reset;
 }
 
 void ServedFamilies::free_old_rules() {
     std::erase_if(old_rules_, [](const auto& rules) { return rules.use_count() <= 1; });
+}
+
+void ServedFamilies::find_unheard_subnets() {
+    const std::shared_ptr<const Listening> listening = listeners_->state();
+    if (examined_ == listening) return;
+    auto interfaces = host_interfaces();
+    if (!interfaces) return;
+    for (FamilyState* each : served_) {
+        std::set<std::string> in_use;
+        for (const ServedInterface& one : each->sockets.served()) in_use.insert(one.interface.name);
+        for (HostInterface& one : *interfaces) one.in_use = in_use.contains(one.name);
+        each->unheard.replace(unheard_subnets(*each->config.current(), *interfaces));
+    }
+    examined_ = listening;
 }
 
 void ServedFamilies::report(FrontendStatus& status) {

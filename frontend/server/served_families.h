@@ -11,6 +11,7 @@
 #include "server/runtime/service.h"
 #include "server/runtime/shared_value.h"
 #include "server/sockets/listener_thread.h"
+#include "server/sockets/unheard_subnets.h"
 
 namespace leasehold {
 
@@ -27,6 +28,7 @@ struct FamilyState {
     Listener listener;
     ConfigHolder config;  ///< holds nullptr if the family is not served
     SharedPoolView view;
+    SubnetWatch unheard;
 };
 
 class ServedFamilies final : public Service {
@@ -46,6 +48,8 @@ class ServedFamilies final : public Service {
     /// Opens and closes the DHCP sockets at once, because two sockets cannot share an address.
     Result<Switch> prepare(const Configs& wanted, const Configs& in_use) override;
     void report(FrontendStatus& status) override;
+    /// Updates FamilyState::unheard, if the configuration or the host's interfaces have changed.
+    void find_unheard_subnets();
     /// Destroys the replaced rules that no thread uses any more. A worker that dropped the last
     /// reference would keep its clients waiting meanwhile.
     void free_old_rules();
@@ -60,7 +64,8 @@ class ServedFamilies final : public Service {
     const std::function<void()> view_was_reset_;
     SharedValue<Configs> configs_;
     std::vector<std::shared_ptr<const Config>> old_rules_;
-    std::optional<ListenerThread> listeners_;  ///< destroyed first: its thread uses the sockets
+    std::shared_ptr<const Listening> examined_;  ///< by find_unheard_subnets(); nullptr: it is due
+    std::optional<ListenerThread> listeners_;    ///< destroyed first: its thread uses the sockets
 };
 
 }  // namespace leasehold

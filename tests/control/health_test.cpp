@@ -34,6 +34,18 @@ TEST(Health, OfAFrontendTellsWhoDisabledIt) {
                                          "DHCP"}));
 }
 
+TEST(Health, NamesTheCauseOfAnOutageBeforeTheDead) {
+    ClusterStatus cluster{"z", {}, {}};
+    for (const char* name : {"a", "b", "c"}) {
+        cluster.members.push_back({{name, {}, 1, MemberState::Dead}, {}});
+    }
+    cluster.members.push_back({{"z", {}, 1, MemberState::Alive}, {}});
+    const Trouble own[] = {{TroublePart::Database, HealthLevel::Down, "no database"}};
+    EXPECT_EQ(
+        health_of(cluster, own).why,
+        "z: no database; a, b, c: they do not answer: they, their hosts or the network are down");
+}
+
 TEST(Health, OfAClusterIsThatOfWhoeverIsIll) {
     test::SmallFrontend frontend;
     frontend.join_pair();

@@ -22,6 +22,19 @@ TEST(Health, IsARowThatServesAndWasSeenLately) {
     EXPECT_EQ(verdict(FrontendState::Serving, kHealthSeen), "");
 }
 
+TEST(Health, ServingPartlyFailsUnlessASharedAddressWouldBeLost) {
+    EXPECT_NE(verdict(FrontendState::ServingPartly, seconds(0)), "");
+    Registered table{kNowHere, {{}, {}}, {}};
+    table.rows[0].name = "a";
+    for (FrontendRow& row : table.rows) {
+        row.state = FrontendState::ServingPartly;
+        row.seen_at = kNowHere;
+    }
+    EXPECT_TRUE(judge_health(table, "a", /*shares_address=*/true));
+    table.rows[1].state = FrontendState::Serving;
+    EXPECT_FALSE(judge_health(table, "a", /*shares_address=*/true));
+}
+
 TEST(Health, SaysWhyNot) {
     EXPECT_EQ(verdict(FrontendState::Serving, seconds(16)),
               "frontend \"a\" has not been seen for 16 s");

@@ -132,6 +132,11 @@ class Linter {
         if (c == '\'') return read_text();
         if (is_word(c)) return read_word();
         if (c == '$') return read_parameter();
+        if (constexpr std::string_view kVariable = "@Clock_correction";
+            rest().starts_with(kVariable)) {
+            add(Token::Kind::Text, "?");
+            return skip(kVariable.size());
+        }
         constexpr std::string_view kKnown = "(),.=<>+-*/{};";
         const std::string two(rest().substr(0, 2));
         if (kKnown.find(c) == std::string_view::npos || two == "->") {

@@ -12,6 +12,7 @@ namespace leasehold {
 namespace {
 
 constexpr char kNoSession[] = "it has no session with its database";
+constexpr char kNoAnswer[] = "it does not answer: it, its host or the network is down";
 
 /// A list of reasons without duplicates.
 class Reasons {
@@ -108,8 +109,26 @@ bool answers(const HaServerStatus& server, const RelationshipStatus& relationshi
     return server.member->member.gives_leases() && (stands_by || !server.scopes.empty());
 }
 
-bool any_server_answers(const RelationshipStatus& relationship) {
+/// Whether a frontend that gossip does not reach from here serves the relationship's clients.
+bool is_served_out_of_reach(const RelationshipStatus& relationship, const ClusterStatus& cluster) {
+    return std::ranges::any_of(cluster.members, [&](const MemberStatus& each) {
+        if (!each.serves_out_of_reach) return false;
+        return relationship.config.peers.empty() ||
+               std::ranges::any_of(relationship.partners, [&](const HaServerStatus& partner) {
+                   const std::string& name =
+                       partner.member ? partner.member->member.name : partner.name;
+                   const HaPeer* peer = relationship.config.peer(partner.name);
+                   const bool stays_idle =
+                       partner.role == HaRole::Backup ||
+                       (partner.role == HaRole::Standby && peer != nullptr && !peer->auto_failover);
+                   return name == each.member.name && !stays_idle;
+               });
+    });
+}
+
+bool any_server_answers(const RelationshipStatus& relationship, const ClusterStatus& cluster) {
     return answers(relationship.own, relationship) ||
+           is_served_out_of_reach(relationship, cluster) ||
            std::ranges::any_of(relationship.partners, [&](const HaServerStatus& partner) {
                return answers(partner, relationship);
            });
@@ -182,14 +201,21 @@ std::vector<Trouble> troubles_of_living(const MemberStatus& status) {
     return troubles;
 }
 
-/// Adds what is wrong with each member, under its name.
+/// Adds what is wrong with each member, under its name. The dead come last, and many of them in one
+/// reason, because the running frontends know the cause of an outage.
 void add_members(const ClusterStatus& cluster, std::span<const Trouble> own, Reasons& why) {
+    constexpr std::size_t kDeadListedMax = 2;
+    std::vector<std::string> dead;
     for (const MemberStatus& each : cluster.members) {
         const std::string& name = each.member.name;
         if (each.configured_differently) {
             why.add(name + ": its configuration differs from that of " + cluster.self);
         }
         if (!is_expected(each.member, cluster)) continue;
+        if (each.member.state == MemberState::Dead && !each.serves_out_of_reach) {
+            dead.push_back(name);
+            continue;
+        }
         const std::vector<Trouble> troubles = troubles_of(each, cluster, own);
         const HealthLevel level = health_of(troubles).level;
         for (const Trouble& trouble : troubles) {
@@ -201,6 +227,11 @@ void add_members(const ClusterStatus& cluster, std::span<const Trouble> own, Rea
             }
         }
     }
+    if (dead.size() > kDeadListedMax) {
+        return why.add(some_names(dead) +
+                       ": they do not answer: they, their hosts or the network are down");
+    }
+    for (const std::string& name : dead) why.add(name + ": " + kNoAnswer);
 }
 
 }  // namespace
@@ -234,8 +265,12 @@ std::vector<Trouble> troubles_of(const MemberStatus& status, const ClusterStatus
         return {{TroublePart::Service, HealthLevel::Down, "it has been stopped"}};
     }
     if (member.state == MemberState::Dead) {
-        return {{TroublePart::Service, HealthLevel::Unreachable,
-                 "it does not answer: it, its host or the network is down"}};
+        return {
+            {TroublePart::Service, HealthLevel::Unreachable,
+             status.serves_out_of_reach
+                 ? "it does not answer this frontend, but its row in the database shows that it "
+                   "serves clients: check the network between the two"
+                 : kNoAnswer}};
     }
     std::vector<Trouble> troubles = member.name == cluster.self
                                         ? std::vector<Trouble>(own.begin(), own.end())
@@ -268,7 +303,7 @@ Health health_of(const ClusterStatus& cluster, std::span<const Trouble> own) {
         for (const HaServerStatus& partner : each->partners) {
             if (!partner.member) why.add(partner.name + ": it has not been heard of");
         }
-        if (!any_server_answers(*each)) silent.push_back(each);
+        if (!any_server_answers(*each, cluster)) silent.push_back(each);
     }
     const bool is_down = !silent.empty() && silent.size() == all.size();
     for (const RelationshipStatus* each : silent) {

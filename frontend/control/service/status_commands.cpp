@@ -1,10 +1,16 @@
 // The version and state of this frontend: version-get, build-report, status-get, server-tag-get.
+// frontend-dismiss changes the state of another one.
+#include <algorithm>
 #include <set>
 
 #include "config/document/server_tag.h"
+#include "control/arguments.h"
 #include "control/command.h"
 #include "control/service/ha_status.h"
 #include "control/service_switch.h"
+#include "domain/settings/process_settings.h"
+#include "store/open/session_factory.h"
+#include "store/registry/sql_frontend_registry.h"
 
 namespace leasehold {
 namespace {
@@ -82,7 +88,37 @@ CommandAnswer server_tag_get(const CommandContext& context) {
     return {CommandResult::Done, "", {{"server-tag", context.frontend().status().name}}};
 }
 
+CommandAnswer frontend_dismiss(const CommandContext& context) {
+    // A running frontend writes its row every 3 s.
+    constexpr Duration kSilenceMin = seconds(10);
+    Arguments arguments(context.arguments);
+    const std::string name = arguments.text("name");
+    const bool is_dry_run = arguments.flag("dry-run", false);
+    if (arguments.wrong()) return *arguments.wrong();
+    const DatabaseConfig& database = context.served.process->lease_database;
+    CommandAnswer unknown{CommandResult::Empty,
+                          "no frontend \"" + name + "\" is missing: see cluster-status.", nullptr};
+    if (database.type == DatabaseType::Memory) return unknown;
+    auto session = session_for(database, SessionPurpose::commands());
+    if (!session) return failed(session.error().message);
+    SqlFrontendRegistry registry(std::move(*session));
+    const auto table = registry.read();
+    if (!table) return failed(table.error().message);
+    const auto row = std::ranges::find(table->rows, name, &FrontendRow::name);
+    if (row == table->rows.end() || row->state == FrontendState::Left) return unknown;
+    if (table->now - row->seen_at < kSilenceMin) {
+        return failed("frontend \"" + name + "\" was running in the last 10 s: stop it instead.");
+    }
+    if (is_dry_run)
+        return {CommandResult::Done, "Frontend \"" + name + "\" would be dismissed.", nullptr};
+    if (const auto left = registry.leave(*row); !left) return failed(left.error().message);
+    return {CommandResult::Done, "Frontend \"" + name + "\" dismissed.", nullptr};
+}
+
 constexpr CommandRow kStatusCommands[] = {
+    {"frontend-dismiss", "ends the alarm about a frontend that has crashed, and will not return",
+     frontend_dismiss, CommandFamily::Any, Role::Operator, RunsOn::StoreThread,
+     takes("dry-run name")},
     {"server-tag-get", "shows this frontend's server tag, or without config-control its name",
      server_tag_get, CommandFamily::ByService},
     {"version-get", "shows the version of Kea whose interface this is, and Leasehold's own",

@@ -12,6 +12,7 @@
 #include "control/controlled_frontend.h"
 #include "dbschema/schema_version.h"
 #include "domain/settings/process_settings.h"
+#include "server/cluster/registered_members.h"
 #include "server/runtime/clock.h"
 
 namespace leasehold {
@@ -261,6 +262,14 @@ Answering ClusterService::serving() const {
     return answering_();
 }
 
+bool ClusterService::may_have_peers() const {
+    const std::lock_guard lock(mutex_);
+    if (table_.rows.empty()) return registration_.has_value();
+    return std::ranges::any_of(table_.rows, [&](const FrontendRow& row) {
+        return row.name != setup_.name && row.state != FrontendState::Left;
+    });
+}
+
 bool ClusterService::database_answers() const {
     return !registration_ || registration_->answered_lately();
 }
@@ -282,7 +291,11 @@ Duration ClusterService::keep_registered() {
     }
     if (addresses) registration_->replace_identifiers(std::move(*addresses));
     if (pools) registration_->replace_pools(std::move(*pools), !rewrites);
-    if (const auto news = registration_->tick(serving() != Answering::Nobody)) spread(*news);
+    const Answering answering = serving();
+    const bool misses_clients = answering == Answering::Some || misses_subnets_;
+    if (const auto news = registration_->tick(answering != Answering::Nobody, misses_clients)) {
+        spread(*news);
+    }
     return registration_->wait();
 }
 
@@ -291,6 +304,8 @@ void ClusterService::spread(const ClusterNews& news) {
     {
         const std::lock_guard lock(mutex_);
         config = config_;
+        table_ = news.table;
+        table_read_at_ = news.read_at;
     }
     gossip_->set_clock(news.clock);
     gossip_->set_identifiers(news.identifiers);
@@ -353,6 +368,11 @@ void ClusterService::report(FrontendStatus& status) {
         status.impair(TroublePart::Database,
                       "it answers no DHCPv6 client, because the database has no server DUID");
     }
+    const std::lock_guard lock(mutex_);
+    if (table_.loses_commits.empty()) return;
+    status.impair(TroublePart::Database,
+                  "a crash of the database would lose leases, because its server has " +
+                      table_.loses_commits + ". leasehold-admin check says what to set");
 }
 
 void ClusterService::note(const Unanswered& client) {
@@ -379,6 +399,7 @@ Result<ClusterStatus> ClusterService::status(Family family) {
     add_shares(*status, *views_.of(family).current());
     health_.add_troubles(*status);
     const std::lock_guard lock(mutex_);
+    add_registered_members(*status, table_, monotonic_now() - table_read_at_);
     for (MemberStatus& each : status->members) {
         const std::optional<MemberRevision>& told = each.member.report.revision;
         if (!told) continue;

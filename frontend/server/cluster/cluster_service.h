@@ -3,6 +3,7 @@
 // another gossips; the ClusterView comes from both. With a database in memory the frontend is
 // alone, and there are no threads.
 
+#include <atomic>
 #include <functional>
 #include <map>
 #include <memory>
@@ -70,6 +71,9 @@ class ClusterService final : public Service {
     /// Gives status() the tags and refusals of the frontends, by their names. Thread-safe.
     void set_revisions(std::map<std::string, ServedRevision> revisions);
 
+    /// Some subnet on this host's links is not served, which fails --health. Thread-safe.
+    void set_misses_subnets(bool misses) { misses_subnets_ = misses; }
+
     const ClusterHolder& view(Family family = Family::V4) const { return views_.of(family); }
     /// The clients that all frontends trace in their logs.
     ClientTraces& traces() { return traces_; }
@@ -83,7 +87,8 @@ class ClusterService final : public Service {
     void serve_by(ServerIdentifiers identifiers);
     /// Computes the hash and the pools. The switch also brings new timings, seeds and keys.
     Result<Switch> prepare(const Configs& wanted, const Configs& in_use) override;
-    /// Adds a trouble if frontends use different databases, or the server DUID is missing.
+    /// Adds a trouble if frontends use different databases, the database is not durable, or the
+    /// server DUID is missing.
     void report(FrontendStatus& status) override;
 
     /// Records a client whose own frontend does not answer it.
@@ -92,6 +97,8 @@ class ClusterService final : public Service {
     void note(const RelayedMessage& relayed, MonotonicTime arrived);
     /// GossipLoop::status() and order(). Both fail with a database in memory.
     Result<ClusterStatus> status(Family family);
+    /// False if the last heartbeat found no other frontend that runs or has crashed. Thread-safe.
+    bool may_have_peers() const;
     /// Has the database answered lately? Thread-safe.
     bool database_answers() const;
     Result<HaAnswer> order(Family family, const std::string& server_name,
@@ -140,6 +147,9 @@ class ClusterService final : public Service {
     bool rewrites_pools_ = false;                           ///< `new_pools_` must be written whole
     std::function<void()> other_revision_;
     std::map<std::string, ServedRevision> revisions_;
+    Registered table_;  ///< as of the last heartbeat
+    MonotonicTime table_read_at_;
+    std::atomic<bool> misses_subnets_ = false;
 
     LogLimiter no_keys_;
     /// The frontend with our name that ask_holder() has probed last.

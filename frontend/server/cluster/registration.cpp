@@ -64,6 +64,8 @@ Result<ClusterNews> Registration::beat() {
     if (keys_due_ <= answered) read_keys(news);
     clock_.learn(table->now, asked, answered);
     news.clock = clock_;
+    news.table = *table;
+    news.read_at = answered;
     for (const FrontendRow& row : table->rows) {
         if (row.name == own_.name) {
             news.started_at = row.started_at;
@@ -134,8 +136,9 @@ ServerIdentifiers Registration::remember(const Registered& table) {
     return all;
 }
 
-std::optional<ClusterNews> Registration::tick(bool serving) {
-    const FrontendState state = serving ? FrontendState::Serving : FrontendState::NotServing;
+std::optional<ClusterNews> Registration::tick(bool serving, bool misses_clients) {
+    FrontendState state = misses_clients ? FrontendState::ServingPartly : FrontendState::Serving;
+    if (!serving) state = FrontendState::NotServing;
     // While the database is failing, a change of state does not cause an early retry.
     const bool hurried = hurried_.exchange(false) || (state != own_.state && last_error_.empty());
     const bool called = slot_.take_call();

@@ -40,6 +40,8 @@ struct ClusterNews {
     /// Only after the first heartbeat: the row that it overwrote, if a frontend with the same name
     /// and another endpoint had written that row recently.
     std::optional<FrontendRow> replaced;
+    Registered table;
+    MonotonicTime read_at;
 };
 
 class Registration {
@@ -57,7 +59,7 @@ class Registration {
     Result<ClusterNews> beat();
     /// Calls beat() if it is due, the state has changed, or another session has reconnected. Logs a
     /// repeated error only once. Returns nullopt unless a heartbeat succeeded.
-    std::optional<ClusterNews> tick(bool serving);
+    std::optional<ClusterNews> tick(bool serving, bool misses_clients = false);
     /// Makes the next tick write a heartbeat, for example after a member has joined. Thread-safe.
     void hurry() { hurried_ = true; }
     /// How long to wait for the next tick.

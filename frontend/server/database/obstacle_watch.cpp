@@ -1,8 +1,10 @@
 #include "server/database/obstacle_watch.h"
 
+#include <filesystem>
 #include <utility>
 
 #include "control/controlled_frontend.h"
+#include "server/runtime/clock.h"
 
 namespace leasehold {
 
@@ -21,10 +23,29 @@ std::shared_ptr<Obstacles> make_obstacles(const Log& log) {
     });
 }
 
-ObstacleWatch::ObstacleWatch(std::shared_ptr<const Obstacles> obstacles)
-    : obstacles_(std::move(obstacles)) {}
+ObstacleWatch::ObstacleWatch(std::shared_ptr<const Obstacles> obstacles,
+                             const DatabaseConfig& database)
+    : obstacles_(std::move(obstacles)),
+      log_file_(database.type == DatabaseType::Sqlite ? database.name + "-wal" : ""),
+      log_was_short_(monotonic_now()) {}
+
+void ObstacleWatch::report_long_log(FrontendStatus& status) {
+    // Twice the size to which a session cuts the log. One large write exceeds it only briefly.
+    constexpr std::uintmax_t kLongLog = std::uintmax_t{16} << 20U;
+    constexpr Duration kLasting = seconds(3);
+    if (log_file_.empty()) return;
+    std::error_code missing;
+    const std::uintmax_t size = std::filesystem::file_size(log_file_, missing);
+    if (missing || size <= kLongLog) log_was_short_ = monotonic_now();
+    if (monotonic_now() - log_was_short_ < kLasting) return;
+    status.impair(TroublePart::Database,
+                  "SQLite's write-ahead log has grown to " + std::to_string(size >> 20U) +
+                      " MiB, and will fill the disk: another program keeps a query or transaction "
+                      "open on the database. End it, and the log shrinks");
+}
 
 void ObstacleWatch::report(FrontendStatus& status) {
+    report_long_log(status);
     Trouble trouble = obstacles_->trouble();
     if (trouble.text.empty()) return;
     trouble.part = TroublePart::Database;

@@ -118,6 +118,12 @@ LeaseKind lease_kind_in(const Request& request, const Event& event) {
     return is_prefix ? LeaseKind::Pd : LeaseKind::Na;
 }
 
+/// Whether a pool of the kind that the client was refused admits it.
+bool has_open_pool_for(const Request& request, const Event& event) {
+    return std::ranges::any_of(open_subnets(request, lease_kind_in(request, event)),
+                               [](const OpenSubnet& open) { return !open.pools.empty(); });
+}
+
 std::string expand_text(std::string_view text, const Request& request, const Event& event) {
     std::string line;
     for (std::size_t i = 0; i < text.size(); ++i) {
@@ -193,8 +199,8 @@ void PacketObserver::count(const Request& request, const Event& event) {
         // classes. In Kea every client has one, ALL.
         add(request.network != nullptr ? Counter::AllocationFailedInNetwork
                                        : Counter::AllocationFailedInSubnet);
-        add(has_open_pool(request) ? Counter::AllocationFailed
-                                   : Counter::AllocationFailedWithoutPools);
+        add(has_open_pool_for(request, event) ? Counter::AllocationFailed
+                                              : Counter::AllocationFailedWithoutPools);
         add(Counter::AllocationFailedWithClasses);
     } else if (counter == Counter::LeasesReused) {
         add(event.prefix_length > 0 ? Counter::PrefixesReused : Counter::LeasesReused);

@@ -346,6 +346,23 @@ std::map<std::string, ServedRevision> RevisionFollower::cluster() const {
     return all;
 }
 
+std::string RevisionFollower::unserved_subnets() const {
+    if (newest_ == nullptr || uses_.empty()) return "";
+    const std::map<std::string, ServedRevision> all = cluster();
+    for (const Family family : {Family::V4, Family::V6}) {
+        const auto follows = [&](const auto& one) { return one.second.tags.contains(family); };
+        if (std::ranges::any_of(all, follows)) continue;
+        const ObjectRange subnets = objects_of(newest_->objects, family, ObjectKind::Subnet);
+        if (subnets.empty()) continue;
+        const auto count = static_cast<std::size_t>(std::distance(subnets.begin(), subnets.end()));
+        return "nobody serves the database's " +
+               counted(count, numbered("IPv", family) + " subnet") +
+               ", because no frontend has config-control in " + numbered("Dhcp", family) +
+               ". Add it there, or delete the subnets";
+    }
+    return "";
+}
+
 /// Compares with the stored row instead of the last write, which a restore may have undone.
 Result<void> RevisionFollower::update_uses(MonotonicTime now) {
     auto uses = store_.uses();

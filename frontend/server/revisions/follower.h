@@ -60,6 +60,8 @@ class RevisionFollower {
     ServedRevision served() const;
     /// The rows of `config_use` as they were read last, with served() for this frontend.
     std::map<std::string, ServedRevision> cluster() const;
+    /// Names the subnets in the database whose family no frontend follows. Empty if there is none.
+    std::string unserved_subnets() const;
     std::uint64_t refusals() const { return refusals_; }
     /// Empty if the last attempt to read the newest revision succeeded.
     const std::string& read_error() const { return read_error_; }

@@ -79,7 +79,8 @@ Duration RevisionService::tick() {
 
 void RevisionService::publish() {
     snapshot_.publish(std::make_shared<const Snapshot>(
-        Snapshot{follower_.served(), follower_.refusals(), follower_.read_error()}));
+        Snapshot{follower_.served(), follower_.refusals(), follower_.read_error(),
+                 follower_.unserved_subnets()}));
     cluster_.set_revisions(follower_.cluster());
 }
 
@@ -88,6 +89,7 @@ void RevisionService::report(FrontendStatus& status) {
     status.revision = snapshot->served;
     status.revisions_refused = snapshot->refusals;
     status.config_database_error = snapshot->read_error;
+    status.impair(TroublePart::Subnets, snapshot->unserved_subnets);
 }
 
 bool RevisionService::stop(Duration patience) {

@@ -51,7 +51,7 @@ class RevisionService final : public Service, public RevisionTopic {
     struct Snapshot {
         ServedRevision served;
         std::uint64_t refusals;
-        std::string read_error;
+        std::string read_error, unserved_subnets;
     };
 
     RevisionService(FollowerSetup setup, std::unique_ptr<ConfigStore> own_store,

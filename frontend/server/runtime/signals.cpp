@@ -55,13 +55,17 @@ Result<Signals> Signals::open() {
     return fail("cannot listen for signals: " + std::generic_category().message(errno));
 }
 
-std::optional<int> Signals::wait(Duration patience) const {
+std::optional<int> Signals::wait(Duration patience, ReloadRequests* requests) const {
     pollfd waiting{descriptor(), POLLIN, 0};
     poll(&waiting, 1, static_cast<int>(std::max<std::int64_t>(0, patience.us / 1000)));
     signalfd_siginfo info{};
     const bool has_come = read(descriptor(), &info, sizeof info) == sizeof info;
     if (inherits_orphans()) reap_orphans();
     if (!has_come || info.ssi_signo == SIGCHLD) return std::nullopt;
+    if (requests != nullptr && info.ssi_signo == SIGHUP && info.ssi_code == SI_QUEUE &&
+        info.ssi_int == kWantsOutcome && info.ssi_pid != 0) {
+        requests->add(static_cast<int>(info.ssi_pid));
+    }
     return static_cast<int>(info.ssi_signo);
 }
 

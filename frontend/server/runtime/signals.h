@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "base/time.h"
+#include "server/runtime/reload_request.h"
 #include "threads/descriptor.h"
 
 namespace leasehold {
@@ -18,7 +19,8 @@ class Signals {
     int descriptor() const { return descriptor_.number(); }
     /// The next signal, waiting for it up to `patience`. In process 1 it also reaps orphans, and
     /// may return early for that. Only the main thread may call it, which must start no program.
-    std::optional<int> wait(Duration patience) const;
+    /// `requests` gets the sender of a SIGHUP that waits for the outcome.
+    std::optional<int> wait(Duration patience, ReloadRequests* requests = nullptr) const;
 
   private:
     explicit Signals(Descriptor descriptor) : descriptor_(std::move(descriptor)) {}

@@ -29,7 +29,9 @@ inline constexpr Fragment kHistoryFragments[] = {
      // MySQL's back reference and MariaDB's are each in a comment that the other skips.
      R"(TRIM(TRAILING ':' FROM REGEXP_REPLACE(LOWER(HEX(NULLIF(#, ''))), '(..)',
                                               /*!80000 '$1:' */ /*M!100000 '\\1:' */)))"},
-    {"today", "statement_timestamp()", "strftime('%Y-%m-%d %H:%M:%f', 'now')", "UTC_TIMESTAMP(6)"},
+    {"today", "(statement_timestamp() - @correction * interval '1 microsecond')",
+     "strftime('%Y-%m-%d %H:%M:%f', 'now', (-@correction / 1000000.0) || ' seconds')",
+     "TIMESTAMPADD(MICROSECOND, -@correction, UTC_TIMESTAMP(6))"},
     // The lease's changed_at in that type, rounded down.
     {"since",
      R"(timestamptz '1970-01-01 00:00:00+00' + (l.changed_at / 1000000) * interval '1 second'

@@ -15,14 +15,18 @@
 #include "store/registry/server_duid.h"
 #include "store/registry/sql_frontend_registry.h"
 #include "store/servers/shared_database.h"
+#include "store/servers/steady_session.h"
 #include "store/sqlite/sqlite_session.h"
 
 namespace leasehold {
 namespace {
 
-/// The memory database has no server, so the host's clock is its clock.
+/// The memory database has no server, so it takes the host's time once, and ignores later jumps.
 DatabaseTime system_now() {
-    const auto now = std::chrono::system_clock::now().time_since_epoch();
+    using std::chrono::steady_clock;
+    static const auto origin = std::chrono::system_clock::now().time_since_epoch() -
+                               steady_clock::now().time_since_epoch();
+    const auto now = origin + steady_clock::now().time_since_epoch();
     return {std::chrono::duration_cast<std::chrono::microseconds>(now).count()};
 }
 
@@ -74,6 +78,7 @@ Result<SessionHandle> session_for(const DatabaseConfig& database, const SessionP
                        ? std::make_unique<SqliteSession>(queued_sqlite(database.name))
                        : make_session(named);
     if (!session) return std::unexpected(session.error());
+    if (shared->time()) session = steady_session(std::move(*session), shared->time());
     if (purpose.name == SessionPurpose::commands().name) {
         session = audited_session(std::move(*session), database);
     }

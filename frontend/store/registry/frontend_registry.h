@@ -23,9 +23,14 @@ namespace leasehold {
 /// The database stores these numbers, so only append new ones.
 enum class FrontendState : std::uint8_t {
     Serving = 1,
-    NotServing = 2,  ///< no session for leases at the moment
-    Left = 3,        ///< ended by SIGTERM
+    NotServing = 2,     ///< no session for leases at the moment
+    Left = 3,           ///< ended by SIGTERM, or dismissed after a crash
+    ServingPartly = 4,  ///< it does not hear the clients of some interface or subnet
 };
+
+inline bool gives_leases(FrontendState state) {
+    return state == FrontendState::Serving || state == FrontendState::ServingPartly;
+}
 
 /// Another release may have written the row, so an unreadable address is omitted, and an unknown
 /// state is read as NotServing.
@@ -56,7 +61,8 @@ struct Registered {
     std::optional<Standbys> standbys = std::nullopt;
 };
 
-/// The next heartbeat of any frontend deletes rows that were not seen for this long.
+/// The next heartbeat of any frontend deletes the rows of those that left this long ago. The row of
+/// one that has crashed stays, so that health keeps reporting it.
 inline constexpr Duration kFrontendRowKept = seconds(86'400);
 
 class FrontendRegistry {

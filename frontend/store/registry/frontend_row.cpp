@@ -47,7 +47,7 @@ std::vector<Ip> split_addresses(std::string_view text) {
 
 FrontendState state_of(std::int64_t number) {
     const bool known = number >= static_cast<std::int64_t>(FrontendState::Serving) &&
-                       number <= static_cast<std::int64_t>(FrontendState::Left);
+                       number <= static_cast<std::int64_t>(FrontendState::ServingPartly);
     return known ? static_cast<FrontendState>(number) : FrontendState::NotServing;
 }
 

@@ -46,7 +46,8 @@ std::optional<FrontendRow> read_frontend_row(const Row& row);
 /// Should the row be there no more? So is one that was seen long after now: by a clock that was
 /// wrong.
 inline bool is_long_gone(const FrontendRow& row, DatabaseTime now) {
-    return row.seen_at < now - kFrontendRowKept || row.seen_at > now + kFrontendRowKept;
+    return (row.state == FrontendState::Left && row.seen_at < now - kFrontendRowKept) ||
+           row.seen_at > now + kFrontendRowKept;
 }
 
 }  // namespace leasehold

@@ -12,6 +12,7 @@ inline constexpr Fragment kRegistryFragments[] = {
     {"details", R"(instance, server_identifiers, gossip_address, gossip_port, version, state)"},
     {"pool", R"(kind, subnet_id, prefix, shared_network, pool_id, first_address, last_address,
         prefix_length, addresses, frontend, configured_at)"},
+    {"long_gone", R"((state = @left AND seen_at < @now - $age OR seen_at > @now + $age))"},
     number("not_serving", FrontendState::NotServing),
     number("left", FrontendState::Left)};
 
@@ -80,14 +81,14 @@ inline constexpr Statement kFrontendBeat = {
        @replace(@details, seen_at))"};
 
 inline constexpr Statement kFrontendForget = {
-    {"frontend_forget", kWrites, "age:bigint"},
+    {"frontend_forget", kWrites, "age:bigint", kRegistryFragments},
     R"(DELETE FROM frontend WHERE name IN (SELECT name FROM frontend
-         WHERE seen_at < @now - $age OR seen_at > @now + $age
+         WHERE @long_gone
          ORDER BY name FOR UPDATE SKIP LOCKED))",
-    R"(DELETE FROM frontend WHERE seen_at < @now - $age OR seen_at > @now + $age)",
+    R"(DELETE FROM frontend WHERE @long_gone)",
     // Frontends that beat at once hold their own rows; a DELETE that walks the table would wait for
     // each of them, and they for each other. The LIMIT keeps the inner SELECT a table of its own.
-    R"(DELETE f FROM (SELECT name FROM frontend WHERE seen_at < @now - $age OR seen_at > @now + $age
+    R"(DELETE f FROM (SELECT name FROM frontend WHERE @long_gone
                       ORDER BY name LIMIT 1000 FOR UPDATE SKIP LOCKED) old
        STRAIGHT_JOIN frontend f ON f.name = old.name)"};
 

@@ -14,11 +14,17 @@
 
 namespace leasehold {
 
+class SteadyTime;
+
 class SharedDatabase {
   public:
     explicit SharedDatabase(std::string frontend) : frontend_(std::move(frontend)) {}
 
     ServerChoice& choice() { return choice_; }
+    /// nullptr: the sessions take the database's clock as it is.
+    const std::shared_ptr<SteadyTime>& time() const { return time_; }
+    /// Only before the first session is made.
+    void set_time(std::shared_ptr<SteadyTime> time) { time_ = std::move(time); }
 
     /// The passwords to try for this user, in order: the one that worked last, and then the one
     /// that is in password-file now, or else configured. So either side may get a new password
@@ -41,6 +47,7 @@ class SharedDatabase {
 
     const std::string frontend_;
     ServerChoice choice_;
+    std::shared_ptr<SteadyTime> time_;
     std::mutex mutex_;
     std::map<std::string, Login> logins_;  ///< by user
     std::vector<std::pair<DatabaseConfig, std::weak_ptr<SharedSession>>> sessions_;

@@ -21,9 +21,14 @@ constexpr Fragment kCommonFragments[] = {
     number("deleted_first", kDeletedMark.first()), number("deleted_last", kDeletedMark.last()),
     // The database's clock in microseconds. PostgreSQL's now() stands still at BEGIN, and SQLite
     // 3.40 answers NULL to unixepoch('subsec').
-    {"now", "(extract(epoch FROM statement_timestamp())*1000000)::bigint",
+    {"clock", "(extract(epoch FROM statement_timestamp())*1000000)::bigint",
      "(strftime('%s','now')*1000000+substr(strftime('%f','now'),4)*1000)",
      "TIMESTAMPDIFF(MICROSECOND,'1970-01-01',UTC_TIMESTAMP(6))"},
+    // How far that clock has jumped ahead. A frontend sets it for its sessions (steady_session.h).
+    {"correction",
+     "coalesce(nullif(current_setting('leasehold.clock_correction',true),''),'0')::bigint",
+     "clock_correction()", "CAST(COALESCE(@Clock_correction,0) AS SIGNED)"},
+    {"now", "(@clock-@correction)"},
     {"end_after", "CASE WHEN # = @infinite THEN @never ELSE t.now + # * 1000000 END"},
 
     // An upsert, and a column of the row that it brings or of the lease that it finds.

@@ -33,7 +33,6 @@ class WriteLock {
 
 void SqliteCheckpoint::replace_automatic(sqlite3* database) {
     log_pages_ = 0;
-    due_at_ = kPages;
     const auto note = [](void* pages, sqlite3*, const char*, int now) {
         *static_cast<int*>(pages) = now;
         return SQLITE_OK;
@@ -43,8 +42,8 @@ void SqliteCheckpoint::replace_automatic(sqlite3* database) {
 }
 
 void SqliteCheckpoint::run_if_due(sqlite3* database, const std::string& file,
-                                  std::chrono::milliseconds patience) {
-    if (log_pages_ < due_at_) return;
+                                  std::chrono::milliseconds patience, Session::Deadline now) {
+    if (log_pages_ < kPages || now < retry_at_) return;
     const WriteLock lock(file, patience);
     if (!lock.held()) return;
     int in_log = 0, copied = 0;
@@ -53,7 +52,7 @@ void SqliteCheckpoint::run_if_due(sqlite3* database, const std::string& file,
         sqlite3_wal_checkpoint_v2(database, nullptr, SQLITE_CHECKPOINT_PASSIVE, &in_log, &copied);
     // Somebody reads what was before: without a pause every commit would try again.
     const bool whole = code == SQLITE_OK && copied == in_log;
-    due_at_ = whole ? kPages : log_pages_ + kPages;
+    if (!whole) retry_at_ = now + kRetry;
     log_pages_ = 0;
 }
 

@@ -7,6 +7,8 @@
 #include <chrono>
 #include <string>
 
+#include "store/session.h"
+
 struct sqlite3;
 
 namespace leasehold {
@@ -19,15 +21,18 @@ class SqliteCheckpoint {
     /// To be called between transactions, after one that wrote. Copies the log if it has grown
     /// long. Waits for other writers for `patience` at most: without the lock it leaves the log as
     /// it is, and a later call copies it.
-    void run_if_due(sqlite3* database, const std::string& file, std::chrono::milliseconds patience);
+    void run_if_due(sqlite3* database, const std::string& file, std::chrono::milliseconds patience,
+                    Session::Deadline now);
 
   private:
     /// Less than SQLite's own 1,000: another program that writes a little to the file (the sqlite3
     /// shell, say) then finds no log so long that it makes a checkpoint beside our writers.
     static constexpr int kPages = 800;
+    /// The pause after a reader has kept a checkpoint from copying everything.
+    static constexpr std::chrono::milliseconds kRetry{100};
 
     int log_pages_ = 0;
-    int due_at_ = kPages;
+    Session::Deadline retry_at_;
 };
 
 }  // namespace leasehold

@@ -3,7 +3,9 @@
 #include <sqlite3.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <new>
+#include <system_error>
 
 #include "base/check.h"
 #include "store/private_file.h"
@@ -40,10 +42,26 @@ Kind kind_of(int code, bool writes) {
     }
 }
 
-SessionError::Cause sqlite_error_cause(int code) {
+/// For a failure of the system, SQLite's own text is only "disk I/O error".
+SessionError sqlite_error(sqlite3* database, const std::string& file, int code, bool writes) {
     using enum SessionError::Cause;
-    if ((code & 0xff) == SQLITE_BUSY) return Lock;
-    return (code & 0xff) == SQLITE_FULL ? FullDisk : Other;
+    SessionError error{kind_of(code, writes),
+                       "SQLite database " + file + ": " +
+                           (database != nullptr ? sqlite3_errmsg(database) : sqlite3_errstr(code))};
+    const int primary = code & 0xff;
+    if (primary == SQLITE_BUSY) error.cause = Lock;
+    if (primary == SQLITE_FULL) error.cause = FullDisk;
+    if (database == nullptr || (primary != SQLITE_IOERR && primary != SQLITE_CANTOPEN))
+        return error;
+    const int number = sqlite3_system_errno(database);
+    const std::string cause = std::generic_category().message(number);
+    if (number == ENOSPC || number == EDQUOT) {
+        error.message = "SQLite database " + file + ": the disk is full (" + cause + ")";
+        error.cause = FullDisk;
+    } else if (number != 0 && primary == SQLITE_IOERR) {
+        error.message += " (" + cause + ")";
+    }
+    return error;
 }
 
 std::chrono::milliseconds left_until(Session::Deadline deadline) {
@@ -90,6 +108,22 @@ int bind_one(sqlite3_stmt* statement, int place, const Scalar& value) {
     return sqlite3_bind_null(statement, place);
 }
 
+/// SQLite has no session variables, so two functions read and set `correction`.
+void add_clock_functions(sqlite3* database, std::int64_t* correction) {
+    const auto get = [](sqlite3_context* call, int, sqlite3_value**) {
+        sqlite3_result_int64(call, *static_cast<std::int64_t*>(sqlite3_user_data(call)));
+    };
+    const auto set = [](sqlite3_context* call, int, sqlite3_value** values) {
+        *static_cast<std::int64_t*>(sqlite3_user_data(call)) = sqlite3_value_int64(*values);
+    };
+    *correction = 0;
+    // SQLite calls a deterministic function once each time that it runs a statement.
+    sqlite3_create_function(database, "clock_correction", 0, SQLITE_UTF8 | SQLITE_DETERMINISTIC,
+                            correction, get, nullptr, nullptr);
+    sqlite3_create_function(database, "set_clock_correction", 1, SQLITE_UTF8 | SQLITE_DIRECTONLY,
+                            correction, set, nullptr, nullptr);
+}
+
 }  // namespace
 
 SqliteSession::SqliteSession(SqliteSettings settings) : settings_(std::move(settings)) {}
@@ -122,18 +156,16 @@ SessionResult<void> SqliteSession::connect() {
     }
     sqlite3_busy_timeout(database_, static_cast<int>(left_until(deadline_).count()));
     checkpoint_.replace_automatic(database_);
+    add_clock_functions(database_, &clock_correction_us_);
     // A commit that is acknowledged is on the disk (promise P2). EXTRA is FULL in WAL mode; in a
     // restored backup, which may lack it, the end of a journal is synced too.
     // WAL is the migrator's to set: not before it knows that the file is ours.
-    return execute("PRAGMA synchronous=EXTRA", false);
+    // A write-ahead log that has grown beyond the limit shrinks when it is reused.
+    return execute("PRAGMA synchronous=EXTRA; PRAGMA journal_size_limit=8388608", false);
 }
 
 std::unexpected<SessionError> SqliteSession::failed(int code, bool writes) {
-    const SessionError error{
-        kind_of(code, writes),
-        "SQLite database " + settings_.file + ": " +
-            (database_ != nullptr ? sqlite3_errmsg(database_) : sqlite3_errstr(code)),
-        sqlite_error_cause(code)};
+    const SessionError error = sqlite_error(database_, settings_.file, code, writes);
     if (error.kind == Kind::Lost || error.kind == Kind::InDoubt) close();
     return std::unexpected(error);
 }
@@ -212,10 +244,7 @@ SessionResult<Answer> SqliteSession::step_through(sqlite3_stmt* statement, bool 
     }
     if (code != SQLITE_DONE) {
         // The text of the error is the database's until the next call.
-        const std::unexpected<SessionError> error{
-            SessionError{kind_of(code, writes),
-                         "SQLite database " + settings_.file + ": " + sqlite3_errmsg(database_),
-                         sqlite_error_cause(code)}};
+        const std::unexpected error(sqlite_error(database_, settings_.file, code, writes));
         sqlite3_reset(statement);
         if (error.error().kind == Kind::Lost || error.error().kind == Kind::InDoubt) close();
         return error;
@@ -300,7 +329,8 @@ SessionResult<void> SqliteSession::commit() {
 
 void SqliteSession::checkpoint_if_due() {
     if (!connected() || sqlite3_get_autocommit(database_) == 0) return;
-    checkpoint_.run_if_due(database_, settings_.file, left_until(deadline_));
+    checkpoint_.run_if_due(database_, settings_.file, left_until(deadline_),
+                           Deadline::clock::now());
 }
 
 void SqliteSession::rollback() {

@@ -68,6 +68,7 @@ class SqliteSession final : public Session {
     std::unordered_map<const Statement*, std::string> texts_;
     std::unordered_map<std::string, Prepared> statements_;
     std::size_t prepared_bytes_ = 0;  ///< of all of them
+    std::int64_t clock_correction_us_ = 0;
     /// Held from begin() to commit() or rollback().
     bool has_turn_ = false;
 };

@@ -316,12 +316,13 @@ TEST(Registration, PoolsThatCannotBeWrittenStopNothingAndAreTriedWithEveryBeat) 
     EXPECT_EQ(office.bed.pools(), pool_to("192.0.2.20"));
 }
 
-// A host that slept for more than a day finds its row gone, and its pools with it.
+// A host that was dismissed more than a day ago finds its row gone, and its pools with it.
 TEST(Registration, PoolsAreWrittenAgainAfterTheRowWasForgotten) {
     Office office;
     Registration a = office.open(row("a", "192.0.2.1")), b = office.open(row("b", "192.0.2.2"));
     a.replace_pools(pool_to("192.0.2.20"));
     ASSERT_TRUE(a.tick(true));
+    a.leave();  // as frontend-dismiss does
     office.bed.pass(kFrontendRowKept + seconds(10));
     ASSERT_TRUE(b.beat());
     EXPECT_TRUE(office.bed.pools().empty());

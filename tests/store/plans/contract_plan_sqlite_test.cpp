@@ -36,6 +36,11 @@ int steps_behind(sqlite3* database, unsigned row) {
     const std::string sql =
         filled(statements::kList.text(Dialect::Sqlite),
                {"4", "x''", "x'" + address_of(row) + "'", "x'ffffffffff'", "-1", "100"});
+    const auto zero = [](sqlite3_context* call, int, sqlite3_value**) {
+        sqlite3_result_int(call, 0);
+    };
+    sqlite3_create_function(database, "clock_correction", 0, SQLITE_UTF8 | SQLITE_DETERMINISTIC,
+                            nullptr, zero, nullptr, nullptr);
     sqlite3_stmt* prepared = nullptr;
     EXPECT_EQ(sqlite3_prepare_v2(database, sql.c_str(), -1, &prepared, nullptr), SQLITE_OK)
         << sqlite3_errmsg(database);

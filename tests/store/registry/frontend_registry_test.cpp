@@ -155,6 +155,7 @@ TEST_P(Registry, ARestartIsLaterEvenIfTheDatabasesClockWentBack) {
 
 TEST_P(Registry, RowsStayForADay) {
     beat(frontend("gone", 1));
+    ASSERT_TRUE(registry_->leave(frontend("gone", 1)));
     bed_.pass(kFrontendRowKept - seconds(60));
     beat(frontend("here", 2));
     EXPECT_EQ(names(), (Names{"gone", "here"}));
@@ -162,8 +163,16 @@ TEST_P(Registry, RowsStayForADay) {
     EXPECT_EQ(names(), Names{"here"});
 }
 
+TEST_P(Registry, TheRowOfACrashedFrontendStays) {
+    beat(frontend("crashed", 1));
+    bed_.pass(kFrontendRowKept + seconds(60));
+    beat(frontend("here", 2));
+    EXPECT_EQ(names(), (Names{"crashed", "here"}));
+}
+
 TEST_P(Registry, ABeatRemovesWhatIsLongGone) {
     beat(frontend("gone", 1));
+    ASSERT_TRUE(registry_->leave(frontend("gone", 1)));
     bed_.pass(kFrontendRowKept + seconds(1));
     EXPECT_EQ(beat(frontend("here", 2)).rows.size(), 1U);
     bed_.pass(seconds(-10) - kFrontendRowKept);
@@ -172,6 +181,7 @@ TEST_P(Registry, ABeatRemovesWhatIsLongGone) {
 
 TEST_P(Registry, AnInstanceThatComesBackAfterADayStartsAnew) {
     const DatabaseTime first = beat(frontend("a", 1)).rows.at(0).started_at;
+    ASSERT_TRUE(registry_->leave(frontend("a", 1)));
     bed_.pass(kFrontendRowKept + seconds(1));
     beat(frontend("b", 2));
     const FrontendRow again = beat(frontend("a", 1)).rows.at(0);
@@ -316,6 +326,7 @@ TEST_P(Registry, PoolsAreRefusedWithoutARowOfThisInstance) {
 TEST_P(Registry, PoolsGoWithTheRowOfTheirFrontend) {
     beat(frontend("gone", 1));
     ASSERT_TRUE(registry_->configure(frontend("gone", 1), Pools{pool(1)}));
+    ASSERT_TRUE(registry_->leave(frontend("gone", 1)));
     bed_.pass(kFrontendRowKept - seconds(60));
     beat(frontend("a", 2));
     EXPECT_EQ(bed_.pools(), Pools{pool(1)});

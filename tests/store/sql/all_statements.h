@@ -18,6 +18,7 @@
 #include "store/repair/repair_statements.h"
 #include "store/reports/report_statements.h"
 #include "store/revisions/revision_statements.h"
+#include "store/servers/clock_statements.h"
 #include "store/slots/slot_statements.h"
 
 namespace leasehold::statements {
@@ -32,6 +33,7 @@ inline std::span<const Statement* const> all() {
         &kAuditAdd, &kAuditEntries, &kAuditExpired, &kAuditExpire, &kAuditRetention,
         &kAuditRetentionSet,
         &kAuditFloor, &kQuiet, &kDutyHolders,
+        &kClockRead, &kClockAlone, &kClockRecord, &kClockConfirm, &kClockPageEnd, &kClockExtend,
         &kDnsAt, &kDnsNamed, &kDnsNewest, &kDnsList, &kDnsPending, &kDnsBacklog, &kDnsPut,
         &kDnsErase, &kDnsRequestAdd, &kDnsRequests, &kDnsRequestDone, &kDutyRead, &kDutyCreate,
         &kDutyTake, &kDutyRelease, &kDutyFence, &kSubscribers, &kSubscribe, &kUnsubscribe,

@@ -136,6 +136,15 @@ tests:
       - {{ series: 'leasehold_failover_unprotected{{job="denied"}}', values: 1x100 }}
       - {{ series: 'leasehold_control_refusals_total{{job="serves",reason="password"}}', values: 0+4x100 }}
       - {{ series: 'leasehold_control_refusals_total{{job="denied",reason="slowed"}}', values: 0x20 0+60x80 }}
+      - {{ series: 'leasehold_cluster_health{{job="serves",level="Down"}}', values: 0x100 }}
+      - {{ series: 'leasehold_health{{job="backup",level="OK"}}', values: 1x100 }}
+      - {{ series: 'leasehold_cluster_health{{job="backup",level="Down"}}', values: 0x10 1x90 }}
+      - {{ series: 'leasehold_cluster_members{{job="backup",state="dead"}}', values: 0x10 1x90 }}
+      - {{ series: 'leasehold_troubles{{job="unlisted",part="subnets"}}', values: 0x10 1x90 }}
+      - {{ series: 'leasehold_troubles{{job="unplugged",part="sockets"}}', values: 0x20 1x80 }}
+      - {{ series: 'leasehold_troubles{{job="spare",part="sockets",instance="a"}}', values: 0x10 1x90 }}
+      - {{ series: 'leasehold_troubles{{job="spare",part="sockets",instance="b"}}', values: 0x100 }}
+      - {{ series: 'leasehold_troubles{{job="jumped",part="clock"}}', values: 1x100 }}
     promql_expr_test:
       - expr: count by (alertname, job) (ALERTS{{alertstate="firing"}})
         eval_time: 5m
@@ -144,6 +153,12 @@ tests:
         exp_samples:
           - {{ labels: '{{alertname="LeaseholdNobodyServes",job="dead"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdNobodyServes",job="down"}}', value: 1 }}
+          - {{ labels: '{{alertname="LeaseholdNobodyServes",job="backup"}}', value: 1 }}
+          - {{ labels: '{{alertname="LeaseholdFrontendImpaired",job="backup"}}', value: 1 }}
+          - {{ labels: '{{alertname="LeaseholdFrontendImpaired",job="spare"}}', value: 1 }}
+          - {{ labels: '{{alertname="LeaseholdSubnetUnserved",job="unlisted"}}', value: 1 }}
+          - {{ labels: '{{alertname="LeaseholdSubnetUnserved",job="unplugged"}}', value: 1 }}
+          - {{ labels: '{{alertname="LeaseholdClockJumped",job="jumped"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdClusterSplit",job="split"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdOldPrimaryRefused",job="split"}}', value: 1 }}
           - {{ labels: '{{alertname="LeaseholdFailoverUnprotected",job="denied"}}', value: 1 }}

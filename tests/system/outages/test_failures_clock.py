@@ -7,6 +7,7 @@ import time
 from lab import PATIENCE, Lab, until
 from lab.cases import case
 from lab.claims import acks, expect, nothing_lost
+from lab.installs.released import admin
 from lab.lab import SLOW_TO_SUSPECT
 from lab.load import statistics
 from lab.process import LabError, run
@@ -20,17 +21,21 @@ DAY = 86400
 REFRESH = 3
 
 
-def with_a_clock(frontend, *settings):
-    """The clock that an operator can set; Linux lets nobody set the one that only counts."""
+def libfaketime():
     libraries = glob.glob("/usr/lib/*/faketime/libfaketimeMT.so.1")
     if not libraries:
         raise LabError("libfaketime is not installed: run ./dev setup")
+    return libraries[0]
+
+
+def with_a_clock(frontend, *settings):
+    """The clock that an operator can set; Linux lets nobody set the one that only counts."""
     # libfaketime and jemalloc call each other while they start, so the standard allocators must come first.
-    preloaded = f"{libraries[0]} libstdc++.so.6 libc.so.6"
+    preloaded = f"{libfaketime()} libstdc++.so.6 libc.so.6"
     if sanitized():
         first = f"{frontend.file}.so"
         run("cc", "-shared", "-fPIC", f"{ROOT}/tests/support/monotonic_clock.c", "-o", first)
-        preloaded = f"{first} {libraries[0]}"
+        preloaded = f"{first} {libfaketime()}"
     frontend.prefix = ["env", f"LD_PRELOAD={preloaded}", "FAKETIME_DONT_FAKE_MONOTONIC=1", *settings]
     return frontend
 
@@ -110,6 +115,7 @@ def test_a_frontend_whose_clock_was_set_back_finds_the_last_free_addresses(datab
         once_ahead.start().process.wait_for("LEASEHOLD_FREE_MAP_FILLED")
         expect(log_time(once_ahead) > time.time() + 6600, "its clock is not ahead")
         set_clock("+0")
+        admin(lab.database, "clock confirm")
         # Another frontend gives all but 20 of them.
         lab.perfdhcp(lab.frontend(settings).start(), rate=400, clients=980).wait(PATIENCE)
         once_ahead.process.wait_for("LEASEHOLD_CLOCK_SET_BACK")
