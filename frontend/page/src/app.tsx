@@ -5,9 +5,9 @@ import { useEffect, useErrorBoundary, useLayoutEffect, useRef, useState } from "
 import { endSignOn, isBackFromProvider } from "./api/access";
 import { asCommandError, askAtOnce, type Farewell, onSessionEnd, sessionEnds } from "./api/client";
 import { FeaturesContext, isLimited, may, useFeatures } from "./api/session";
-import { lacksDatabase, loadStatus } from "./api/status";
+import { lacksDatabase, useStatus } from "./api/status";
 import type { Cluster, Features } from "./api/types";
-import { refreshAll, useQuery } from "./api/use_query";
+import { refreshAll } from "./api/use_query";
 import { sentence } from "./lib/format";
 import { link, type Route, useRoute } from "./lib/route";
 import { limitText } from "./lib/subnet_limit";
@@ -222,7 +222,7 @@ function Header({
 function Frame() {
   const route = useRoute();
   const main = useRef<HTMLElement>(null);
-  const { data: features, error } = useQuery("status", 3, loadStatus);
+  const { data: features, error } = useStatus();
   // Queries that have eased off during an outage must not keep showing it.
   const health = error
     ? "unknown"
@@ -267,7 +267,13 @@ function Frame() {
             </div>
           </>
         )}
-        {features && !error && route.path !== "" && (
+        {features?.readiness?.state === "not-ready" && route.path !== "" && (
+          <Notice tone="bad">
+            <strong>This frontend does not serve clients: </strong>
+            <Text of={features.readiness.reason} />.
+          </Notice>
+        )}
+        {features && !features.readiness && route.path !== "" && (
           <Outage cluster={features.cluster} path={route.path} />
         )}
         {features && (

@@ -60,6 +60,7 @@ export interface Member {
   version: string;
   share?: number;
   revision?: number;
+  troubles?: { part: string; text: string }[];
 }
 
 export interface Cluster {

@@ -1,13 +1,14 @@
 // Answers at a glance whether clients are served, and if not, why.
 
-import { ask } from "../api/client";
+import { ask, send, WRITE_TIMEOUT_MS } from "../api/client";
 import { has, useFeatures } from "../api/session";
-import { lacksDatabase } from "../api/status";
+import { lacksDatabase, type Readiness, unservedSubnetsOf } from "../api/status";
 import type { Cluster, Health, Log, LogLine, Member, PoolList } from "../api/types";
-import { useQuery } from "../api/use_query";
+import { refreshAll, useQuery } from "../api/use_query";
 import { counted, duration, now, number, sentence } from "../lib/format";
 import { link } from "../lib/route";
 import { Badge, Card, Heading, Loaded, Notice, Only, Text, Tile, type Tone } from "../ui/basics";
+import { ConfirmDialog, DialogButton } from "../ui/dialog";
 import { isFull, PoolTable } from "../ui/pool_table";
 import { isDeliberate, latestOfEachClient, RefusalTable } from "../ui/refusals";
 import { type Column, Table } from "../ui/table";
@@ -38,10 +39,37 @@ function verdictOf(cluster: Cluster, pools: PoolList | undefined, refused: numbe
   if (cluster.health === "Down" && !isNew) return ["bad", "Clients are not served"];
   if (cluster.health === "Unreachable") return ["bad", "This frontend is cut off from its cluster"];
   if (pools?.count === 0) return ["warn", "This frontend has no subnet yet"];
+  const alive = cluster.members.filter(isAlive);
+  if (alive.length > 0 && alive.every((one) => unservedSubnetsOf(one).length > 0))
+    return ["bad", "Some subnets are not served"];
   if (refused > 0) return ["warn", "Some clients get no address"];
   if (cluster.health === "Impaired" || pools?.pools.some(isFull))
     return ["warn", "Clients are served, but something needs attention"];
   return ["good", "Clients are served"];
+}
+
+const READINESS: Record<Readiness["state"], [Tone, string]> = {
+  ready: ["warn", "This frontend is ready, but the cluster's state is unknown"],
+  "not-ready": ["bad", "This frontend does not serve clients"],
+  unknown: ["warn", "It is unknown whether clients are served"],
+};
+
+/** Replaces the verdict while the page gets no current one. */
+function ReadinessVerdict({ state, reason }: Readiness) {
+  const [tone, title] = READINESS[state];
+  return (
+    <section class={`verdict ${tone}`} aria-label="State of the cluster">
+      <h2 aria-live="polite">{title}</h2>
+      <ul>
+        {reason && (
+          <li>
+            <Text of={sentence(reason)} />
+          </li>
+        )}
+        <li>The page cannot tell how the other frontends are. It keeps asking.</li>
+      </ul>
+    </section>
+  );
 }
 
 function Verdict({
@@ -59,6 +87,7 @@ function Verdict({
     refusals.filter((line) => line.time > now() - REFUSED_LATELY_S && !isDeliberate(line)),
   );
   const [tone, title] = verdictOf(cluster, pools, refused.length);
+  const stopped = cluster.members.filter(({ state }) => state === "left");
   const reasons = [
     ...cluster["health-reason"].split("; ").filter(Boolean),
     ...(cluster.warnings ?? []),
@@ -67,7 +96,14 @@ function Verdict({
     <section class={`verdict ${tone}`} aria-label="State of the cluster">
       <h2 aria-live="polite">{title}</h2>
       <ul>
-        {tone === "good" && <li>Every frontend is healthy, and no pool is full.</li>}
+        {tone === "good" && (
+          <li>Every {stopped.length > 0 && "running "}frontend is healthy, and no pool is full.</li>
+        )}
+        {tone === "good" && stopped.length > 0 && (
+          <li>
+            Stopped: <Text of={stopped.map(({ name }) => name).join(", ")} />
+          </li>
+        )}
         {pools?.count === 0 && (
           <li>
             Clients get addresses once there is a subnet with a pool.{" "}
@@ -173,6 +209,32 @@ function Tiles({ cluster, pools }: { cluster: Cluster; pools?: PoolList }) {
   );
 }
 
+function Dismiss({ name }: { name: string }) {
+  const dismiss = async () => {
+    await send({ command: "frontend-dismiss", arguments: { name } }, WRITE_TIMEOUT_MS);
+    refreshAll();
+  };
+  return (
+    <Only for="operator">
+      <DialogButton text="Dismiss">
+        {(close) => (
+          <ConfirmDialog
+            title="Dismiss a frontend"
+            confirm={`Dismiss ${name}`}
+            action={dismiss}
+            onClose={close}
+          >
+            <p>
+              The cluster will no longer miss <Text of={name} />. If it starts again, it joins as
+              usual.
+            </p>
+          </ConfirmDialog>
+        )}
+      </DialogButton>
+    </Only>
+  );
+}
+
 function Frontends({ cluster }: { cluster: Cluster }) {
   const whileServing = (member: Member, text: string) =>
     isAlive(member) && member.serving ? text : "–";
@@ -194,7 +256,8 @@ function Frontends({ cluster }: { cluster: Cluster }) {
           <Badge tone={member.state === "left" ? "plain" : TONES[member.health]}>
             {member.health}
           </Badge>{" "}
-          {member["health-reason"] && <Text of={sentence(member["health-reason"])} />}
+          {member["health-reason"] && <Text of={sentence(member["health-reason"])} />}{" "}
+          {member.state === "dead" && <Dismiss name={member.name} />}
         </>
       ),
     },
@@ -237,7 +300,7 @@ function OtherServersAlert() {
 }
 
 export function OverviewView() {
-  const { cluster } = useFeatures();
+  const { cluster, readiness } = useFeatures();
   const pools = useQuery("pools", 5, () => ask<PoolList>("pool-list", { limit: ROWS }));
   const refusals = useQuery("refusals", 5, () =>
     ask<Log>("cluster-log", {
@@ -251,14 +314,17 @@ export function OverviewView() {
     <>
       <Heading title="Overview" />
       <OtherServersAlert />
-      <Loaded query={{ data: (pools.data ?? pools.error) && cluster }}>
-        {() => (
-          <>
-            <Verdict cluster={cluster} pools={pools.data} refusals={refusals.data?.lines ?? []} />
-            <Tiles cluster={cluster} pools={pools.data} />
-            {cluster.members.length > 0 && <Frontends cluster={cluster} />}
-          </>
-        )}
+      {readiness && <ReadinessVerdict {...readiness} />}
+      <Loaded query={{ data: (readiness ?? pools.data ?? pools.error) && cluster }}>
+        {() =>
+          !readiness && (
+            <>
+              <Verdict cluster={cluster} pools={pools.data} refusals={refusals.data?.lines ?? []} />
+              <Tiles cluster={cluster} pools={pools.data} />
+              {cluster.members.length > 0 && <Frontends cluster={cluster} />}
+            </>
+          )
+        }
       </Loaded>
       {refused.length > 0 && (
         <Card title="Clients that got no lease" actions={<a href={link("devices")}>All of them</a>}>

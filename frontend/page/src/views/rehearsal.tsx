@@ -1,15 +1,16 @@
 // Shows what a client would get, and where each value comes from. The link holds the question.
 
 import { useState } from "preact/hooks";
-import { send } from "../api/client";
+import { ask, send } from "../api/client";
 import { addressesOf, loadInterfaces } from "../api/interfaces";
-import { useFamily } from "../api/session";
-import type { Family } from "../api/types";
+import { useFamily, useFeatures } from "../api/session";
+import type { Family, PoolList } from "../api/types";
 import { refreshAll, useQuery } from "../api/use_query";
 import { link, type Route } from "../lib/route";
 import { Card, Heading, Loaded, Notice, Text } from "../ui/basics";
 import { Field, Rows, useTexts } from "../ui/form";
 import { type Column, Table } from "../ui/table";
+import { ownUnservedSubnets, UnheardSubnet } from "../ui/unheard_subnet";
 
 /** From the range for documentation (RFC 9542 §2.1.4), so that no real device has it. */
 const NEW_DEVICE = "00:00:5e:00:53:01";
@@ -24,6 +25,7 @@ interface Rehearsal {
   values?: Value[];
   classes?: string[];
   "not-rehearsed"?: string[];
+  "subnet-id"?: number;
 }
 
 const COLUMNS: Column<Value>[] = [
@@ -131,7 +133,13 @@ async function rehearse(client: Client, family: Family) {
     command: "client-rehearse",
     arguments: { ...client, local },
   });
-  return { ...answer, isUnheard: !client.relay && !via?.isServed };
+  const id = answer.arguments["subnet-id"];
+  const list =
+    id && client.relay ? await ask<PoolList>("pool-list", { "subnet-id": id }) : undefined;
+  const prefix = list?.pools.find(
+    ({ subnet }) => subnet.includes(":") === client.relay?.includes(":"),
+  )?.subnet;
+  return { ...answer, prefix, isUnheard: !client.relay && !via?.isServed };
 }
 
 function Answer({ params }: { params: URLSearchParams }) {
@@ -144,6 +152,8 @@ function Answer({ params }: { params: URLSearchParams }) {
     options: optionsIn(params),
   };
   const family = useFamily(client.duid ? "6" : null);
+  const unserved = ownUnservedSubnets(useFeatures().cluster);
+  const isUnserved = (prefix?: string) => unserved.some((one) => one.includes(` ${prefix} on `));
   const query = useQuery(client, 30, () => rehearse(client, family));
   return (
     <Card title="Answer">
@@ -151,6 +161,7 @@ function Answer({ params }: { params: URLSearchParams }) {
         {({
           result,
           text,
+          prefix,
           isUnheard,
           arguments: { values = [], classes = [], "not-rehearsed": skipped = [] },
         }) => (
@@ -161,7 +172,9 @@ function Answer({ params }: { params: URLSearchParams }) {
                 client. <a href={link("setup", { family })}>Show its networks.</a>
               </Notice>
             )}
-            <Notice tone={result === 0 && !isUnheard ? "good" : "warn"}>
+            {prefix && <UnheardSubnet prefix={prefix} />}
+            <Notice tone={result === 0 && !isUnheard && !isUnserved(prefix) ? "good" : "warn"}>
+              {isUnserved(prefix) && "Only through a relay: "}
               <Text of={text} />
             </Notice>
             {values.length > 0 && (

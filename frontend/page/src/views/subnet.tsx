@@ -23,6 +23,7 @@ import {
 } from "../ui/pool_table";
 import { RehearsalLink } from "../ui/rehearsal_link";
 import { factsOf, type WrittenSubnet } from "../ui/subnet_facts";
+import { UnheardSubnet } from "../ui/unheard_subnet";
 
 const DAY_S = 86_400;
 const BASES = {
@@ -146,6 +147,7 @@ function Details({
           </a>
         </Only>
       </Heading>
+      <UnheardSubnet prefix={pool.subnet} />
       {isFull(pool) && (
         <Notice tone="warn">
           The pools are full, so new clients get no lease here.{" "}
