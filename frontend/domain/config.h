@@ -189,6 +189,7 @@ struct ClientClass {
     bool additional = false;     ///< only-in-additional-list
     bool asks_if_known = false;  ///< the test uses KNOWN, so it runs after the reservation is found
     OptionSet options;
+    /// If the class sets only limits, the other members are 0. lifetimes_of() inherits those.
     std::optional<Lifetimes> lifetimes;
     std::optional<Lifetimes> preferred;  ///< DHCPv6
     std::optional<OfferLifetime> offer_lifetime;
