@@ -12,6 +12,7 @@
 #include "control/arguments.h"
 #include "control/effective_document.h"
 #include "domain/clients/hosts.h"
+#include "domain/clients/subnet_ends.h"
 #include "store/hosts/host_row.h"
 #include "store/lease_table/screening.h"
 
@@ -195,10 +196,29 @@ Result<void> check_host_size(const Json& reservation) {
     return {};
 }
 
+Result<void> check_usable_addresses(const Json& reservation, const Prefix& subnet) {
+    const char* key = subnet.address.is_v4() ? "ip-address" : "ip-addresses";
+    // A single value iterates like a list of one.
+    for (const Json& text : reservation.value(key, Json())) {
+        const auto address =
+            Ip::from_text(text.is_string() ? trimmed(text.get_ref<const std::string&>()) : "");
+        if (address && is_unusable_end(subnet, *address)) {
+            return fail(std::string(key) + ": " + describe_unusable(*address, subnet) +
+                        ", which no client can use. Reserve another address");
+        }
+    }
+    return {};
+}
+
 Result<WantedHost> wanted_host(const Json& reservation, const Configs& configs, Family family) {
     if (const auto fits = check_host_size(reservation); !fits) return std::unexpected(fits.error());
     const auto read = read_as_file(reservation, configs, family);
     if (!read) return std::unexpected(read.error());
+    if (const Subnet* subnet = configs.of(family)->subnet(read->subnet_id)) {
+        if (auto usable = check_usable_addresses(reservation, subnet->prefix); !usable) {
+            return std::unexpected(usable.error());
+        }
+    }
     // The table numbers the rows of one client from 1 to 999.
     constexpr std::size_t kStoredPrefixesMax = 999;
     if (read->prefixes.size() > kStoredPrefixesMax) {

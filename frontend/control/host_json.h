@@ -34,4 +34,7 @@ Result<void> check_host_size(const Json& reservation);
 /// in the file.
 Result<WantedHost> wanted_host(const Json& reservation, const Configs& configs, Family family);
 
+/// Refuses a reservation of the subnet's network, broadcast or anycast address.
+Result<void> check_usable_addresses(const Json& reservation, const Prefix& subnet);
+
 }  // namespace leasehold

@@ -204,19 +204,18 @@ class MistakeFinder {
                                    ? config_.subnet_of(address)
                                    : config_.subnet(host.subnet_id);
         if (subnet == nullptr || !test(*subnet)) return;
-        const auto warn_of = [&](const char* role, const char* unless = "") {
+        const auto warn_of = [&](const char* role, const char* unless) {
             warn(key_of(host), address.text() + " is the " + role + " of " + subnet->text() +
                                    ". Reserve another address" + unless);
         };
-        const bool is_end = is_unusable_end(subnet->prefix, address);
-        if (is_end && address == subnet->prefix.first()) {
-            warn_of(address.is_v4() ? "network address" : "routers' anycast address");
-        } else if (is_end) {
-            warn_of("broadcast address");
+        const auto used = subnet->used.find(address);
+        if (is_unusable_end(subnet->prefix, address)) {
+            warn(key_of(host),
+                 describe_unusable(address, subnet->prefix) + ". Reserve another address");
         } else if (routers_of(*subnet).contains(address)) {
             warn_of("router", ", unless this device is the router");
-        } else if (subnet->used.contains(address)) {
-            warn_of("DHCP server or a router", ", unless this device is that host");
+        } else if (used != subnet->used.end() && used->second == AddressUser::ThisHost) {
+            warn_of("DHCP server", ", unless this device is that host");
         }
     }
 

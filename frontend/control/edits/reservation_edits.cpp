@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "config/document/tree_json.h"
+#include "config/document/value.h"
 #include "control/edits/runner.h"
 #include "control/host_arguments.h"
 #include "control/host_json.h"
@@ -23,8 +24,14 @@ Result<SentHost> sent_host(const Edit& edit, bool needs_subnet_id) {
     Arguments fields(sent);
     const std::uint32_t id = fields.number("subnet-id", kGlobalReservations);
     if (fields.wrong()) return fail(fields.wrong()->text);
-    if (id != kGlobalReservations && edit.own().find(subnet_key(edit.family(), id)) == nullptr) {
-        return fail(no_subnet(id, edit.family()));
+    if (id != kGlobalReservations) {
+        const ObjectPtr subnet = edit.own().find(subnet_key(edit.family(), id));
+        if (subnet == nullptr) return fail(no_subnet(id, edit.family()));
+        const Json text = body_of(*subnet).value("subnet", Json());
+        // The check of the whole change reports a malformed prefix.
+        const auto prefix = network_of(text.is_string() ? text.get<std::string>() : "");
+        const auto usable = prefix ? check_usable_addresses(sent, *prefix) : Result<void>();
+        if (!usable) return std::unexpected(usable.error());
     }
     if (const auto fits = check_host_size(sent); !fits) return std::unexpected(fits.error());
     Json body = as_body(sent);

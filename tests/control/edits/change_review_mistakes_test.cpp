@@ -40,12 +40,19 @@ TEST_P(LikelyMistakes, OnlyAnIpv4SubnetNeedsARouter) {
 
 TEST_P(LikelyMistakes, AReservationIsCheckedWithoutItsUnchangedSubnet) {
     SmallFrontend& frontend = following("", subnet());
-    const bool is_v4 = GetParam() == Family::V4;
     expect_warning(frontend, "reservation-add", reservation("@1.7"), "");
     expect_warning(frontend, "reservation-add", reservation("@1.7", "0200000001"), "has 5 octets");
-    expect_warning(frontend, "reservation-add", reservation("@1.0"),
-                   is_v4 ? "network address" : "anycast address");
-    expect_warning(frontend, "reservation-add", reservation("@1.255"), is_v4 ? "broadcast" : "");
+}
+
+TEST_P(LikelyMistakes, AnUnusableAddressCannotBeReserved) {
+    SmallFrontend& frontend = following("", subnet());
+    const auto text_for = [&](const char* address) {
+        return send(frontend, "reservation-add", reservation(address)).value("text", "");
+    };
+    const bool is_v4 = GetParam() == Family::V4;
+    EXPECT_TRUE(text_for("@1.0").contains(is_v4 ? "network address" : "anycast address"));
+    EXPECT_EQ(text_for("@1.255").contains("broadcast address"), is_v4);
+    EXPECT_EQ(config(frontend).reservations.all().size(), is_v4 ? 0U : 1U);
 }
 
 TEST_P(LikelyMistakes4, ARouterMayComeFromAnyScope) {

@@ -176,6 +176,10 @@ def test_a_dry_run_warns_of_mistakes_without_config_control_and_in_a_hosts_datab
         for family, words in ((4, "network address"), (6, "anycast address")):
             send(frontend, f"subnet{family}-add", {f"subnet{family}": [subnet(family, 1)]})
             for target in ("memory", "database"):
-                dry = send(frontend, "reservation-add", reservation(family, 1, 0) | {"operation-target": target, "dry-run": True},
-                           family)
-                expect(words in str(dry.get("likely-mistakes")), f"the dry run for the target {target}: {dry}")
+                more = {"operation-target": target, "dry-run": True}
+                short = reservation(family, 1, 9)
+                short["reservation"]["hw-address"] = "02:00:00:00:01"
+                dry = send(frontend, "reservation-add", short | more, family)
+                expect("has 5 octets" in str(dry.get("likely-mistakes")), f"the dry run for the target {target}: {dry}")
+                refused = ask(frontend, "reservation-add", reservation(family, 1, 0) | more, family)
+                expect(refused["result"] == 1 and words in refused["text"], f"an unusable address for {target}: {refused}")
