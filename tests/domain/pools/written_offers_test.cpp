@@ -80,5 +80,13 @@ TEST(WrittenOffers, AreOfferedToOthersInTurnOnceTheirClientHadTimeToRequestThem)
     EXPECT_EQ(share(), std::nullopt) << "all have ended";
 }
 
+TEST(WrittenOffers, PutsAClientOffOnlyOnceInAMinute) {
+    WrittenOffers offers;
+    EXPECT_TRUE(offers.puts_off(1, kNow));
+    EXPECT_TRUE(offers.puts_off(2, kNow));
+    EXPECT_FALSE(offers.puts_off(1, kNow + seconds(4)));
+    EXPECT_TRUE(offers.puts_off(1, kNow + seconds(61)));
+}
+
 }  // namespace
 }  // namespace leasehold

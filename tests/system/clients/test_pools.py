@@ -50,6 +50,16 @@ def test_a_storm_that_fills_the_pool_of_three_frontends_gives_every_client_a_lea
 
 
 @case("postgres")
+def test_a_storm_that_nearly_fills_a_pool_gets_no_nak(_: str) -> None:
+    """Each frontend offers more addresses from the shares' reserves than the usual limit of written offers."""
+    clients = 2000
+    with Bench(servers=3) as bench, bench.serving("ours", "postgresql", 3, pools=(prefill.pool(clients + 10),)) as servers:
+        counted = bench.measure(servers, 3 * PATIENCE, mode="storm", clients=clients, request_to_all=True)
+    seen = {name: counted[name] for name in ("done", "naks", "promises_broken")}
+    expect(seen == {"done": clients, "naks": 0, "promises_broken": []}, f"{seen}")
+
+
+@case("postgres")
 def test_three_frontends_divide_the_end_of_a_pool_whose_beginning_is_full(_: str) -> None:
     """The end is less than a third of the pool."""
     full, free, clients = 12000, 4000, 3000

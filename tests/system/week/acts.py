@@ -20,6 +20,8 @@ from week.story import RECOVERY_SECONDS, Story
 COMMAND_SECONDS = 8
 # Of each family. Together they overflow the lane of each of the three frontends.
 STORM_CLIENTS = 5000
+# For a change that takes addresses from live leases.
+CONFIRMED = {"protect-leases": False}
 
 
 def command(story: Story, name: str, arguments: dict[str, Any],
@@ -73,7 +75,7 @@ def add_subnet_and_revert(story: Story, family: int = 0) -> None:
     if (revision := add_subnet(story, family)) is None:
         return
     key = abandon_newest_subnet(story)
-    if command(story, "config-revert", {"revision": revision - 1, "base-revision": revision})[1] is not None:
+    if command(story, "config-revert", {"revision": revision - 1, "base-revision": revision, **CONFIRMED})[1] is not None:
         story.audit.subnets[key] = False
 
 
@@ -84,7 +86,7 @@ def add_two_subnets_and_undo_the_first(story: Story, family: int = 0) -> None:
     key = abandon_newest_subnet(story)
     add_subnet(story, family)
     _, log = command(story, "config-log", {"object": {"service": f"dhcp{key[0]}", "kind": "subnet", "name": str(key[1])}})
-    if log and command(story, "config-undo", {"revision": log["revisions"][0]["revision"]})[1] is not None:
+    if log and command(story, "config-undo", {"revision": log["revisions"][0]["revision"], **CONFIRMED})[1] is not None:
         story.audit.subnets[key] = False
 
 
@@ -115,7 +117,7 @@ def reserve_leased_address(story: Story, family: int = 0) -> None:
     reservation = {"subnet-id": BRIEF_SUBNET, **identifier_of(heir), **reserved}
     in_bulk = heir.number % 2 == 0 and all(frontend.program == LEASEHOLD for frontend in story.site.frontends)
     arguments = {"reservations": [reservation]} if in_bulk else {"reservation": reservation}
-    if command(story, "reservation-bulk-apply" if in_bulk else "reservation-add", arguments, family)[1] is not None:
+    if command(story, "reservation-bulk-apply" if in_bulk else "reservation-add", arguments | CONFIRMED, family)[1] is not None:
         story.audit.reservations[address] = family
     story.crowd.admit(heir)
 
@@ -222,7 +224,7 @@ def restore(story: Story) -> None:
         stop(story, frontend)
     site.admin("config export", "--all-tags", "-o", configuration)
     site.database.load(backup)
-    site.admin("config import", configuration, "--prune")
+    site.admin("config import", configuration, "--prune", "--yes")
     holders = {lease: row.client for lease, row in read_table(site).items() if row.state != RELEASED and row.client}
     story.ledger.excuse(lambda _, belief: belief.began > backed_up, conditions.AFTER_BACKUP)
     story.ledger.allow_rivals(holders, conditions.CHANGED_HANDS)
