@@ -20,7 +20,7 @@ install(SCRIPT ${CMAKE_CURRENT_LIST_DIR}/install_service.cmake)
 
 # An image is built without them.
 if(EXISTS ${PROJECT_SOURCE_DIR}/docs)
-    install(FILES ${PROJECT_SOURCE_DIR}/README.md DESTINATION share/doc/leasehold)
+    install(FILES ${PROJECT_SOURCE_DIR}/README.md ${PROJECT_SOURCE_DIR}/CHANGELOG.md DESTINATION share/doc/leasehold)
     install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION share/doc/leasehold
             PATTERN tools EXCLUDE PATTERN __pycache__ EXCLUDE)
     install(FILES ${PROJECT_SOURCE_DIR}/docs/reference/leasehold.schema.json DESTINATION share/leasehold)
