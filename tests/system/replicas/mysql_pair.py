@@ -3,10 +3,11 @@ import os
 import shutil
 from typing import Any
 
+from lab.claims import expect
 from lab.databases.mariadb import MariaDb
 from lab.lab import SERVER_NETWORK
 from lab.network import Namespace
-from lab.process import PATIENCE, LabError, expect, run, until
+from lab.process import PATIENCE, LabError, run, until
 from replicas.pages import DOCS, block
 from replicas.replica_lab import PROXY_PORT, LaggingProxy, ReplicaLab
 
