@@ -29,7 +29,7 @@ Dhcp4:
   calculate-tee-times: true
 
   option-data:
-    - {name: domain-name-servers, data: "192.0.2.53, 198.51.100.53"}
+    - {name: domain-name-servers, data: "192.0.2.2, 198.51.100.53"}
     - {name: domain-name, data: example.com}
 
   subnet4:

@@ -36,6 +36,7 @@ TEST(ConfigLoad, LoadsAPlainKeaConfiguration) {
     subnet.prefix = *Prefix::from_text("192.0.2.0/24");
     subnet.written_address = subnet.prefix.address;
     subnet.watches_relays = true;
+    subnet.ping_check = {.enabled = true, .recent_s = kInfiniteLifetime};
     subnet.lifetimes = {3600, 3600, 3600};
     subnet.hostnames.unwanted.set();  // Kea's hostname-char-set
     for (const char c : std::string_view("ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"

@@ -41,7 +41,7 @@ TEST(ConfigUsedAddresses, AreOfferedToNobody) {
 
 TEST(ConfigUsedAddresses, AreFoundWhereverTheFileNamesAHost) {
     const config_test::Parsed loaded = parse(R"(Dhcp4:
-  lease-database: {type: postgresql, host: 192.0.2.10, name: leases, ssl-mode: disable}
+  lease-database: {type: postgresql, host: 192.0.2.10, name: leases, user: me}
   event-subscribers: [{name: all, url: "http://192.0.2.11:8080/leases"}]
   client-classes: [{name: phones, next-server: 192.0.2.12,
                     option-data: [{name: tftp-server-name, data: 192.0.2.13}]}]
