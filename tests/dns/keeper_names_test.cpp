@@ -136,6 +136,7 @@ TEST_P(KeeperModes, PutsThePointerUnderTheReverseZoneOfTheRules) {
     end(lease);
     run();
     rules.reverse_zone = "rev.example.net";
+    rules.publishes_reservations = true;  // so that the subnet has these rules too
     if (zones) zones->reverse["example.net"] = {"example.net", {{kServer}}};
     server.zones.insert("example.net");
     reload();
