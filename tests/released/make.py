@@ -94,7 +94,7 @@ def fill(lab: Lab) -> None:
     for line in TALK6:
         conversation.say(line)
         expect(conversation.hear(), f"no answer to {line}")
-    talk(lab.own(Conversation4(*lab.load_host(), frontend.address, ["192.0.2.0/24"])))
+    talk(lab.own(Conversation4(*lab.load_host(), frontend, ["192.0.2.0/24"])))
     for family, leases in (("-4", LEASES4), ("-6", LEASES6)):
         file = pathlib.Path(lab.directory) / "leases.csv"
         file.write_text(leases, encoding="utf-8")

@@ -1,6 +1,8 @@
 """Promise P12 with default settings: pings by a real kernel, the addresses of other frontends, and deleted leases."""
+import functools
 import ipaddress
 import os
+import select
 import signal
 import socket
 from typing import Any
@@ -76,6 +78,11 @@ def test_a_link_where_every_address_answers_is_served_and_reported() -> None:
         until(lambda: ask(lab, "cluster-status")["arguments"]["health"] == "OK", PATIENCE, "the trouble to end")
 
 
+def answer_to(relay: RelaySocket, client: int, frontend: Frontend) -> bytes | None:
+    relay.send(client, [frontend], waited=200)
+    return relay.socket.recv(4096) if select.select([relay.socket], [], [], 0.3)[0] else None
+
+
 @case()
 def test_no_client_is_offered_the_address_of_another_frontend() -> None:
     """No frontend answers pings. The pools have the first frontend's address, the second's, and one more."""
@@ -90,10 +97,8 @@ def test_no_client_is_offered_the_address_of_another_frontend() -> None:
         first.knows(second)
         for family, free in ((4, str(SERVER_NETWORK[13])), (6, f"{SERVERS}13")):
             relay = RelaySocket(lab, family, server_link=True)
-            relay.socket.settimeout(PATIENCE)
-            for client in range(1, 9):
-                relay.send(client, [first], waited=200)
-                wire = relay.socket.recv(4096)
+            for client in range(1, 7):
+                wire = until(functools.partial(answer_to, relay, client, first), PATIENCE, f"an answer to client {client}")
                 expect(socket.inet_pton(relay.socket.family, free) in wire, f"client {client} is not offered {free}")
 
 

@@ -39,6 +39,6 @@ def test_the_manuals_expression_keeps_an_old_flex_id(database: str) -> None:
         settings["Dhcp4"]["subnet4"][0]["reservations"] = [
             {"flex-id": b"type=001, len=004: 65:74:68:31".hex(), "ip-address": "192.0.2.5"}]
         frontend = lab.frontend(settings).start()
-        talk = lab.own(Conversation4(*lab.load_host(), frontend.address, ()))
+        talk = lab.own(Conversation4(*lab.load_host(), frontend, ()))
         exchange(talk, "REQUEST client=1 requested=192.0.2.5 server=$server o.82=010465746831")
         expect(talk.given == ["192.0.2.5"], "the port did not get its reserved address")

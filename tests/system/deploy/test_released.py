@@ -75,7 +75,7 @@ def test_what_each_release_stored_opens_unchanged_and_its_clients_renew(database
     with Lab(database, lifetimes=LIFETIMES) as lab:
         frontend = lab.frontend(configuration6(lab))
         conversation6 = lab.own(Conversation6(speaker(lab, frontend.host), ()))
-        conversation = lab.own(Conversation4(*lab.load_host(), frontend.address, []))
+        conversation = lab.own(Conversation4(*lab.load_host(), frontend, []))
         for folder in folders():
             said = restore(lab.database, folder, database)
             admin(lab.database, "db-upgrade")

@@ -33,8 +33,7 @@ def pair4(lab: Lab, more: Settings) -> list[Conversation]:
     settings["Dhcp4"].update(more)
     frontend = lab.frontend(settings).start()
     kea = lab.own(Kea(lab.host("kea", 30), "198.51.100.30", settings, IN_MEMORY)).start()
-    relays = [(server.address, *lab.load_host()) for server in (kea, frontend)]
-    return [lab.own(Conversation4(host, own, server, scenarios4.POOLS)) for server, host, own in relays]
+    return [lab.own(Conversation4(*lab.load_host(), server, scenarios4.POOLS)) for server in (kea, frontend)]
 
 
 def pair6(lab: Lab, more: Settings) -> list[Conversation]:

@@ -44,7 +44,7 @@ def start_both(lab: Lab, script: Script) -> list[Side]:
     for server in (kea, frontend):
         if script.v4:
             server.start()
-            talks.append(lab.own(Conversation4(*lab.load_host(), server.address, script.pools)))
+            talks.append(lab.own(Conversation4(*lab.load_host(), server, script.pools)))
         else:
             host = speaker(lab, server.host)
             server.start()

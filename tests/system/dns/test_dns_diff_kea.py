@@ -161,7 +161,7 @@ def start_sides(lab: DnsLab, family: int, everything: list[Placed]) -> list[Side
     lab.own(KeaDdns(kea.host, all_zones_of(zones[0]))).start()
     servers = (kea, lab.frontend({name: section, "DhcpDdns": all_zones_of(zones[1])}))
     if family == 4:
-        talks = [lab.own(Conversation4(*lab.load_host(), server.address, ())) for server in servers]
+        talks = [lab.own(Conversation4(*lab.load_host(), server, ())) for server in servers]
     else:
         talks = [lab.own(Conversation6(speaker(lab, server.host), ())) for server in servers]
     for server in servers:

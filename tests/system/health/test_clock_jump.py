@@ -65,7 +65,7 @@ def test_a_clock_that_is_wrong_for_a_while_costs_no_lease_and_no_history(databas
             with_a_clock(frontend, *faked)
         else:
             lab.database.stop()
-            lab.database.prefix = ("env", f"LD_PRELOAD={libfaketime()}", "FAKETIME_DONT_FAKE_MONOTONIC=1", *faked)
+            lab.database.wrapper = ("env", f"LD_PRELOAD={libfaketime()}", "FAKETIME_DONT_FAKE_MONOTONIC=1", *faked)
             lab.database.start()
         frontend.start()
         given = lease_new_clients(sender, frontend, capture, [1, 2])

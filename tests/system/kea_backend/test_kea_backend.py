@@ -89,7 +89,7 @@ def relay_to(lab: Lab, server: Any) -> Conversation:
         host.address("eth0", f"{address}/32")
     for network in ("192.0.2.0/24", "10.0.0.0/8"):
         server.host.route(network, f"198.51.100.{number}")
-    return lab.own(Conversation4(host, RELAY, server.address, tables.POOLS4, OTHER_RELAYS))
+    return lab.own(Conversation4(host, RELAY, server, tables.POOLS4, OTHER_RELAYS))
 
 
 def expect_importable(lab: Lab, answer: Settings) -> None:

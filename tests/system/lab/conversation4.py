@@ -16,12 +16,15 @@ ACK = "05"
 
 
 class Conversation4(Conversation):
-    """`host` has the address `own`, the relay's. The relay also takes answers at the addresses in `others`."""
+    """`host` has the address `own`, the relay's. The relay also takes answers at the addresses in `others`. The server's
+    host may send no pings from now on, because the probes would overtake an offer that waits for one."""
 
-    def __init__(self, host: Any, own: str, server: str, pools: Sequence[str], others: Sequence[str] = ()) -> None:
+    def __init__(self, host: Any, own: str, server: Any, pools: Sequence[str], others: Sequence[str] = ()) -> None:
+        server.host.run("ip", "rule", "add", "ipproto", "icmp", "prohibit")
         self.own, self.host = own, str(ipaddress.IPv4Address(own) + 200)
         host.address("eth0", f"{self.host}/32")
-        super().__init__(host, [(own, 67), (own, 68), (self.host, 68), *((other, 67) for other in others)], server, pools)
+        sockets = [(own, 67), (own, 68), (self.host, 68), *((other, 67) for other in others)]
+        super().__init__(host, sockets, server.address, pools)
 
     def datagram(self, line: str) -> str:
         return self.with_xid(line, 0x60000000 + self.count)

@@ -38,7 +38,7 @@ class Site:
         self.frontend = lab.frontend(settings)
         beside = speaker(lab, self.frontend.host)
         self.frontend.start()
-        self.relays = {4: lab.own(Conversation4(*lab.load_host(), self.frontend.address, [])),
+        self.relays = {4: lab.own(Conversation4(*lab.load_host(), self.frontend, [])),
                        6: lab.own(Conversation6(beside, ()))}
 
     def path(self, role: str) -> str:

@@ -59,7 +59,7 @@ def test_mistakes_impair_the_health_and_lose_no_entry(database: str) -> None:
         said = run("sh", "-c", '"$0" -t "$1" 2>&1', LEASEHOLD, frontend.file)
         expect(f"there is no file {script}" in said and f"there is no folder {folder}" in said, f"-t says: {said}")
         frontend.start()
-        talk = lab.own(Conversation4(*lab.load_host(), frontend.address, ()))
+        talk = lab.own(Conversation4(*lab.load_host(), frontend, ()))
         exchange(talk, "REQUEST client=1 requested=192.0.2.10 server=$server")
         expect(talk.given == ["192.0.2.10"], "the client got no lease")
         status = str(ask_unix(control, "cluster-status"))

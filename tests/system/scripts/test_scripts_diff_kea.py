@@ -130,7 +130,7 @@ def settings_of(lab: Lab, family: int, recorder: Recorder, legal_log: dict[str, 
 
 
 def conversation(lab: Lab, family: int, server: Any) -> Conversation:
-    talk = Conversation4(*lab.load_host(), server.address, ()) if family == 4 else Registering(speaker(lab, server.host), ())
+    talk = Conversation4(*lab.load_host(), server, ()) if family == 4 else Registering(speaker(lab, server.host), ())
     return lab.own(talk)
 
 

@@ -220,7 +220,7 @@ def test_clients_of_windows_renew_however_they_name_themselves(database: str) ->
         file.write_text(as_csv([*rows, ("192.0.2.15", rows[0][1], "02-00-00-00-00-05", *rows[0][3:])]), "utf-8")
         admin(lab.database, "db-init" if database == "sqlite" else "db-upgrade")
         admin(lab.database, "import windows-leases", "-i", file, "--config", frontend.file)
-        conversation = lab.own(Conversation4(*lab.load_host(), frontend.start().address, []))
+        conversation = lab.own(Conversation4(*lab.load_host(), frontend.start(), []))
         for client, identifier in ((1, "cid=01020000000001"), (2, f"cid=ff{LINUX}"), (3, f"cid=00{SWITCH}"), (5, "")):
             conversation.say(f"REQUEST client={client} ciaddr=192.0.2.1{client} {identifier}")
             heard = conversation.hear()

@@ -109,7 +109,7 @@ def test_rows_as_people_paste_them_take_effect_or_are_named(database: str) -> No
                                   "client-classes": [{"name": "gold", "option-data": [{"name": "domain-name", "data": "g"}]}]})
         settings["Dhcp6"] = {"subnet6": [{"id": 1, "subnet": "2001:db8:1::/64", "pools": [{"pool": "2001:db8:1::/112"}]}]}
         frontend = lab.frontend(settings).start()
-        conversation = lab.own(Conversation4(*lab.load_host(), frontend.address, []))
+        conversation = lab.own(Conversation4(*lab.load_host(), frontend, []))
         for number, text in enumerate(classes, 1):
             conversation.say(f"DISCOVER client={number} o.55=0f")
             expect(conversation.hear().get("option 15") == "67", f"client_classes {text!r} has no effect")

@@ -96,7 +96,7 @@ class Postgres:
     QUERY = ("SELECT host(address), hwaddr, coalesce(client_id, ''), valid_lifetime, "
              "extract(epoch FROM expire), subnet_id, state "
              "FROM leasehold.lease4 ORDER BY hwaddr, lease4.address")
-    prefix: tuple[str, ...] = ()  # what runs the server, with another clock, say
+    wrapper: tuple[str, ...] = ()  # what runs the server, with another clock, say
 
     def __init__(self, host, address, client_networks):
         self.host, self.address = host, address
@@ -145,7 +145,7 @@ class Postgres:
 
     def start(self):
         self.process = self.host.start(
-            "postgres", [*self.prefix, f"{self.binaries}/postgres", "-D", self.data], user="postgres", death_signal="INT")
+            "postgres", [*self.wrapper, f"{self.binaries}/postgres", "-D", self.data], user="postgres", death_signal="INT")
         until(self.ready, PATIENCE, "PostgreSQL to accept connections")
         return self
 

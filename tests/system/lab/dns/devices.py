@@ -132,7 +132,7 @@ def message6(kind: str, one: Device, transaction: int) -> bytes:
                option(conversation6.SERVER_ID, conversation6.SERVER_DUID_OCTETS) +
                option(IA_NA, struct.pack("!III", 1, 0, 0) + leased(one.address, 0, 0)) +
                option(FQDN6, bytes([SERVER_UPDATES]) + wire_name(f"{one.name}.")))
-    link, peer = (ipaddress.IPv6Address(address).packed for address in (one.address, conversation6.CLIENT))
+    link, peer = ipaddress.IPv6Address(one.address).packed[:8] + bytes(8), ipaddress.IPv6Address(conversation6.CLIENT).packed
     return bytes([conversation6.RELAY_FORWARD, 0]) + link + peer + option(conversation6.RELAY_MESSAGE, message)
 
 
