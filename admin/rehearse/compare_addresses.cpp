@@ -23,6 +23,9 @@ std::string why_moved(const Rehearsal& rehearsal, const GivenLease& before,
         if (!admits(pool->classes, request.classes) || !lets_in(*subnet, request.classes)) {
             return "the old one is in a pool for other classes";
         }
+        if (subnet->used.contains(address)) {
+            return "the old one is that of a router, relay or server, and not reserved";
+        }
     }
     for (const Grant& grant : rehearsal.grants) {
         const std::vector<Lease>& own = grant.facts.mine;

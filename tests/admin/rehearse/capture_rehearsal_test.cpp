@@ -289,13 +289,16 @@ TEST_F(CaptureRehearsalTest, ComparesAddressesPrefixesAndOptionsOfDhcpv6) {
         write_ia(ia, request.options);
     }
     reply.type = MessageType6::Advertise;
-    reply.options.set(option6::kDnsServers, to_bytes(address.bytes()));
+    reply.options.set(option6::kDnsServers, to_bytes(Ip::from_text("2001:db8::53")->bytes()));
     see(request);
     see(reply);
-    configure(
-        "preferred-lifetime: 600, option-data: [{code: 23, data: '2001:db8::77'}],"
-        "pd-pools: [{prefix: '2001:db8:8::', prefix-len: 48, delegated-len: 56}]");
+    const std::string same =
+        "preferred-lifetime: 600, pd-pools: [{prefix: '2001:db8:8::', prefix-len: 48,"
+        "delegated-len: 56}], option-data: [{code: 23, data: '2001:db8::53'}";
+    configure(same + "]");
     expect_causes(0);
+    configure(same + ", {name: sntp-servers, data: '2001:db8::77'}]");
+    expect_causes(1, {"the old one is that of a router, relay or server"});
     configure("preferred-lifetime: 300");
     expect_causes(3, {"no prefix: no pool of prefixes", "lose option 23", "shorter preferred"});
 }
