@@ -171,7 +171,7 @@ DnsUpdate marked_update(UpdateStep step, const DnsRecord& record, const DnsRecor
             UpdateWriter before(replaced, zone, owner);
             before.require(type);
             update.include(before.take());
-            marker.require_any(DnsType::Txt);
+            marker.require_any(DnsType::Txt);  // a frontend made the record
         }
         marker.replace(DnsType::Txt);
         update.replace(type);
