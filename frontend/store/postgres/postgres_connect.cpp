@@ -118,7 +118,10 @@ std::string postgres_conninfo(const DatabaseConfig& database, const ConnectTarge
         add("sslmode", std::string(name_of(*mode)));
     }
     add("sslrootcert", database.tls.trust_anchor);
-    add("sslcert", database.tls.cert_file);
+    // libpq would look in the home folder, and fail if this user may not enter it. A file that
+    // cannot exist means no certificate.
+    const bool shows_none = needs_proof && database.tls.cert_file.empty();
+    add("sslcert", shows_none ? "/dev/null/none" : database.tls.cert_file);
     add("sslkey", database.tls.key_file);
     return text;
 }
