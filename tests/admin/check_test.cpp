@@ -103,7 +103,8 @@ TEST_P(CheckServer, TellsAClockThatIsWrong) {
 TEST_P(CheckServer, TellsPasswordsThatCrossTheNetworkInClear) {
     DatabaseConfig across = config();
     across.host = "0.0.0.0";
-    const ProgramResult result = run("check", across);
+    expect_says(run("check", across).output, {"not ok  connection", "add --ssl-mode disable"});
+    const ProgramResult result = run("check", across, {"--ssl-mode", "disable"});
     EXPECT_EQ(result.exit_code, 1) << result;
     expect_says(result.output,
                 {"not ok  encryption", "cross the network in clear", "let the server speak TLS"});

@@ -46,6 +46,7 @@ DatabaseConfig postgres() {
     database.user = "kea";
     database.password = "secret";
     database.name = "kea_lease_db";
+    database.option_prefix = "--";
     return database;
 }
 
@@ -188,6 +189,7 @@ TEST(AdminOptions, TakesTheSourceOfAnImport) {
     source.password = "from-file";
     source.name = "kea_db";
     source.readonly = true;
+    source.option_prefix = "--from-";
     EXPECT_EQ(parsed.source.database, source);
     EXPECT_EQ(parsed.source.shift_seconds, -3600);
     EXPECT_EQ(parsed.config_file, "kea.conf");
