@@ -96,7 +96,8 @@ Result<void> LeaseChecker::step(LeaseStore& store) {
                                (config_ != nullptr && networks_differ(*config_, *current));
         pass_.reset();
         config_ = std::move(current);
-        if (is_due) pass_.emplace(*config_).is_urgent = is_urgent;
+        const bool is_wanted = is_urgent || config_->lease_checks != LeaseChecks::None;
+        if (is_due && is_wanted) pass_.emplace(*config_).is_urgent = is_urgent;
     }
     if (!pass_) return {};
     const std::vector<LeaseFilter> places = places_of_leases(config_->family);

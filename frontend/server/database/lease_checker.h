@@ -1,8 +1,8 @@
 #pragma once
 // Implements sanity-checks.lease-checks for one family. After a start, or a reload that changes the
 // subnets, it finds leases whose subnet id does not fit their address, and logs, moves or deletes
-// them. Whatever the keyword says, it also corrects the owner keys of a subnet that has left its
-// shared network. Runs on the housekeeping thread.
+// them. It also corrects the owner keys of a subnet that has left its shared network; with `none`,
+// only after a reload. Runs on the housekeeping thread.
 
 #include <memory>
 #include <optional>

@@ -85,7 +85,7 @@ TEST(LeaseChecker, MovesAddressesAndPrefixesWithTheirKeysAfterAReload) {
     EXPECT_TRUE(table.logged("DHCPSRV_LEASE_SANITY_FIXED moved 2 leases")) << table.file.text();
 }
 
-TEST(LeaseChecker, AlwaysCorrectsTheKeysOfASubnetThatHasLeftItsSharedNetwork) {
+TEST(LeaseChecker, CorrectsTheKeysOfASubnetThatHasLeftItsSharedNetwork) {
     const std::tuple<Config, LeaseKind, Ip> leases[] = {
         {small_config(), LeaseKind::V4, ip("192.0.2.10")},
         {small_config6(), LeaseKind::Na, ip("2001:db8:1::10")},
@@ -93,6 +93,10 @@ TEST(LeaseChecker, AlwaysCorrectsTheKeysOfASubnetThatHasLeftItsSharedNetwork) {
     for (const auto& [config, kind, address] : leases) {
         for (const LeaseChecks checks : {LeaseChecks::None, LeaseChecks::Warn}) {
             CheckedTable table;
+            Config shared = config;
+            shared.shared_networks.push_back({"office", {1}});
+            shared.subnets.front().network = 0;
+            table.check(shared, checks);
             table.add(kind, address, 1);
             const LeaseMove into_network{address, table.lab.database->rows().at(0).write_id, 1,
                                          CheckedTable::key_in(77, kind, address)};
