@@ -309,7 +309,8 @@ TEST_F(Recipes, RestoreMariaDbUnderAnotherName) {
         script.insert(script.find(user), port + "--password=" + secret + " ");
     }
     if (test::is_mysql()) {  // as the page says
-        script.replace(script.find("mariadb-dump"), 12, "mysqldump --no-tablespaces");
+        script.replace(script.find("mariadb-dump"), 12,
+                       "mysqldump --no-tablespaces --set-gtid-purged=OFF");
         // The server of the tests does not encrypt.
         script.replace(script.find("| mariadb"), 9, "| mysql --get-server-public-key");
         script = "PATH=" + test::mariadb_folder() + ":$PATH\n" + script;
