@@ -1,15 +1,32 @@
 #include "server/served_families.h"
 
+#include <algorithm>
 #include <set>
 #include <utility>
 
 #include "codec/packet4.h"
 #include "codec/packet6.h"
+#include "config/database_hosts.h"
 #include "control/controlled_frontend.h"
+#include "domain/settings/process_settings.h"
 #include "server/runtime/within_memory.h"
 #include "server/sockets/host_interfaces.h"
 
 namespace leasehold {
+namespace {
+
+/// A host is on its database's network for that reason alone, and a relay may serve the clients
+/// there. A subnet that names an interface is meant to be served directly.
+bool is_way_to_database(const Subnet& subnet, const DatabaseConfig& database) {
+    const auto hosts = database_hosts(database.host, database.port);
+    const auto is_inside = [&](const DatabaseHost& host) {
+        const auto address = Ip::from_text(host.name);
+        return address && subnet.prefix.contains(*address);
+    };
+    return subnet.interface.empty() && hosts && std::ranges::any_of(*hosts, is_inside);
+}
+
+}  // namespace
 
 ServedFamilies::ServedFamilies(const Configs& configs, std::optional<std::uint16_t> port,
                                std::function<void()> view_was_reset, const Log& log)
@@ -72,11 +89,18 @@ void ServedFamilies::find_unheard_subnets() {
     if (examined_ == listening) return;
     auto interfaces = host_interfaces();
     if (!interfaces) return;
+    const Configs in_force = configs();
     for (FamilyState* each : served_) {
         std::set<std::string> in_use;
         for (const ServedInterface& one : each->sockets.served()) in_use.insert(one.interface.name);
         for (HostInterface& one : *interfaces) one.in_use = in_use.contains(one.name);
-        each->unheard.replace(unheard_subnets(*each->config.current(), *interfaces));
+        const Config& config = *in_force.of(each->family);
+        std::vector<UnheardSubnet> unheard = unheard_subnets(config, *interfaces);
+        std::erase_if(unheard, [&](const UnheardSubnet& one) {
+            return one.cause == UnheardSubnet::Cause::NotListed &&
+                   is_way_to_database(*config.subnet(one.id), in_force.process->lease_database);
+        });
+        each->unheard.replace(std::move(unheard));
     }
     examined_ = listening;
 }

@@ -78,6 +78,21 @@ def test_a_relay_ends_the_alarm_about_a_subnet_on_an_unlisted_link(database: str
         wait_for_troubles(frontend)
 
 
+@case("postgres")
+def test_the_unlisted_link_to_the_database_counts_only_if_its_subnet_names_it(database: str) -> None:
+    with Lab(database) as lab:
+        frontend = start(lab)
+        settings = add_link(frontend)
+        settings["Dhcp4"]["interfaces-config"]["interfaces"] = ["lan0"]
+        servers = {"id": 10, "subnet": "198.51.100.0/24", "pools": [{"pool": "198.51.100.200 - 198.51.100.210"}]}
+        settings["Dhcp4"]["subnet4"].append(servers)
+        expect(reload(frontend, settings) == 0, "the reload fails")
+        wait_for_troubles(frontend)
+        servers["interface"] = "eth0"
+        reload(frontend, settings)
+        wait_for_reason(frontend, "it does not serve 198.51.100.0/24 on eth0")
+
+
 @case("sqlite")
 def test_a_reload_fails_if_the_frontend_refuses_a_file_that_is_right(database: str) -> None:
     with Lab(database) as lab:
