@@ -116,9 +116,13 @@ def play_life_of_leases(kind: str, mode: str) -> None:
         settings = lab.two_links(server, {**more, **short})
         settings["Dhcp6"]["preferred-lifetime"] = SHORT_LIFETIME
         lab.reload(settings)
-        renew(staying)
-        until(lambda: not lab.rows("address", "lease6", f"state = 0 AND valid_lifetime > {SHORT_LIFETIME}"), PATIENCE,
-              "a renewal with the short lifetime")
+
+        def are_short() -> bool:
+            renew(staying[:1])  # the other client renews by itself
+            return not any(lab.rows("address", table, f"state = 0 AND valid_lifetime > {SHORT_LIFETIME}")
+                           for table in ("lease4", "lease6"))
+
+        until(are_short, PATIENCE, "renewals that show that the clients have heard of the short lifetime", pause=1.5)
         switch_off(staying)
         zones_have("expire", set())
         expect(not log_lines(frontend, "CONFLICT"), f"a client conflicted with itself: {log_lines(frontend, 'CONFLICT')}")
