@@ -1,6 +1,7 @@
 #include "domain/pools/ping_witnesses.h"
 
 #include <algorithm>
+#include <functional>
 
 namespace leasehold {
 namespace {
@@ -35,6 +36,8 @@ std::vector<Ip> ping_witnesses(const Subnet& subnet, const PoolView& view) {
         add_spread(pool.range, kLookedAtMax / subnet.pools.size() + 1, inside);
     }
     const std::size_t looked_at = inside.size();
+    std::vector<Ip> explained = inside;
+    std::erase_if(explained, std::not_fn(is_explained));
     std::erase_if(inside, is_explained);
     thin_out(inside, kWitnessesMax);
     const bool is_most_of_pools = inside.size() >= kWitnessesMin && 2 * inside.size() >= looked_at;
@@ -48,7 +51,12 @@ std::vector<Ip> ping_witnesses(const Subnet& subnet, const PoolView& view) {
         const bool is_end = address == subnet.prefix.first() || address == subnet.prefix.last();
         return is_end || subnet.pool_of(address) != nullptr || is_explained(address);
     });
-    if (outside.size() < kWitnessesMin) return {};
+    if (inside.size() + outside.size() < kWitnessesMin) return {};
+    // Where the pools fill the subnet, leased addresses stand in: some clients are always silent.
+    if (outside.size() < kWitnessesMin) {
+        thin_out(explained, kWitnessesMax / 2 - outside.size());
+        outside.append_range(explained);
+    }
     thin_out(inside, kWitnessesMax / 2);
     thin_out(outside, kWitnessesMax - inside.size());
     inside.append_range(outside);

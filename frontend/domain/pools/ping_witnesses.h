@@ -1,7 +1,8 @@
 #pragma once
 // A firewall or a router with proxy ARP may answer pings for every address of a link. To tell that
-// from hosts with hand-set addresses, a frontend pings *witnesses*: addresses without a lease, so
-// many and so widely spread that hosts would hardly use all of them. A pure function.
+// from hosts with hand-set addresses, a frontend pings *witnesses*: addresses, mostly without a
+// lease, so many and so widely spread that hosts would hardly answer at all of them. A pure
+// function.
 
 #include <vector>
 

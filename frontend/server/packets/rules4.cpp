@@ -241,7 +241,6 @@ bool Rules4::share_offer(Request4& request, std::span<const OpenSubnet> subnets,
     }
     if (request.pings.size() >= kPingsMax) return false;
     for (const OpenSubnet& each : subnets) {
-        if (!each.subnet->ping_check.enabled) continue;
         request.ping_again = view.pinged().take_next(each.pools, view.now());
         if (!request.ping_again) continue;
         view.held_offers().hold(*request.ping_again, owner, view.now() + kOfferHold);

@@ -28,16 +28,28 @@ TEST(PingWitnesses, AreSpreadOverALargePool) {
     EXPECT_GT(witnesses.back(), ip("10.1.240.0"));
 }
 
-TEST(PingWitnesses, TheLastAddressesOfABusyPoolAreNotEnough) {
-    const Subnet subnet = witness_subnet("192.0.2.0/24", "192.0.2.10", "192.0.2.109");
+PoolView view_with_leases(const char* first, unsigned count) {
     PoolView view;
-    for (unsigned i = 0; i < 90; ++i) {
+    for (unsigned i = 0; i < count; ++i) {
         Lease row;
-        row.address = ip("192.0.2.10").plus(i);
+        row.address = ip(first).plus(i);
         row.expires_at = DatabaseTime{} + seconds(600);
         view.learn(row);
     }
-    const std::vector<Ip> witnesses = ping_witnesses(subnet, view);
+    return view;
+}
+
+TEST(PingWitnesses, IncludeLeasesWhereABusyPoolFillsItsSubnet) {
+    const Subnet subnet = witness_subnet("192.0.2.0/24", "192.0.2.2", "192.0.2.254");
+    const std::vector<Ip> witnesses = ping_witnesses(subnet, view_with_leases("192.0.2.2", 200));
+    ASSERT_EQ(witnesses.size(), kWitnessesMax);
+    const auto is_free = [](const Ip& address) { return address > ip("192.0.2.201"); };
+    EXPECT_EQ(std::ranges::count_if(witnesses, is_free), 32);
+}
+
+TEST(PingWitnesses, TheLastAddressesOfABusyPoolAreNotEnough) {
+    const Subnet subnet = witness_subnet("192.0.2.0/24", "192.0.2.10", "192.0.2.109");
+    const std::vector<Ip> witnesses = ping_witnesses(subnet, view_with_leases("192.0.2.10", 90));
     EXPECT_EQ(witnesses.size(), kWitnessesMax);
     EXPECT_EQ(count_in_pools(subnet, witnesses), 10U);
 }
