@@ -197,6 +197,12 @@ void warn_of_unusable(const Section& entry, const Reservation& host, const Subne
                               describe_unusable(address, subnet.prefix) +
                                   ", so the host does not get it. Reserve another address");
     }
+    for (const Prefix& prefix : host.prefixes) {
+        if (prefix.length == 128 || !is_undelegable(prefix.address)) continue;
+        entry.problems().warn(
+            entry.origin("prefixes"), entry.path("prefixes"),
+            describe_undelegable(prefix) + ", so the host does not get it. Reserve another prefix");
+    }
 }
 
 /// Reservations by which no client is ever found.

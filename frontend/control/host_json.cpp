@@ -207,6 +207,14 @@ Result<void> check_usable_addresses(const Json& reservation, const Prefix& subne
                         ", which no client can use. Reserve another address");
         }
     }
+    for (const Json& text : reservation.value("prefixes", Json())) {
+        const auto prefix =
+            Prefix::from_text(text.is_string() ? trimmed(text.get_ref<const std::string&>()) : "");
+        if (prefix && is_undelegable(prefix->address)) {
+            return fail("prefixes: " + describe_undelegable(*prefix) +
+                        ", which no client can use. Reserve another prefix");
+        }
+    }
     return {};
 }
 

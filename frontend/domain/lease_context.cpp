@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "codec/context/relay_context.h"
+#include "codec/context/shortened_lifetime.h"
 
 namespace leasehold {
 
@@ -38,6 +39,10 @@ void change_user_context(Lease& next, std::string context, const Facts& facts) {
     if (row != nullptr && row->owner == next.owner && row->user_context != next.user_context) {
         next.write_id = row->write_id;
     }
+}
+
+DatabaseTime promised_end_of(const Lease& row) {
+    return DatabaseTime{} + seconds(promised_end_in(row.user_context).value_or(0));
 }
 
 }  // namespace leasehold

@@ -22,4 +22,7 @@ const Lease* row_at(const Ip& address, const Facts& facts);
 /// Gives `next` this context, unless it is too large. Call it after keep_user_context().
 void change_user_context(Lease& next, std::string context, const Facts& facts);
 
+/// The end that the client was told before a command shortened its lease, or the zero time.
+DatabaseTime promised_end_of(const Lease& row);
+
 }  // namespace leasehold

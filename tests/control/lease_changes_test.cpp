@@ -81,6 +81,18 @@ struct Desk {
 
 constexpr std::uint32_t kTen = 0x0a000000;
 
+TEST(LeaseChanges, RefuseWhatNoClientCanUse) {
+    Desk desk;
+    const Json four{{"ip-address", "10.255.255.255"}, {"hw-address", "02:00:00:00:00:01"}};
+    EXPECT_EQ(desk.ask("lease4-add", four)["text"],
+              "10.255.255.255 is the broadcast address of 10.0.0.0/8, which no client can use");
+    const Json six{{"ip-address", "ff02::"}, {"prefix-len", 64},   {"type", "IA_PD"},
+                   {"subnet-id", 1},         {"duid", "00:03:01"}, {"iaid", 1}};
+    EXPECT_EQ(
+        desk.ask("lease6-add", six)["text"],
+        "ff02::/64 is a link-local, multicast or unspecified prefix, which no client can use");
+}
+
 TEST(LeaseCommands, GiveWayToAClientThatIsQuicker) {
     Desk desk;
     desk.store.before_commit = [&] { desk.lease(kTen + 1, 1); };

@@ -11,6 +11,7 @@
 #include "control/stores/lease_search.h"
 #include "control/subnet_rights.h"
 #include "domain/clients/network.h"
+#include "domain/clients/promised_end.h"
 #include "domain/clients/radius_clients.h"
 #include "domain/ending_changes.h"
 
@@ -85,6 +86,7 @@ std::expected<Writes, CommandAnswer> plan(const WantedLease& wanted, const Facts
         claimed.relay_id = existing->relay_id;
         claimed.remote_id = existing->remote_id;
     }
+    if (existing != nullptr) note_promised_end(*existing, facts.now, claimed);
     return writes;
 }
 

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <limits>
 
+#include "codec/context/shortened_lifetime.h"
 #include "config/document/secrets.h"
 #include "config/document/section.h"
 #include "control/kept_secrets.h"
 #include "domain/clients/client_of_lease.h"
+#include "domain/clients/subnet_ends.h"
 
 namespace leasehold {
 namespace {
@@ -31,6 +33,12 @@ const Subnet* subnet_for(Arguments& arguments, const Config& config, const Lease
         arguments.complain("The address " + address + " does not belong to subnet " +
                                subnet->prefix.text() + ", subnet-id=" + std::to_string(id),
                            CommandResult::Conflict);
+    } else if (!is_prefix && is_unusable_end(subnet->prefix, lease.address)) {
+        arguments.complain(describe_unusable(lease.address, subnet->prefix) +
+                           ", which no client can use");
+    } else if (is_prefix && is_undelegable(lease.address)) {
+        arguments.complain(describe_undelegable({lease.address, lease.prefix_length}) +
+                           ", which no client can use");
     }
     return subnet;
 }
@@ -117,7 +125,10 @@ Json lease_to_json(const Lease& lease) {
     Json json = lease_fields(lease);
     if (!lease.user_context.empty()) {
         Json context = stored_json(lease.user_context);
-        if (context.is_object()) json["user-context"] = std::move(context);
+        // A command that is sent the lease finds this note again by itself.
+        const bool had_note = context.is_object() && context.erase(kPromisedEndKey) > 0;
+        if (context.is_object() && !(had_note && context.empty()))
+            json["user-context"] = std::move(context);
     }
     return json;
 }

@@ -27,6 +27,9 @@ std::string misplacement_of(const Request& request, const Prefix& reserved, bool
     const auto overlaps = [&](const Pool& pool) {
         return pool.range.first <= reserved.last() && reserved.first() <= pool.range.last;
     };
+    if (!is_address && is_undelegable(reserved.address)) {
+        return describe_undelegable(reserved) + ", so the client does not get it: reserve another";
+    }
     bool is_on_link = false;
     for (const std::uint32_t id : ids_of_network(*request.subnet, *request.config)) {
         const Subnet& subnet = *request.config->subnet(id);

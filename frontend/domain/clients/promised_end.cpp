@@ -56,6 +56,19 @@ void keep_promised_end(const ClientTransaction& transaction, const RenewalTimes&
     if (shortened != told) {
         change_user_context(lease, with_shortened_lifetime(lease.user_context, shortened), facts);
     }
+    const DatabaseTime noted = promised_end_of(lease);
+    if (noted != DatabaseTime{} && noted <= facts.now + seconds(lease.valid_lifetime)) {
+        change_user_context(lease, with_promised_end(lease.user_context, std::nullopt), facts);
+    }
+}
+
+void note_promised_end(const Lease& row, DatabaseTime now, Lease& lease) {
+    if (row.owner.empty() || lease.state != LeaseState::Assigned) return;
+    const bool was_told = row.state == LeaseState::Assigned && !is_open_offer(row);
+    const DatabaseTime promised =
+        std::max(promised_end_of(row), was_told ? row.expires_at : DatabaseTime{});
+    if (promised <= now + seconds(lease.valid_lifetime) + kSkewMargin) return;
+    lease.user_context = with_promised_end(lease.user_context, promised.us / seconds(1).us);
 }
 
 }  // namespace leasehold

@@ -23,6 +23,17 @@ inline std::string describe_unusable(const Ip& address, const Prefix& subnet) {
            " of " + subnet.text();
 }
 
+/// True if a router cannot number its links from the prefix that begins here (RFC 4291 §2.4).
+inline bool is_undelegable(const Ip& first) {
+    const auto octets = first.bytes();
+    const bool is_link_local = octets[0] == 0xfe && (octets[1] & 0xc0U) == 0x80;
+    return !first.is_v4() && (is_link_local || octets[0] == 0xff || first.is_unspecified());
+}
+
+inline std::string describe_undelegable(const Prefix& prefix) {
+    return prefix.text() + " is a link-local, multicast or unspecified prefix";
+}
+
 inline std::vector<Ip> unusable_addresses_of(const Reservation& host, const Prefix& subnet) {
     std::vector<Ip> addresses;
     if (host.address) addresses.push_back(*host.address);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/hash.h"
+#include "domain/lease_context.h"
 #include "domain/lease_marks.h"
 #include "domain/overlap.h"
 #include "domain/pools/shares.h"
@@ -110,7 +111,7 @@ void PoolView::learn(const Lease& row) {
     numbers_.for_each_at(row.address,
                          [&](std::uint32_t number) { learn_unit(number, row, free_at); });
     if (is_misfit && misfits_.add(space)) mark_misfit(space, true);
-    if (const DatabaseTime end = end_of_deleted(row); now_ < end)
+    if (const DatabaseTime end = std::max(end_of_deleted(row), promised_end_of(row)); now_ < end)
         note_last_resort(row.address, end);
 }
 

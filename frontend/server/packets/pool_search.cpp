@@ -139,8 +139,7 @@ void PoolSearch<Rules>::mark_unwanted_as_taken(const GrantRef<Rules>& ref, PoolV
             decliner_of(*row) == decliner_of(request.client)) {
             view.note_unwanted(request.client, address, row->changed_at);
         }
-        const bool may_be_in_use = row != nullptr && row->state != LeaseState::Assigned &&
-                                   is_last_resort(*row, ref.owner(), facts.now);
+        const bool may_be_in_use = row != nullptr && is_last_resort(*row, ref.owner(), facts.now);
         if (!may_be_in_use && !view.is_unwanted_by(request.client, address)) continue;
         // A client that got the address as its last resort keeps it.
         const bool is_leased =

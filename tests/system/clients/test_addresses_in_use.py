@@ -114,3 +114,22 @@ def test_a_deleted_lease_goes_to_another_client_last(database: str) -> None:
         given = [lab.client("udhcpc", name, flags=["-r", address]).start().wait_for("bound")["address"]
                  for name in ("bob", "carol")]
         expect(given[0] != address and given[1] == address, f"bob and carol have {given}, and alice had {address}")
+
+
+@case("sqlite", soak=("postgres", "mariadb"))
+def test_a_lease_that_a_command_has_shortened_goes_to_another_client_last(database: str) -> None:
+    with Lab(database, pool_size=2) as lab:
+        start_with_socket(lab)
+        lab.start_relay()
+        alice = lab.client("udhcpc", "alice").start()
+        address = alice.wait_for("bound")["address"]
+        alice.kill()
+        key = {"ip-address": address}
+        expect(ask(lab, "lease4-update", {**ask(lab, "lease4-get", key)["arguments"], "valid-lft": 1})["result"] == 0, "no update")
+        shown = ask(lab, "lease4-get", key)["arguments"]
+        expect(shown["valid-lft"] == 1 and "user-context" not in shown, f"the lease is {shown}")
+        until(lambda: ask(lab, "leases-reclaim", {"remove": False}) and ask(lab, "lease4-get", key)["arguments"]["state"] == 2,
+              PATIENCE, "the lease to be reclaimed", pause=0.5)
+        given = [lab.client("udhcpc", name, flags=["-r", address]).start().wait_for("bound")["address"]
+                 for name in ("bob", "carol")]
+        expect(given[0] != address and given[1] == address, f"bob and carol have {given}, and alice had {address}")
