@@ -81,7 +81,7 @@ struct Desk {
 
 constexpr std::uint32_t kTen = 0x0a000000;
 
-TEST(LeaseChanges, RefuseWhatNoClientCanUse) {
+TEST(LeaseCommands, RefuseWhatNoClientCanUse) {
     Desk desk;
     const Json four{{"ip-address", "10.255.255.255"}, {"hw-address", "02:00:00:00:00:01"}};
     EXPECT_EQ(desk.ask("lease4-add", four)["text"],

@@ -35,16 +35,12 @@ std::vector<Ip> ping_witnesses(const Subnet& subnet, const PoolView& view) {
     for (const Pool& pool : subnet.pools) {
         add_spread(pool.range, kLookedAtMax / subnet.pools.size() + 1, inside);
     }
-    const std::size_t looked_at = inside.size();
     std::vector<Ip> explained = inside;
     std::erase_if(explained, std::not_fn(is_explained));
     std::erase_if(inside, is_explained);
-    thin_out(inside, kWitnessesMax);
-    const bool is_most_of_pools = inside.size() >= kWitnessesMin && 2 * inside.size() >= looked_at;
-    if (inside.size() == kWitnessesMax || is_most_of_pools) return inside;
 
-    // The last few addresses of a busy pool may well be in use, so the rest of the subnet must
-    // answer too.
+    // A whole pool may really be in use, as after a loss of its leases. So the rest of the subnet
+    // must answer too.
     std::vector<Ip> outside;
     add_spread({subnet.prefix.first(), subnet.prefix.last()}, kLookedAtMax, outside);
     std::erase_if(outside, [&](const Ip& address) {
@@ -52,13 +48,13 @@ std::vector<Ip> ping_witnesses(const Subnet& subnet, const PoolView& view) {
         return is_end || subnet.pool_of(address) != nullptr || is_explained(address);
     });
     if (inside.size() + outside.size() < kWitnessesMin) return {};
-    // Where the pools fill the subnet, leased addresses stand in: some clients are always silent.
-    if (outside.size() < kWitnessesMin) {
+    // Where busy pools fill the subnet, leased addresses stand in: some clients are always silent.
+    if (outside.size() < kWitnessesMin && inside.size() < kWitnessesMax) {
         thin_out(explained, kWitnessesMax / 2 - outside.size());
         outside.append_range(explained);
     }
-    thin_out(inside, kWitnessesMax / 2);
-    thin_out(outside, kWitnessesMax - inside.size());
+    thin_out(outside, kWitnessesMax - std::min(inside.size(), kWitnessesMax / 2));
+    thin_out(inside, kWitnessesMax - outside.size());
     inside.append_range(outside);
     return inside;
 }

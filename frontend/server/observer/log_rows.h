@@ -226,7 +226,7 @@ inline constexpr LogRow kLogRows[] = {
     {"LEASEHOLD_V6_ONLY_OFFER", "", "A client that prefers IPv6 alone is offered no IPv4 address."},
     {"LEGAL_LOG_STORE_OPENED", "", "The legal log has opened a file."},
     {"PING_CHECK_MGR_START_PING_CHECK", "", "The frontend pings an address before offering it."},
-    {"PING_CHECK_SKIPPED", "", "An address is offered without a ping: in a storm, when the ping cannot be sent or too many are pending, or after four pings for one message."},
+    {"PING_CHECK_SKIPPED", "", "An address is offered without a ping: in a storm, when the ping cannot be sent or too many are pending, or after 16 pings for one message."},
 };
 // clang-format on
 

@@ -12,7 +12,7 @@ namespace leasehold {
 
 /// The most pings that one DISCOVER waits for. If all these addresses are in use, the client gets
 /// no reply and asks again.
-inline constexpr std::size_t kPingsMax = 4;
+inline constexpr std::size_t kPingsMax = 16;
 
 struct Rules4 {
     using Request = Request4;

@@ -53,13 +53,13 @@ MonotonicTime PingTable::next_due() const {
 bool PingTable::awaits_survey(const Ip& address, const Waiting& waiting) const {
     const auto survey = surveys_.find(waiting.subnet_id);
     return survey != surveys_.end() && survey->second.address == address &&
-           !survey->second.silent.empty();
+           !survey->second.have_all_replied();
 }
 
 void PingTable::replied(const Ip& address) {
     std::vector<Ip> may_be_done{address};
     for (auto& [subnet_id, survey] : surveys_) {
-        if (survey.silent.erase(address) == 0 || !survey.silent.empty()) continue;
+        if (survey.silent.erase(address) == 0 || !survey.have_all_replied()) continue;
         answering_.insert(subnet_id);
         may_be_done.push_back(survey.address);
     }

@@ -56,6 +56,10 @@ class PingTable {
         Ip address;           ///< of the DISCOVER that waits for it
         std::set<Ip> silent;  ///< the witnesses that have not replied yet
         MonotonicTime begun;
+        /// So many may stay silent, because their pings are lost or their hosts drop them.
+        std::size_t excused = silent.size() / 16;
+
+        bool have_all_replied() const { return silent.size() <= excused; }
     };
 
     void begin_survey(const PingOrder& order, MonotonicTime now);

@@ -21,11 +21,13 @@ std::size_t count_in_pools(const Subnet& subnet, const std::vector<Ip>& addresse
         addresses, [&](const Ip& address) { return subnet.pool_of(address) != nullptr; }));
 }
 
-TEST(PingWitnesses, AreSpreadOverALargePool) {
+TEST(PingWitnesses, AreSpreadOverALargePoolAndTheRestOfItsSubnet) {
     const Subnet subnet = witness_subnet("10.0.0.0/8", "10.1.0.0", "10.1.255.255");
     const std::vector<Ip> witnesses = ping_witnesses(subnet, PoolView());
-    ASSERT_EQ(count_in_pools(subnet, witnesses), kWitnessesMax);
-    EXPECT_GT(witnesses.back(), ip("10.1.240.0"));
+    ASSERT_EQ(witnesses.size(), kWitnessesMax);
+    ASSERT_EQ(count_in_pools(subnet, witnesses), kWitnessesMax / 2);
+    EXPECT_GT(witnesses[kWitnessesMax / 2 - 1], ip("10.1.240.0"));
+    EXPECT_GT(witnesses.back(), ip("10.240.0.0"));
 }
 
 PoolView view_with_leases(const char* first, unsigned count) {

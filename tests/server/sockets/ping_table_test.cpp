@@ -106,6 +106,17 @@ TEST(PingTable, IgnoresRepliesWhereAllWitnessesAnswer) {
     EXPECT_EQ(bench.answers(), (Answers{{kSecond, false}}));
 }
 
+TEST(PingTable, ExcusesAFewOfManyWitnesses) {
+    PingBench bench;
+    std::vector<Ip> witnesses;
+    for (unsigned i = 0; i < 32; ++i) witnesses.push_back(kWitnesses[0].plus(i));
+    bench.add(kFirst, 0, witnesses);
+    for (unsigned i = 0; i < 29; ++i) bench.table.replied(witnesses[i]);
+    EXPECT_TRUE(bench.table.answering_subnets().empty());
+    bench.table.replied(witnesses[29]);
+    EXPECT_EQ(bench.table.answering_subnets(), std::set<std::uint32_t>{1});
+}
+
 TEST(PingTable, BelievesAReplyIfOneWitnessIsSilent) {
     PingBench bench;
     bench.add(kFirst, 0, kWitnesses);

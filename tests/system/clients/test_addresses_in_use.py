@@ -60,13 +60,30 @@ def test_a_frontend_that_cannot_ping_serves_and_says_so_once() -> None:
         expect(frontend.output().count("LEASEHOLD_CANNOT_PING") == 1, f"not once: {frontend.output()}")
 
 
+def answer_pings(lab: Lab, first: Any, last: Any) -> list[str]:
+    """Makes the router answer for these addresses. Returns the routes that do it."""
+    routes = [f"local {network} dev lo" for network in ipaddress.summarize_address_range(first, last)]
+    lab.router.ip(*(f"route add {route}" for route in routes))
+    return routes
+
+
+@case()
+def test_a_pool_that_is_really_in_use_is_not_taken_for_a_firewall() -> None:
+    with Lab("sqlite", pool_size=20) as lab:
+        frontend = start_with_socket(lab)
+        lab.start_relay()
+        answer_pings(lab, *lab.pool)
+        lab.client("udhcpc", "alice").start()
+        frontend.process.wait_for("ALLOC_ENGINE_V4_ALLOC_FAIL")
+        expect("DHCP4_LEASE_OFFER" not in frontend.output(), "an address that is in use was offered")
+
+
 @case()
 def test_a_link_where_every_address_answers_is_served_and_reported() -> None:
     with Lab("sqlite") as lab:
         start_with_socket(lab)
         lab.start_relay()
-        every_address = [f"local {network} dev lo" for network in ipaddress.summarize_address_range(*lab.pool)]
-        lab.router.ip(*(f"route add {route}" for route in every_address))
+        every_address = answer_pings(lab, lab.client_network[3], lab.client_network[-2])
         for name in ("alice", "bob"):
             lab.client("udhcpc", name).start().wait_for("bound")
         until(lambda: "every address answers pings in subnet 1" in str(ask(lab, "cluster-status")), PATIENCE, "the trouble")
