@@ -1,14 +1,21 @@
 #include "server/start_check.h"
 
+#include <sys/socket.h>
+
 #include <iostream>
 
 #include "domain/events/legal_log_settings.h"
 #include "domain/events/subscriber_settings.h"
 #include "domain/settings/process_settings.h"
 #include "server/database/host_databases.h"
+#include "server/file_review.h"
+#include "server/folders.h"
 #include "server/revisions/with_revision.h"
+#include "server/runtime/family_names.h"
+#include "server/sockets/socket_address.h"
 #include "store/open/startup_session.h"
 #include "store/revisions/sql_config_store.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 namespace {
@@ -37,10 +44,20 @@ std::vector<DatabaseConfig> legal_log_databases(const Configs& configs) {
     return databases;
 }
 
+/// It binds to a free port, because the running frontend has the configured one.
+Result<void> try_address_of(const ControlSocketConfig& socket) {
+    if (socket.type == ControlSocketConfig::Type::Unix || !socket.host.empty()) return {};
+    const Descriptor probe(::socket(domain_of(family_of(socket.address)), SOCK_STREAM, 0));
+    const SocketAddress address(socket.address, 0);
+    if (bind(probe.number(), address.get(), address.size()) == 0) return {};
+    return system_error("cannot listen at " + socket.address.text());
+}
+
 }  // namespace
 
 ExitCode check_start(const ConfigSource& source, SchemaCheck check_schema_of) {
-    const Configs configs = load_and_report(source).configs;
+    const LoadedConfig file = load_and_report(source);
+    const Configs& configs = file.configs;
     if (configs.empty()) return ExitCode::Failed;
     ExitCode code = ExitCode::Done;
     const auto report = [&](std::string_view keyword, const std::string& why) {
@@ -48,6 +65,16 @@ ExitCode check_start(const ConfigSource& source, SchemaCheck check_schema_of) {
         code = ExitCode::Failed;
     };
     const ProcessSettings& process = *configs.process;
+    for (const ConfigProblem& note : file.notes) std::cout << note.text() << "\n";
+    for (const Family family : configs.families()) {
+        const auto chosen = interfaces_of(*configs.of(family));
+        if (!chosen) report("interfaces-config", chosen.error().message);
+    }
+    for (const std::string& why : impossible_folders(process)) report("a folder", why);
+    for (const ControlSocketConfig& socket : process.control_sockets) {
+        if (const auto tried = try_address_of(socket); !tried)
+            report("control-sockets", tried.error().message);
+    }
     const auto leases = check_schema_of(process.lease_database);
     if (!leases) report("lease-database", leases.error().message);
     for (const DatabaseConfig& hosts : process.hosts_databases) {
@@ -65,7 +92,10 @@ ExitCode check_start(const ConfigSource& source, SchemaCheck check_schema_of) {
         });
         if (!loaded) report("config-control", loaded.error().message);
     }
-    if (code == ExitCode::Done) std::cout << source.file << ": a frontend can start\n";
+    if (code != ExitCode::Done) return code;
+    for (const std::string& finding : review_file(configs, /*on_this_host=*/true))
+        std::cout << source.file << ": " << finding << "\n";
+    std::cout << source.file << ": a frontend can start\n";
     return code;
 }
 

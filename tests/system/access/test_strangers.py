@@ -95,6 +95,17 @@ def check_start(lab: Lab, frontend: Frontend, **keywords: Any) -> str:
     return "" if check.wait() == 0 else str(check.output())
 
 
+@case()
+def test_the_check_before_a_start_finds_what_the_host_lacks() -> None:
+    with Lab("sqlite") as lab:
+        frontend = lab.frontend()
+        expect(not check_start(lab, frontend), "a right file is refused")
+        said = check_start(lab, frontend, interfaces_config={"interfaces": ["eht0"]})
+        expect('no interface "eht0"' in said, f"a mistyped interface: {said}")
+        said = check_start(lab, frontend, control_sockets=[{"socket-type": "http", "socket-address": "198.51.100.99"}])
+        expect("cannot listen at 198.51.100.99" in said, f"an address of another host: {said}")
+
+
 def expect_refused(lab: Lab, frontend: Frontend, mode: str) -> None:
     """Each way to name the database is refused with the words that then let it in."""
     default = without_ssl_mode(lab)
