@@ -247,11 +247,9 @@ Gatekeeper::Pending Gatekeeper::log_out(const AccessAttempt& attempt, MonotonicT
 
 Gatekeeper::Pending Gatekeeper::release(const AccessAttempt& attempt, MonotonicTime now) const {
     AccessVerdict verdict = *attempt.verdict;
-    const bool was_wrong = verdict.denial == Denial::Password ||
-                           (verdict.denial == Denial::Slowed && attempt.is_out_of_turn);
-    if (was_wrong && attempt.socket->accounts && now < attempt.began + kWrongPasswordDelay) {
-        return std::nullopt;
-    }
+    const bool is_delayed = (verdict.denial == Denial::Password && attempt.socket->accounts) ||
+                            (verdict.denial == Denial::Slowed && attempt.is_out_of_turn);
+    if (is_delayed && now < attempt.began + kWrongPasswordDelay) return std::nullopt;
     if (attempt.purpose == AccessPurpose::LogOut && book_.is_ending(attempt.session)) {
         if (now < attempt.began + kAccountWaitMax) return std::nullopt;
         return denied_for(attempt, Denial::Unavailable, verdict.caller.user);

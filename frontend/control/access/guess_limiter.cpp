@@ -16,9 +16,10 @@ constexpr std::size_t kGuessesKept = 3;
 /// Not for longer, because a hash also fails if memory is short.
 constexpr Duration kFailedHashKept = seconds(10);
 
-/// Fewer than one in 10,000 random texts of 24 base64 or 32 hexadecimal digits misses these.
+/// Fewer than one in 1,000 random texts of 24 base64 or 32 hexadecimal digits misses these.
 constexpr std::size_t kGeneratedSizeMin = 20, kGeneratedVarietyMin = 8;
-constexpr int kGeneratedChangesMin = 4;
+/// A few capitalized words and a year have fewer changes. Hexadecimal digits have two classes.
+constexpr int kGeneratedChangesMin = 8, kHexadecimalChangesMin = 4;
 
 int character_class(char c) {
     if (c >= 'a' && c <= 'z') return 0;
@@ -34,7 +35,9 @@ bool looks_generated(std::string_view password) {
     for (std::size_t i = 1; i < password.size(); ++i) {
         if (character_class(password[i]) != character_class(password[i - 1])) ++changes;
     }
-    return changes >= kGeneratedChangesMin &&
+    const bool is_hexadecimal =
+        password.find_first_not_of("0123456789abcdef") == std::string_view::npos;
+    return changes >= (is_hexadecimal ? kHexadecimalChangesMin : kGeneratedChangesMin) &&
            std::set(password.begin(), password.end()).size() >= kGeneratedVarietyMin;
 }
 

@@ -203,7 +203,7 @@ TEST_F(GateLab, NeverLocksOutAGeneratedPassword) {
 TEST(GuessLimiter, TellsGeneratedPasswordsFromChosenOnes) {
     EXPECT_TRUE(looks_generated("3f9a0c7be1d24a6f8b5c90e3d7a1f264"));
     for (const char* chosen : {"Tr0ub4dor&3", "Administrator123456789", "a1a1a1a1a1a1a1a1a1a1a1",
-                               "my dog is 3 years old"})
+                               "my dog is 3 years old", "Leasehold-Admin-2026!"})
         EXPECT_FALSE(looks_generated(chosen)) << chosen;
 }
 
