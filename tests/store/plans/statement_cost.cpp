@@ -45,6 +45,11 @@ std::int64_t sqlite_pages(Bed& bed, const Statement& statement,
     const auto file = std::get<std::string>(bed.sql("PRAGMA database_list").rows.at(0).at(2));
     sqlite3* database = nullptr;
     EXPECT_EQ(sqlite3_open(file.c_str(), &database), SQLITE_OK);
+    const auto zero = [](sqlite3_context* call, int, sqlite3_value**) {
+        sqlite3_result_int64(call, 0);
+    };
+    sqlite3_create_function(database, "clock_correction", 0, SQLITE_UTF8 | SQLITE_DETERMINISTIC,
+                            nullptr, zero, nullptr, nullptr);
     const Expanded expanded = expand(statement.text(Dialect::Sqlite), arguments);
     std::string sql = "BEGIN; ";
     auto place = expanded.places.begin();

@@ -177,6 +177,7 @@ TEST_P(RepairContract, AShortenedLifetimeInDoubtIsRepeatedWhoeverReclaimsItsRow)
     stop_replication();
     const auto shorten = [&](Lease prefix) {
         prefix.valid_lifetime = prefix.preferred_lifetime = 0;
+        prefix.write_id = row_at(prefix.address).value().write_id;
         EXPECT_EQ(kind_of(claim(prefix)), kApplied);
         bed_->pass(seconds(10));
     };
