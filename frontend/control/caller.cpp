@@ -5,6 +5,7 @@
 #include "codec/radius/radius_message.h"
 #include "config/document/secrets.h"
 #include "config/keywords/keywords.h"
+#include "config/subscribers/webhook.h"
 
 namespace leasehold {
 namespace {
@@ -12,16 +13,19 @@ namespace {
 /// A switch, and a list or map without entries, tell no secret.
 bool can_be_secret(const Json& value) { return !value.is_boolean() && !value.empty(); }
 
-void hide_within_text(std::string& text) {
+/// `parts` point into the text, in their order.
+void hide_parts(std::string& text, const std::vector<std::string_view>& parts) {
     std::string hidden;
     std::size_t done = 0;
-    for (const std::string_view password : secrets_in_value(text)) {
+    for (const std::string_view password : parts) {
         const auto at = static_cast<std::size_t>(password.data() - text.data());
         hidden.append(text, done, at - done).append(kHiddenSecret);
         done = at + password.size();
     }
     if (done > 0) text = hidden + text.substr(done);
 }
+
+void hide_within_text(std::string& text) { hide_parts(text, secrets_in_value(text)); }
 
 enum class Within : std::uint8_t {
     Answer,
@@ -39,7 +43,7 @@ Within behind(const std::string& key, Within outer) {
     return outer == Within::Log && is_section ? Within::LoggedSection : outer;
 }
 
-/// A webhook's headers, and the query of its URL, often carry a token.
+/// A webhook's headers, and the path and query of its URL, often carry a token.
 void hide_in_subscribers(Json& json) {
     for (const auto& [key, value] : json.items()) {
         if (value.is_structured()) {
@@ -49,6 +53,7 @@ void hide_in_subscribers(Json& json) {
         } else if (key == "url" && value.is_string()) {
             auto& url = value.get_ref<std::string&>();
             hide_within_text(url);
+            hide_parts(url, tokens_in_path(url));
             const std::size_t query = url.find('?');
             if (query != std::string::npos) url.replace(query + 1, url.size(), kHiddenSecret);
         }

@@ -131,6 +131,17 @@ HttpHeaders read_webhook_headers(const Section& entry) {
 
 }  // namespace
 
+std::vector<std::string_view> tokens_in_path(std::string_view url) {
+    constexpr std::size_t kPathTokenMin = 16;
+    url = url.substr(0, url.find('?'));
+    const std::size_t scheme_end = url.starts_with('/') ? std::string_view::npos : url.find("://");
+    if (scheme_end != std::string_view::npos) url.remove_prefix(scheme_end + 3);
+    url.remove_prefix(std::min(url.find('/'), url.size()));
+    std::vector<std::string_view> segments = split(url, '/');
+    std::erase_if(segments, [](std::string_view one) { return one.size() < kPathTokenMin; });
+    return segments;
+}
+
 Result<HttpUrl> parse_http_url(std::string_view text) {
     HttpUrl url;
     url.https = text.starts_with("https://");
@@ -139,6 +150,10 @@ Result<HttpUrl> parse_http_url(std::string_view text) {
     }
     if (text.ends_with("?*****")) {
         return fail("config-get has hidden its query: ask for it as an admin, who sees it");
+    }
+    if (text.contains("/*****")) {
+        return fail(
+            "config-get has hidden a part of its path: ask for it as an admin, who sees it");
     }
     if (text.size() > kRequestPartMax || !std::ranges::all_of(text, is_visible_ascii) ||
         text.find('#') != std::string_view::npos) {

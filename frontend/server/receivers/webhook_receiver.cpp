@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "base/url_text.h"
 #include "config/document/secrets.h"
+#include "config/subscribers/webhook.h"
 #include "events/webhook_request.h"
 #include "server/receivers/http_client.h"
 #include "server/runtime/clock.h"
@@ -19,9 +20,12 @@ namespace {
 /// a closed connection. 403 comes from firewalls that inspect the body.
 constexpr unsigned kRejectingStatuses[] = {0, 400, 403, 409, 413, 422, 500};
 
-/// The values in the URL's query and in the headers, which only an admin may see.
+/// The tokens in the URL and in the headers, which only an admin may see.
 std::vector<std::string> tokens_of(const WebhookSettings& settings) {
     std::vector<std::string> tokens;
+    for (const std::string_view token : tokens_in_path(settings.url.target)) {
+        tokens.emplace_back(token);
+    }
     std::string_view query = settings.url.target;
     query.remove_prefix(std::min(query.find('?'), query.size()));
     while (!query.empty()) {

@@ -56,7 +56,8 @@ def test_a_webhooks_error_hides_its_query_and_headers(database: str) -> None:
     with EventsLab(database) as lab:
         headers = [{"name": "Authorization", "value": "Bearer private2-and-more"}, {"name": "X-Pin", "value": "zq47"}]
         frontend = lab.serve(lab.subscribed(
-            {"name": "a", "url": "http://127.0.0.1:8080/hook?v=2&token=private1%2Bx", "http-headers": headers}))
+            {"name": "a", "url": "http://127.0.0.1:8080/hook/private3-in-the-path?v=2&token=private1%2Bx",
+             "http-headers": headers}))
         server = HTTPServer(("", 0), Echo, bind_and_activate=False)
         server.socket = frontend.host.open_socket(socket.AF_INET, socket.SOCK_STREAM)
         server.socket.bind(("127.0.0.1", 8080))
