@@ -171,8 +171,9 @@ std::string cause_of_loss(const AddressChange& change, const SubnetsByAddress& n
     if (change.lacks_before) return cause_of_misfit(after, new_subnets, lease, subnet_id);
     const SubnetSpace *old = before.subnet(subnet_id), *now = after.subnet(subnet_id);
     const ReservedFor was = reserved_for(before, lease), is = reserved_for(after, lease);
-    const bool is_outside =
-        now != nullptr && lease.kind != LeaseKind::Pd && !now->prefix.contains(lease.address);
+    const bool is_outside = old != nullptr && now != nullptr && lease.kind != LeaseKind::Pd &&
+                            old->prefix.contains(lease.address) &&
+                            !now->prefix.contains(lease.address);
     const std::uint32_t heir = new_subnets.holding(lease.address, lease.kind == LeaseKind::Pd);
     const bool has_pool_moved = old != nullptr && lease.kind == LeaseKind::Pd && heir != 0 &&
                                 heir != subnet_id && is == ReservedFor::Nobody &&
@@ -237,8 +238,12 @@ Result<void> add_lost_leases(LeaseStore& store, const AddressChange& change,
         const std::uint32_t subnet_id = renewing_subnet(serving, old_subnets, lease);
         const std::string cause = cause_of_loss(change, new_subnets, lease, subnet_id);
         if (cause.empty()) return;
-        LostLeases& group = groups[{subnet_id, cause}];
-        if (group.count == 0) group = {change.family, subnet_id, cause};
+        // A caller who is limited to some subnets sees a group by its id, and can change
+        // reservations. Such a loss must therefore be filed under the lease's own subnet.
+        const bool is_of_pool = cause == kIsInNoPool || cause == kSubnetIsDeleted;
+        const std::uint32_t shown_id = is_of_pool ? subnet_id : lease.subnet_id;
+        LostLeases& group = groups[{shown_id, cause}];
+        if (group.count == 0) group = {change.family, shown_id, cause};
         if (++group.count > kLostExamplesMax) return;
         group.examples.push_back(lease.kind == LeaseKind::Pd ? space_of(lease).text()
                                                              : lease.address.text());

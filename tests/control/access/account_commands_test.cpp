@@ -64,7 +64,9 @@ TEST_F(AccountCommands, GiveATokenNoMoreThanItsMakerHas) {
     EXPECT_EQ(caller.role, Role::Operator);
     EXPECT_EQ(result_of("token-add", {{"name", "b"}}), 403);
     EXPECT_EQ(result_of("token-list", Json::object()), 0);
-    EXPECT_EQ(result_of("token-list", {{"name", "lee"}}), 1);
+    EXPECT_TRUE(command("token-list", {{"name", "lee"}})
+                    .value("text", "")
+                    .ends_with("'name' was ignored."));
 }
 
 TEST_F(AccountCommands, KeepAllButAdminsToTheirOwnAccount) {

@@ -161,7 +161,8 @@ TEST_P(ManyReservations, MapsASubnetAndReservesWhatIsFree) {
         lease(*site, 3, ", `state`: 1");
         lease(*site, 4);
         EXPECT_TRUE(answers(apply(*site, {host(1, "@1.4")}, ", `protect-leases`: true"), 1));
-        apply(*site, {host(1, "@1.4")});
+        EXPECT_TRUE(answers(apply(*site, {host(1, "@1.4")}), 1));
+        apply(*site, {host(1, "@1.4")}, ", `protect-leases`: false");
         EXPECT_EQ(next(*site, 5)["arguments"]["ip-address"], spelt("@1.5"));
         EXPECT_TRUE(answers(next(*site, 5), 1, "duplicate"));
         const Json map = map_from(*site, "@1.1");
