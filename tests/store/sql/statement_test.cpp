@@ -1,6 +1,8 @@
 
 #include <gtest/gtest.h>
 
+#include <regex>
+
 #include "store/leases/claim_statements.h"
 #include "tests/store/sql/all_statements.h"
 
@@ -57,13 +59,14 @@ TEST(Statements, NumberTheirParametersAndCastThemOnlyForPostgres) {
 }
 
 TEST(Statements, EveryTextOfTheTableHasItsFragmentsFilled) {
+    const std::regex unfilled("(^|[^@])@[^@A-Z]");
     for (const Statement* statement : statements::all()) {
         for (const Dialect dialect : {Dialect::Postgres, Dialect::Sqlite, Dialect::MySql}) {
             const std::string text = statement->text(dialect);
             // What stands in for RETURNING, and what others do without.
             if (text.empty()) continue;
-            // Two of them begin a variable of MySQL.
-            EXPECT_EQ(text.find('@'), text.find("@@")) << statement->name;
+            // MySQL's variables begin with "@@", or with "@" and a capital letter.
+            EXPECT_FALSE(std::regex_search(text, unfilled)) << statement->name;
             EXPECT_GE(text.size(), 40U) << statement->name;
         }
     }
