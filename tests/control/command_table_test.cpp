@@ -137,7 +137,7 @@ std::string state_of(SmallFrontend& frontend, Bed* bed) {
     for (const std::string& name : later.names()) note(later.samples(name)->size());
     if (bed == nullptr) return state;
     for (const char* table :
-         {"reservation", "reservation_ipv6", "account", "credential", "other_server"}) {
+         {"reservation", "reservation_ipv6", "account", "credential", "other_server", "frontend"}) {
         for (const Row& row : bed->sql(std::string("SELECT * FROM ") + table).rows) {
             for (const Cell& cell : row)
                 state += cell.index() == 0 ? "NULL" : testing::PrintToString(cell);

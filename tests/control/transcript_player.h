@@ -79,6 +79,18 @@ inline void add_accounts(SmallFrontend& frontend, std::unique_ptr<Bed>& bed) {
                                                                     .last_at = now}}));
 }
 
+/// The lease database becomes an SQLite file, with the row of a frontend that was last seen in
+/// 1970.
+inline void add_crashed(const std::string& name, SmallFrontend& frontend,
+                        std::unique_ptr<Bed>& bed) {
+    bed = make_bed(BedKind::Sqlite);
+    bed->sql("INSERT INTO frontend VALUES ('" + name + "', 1, '', '', 0, '', 1, 0, 0)");
+    const auto path = std::get<std::string>(bed->sql("PRAGMA database_list").rows.at(0).at(2));
+    frontend.file = R"({"Dhcp4": {"lease-database": {"type": "sqlite", "name": ")" + path +
+                    R"("}}, "Dhcp6": {}})";
+    EXPECT_TRUE(frontend.reload());
+}
+
 /// Does what a step asks for before its request.
 inline void prepare_step(const Json& step, SmallFrontend& frontend, std::unique_ptr<Bed>& bed) {
     if (step.contains("hosts")) {
@@ -109,6 +121,7 @@ inline void prepare_step(const Json& step, SmallFrontend& frontend, std::unique_
         frontend.events = watch.status();
     }
     if (step.contains("reports")) add_reports(frontend, bed);
+    if (step.contains("crashed")) add_crashed(step["crashed"].get<std::string>(), frontend, bed);
     if (step.contains("pair")) frontend.join_pair();
     if (step.contains("waiting")) frontend.partner_dies(step["waiting"].get<std::size_t>());
     if (step.contains("accounts")) add_accounts(frontend, bed);
