@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 
 #include "base/bytes.h"
 #include "base/text.h"
@@ -126,6 +127,27 @@ class ChangeCheck {
         }
     }
 
+    /// The file's own settings may not load here, as when a password file is on another host. The
+    /// mistakes are then looked for without those settings.
+    void add_findings_without(std::span<const ConfigProblem> errors, const ConfigObjects& objects,
+                              Family family) {
+        if (errors.empty() || std::ranges::any_of(errors, &ConfigProblem::is_of_object)) return;
+        ConfigTree file = file_;
+        for (const ConfigProblem& error : errors) {
+            const auto keys = split(error.path, '/');
+            if (keys.empty()) continue;
+            ConfigNode* section = file.root.find(keys[0]);
+            if (section == nullptr) continue;
+            if (keys.size() > 1 && (keys[0] == "Dhcp4" || keys[0] == "Dhcp6")) {
+                section->erase(keys[1].substr(0, keys[1].find('[')));
+            } else {
+                file.root.erase(keys[0]);
+            }
+        }
+        if (auto tree = merge(std::move(file), objects))
+            add_findings(compile_(std::move(*tree)), family);
+    }
+
     /// `changed` is the objects' family if they include the change, and nullopt if they precede it.
     std::vector<ObjectError> errors_of(const ConfigObjects& objects,
                                        std::optional<Family> changed) {
@@ -136,6 +158,7 @@ class ChangeCheck {
         if (tree->root.find("Dhcp4") == nullptr && tree->root.find("Dhcp6") == nullptr) return {};
         const LoadedConfig loaded = compile_(std::move(*tree));
         if (changed) add_findings(loaded, *changed);
+        if (changed) add_findings_without(loaded.errors, objects, *changed);
         std::vector<ObjectError> errors;
         errors.reserve(loaded.errors.size());
         for (const ConfigProblem& error : loaded.errors)

@@ -27,6 +27,12 @@ Dhcp4:
       reservations: [{hw-address: "02:00:00:00:00:01", ip-address: 192.0.2.5}]
 )";
 
+/// A refusal that follows the warnings of the review.
+void expect_stopped(const ProgramResult& result, std::initializer_list<const char*> parts) {
+    EXPECT_EQ(result.exit_code, 1) << result;
+    for (const char* part : parts) expect_says(result.errors, {part});
+}
+
 class ConfigCommands : public testing::TestWithParam<DatabaseType> {
   protected:
     ConfigCommands() {
@@ -128,13 +134,13 @@ TEST_P(ConfigCommands, ShowsDifferencesAndTheLeasesThatTheyCost) {
     EXPECT_EQ(config("diff", {smaller, "--exit-code"}).exit_code, 1);
     EXPECT_EQ(config("diff", {smaller, "--protect-leases"}).exit_code, 1);
     EXPECT_EQ(config("import", {smaller, "--protect-leases"}).exit_code, 1);
-    expect_refused(config("import", {smaller}), {"192.0.2.80", "Add --yes"});
+    expect_stopped(config("import", {smaller}), {"192.0.2.80", "Add --yes"});
     expect_says(config("import", {smaller, "--dry-run"}).errors, {"a real run would stop"});
     EXPECT_EQ(newest(), 1U);
     EXPECT_EQ(config("import", {smaller, "--yes"}).errors, diff.errors);
     EXPECT_EQ(config("diff", {"1", "2"}), diff);
     EXPECT_EQ(config("revert", {"1"}).errors, "");
-    expect_refused(config("revert", {"2"}), {"Add --yes"});
+    expect_stopped(config("revert", {"2"}), {"Add --yes"});
     EXPECT_EQ(config("revert", {"2", "--yes"}).errors, diff.errors);
 }
 
@@ -149,7 +155,7 @@ TEST_P(ConfigCommands, NeedsAConfirmationToStrandTheReservationsOfAHostsDatabase
     (void)database_.run(
         "INSERT INTO reservation (subnet_id, identifier_type, identifier, address) "
         "VALUES (1, 'hw-address', '02:00:00:00:00:02', '192.0.2.20')");
-    expect_refused(config("import", {site_with("id: 1", "id: 2")}),
+    expect_stopped(config("import", {site_with("id: 1", "id: 2")}),
                    {"would stop working", "Add --yes"});
 }
 
