@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "domain/clients/hosts.h"
 #include "domain/clients/network.h"
+#include "domain/lease_reuse.h"
 #include "domain/v4/reserved.h"
 
 namespace leasehold {
@@ -33,17 +35,20 @@ ClientId hardware_identity(const Packet4& packet) {
 }
 
 bool separate_from_clone(Request4& request, const Facts& facts) {
-    const auto reserved = reserved_address(request);
     // With replace-client-id, the identifier is meant to outlast the hardware.
-    if (!reserved || request.client.kind != ClientId::Kind::ClientIdentifier ||
-        request.packet.hlen == 0 || request.config->replaces_client_id) {
+    if (request.client.kind != ClientId::Kind::ClientIdentifier || request.packet.hlen == 0 ||
+        request.config->replaces_client_id || request.subnet == nullptr) {
         return false;
     }
-    const IdentifierType type = request.host->identifier.type;
-    if (type == IdentifierType::ClientId || type == IdentifierType::Duid) return false;
+    const auto reserved = reserved_address(request);
+    if (reserved && (request.host->identifier.type == IdentifierType::ClientId ||
+                     request.host->identifier.type == IdentifierType::Duid)) {
+        return false;
+    }
     const auto is_of_clone = [&](const Lease& row) {
-        return row.address != *reserved && !row.hwaddr.empty() &&
-               !equal(row.hwaddr, request.packet.hwaddr());
+        if (row.hwaddr.empty() || equal(row.hwaddr, request.packet.hwaddr())) return false;
+        if (reserved) return row.address != *reserved;
+        return is_live(row, facts) && is_kept_for_other(request, row.address, facts);
     };
     if (std::ranges::none_of(facts.mine, is_of_clone)) return false;
     request.client = hardware_identity(request.packet);

@@ -13,9 +13,9 @@ Bytes owner_of(const Request4& request);
 bool is_clients_own(const Lease& row, const Request4& request);
 /// RFC 2131 §4.2: the identity of a client without a client identifier.
 ClientId hardware_identity(const Packet4& packet);
-/// Cloned machines send one client identifier. If a host has its reservation by something else, and
-/// other hardware has a lease under that identifier, the host is identified by its hardware address
-/// instead, so that both have a lease. Returns true if it was, and `facts` must be read again.
+/// Cloned machines send one client identifier. If other hardware has a lease under it, and one of
+/// the two is reserved by something else, the sender is identified by its hardware address instead,
+/// so that both have a lease. Returns true if it was, and `facts` must be read again.
 bool separate_from_clone(Request4& request, const Facts& facts);
 
 }  // namespace leasehold
