@@ -25,6 +25,12 @@ inline constexpr Statement kClockAlone = {
     {"clock_alone", kReads},
     R"(SELECT @clock AS reading)"};
 
+/// The last heartbeat up to `latest` of the releases that know no correction, or NULL.
+inline constexpr Statement kClockRawBeat = {
+    {"clock_raw_beat", kReads, "latest:bigint"},
+    R"(SELECT MAX(seen_at) FROM frontend
+       WHERE seen_at <= $latest AND SUBSTR(version, 1, 4) IN ('0.1.', '0.2.', '0.3.', '0.4.'))"};
+
 inline constexpr Statement kClockRecord = {
     {"clock_record", kWrites, "boot:text uptime:bigint reading:bigint corrected:bigint"},
     R"(INSERT INTO duty (name, frontend, instance, term, writes, ends_at)

@@ -182,6 +182,14 @@ SessionResult<ClockReading> read_database_clock(Session& session, SteadyTime& ti
         const Duration age = reading.raw - DatabaseTime{number_of(row[5])};
         reading.is_confirmed = age >= Duration{} && age <= kConfirmationLasts;
     }
+    // Only at the start and during a correction, so that a lock on `frontend` holds up no client.
+    if (has_table && time.correction() != Duration{}) {
+        const DatabaseTime latest = reading.raw + SteadyTime::kTolerance;
+        const auto beat = session.run(statements::kClockRawBeat, scalars_of({latest.us}));
+        if (!beat && !session.connected()) return std::unexpected(beat.error());
+        if (const auto* us = beat ? std::get_if<std::int64_t>(&beat->rows.at(0).at(0)) : nullptr)
+            reading.add_raw_beat({*us});
+    }
     time.learn(reading);
     return reading;
 }

@@ -31,6 +31,14 @@ Duration correction_after(const ClockRecord& record, DatabaseTime raw) {
 
 }  // namespace
 
+void ClockReading::add_raw_beat(DatabaseTime beat) {
+    const bool runs = is_within(raw - beat, SteadyTime::kTolerance);
+    is_confirmed = is_confirmed || runs;
+    if (!record) return;
+    const DatabaseTime next_due = record->time + record->correction + SteadyTime::kRecordPeriod;
+    if (beat > next_due + SteadyTime::kTolerance) record = {beat, {}, "", {}};
+}
+
 SteadyTime::SteadyTime(std::string boot_id, std::function<MonotonicTime()> now)
     : boot_id_(std::move(boot_id)), now_(std::move(now)) {}
 

@@ -28,6 +28,11 @@ struct ClockReading {
     std::optional<ClockRecord> record = std::nullopt;
     /// Somebody has lately confirmed that the clock is right.
     bool is_confirmed = false;
+
+    /// Takes in the last heartbeat of a frontend before 0.5, which goes by the raw clock and writes
+    /// no record. All frontends must go by one time, so one that runs confirms the clock. A record
+    /// that it has outlived gives way to the heartbeat.
+    void add_raw_beat(DatabaseTime beat);
 };
 
 class SteadyTime {

@@ -82,5 +82,25 @@ TEST(SteadyTime, AConfirmedJumpAheadWaitsForItsLeases) {
     EXPECT_FALSE(ahead.time.allows_deleting());
 }
 
+TEST(SteadyTime, AStartCountsFromTheLastHeartbeatOfAnEarlierRelease) {
+    for (const Duration ago : {seconds(2), kHour}) {
+        ClockBed bed;
+        ClockReading reading{bed.real, bed.uptime, bed.uptime, bed.record_from(kYear)};
+        reading.add_raw_beat(bed.real - ago);
+        bed.time.learn(reading);
+        EXPECT_EQ(bed.time.correction(), Duration{});
+    }
+}
+
+TEST(SteadyTime, OnlyAnEarlierReleaseThatStillRunsConfirmsAJump) {
+    const ClockBed bed;
+    ClockReading reading{bed.real + kYear, bed.uptime, bed.uptime, bed.record_from(seconds(20))};
+    reading.add_raw_beat(bed.real);
+    EXPECT_FALSE(reading.is_confirmed);
+    EXPECT_EQ(reading.record.value().boot_id, "another boot");
+    reading.add_raw_beat(bed.real + kYear - seconds(3));
+    EXPECT_TRUE(reading.is_confirmed);
+}
+
 }  // namespace
 }  // namespace leasehold

@@ -34,6 +34,7 @@ inline std::span<const Statement* const> all() {
         &kAuditRetentionSet,
         &kAuditFloor, &kQuiet, &kDutyHolders,
         &kClockRead, &kClockAlone, &kClockRecord, &kClockConfirm, &kClockPageEnd, &kClockExtend,
+        &kClockRawBeat,
         &kDnsAt, &kDnsNamed, &kDnsNewest, &kDnsList, &kDnsPending, &kDnsBacklog, &kDnsPut,
         &kDnsErase, &kDnsRequestAdd, &kDnsRequests, &kDnsRequestDone, &kDutyRead, &kDutyCreate,
         &kDutyTake, &kDutyRelease, &kDutyFence, &kSubscribers, &kSubscribe, &kUnsubscribe,
