@@ -7,7 +7,7 @@ namespace {
 
 /// A running frontend's row is younger than this, even in a copy that is one heartbeat old.
 constexpr Duration kRunningRowAge = seconds(10);
-/// Gossip gets this long to find a frontend, or to report its death.
+/// Gossip gets this long to find a frontend that writes its row.
 constexpr Duration kGossipFirst = seconds(60);
 /// A row that is this much younger than the last gossip was written after it.
 constexpr Duration kWrittenLater = seconds(2);
@@ -23,12 +23,13 @@ void add_registered_members(ClusterStatus& cluster, const Registered& table, Dur
         auto place = std::ranges::lower_bound(cluster.members, row.name, {},
                                               [](const auto& one) { return one.member.name; });
         if (place == cluster.members.end() || place->member.name != row.name) {
-            const DatabaseTime since =
-                std::min(row.seen_at, std::max(row.started_at, own->started_at));
-            if (row.state == FrontendState::Left || table.now - since < kGossipFirst) continue;
+            const bool is_stale = table.now - row.seen_at >= kRunningRowAge;
+            const Duration sought = table.now - std::max(row.started_at, own->started_at);
+            if (row.state == FrontendState::Left || (!is_stale && sought < kGossipFirst)) continue;
             Member member{row.name, {row.gossip_address, row.gossip_port}, 0, MemberState::Dead};
             member.report.version = row.version;
-            place = cluster.members.insert(place, {member, std::max(row_age, kGossipFirst)});
+            const Duration silence = is_stale ? row_age : std::max(row_age, kGossipFirst);
+            place = cluster.members.insert(place, {member, silence});
         }
         if (place->member.state != MemberState::Dead) continue;
         if (row.state == FrontendState::Left) place->member.state = MemberState::Left;
