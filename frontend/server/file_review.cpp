@@ -1,11 +1,14 @@
 #include "server/file_review.h"
 
+#include <net/if.h>
 #include <unistd.h>
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <iostream>
+#include <map>
 
+#include "cluster/member.h"
 #include "config/objects/merge.h"
 #include "config/objects/mistakes.h"
 #include "config/written.h"
@@ -22,6 +25,22 @@ namespace {
 
 constexpr Duration kFileReviewWaitMax = seconds(10);
 constexpr std::size_t kFileLeaseWarningsMax = 50;
+
+/// These are no errors, because another frontend's host may have the interface.
+void add_missing_interfaces(const Configs& configs, std::vector<std::string>& warnings) {
+    std::map<std::string, std::vector<std::string>> subnets;  // by interface
+    for (const Family family : configs.families()) {
+        for (const Subnet& subnet : configs.of(family)->subnets) {
+            if (!subnet.interface.empty()) subnets[subnet.interface].push_back(subnet.text());
+        }
+    }
+    for (const auto& [interface, names] : subnets) {
+        if (if_nametoindex(interface.c_str()) != 0) continue;
+        warnings.push_back("warning: this host has no interface \"" + interface +
+                           "\": unless another frontend's has, correct the 'interface' of " +
+                           some_names(names));
+    }
+}
 
 bool has_leases_to_review(const ProcessSettings& process, bool on_this_host) {
     const DatabaseConfig& database = process.lease_database;
@@ -79,6 +98,7 @@ void exit_at_once(int code, void* /*unused*/) {
 std::vector<std::string> review_file(const Configs& configs, bool on_this_host) {
     std::vector<std::string> warnings = likely_mistakes(configs);
     for (std::string& mistake : warnings) mistake.insert(0, "likely mistake: ");
+    if (on_this_host) add_missing_interfaces(configs, warnings);
     if (!has_leases_to_review(*configs.process, on_this_host)) return warnings;
     // A database that hangs must not hold up the check.
     Task<AddressReview> reading("review", [configs] { return review_leases(configs); });
