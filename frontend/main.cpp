@@ -138,8 +138,12 @@ DatabaseState look_at_hosts(const DatabaseConfig& database, Family family,
 WaitEnd wait_for_databases(const Configs& configs, const std::string& file, ClusterService& cluster,
                            const StopAsked& stop_asked, const Log& log) {
     const DatabaseConfig& leases = configs.process->lease_database;
-    WaitEnd waited = wait_for_database([&] { return look_at(leases, file, cluster, log); }, leases,
-                                       stop_asked, log);
+    const auto look = [&] {
+        DatabaseState state = look_at(leases, file, cluster, log);
+        cluster.set_database_error(state.message);
+        return state;
+    };
+    WaitEnd waited = wait_for_database(look, leases, stop_asked, log);
     for (const DatabaseConfig& hosts : configs.process->hosts_databases) {
         if (waited != WaitEnd::Ready) return waited;
         waited =
@@ -339,6 +343,11 @@ ExitCode print_explanation(const std::string& name) {
 /// With -t it also prints the file's mistakes, which the frontend only logs.
 ExitCode reload_other(const Arguments& arguments) {
     const auto done = request_reload(arguments.reloaded.value_or(0));
+    if (done == ReloadOutcome::Unknown) {
+        std::cerr << "the outcome is unknown, because the process has not acknowledged the signal: "
+                     "it may be starting, or older than 0.5. If it refuses the configuration, its "
+                     "log has DHCP4_CONFIG_LOAD_FAIL or DHCP6_CONFIG_LOAD_FAIL\n";
+    }
     const ExitCode checked =
         arguments.check_file.empty()
             ? ExitCode::Done

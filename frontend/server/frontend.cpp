@@ -150,7 +150,9 @@ void Frontend::add_services() {
                               std::span<const Grant> grants, const Writes& writes) {
         setup_.scripts->ended(request, datagram, grants, writes);
         devices_->sightings().note(request, grants);
-        families_.of(datagram.family()).unheard.note(request);
+        FamilyState& family = families_.of(datagram.family());
+        family.unheard.note(request);
+        family.bare_links.note(request, grants);
     });
     services_.add(queries_);
     services_.add(gss_keys_);

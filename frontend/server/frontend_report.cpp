@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "domain/settings/process_settings.h"
+#include "server/database/clock_watch.h"
 #include "server/database/database_label.h"
 #include "server/database/repair_service.h"
 #include "server/frontend.h"
@@ -22,7 +23,9 @@ void Frontend::report(FrontendStatus& status) {
     services_.report(status);
     control_->note_failovers(status.failover.failovers);
     hosts_.report(status.troubles, monotonic_now());
-    status.impair(TroublePart::Pools, observer_.full_pools().trouble(monotonic_now()));
+    const Duration jump = clock_correction_of(families_.configs().process->lease_database);
+    status.impair(TroublePart::Pools,
+                  observer_.full_pools().trouble(monotonic_now(), jump > Duration{}));
     report_unheard_subnets(status);
     report_answering(status);
     own_health_.look(status, workers_.take_longest_wait(), monotonic_now());
@@ -39,6 +42,12 @@ void Frontend::report_unheard_subnets(FrontendStatus& status) {
         status.impair(TroublePart::Subnets, each->unheard.text(Cause::NoSuchInterface));
     }
     cluster_.set_misses_subnets(status.troubles.size() > before);
+    // This must not fail --health, or the frontend might never see the relay that ends the alarm.
+    const std::shared_ptr<const LeaseCounts> counts = lease_counts_->current();
+    if (counts == nullptr) return;
+    for (const FamilyState* each : families_.served()) {
+        status.impair(TroublePart::Subnets, each->bare_links.text(each->family, *counts));
+    }
 }
 
 void Frontend::report_answering(FrontendStatus& status) {

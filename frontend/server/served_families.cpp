@@ -101,6 +101,7 @@ void ServedFamilies::find_unheard_subnets() {
                    is_way_to_database(*config.subnet(one.id), in_force.process->lease_database);
         });
         each->unheard.replace(std::move(unheard));
+        each->bare_links.replace(unmatched_in(config, *interfaces));
     }
     examined_ = listening;
 }

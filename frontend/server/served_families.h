@@ -29,6 +29,7 @@ struct FamilyState {
     ConfigHolder config;  ///< holds nullptr if the family is not served
     SharedPoolView view;
     SubnetWatch unheard;
+    LinkWatch bare_links;
 };
 
 class ServedFamilies final : public Service {
@@ -48,7 +49,7 @@ class ServedFamilies final : public Service {
     /// Opens and closes the DHCP sockets at once, because two sockets cannot share an address.
     Result<Switch> prepare(const Configs& wanted, const Configs& in_use) override;
     void report(FrontendStatus& status) override;
-    /// Updates FamilyState::unheard, if the configuration or the host's interfaces have changed.
+    /// Updates `unheard` and `bare_links`, if the configuration or the interfaces have changed.
     void find_unheard_subnets();
     /// Destroys the replaced rules that no thread uses any more. A worker that dropped the last
     /// reference would keep its clients waiting meanwhile.

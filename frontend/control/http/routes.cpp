@@ -29,7 +29,8 @@ std::optional<HttpAnswer> liveness(ControlRequest&, ControlledFrontend&, StoreAc
 /// An impaired frontend counts as ready: it serves some clients, and may be the only one that does.
 /// So does one that answers renewals during an outage, or a load balancer would send it none.
 std::optional<HttpAnswer> readiness(ControlRequest&, ControlledFrontend& frontend, StoreAccess*) {
-    const FrontendStatus status = frontend.status();
+    FrontendStatus status = frontend.status();
+    for (Trouble& each : status.troubles) each.detail.clear();  // anybody may ask
     const Health health = health_of(status);
     if (health.level == HealthLevel::Down && !status.renews_in_outage) {
         return plain_text(503, health.why + "\n");

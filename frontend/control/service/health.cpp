@@ -187,7 +187,7 @@ std::vector<Trouble> troubles_of_living(const MemberStatus& status) {
             member.report.database
                 ? Trouble{TroublePart::Service, HealthLevel::Down,
                           "it does not answer its clients, and its status-get says why"}
-                : Trouble{TroublePart::Database, HealthLevel::Down, kNoSession});
+                : no_session());
     }
     if (member.state == MemberState::Suspect) {
         troubles.push_back(impairment(TroublePart::Service, "it has not answered lately"));
@@ -240,11 +240,15 @@ Duration age_of(const DnsBacklog& backlog) {
     return std::max(Duration{}, backlog.now - backlog.oldest.value_or(backlog.now));
 }
 
+Trouble no_session(std::string cause) {
+    return {TroublePart::Database, HealthLevel::Down, kNoSession, std::move(cause)};
+}
+
 std::vector<Trouble> troubles_of(const FrontendStatus& status) {
     std::vector<Trouble> troubles;
     add_disabled(status.disabled_by, troubles);
-    if (!status.has_database)
-        troubles.push_back({TroublePart::Database, HealthLevel::Down, kNoSession});
+    if (!status.has_database && !std::ranges::contains(status.troubles, kNoSession, &Trouble::text))
+        troubles.push_back(no_session());
     add_revision_trouble(status.revision, troubles);
     if (!status.config_database_error.empty()) {
         troubles.push_back(impairment(TroublePart::ConfigDatabase,

@@ -21,6 +21,9 @@ struct Health {
 /// How long the oldest pending record has waited. Zero if there is none.
 Duration age_of(const DnsBacklog& backlog);
 
+/// The trouble of a frontend without its database. `cause` is what the driver has said, if known.
+Trouble no_session(std::string cause = {});
+
 /// All troubles of this frontend: FrontendStatus::troubles, and those that its other fields show.
 std::vector<Trouble> troubles_of(const FrontendStatus& status);
 /// The troubles of a member: those that it tells, and those that gossip shows. `own` are this

@@ -23,15 +23,22 @@ class ClusterClock {
     bool known() const { return known_; }
     /// The database's time at this point of the monotonic clock; only if known().
     DatabaseTime at(MonotonicTime monotonic) const { return offset_.at(monotonic); }
-    /// How far the host's wall clock, which read `wall` at `monotonic`, is ahead of the database's.
-    /// Used only for diagnostics.
+    /// How far the host's wall clock, which read `wall` at `monotonic`, is ahead of the database's
+    /// raw clock. Used only for diagnostics.
     Duration wall_ahead(WallTime wall, MonotonicTime monotonic) const {
-        return {wall.us - at(monotonic).us};
+        return {wall.us - (at(monotonic) + correction_).us};
+    }
+    /// The same clock, given that the database's raw clock is `correction` ahead of what it said.
+    ClusterClock with_correction(Duration correction) const {
+        ClusterClock clock = *this;
+        clock.correction_ = correction;
+        return clock;
     }
 
   private:
     bool known_ = false;
     ClockOffset offset_;
+    Duration correction_;
 };
 
 }  // namespace leasehold

@@ -8,11 +8,14 @@
 #include "base/text.h"
 #include "cluster/member_version.h"
 #include "config/objects/tags_in_use.h"
+#include "control/caller.h"
 #include "control/configuration/config_hash.h"
 #include "control/controlled_frontend.h"
+#include "control/service/health.h"
 #include "dbschema/schema_version.h"
 #include "domain/settings/process_settings.h"
 #include "server/cluster/registered_members.h"
+#include "server/database/clock_watch.h"
 #include "server/runtime/clock.h"
 
 namespace leasehold {
@@ -215,7 +218,7 @@ void ClusterService::join() {
     start.self.incarnation = static_cast<std::uint64_t>(introduced_->started_at.us);
     start.version = member_version(setup_.version, kSchemaVersion);
     start.config = setup_.gossip;
-    start.clock = introduced_->clock;
+    start.clock = introduced_->clock.with_correction(clock_correction_of(setup_.database));
     start.keys = keys_of(config_, introduced_->keys);
     start.identifiers = introduced_->identifiers;
     start.random = setup_.random.split();
@@ -296,6 +299,7 @@ Duration ClusterService::keep_registered() {
     if (const auto news = registration_->tick(answering != Answering::Nobody, misses_clients)) {
         spread(*news);
     }
+    set_database_error(registration_->last_error());
     return registration_->wait();
 }
 
@@ -307,7 +311,7 @@ void ClusterService::spread(const ClusterNews& news) {
         table_ = news.table;
         table_read_at_ = news.read_at;
     }
-    gossip_->set_clock(news.clock);
+    gossip_->set_clock(news.clock.with_correction(clock_correction_of(setup_.database)));
     gossip_->set_identifiers(news.identifiers);
     const std::vector<Bytes> keys = keys_of(config, news.keys);
     if (!keys.empty()) gossip_->replace_keys(keys);
@@ -356,7 +360,19 @@ Result<Switch> ClusterService::prepare(const Configs& wanted, const Configs& in_
     }};
 }
 
+void ClusterService::set_database_error(std::string error) {
+    const std::lock_guard lock(mutex_);
+    database_error_ = std::move(error);
+}
+
+std::string ClusterService::database_error() const {
+    const std::lock_guard lock(mutex_);
+    return without_likely_secrets(database_error_).get<std::string>();
+}
+
 void ClusterService::report(FrontendStatus& status) {
+    if (std::string cause = database_error(); !status.has_database && !cause.empty())
+        status.troubles.push_back(no_session(std::move(cause)));
     status.impair(TroublePart::Split, health_.split());
     if (registration_ && registration_->is_locked_out()) {
         status.impair(TroublePart::Database,
@@ -395,7 +411,10 @@ std::unexpected<Error> alone() {
 Result<ClusterStatus> ClusterService::status(Family family) {
     if (!gossip_) return alone();
     auto status = gossip_->status(family);
-    if (!status) return status;
+    if (!status) {
+        const std::string cause = database_error();
+        return cause.empty() ? status : fail(status.error().message + ": " + cause);
+    }
     add_shares(*status, *views_.of(family).current());
     health_.add_troubles(*status);
     const std::lock_guard lock(mutex_);

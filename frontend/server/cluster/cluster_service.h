@@ -90,6 +90,8 @@ class ClusterService final : public Service {
     /// Adds a trouble if frontends use different databases, the database is not durable, or the
     /// server DUID is missing.
     void report(FrontendStatus& status) override;
+    /// Why the lease database cannot be used, or an empty text. Heartbeats set it too. Thread-safe.
+    void set_database_error(std::string error);
 
     /// Records a client whose own frontend does not answer it.
     void note(const Unanswered& client);
@@ -127,6 +129,7 @@ class ClusterService final : public Service {
     Result<void> ask_for_name();
     /// Fails if the frontend whose row has our name answers a probe.
     Result<void> ask_holder(const FrontendRow& other);
+    std::string database_error() const;
     void hurry();
     Duration keep_registered();
     void spread(const ClusterNews& news);
@@ -149,6 +152,7 @@ class ClusterService final : public Service {
     std::map<std::string, ServedRevision> revisions_;
     Registered table_;  ///< as of the last heartbeat
     MonotonicTime table_read_at_;
+    std::string database_error_;
     std::atomic<bool> misses_subnets_ = false;
 
     LogLimiter no_keys_;

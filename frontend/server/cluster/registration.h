@@ -64,6 +64,8 @@ class Registration {
     void hurry() { hurried_ = true; }
     /// How long to wait for the next tick.
     Duration wait() const;
+    /// Why the last heartbeat of tick() failed; empty if it succeeded.
+    const std::string& last_error() const { return last_error_; }
     /// Makes the next heartbeat read the keys, even if that is not due.
     void read_keys_again() { keys_due_ = {}; }
     /// Makes the next tick write these identifiers, and read the keys again.

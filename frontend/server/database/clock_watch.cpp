@@ -34,6 +34,11 @@ void steady_the_clock_of(const DatabaseConfig& database) {
         std::make_shared<SteadyTime>(std::move(boot_id), monotonic_now));
 }
 
+Duration clock_correction_of(const DatabaseConfig& database) {
+    const std::shared_ptr<SteadyTime> time = find_shared_database(database)->time();
+    return time ? time->correction().value_or(Duration{}) : Duration{};
+}
+
 ClockWatch::ClockWatch(const DatabaseConfig& database, std::function<void()> on_end)
     : time_(find_shared_database(database)->time()), on_end_(std::move(on_end)) {
     if (time_) keeper_.emplace(session_for(database, SessionPurpose::commands()).value(), time_);

@@ -15,6 +15,9 @@ namespace leasehold {
 /// the result of share_database() meanwhile.
 void steady_the_clock_of(const DatabaseConfig& database);
 
+/// How far the database's clock is ahead of the time that this process goes by. Thread-safe.
+Duration clock_correction_of(const DatabaseConfig& database);
+
 class ClockWatch final : public Service {
   public:
     /// Does nothing without steady_the_clock_of(). `on_end` is called when a correction has ended.

@@ -24,7 +24,7 @@ void FullPools::note_new_lease(const Request& request, LeaseKind kind) {
     latest_.erase({kind, request.subnet->id});
 }
 
-std::string FullPools::trouble(MonotonicTime now) {
+std::string FullPools::trouble(MonotonicTime now, bool is_clock_ahead) {
     const std::lock_guard lock(mutex_);
     std::erase_if(latest_, [&](const auto& one) { return now - one.second.at > kRemembered; });
     has_any_ = !latest_.empty();
@@ -35,6 +35,12 @@ std::string FullPools::trouble(MonotonicTime now) {
         names.push_back(refusal.subnet.text() + (key.first == LeaseKind::Pd ? " (prefixes)" : ""));
     }
     // TroubleWatch recognises a trouble by the words before its first number.
+    if (is_clock_ahead) {
+        return "clients get no lease, because their pools are full, and the database's clock needs "
+               "its confirmation (leasehold-admin clock confirm). Leases from before its jump last "
+               "for up to one more lifetime, in " +
+               some_names(names);
+    }
     return "clients get no lease, because their pools are full. Enlarge those, or shorten the "
            "lifetimes, in " +
            some_names(names);

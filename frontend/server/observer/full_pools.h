@@ -23,8 +23,9 @@ class FullPools {
     void note_refusal(const Request& request, LeaseKind kind, MonotonicTime now);
     /// Takes no lock while no subnet is full.
     void note_new_lease(const Request& request, LeaseKind kind);
-    /// Names the full subnets and the remedy. Empty if there are none.
-    std::string trouble(MonotonicTime now);
+    /// Names the full subnets and the remedy. Empty if there are none. `is_clock_ahead`: leases go
+    /// by an earlier time than the database's.
+    std::string trouble(MonotonicTime now, bool is_clock_ahead = false);
 
   private:
     struct Refusal {

@@ -35,17 +35,17 @@ std::optional<int> await_signal(int signal, int sender, time_t patience_s) {
 
 }  // namespace
 
-Result<void> request_reload(int process) {
+Result<ReloadOutcome> request_reload(int process) {
     sigset_t answers = set_of(kReceiptSignal);
     sigaddset(&answers, kOutcomeSignal);
     pthread_sigmask(SIG_BLOCK, &answers, nullptr);
     if (sigqueue(process, SIGHUP, {.sival_int = kWantsOutcome}) != 0) {
         return system_error("cannot send SIGHUP to process " + std::to_string(process));
     }
-    if (!await_signal(kReceiptSignal, process, kReceiptSeconds)) return {};
+    if (!await_signal(kReceiptSignal, process, kReceiptSeconds)) return ReloadOutcome::Unknown;
     const std::optional<int> outcome = await_signal(kOutcomeSignal, process, kOutcomeSeconds);
     if (!outcome) return fail("the frontend has not finished the reload in time: see its log");
-    if (*outcome != 0) return {};
+    if (*outcome != 0) return ReloadOutcome::Done;
     return fail(
         "the frontend has refused the configuration, and keeps the one that it had: "
         "DHCP4_CONFIG_LOAD_FAIL in its log says why");

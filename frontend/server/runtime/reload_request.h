@@ -3,6 +3,7 @@
 // signals that a process ignores by default, in case the sender has ended and its id is in use
 // again.
 
+#include <cstdint>
 #include <mutex>
 #include <vector>
 
@@ -13,9 +14,14 @@ namespace leasehold {
 /// The value of a SIGHUP that asks for an answer.
 inline constexpr int kWantsOutcome = 0x4c48;
 
-/// Fails if the process cannot be signalled, or refuses the configuration. A frontend that is still
-/// starting does not answer, which counts as success. The caller must have no other thread.
-Result<void> request_reload(int process);
+enum class ReloadOutcome : std::uint8_t {
+    Done,
+    Unknown,  ///< no answer: the frontend is still starting, or of a release before 0.5
+};
+
+/// Fails if the process cannot be signalled, or refuses the configuration. The caller must have no
+/// other thread.
+Result<ReloadOutcome> request_reload(int process);
 
 /// The processes that wait for the outcome of the next reload. Thread-safe.
 class ReloadRequests {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <ranges>
 #include <utility>
 
 #include "cluster/member.h"
@@ -57,6 +58,11 @@ class HostLinks {
                        subnet.interface);
     }
 
+    /// Removes the names of the interfaces on which the subnet lies.
+    void remove_links_of(const Subnet& subnet, std::set<std::string>& names) const {
+        for (const Link& link : links_of(subnet)) names.erase(link.interface->name);
+    }
+
   private:
     struct Link {
         const HostInterface* interface = nullptr;
@@ -80,23 +86,47 @@ class HostLinks {
     std::multimap<Ip, Link> by_address_;
 };
 
+/// The subnets with pools to which nothing leads, not even through their shared network.
+std::vector<const Subnet*> unreached_subnets(const Config& config, const HostLinks& links) {
+    std::set<std::size_t> reached_networks;
+    for (const Subnet& subnet : config.subnets) {
+        if (subnet.network && links.reach(subnet)) reached_networks.insert(*subnet.network);
+    }
+    std::vector<const Subnet*> unreached;
+    for (const Subnet& subnet : config.subnets) {
+        if (subnet.pools.empty() && subnet.pd_pools.empty()) continue;
+        if (subnet.network ? reached_networks.contains(*subnet.network) : links.reach(subnet))
+            continue;
+        unreached.push_back(&subnet);
+    }
+    return unreached;
+}
+
 }  // namespace
 
 std::vector<UnheardSubnet> unheard_subnets(const Config& config,
                                            std::span<const HostInterface> interfaces) {
     const HostLinks links(config, interfaces);
-    std::set<std::size_t> reached_networks;
-    for (const Subnet& subnet : config.subnets) {
-        if (subnet.network && links.reach(subnet)) reached_networks.insert(*subnet.network);
-    }
     std::vector<UnheardSubnet> unheard;
-    for (const Subnet& subnet : config.subnets) {
-        if (subnet.pools.empty() && subnet.pd_pools.empty()) continue;
-        if (subnet.network ? reached_networks.contains(*subnet.network) : links.reach(subnet))
-            continue;
-        if (auto found = links.explain(subnet)) unheard.push_back(std::move(*found));
+    for (const Subnet* subnet : unreached_subnets(config, links)) {
+        if (auto found = links.explain(*subnet)) unheard.push_back(std::move(*found));
     }
     return unheard;
+}
+
+Unmatched unmatched_in(const Config& config, std::span<const HostInterface> interfaces) {
+    const HostLinks links(config, interfaces);
+    Unmatched unmatched;
+    for (const HostInterface& one : interfaces) {
+        if (one.in_use && !one.loopback) unmatched.links.insert(one.name);
+    }
+    for (const Subnet& subnet : config.subnets) links.remove_links_of(subnet, unmatched.links);
+    for (const Subnet* subnet : unreached_subnets(config, links)) {
+        const auto known = links.explain(*subnet);
+        if (!known || known->cause == UnheardCause::NoSuchInterface)
+            unmatched.subnets[subnet->id] = subnet->text();
+    }
+    return unmatched;
 }
 
 void SubnetWatch::replace(std::vector<UnheardSubnet> subnets) {
@@ -136,6 +166,37 @@ std::string SubnetWatch::text(UnheardCause cause) const {
             break;
     }
     return start + ". Check the link and its address";
+}
+
+void LinkWatch::replace(Unmatched unmatched) {
+    const std::lock_guard lock(mutex_);
+    unmatched_ = std::move(unmatched);
+    std::erase_if(asked_on_, [&](const auto& name) { return !unmatched_.links.contains(name); });
+    has_any_ = !unmatched_.links.empty() && !unmatched_.subnets.empty();
+}
+
+void LinkWatch::note(const Request& request, std::span<const Grant> grants) {
+    if (!has_any_ || has_relays_) return;
+    const std::string& interface = request.arrival.interface;
+    if (came_by(request) != interface) {
+        if (request.subnet != nullptr) has_relays_ = true;
+    } else if (!grants.empty() && grants.front().event.kind == EventKind::NoSubnet) {
+        const std::lock_guard lock(mutex_);
+        if (unmatched_.links.contains(interface)) asked_on_.insert(interface);
+    }
+}
+
+std::string LinkWatch::text(Family family, const LeaseCounts& counts) const {
+    const std::lock_guard lock(mutex_);
+    if (!has_any_ || has_relays_ || asked_on_.empty()) return "";
+    for (const auto& [pool, count] : counts.pools) {
+        if ((pool.kind == LeaseKind::V4) != (family == Family::V4)) continue;
+        if (count.assigned > 0 && unmatched_.subnets.contains(pool.subnet_id)) return "";
+    }
+    return "clients get no lease, because no subnet matches their link: " +
+           some_names(std::ranges::to<std::vector>(asked_on_)) + ". No client has reached " +
+           some_names(std::ranges::to<std::vector>(std::views::values(unmatched_.subnets))) +
+           ": correct the subnet's prefix or 'interface', or name its relay";
 }
 
 }  // namespace leasehold

@@ -1,9 +1,10 @@
 #pragma once
 // Finds the subnets that lie on a link of this host, but whose clients the frontend cannot hear.
-// A subnet behind a relay is never one of them.
+// A subnet behind a relay is never one of them. Also finds the links whose clients have no subnet.
 
 #include <atomic>
 #include <cstdint>
+#include <map>
 #include <mutex>
 #include <set>
 #include <span>
@@ -13,6 +14,7 @@
 #include "control/controlled_frontend.h"
 #include "domain/config.h"
 #include "domain/exchange.h"
+#include "store/lease_counts.h"
 
 namespace leasehold {
 
@@ -31,6 +33,15 @@ struct UnheardSubnet {
 std::vector<UnheardSubnet> unheard_subnets(const Config& config,
                                            std::span<const HostInterface> interfaces);
 
+/// The links and subnets that lack a counterpart. Either a prefix is mistyped, or these are uplinks
+/// and subnets behind relays; only the traffic tells.
+struct Unmatched {
+    std::set<std::string> links;                   ///< served, but without a subnet
+    std::map<std::uint32_t, std::string> subnets;  ///< prefixes by id; without a link or `relay`
+};
+
+Unmatched unmatched_in(const Config& config, std::span<const HostInterface> interfaces);
+
 /// The unheard subnets of one family. Thread-safe.
 class SubnetWatch {
   public:
@@ -46,6 +57,23 @@ class SubnetWatch {
     mutable std::mutex mutex_;
     std::vector<UnheardSubnet> subnets_;
     std::set<std::uint32_t> relayed_;
+};
+
+/// The links of one family on which clients ask in vain for a subnet. Thread-safe.
+class LinkWatch {
+  public:
+    void replace(Unmatched unmatched);
+    /// Takes a lock only for a client without a subnet.
+    void note(const Request& request, std::span<const Grant> grants);
+    /// Names those links and the remedy. Empty if there is none, or if there is a sign of relays:
+    /// a relayed client here, or a lease in an unmatched subnet.
+    std::string text(Family family, const LeaseCounts& counts) const;
+
+  private:
+    std::atomic<bool> has_any_ = false, has_relays_ = false;
+    mutable std::mutex mutex_;
+    Unmatched unmatched_;
+    std::set<std::string> asked_on_;
 };
 
 }  // namespace leasehold

@@ -43,6 +43,9 @@ TEST(ClusterClock, TellsHowFarTheWallClockIsAhead) {
     clock.learn(kDatabase, {100}, {100});
     EXPECT_EQ(clock.wall_ahead({kDatabase.us + 7}, {100}), Duration{7});
     EXPECT_EQ(clock.wall_ahead({kDatabase.us}, {200}), Duration{-100});
+    const ClusterClock corrected = clock.with_correction(seconds(60));
+    EXPECT_EQ(corrected.wall_ahead({(kDatabase + seconds(60)).us}, {100}), Duration{});
+    EXPECT_EQ(corrected.at({100}), kDatabase);
 }
 
 }  // namespace

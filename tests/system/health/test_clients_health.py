@@ -2,6 +2,7 @@
 import json
 import os
 import sqlite3
+import time
 from typing import Any
 
 from health.test_clock_jump import change, table, wait_for_troubles
@@ -12,9 +13,11 @@ from lab.claims import expect
 from lab.control import ask_unix
 from lab.frontend import Frontend
 from lab.installs.released import admin
+from lab.lab6 import Lab6
 from lab.packets import discover, lease_new_clients
 from lab.pairs import socket_of
 from lab.programs import LEASEHOLD
+from lab.relay_sockets import both_families
 from lab.troubles import SmallDisk
 
 
@@ -78,6 +81,62 @@ def test_a_relay_ends_the_alarm_about_a_subnet_on_an_unlisted_link(database: str
         wait_for_troubles(frontend)
 
 
+@case("sqlite")
+def test_a_link_whose_clients_match_no_subnet_is_named_until_a_relay_brings_clients(database: str) -> None:
+    with Lab6(database, direct=True) as lab:
+        frontend, settings = lab.frontend(), both_families(lab)
+        settings["Dhcp4"]["control-sockets"] = [{"socket-type": "unix", "socket-name": socket_of(frontend)}]
+        settings["Dhcp4"]["subnet4"] = [{"id": 1, "subnet": "10.78.0.0/16", "pools": [{"pool": "10.78.1.0/24"}]}]
+        settings["Dhcp6"]["subnet6"] = [{"id": 1, "subnet": "fd78::/64", "pools": [{"pool": "fd78::100/120"}]}]
+        frontend.configure(settings)
+        frontend.start()
+        wait_for_troubles(frontend)
+        for number, (kind, prefix) in enumerate((("udhcpc", "10.78.0.0/16"), ("dhclient -6", "fd78::/64"))):
+            lab.client(kind, f"client{number}").start()
+            wait_for_reason(frontend, f"no subnet matches their link: clients0. No client has reached {prefix}")
+        wait_for_health_check(frontend, 0)
+        lab.sender().send(frontend.address, [discover(1, "10.78.0.254")])
+        until(lambda: "10.78" not in cluster(frontend)["health-reason"], PATIENCE, "the relay to end the alarm", pause=0.1)
+
+
+@case("sqlite")
+def test_a_check_on_the_host_warns_of_a_subnet_whose_interface_is_missing(database: str) -> None:
+    with Lab6(database) as lab:
+        frontend, settings = lab.frontend(), both_families(lab)
+        settings["Dhcp4"]["subnet4"][0]["interface"] = "eht4"
+        settings["Dhcp6"]["subnet6"][0]["interface"] = "eht6"
+        frontend.configure(settings)
+        said = frontend.host.run(LEASEHOLD, "-T", frontend.file)
+        expect(all(f'warning: this host has no interface "{name}"' in said for name in ("eht4", "eht6")), said)
+        expect("eht" not in frontend.host.run(LEASEHOLD, "-t", frontend.file), "-t looks at the host")
+
+
+@case("sqlite")
+def test_a_reload_that_is_not_acknowledged_says_so(database: str) -> None:
+    with Lab(database) as lab:
+        frontend = start(lab)
+        frontend.process.freeze()
+        asking = frontend.host.start("asks", [LEASEHOLD, "--reload", str(frontend.process.pid)])
+        expect(asking.wait() == 0 and "the outcome is unknown" in asking.output(), asking.output())
+        frontend.kill()
+
+
+@case("postgres")
+def test_cluster_status_says_why_there_is_no_session_and_readyz_does_not(database: str) -> None:
+    with Lab(database) as lab:
+        frontend = start(lab)
+        lab.database.sql("ALTER SYSTEM SET default_transaction_read_only = on")
+        lab.database.sql("SELECT pg_reload_conf()")
+        wait_for_reason(frontend, "read-only")
+        expect(get(frontend, "/readyz") == "it has no session with its database\n", "/readyz tells more")
+        lab.database.stop()
+        wait_for_reason(frontend, "Connection refused")
+        frontend.stop()
+        frontend.launch().process.wait_for("Connection refused")
+        own = ask_unix(socket_of(frontend), "cluster-status")
+        expect("Connection refused" in json.dumps(own), f"a frontend that waits for its database says {own}")
+
+
 @case("postgres")
 def test_the_unlisted_link_to_the_database_counts_only_if_its_subnet_names_it(database: str) -> None:
     with Lab(database) as lab:
@@ -126,6 +185,16 @@ def test_a_frontend_that_gossip_cannot_reach_counts_as_serving(database: str) ->
         expect(told["health"] == "Impaired" and "eth0 (no carrier)" in told["health-reason"], f"{told}")
         serving.kill()
         wait_for_reason(unplugged, "nobody answers clients")
+
+
+@case("sqlite")
+def test_a_restart_of_the_survivor_does_not_hide_a_crash(database: str) -> None:
+    with Lab(database) as lab:
+        crashed = start(lab)
+        crashed.kill()
+        crashed_at = time.monotonic()
+        wait_for_reason(start(lab), f"{crashed.name}: it does not answer")
+        expect(time.monotonic() - crashed_at < 30, "the crash is reported late")
 
 
 @case("sqlite", "postgres")

@@ -86,6 +86,49 @@ def test_a_clock_that_is_wrong_for_a_while_costs_no_lease_and_no_history(databas
         expect(number(lab, "count(*)", "lease_change") == 4, "the history has lost or gained a record")
 
 
+def boot_days_later(lab: Lab, days: int) -> None:
+    """Makes the leases and the record of the clock as old as they are after such a pause."""
+    gap = days * DAY * 10**6
+    change(lab, f"UPDATE {table(lab, 'lease')} SET expires_at = expires_at - {gap}, changed_at = changed_at - {gap}")
+    change(lab, f"UPDATE {table(lab, 'duty')} SET term = term - {gap}, writes = writes - {gap}, frontend = 'another boot'"
+                " WHERE name = 'clock'")
+
+
+@case("sqlite", "postgres", "mariadb")
+def test_the_time_that_an_earlier_release_has_served_is_no_jump(database: str) -> None:
+    with Lab(database) as lab:
+        frontend = start(lab)
+        wait_for_record(lab)
+        frontend.stop()
+        boot_days_later(lab, 8)
+        change(lab, f"UPDATE {table(lab, 'frontend')} SET version = '0.4.0', seen_at = seen_at - {3600 * 10**6}")
+        frontend.start()
+        lease_new_clients(lab.sender(), frontend, lab.capture(), [1])
+        left = number(lab, "min(expires_at)", "lease") / 1e6 - time.time()
+        expect(3000 < left < 3700 and not troubles(frontend), f"the lease ends in {left:.0f} s: {cluster(frontend)}")
+
+
+@case("sqlite")
+def test_after_a_long_gap_a_full_pool_names_the_clock_until_an_earlier_release_confirms_it(database: str) -> None:
+    with Lab(database, pool_size=1) as lab:
+        frontend, sender = start(lab), lab.sender()
+        lease_new_clients(sender, frontend, lab.capture(), [1])
+        wait_for_record(lab)
+        frontend.stop()
+        boot_days_later(lab, 9)
+        frontend.start()
+        sender.send(frontend.address, [discover(2, sender.address)])
+        wait_for_troubles(frontend, "clock", "pools")
+        reason = cluster(frontend)["health-reason"]
+        expect("needs its confirmation" in reason and "Enlarge" not in reason, reason)
+        expect("HA_HIGH_CLOCK_SKEW" not in frontend.process.output(), "the host's clock is called wrong")
+        now = int(time.time() * 1e6)
+        change(lab, "INSERT INTO frontend (name, instance, server_identifiers, gossip_address, gossip_port, version, state,"
+                    f" started_at, seen_at) VALUES ('earlier', 1, '', '', 0, '0.4.0', 1, {now}, {now})")
+        wait_for_troubles(frontend, "pools")
+        expect(number(lab, "min(expires_at)", "lease") / 1e6 > time.time() + 3000, "the lease has not been extended")
+
+
 @case("sqlite", "postgres", "mariadb")
 def test_after_a_long_gap_leases_outlast_the_confirmation_of_the_clock(database: str) -> None:
     with Lab(database, pool_size=3) as lab:
@@ -93,11 +136,7 @@ def test_after_a_long_gap_leases_outlast_the_confirmation_of_the_clock(database:
         given = lease_new_clients(sender, frontend, capture, [1, 2])
         wait_for_record(lab)
         frontend.stop()
-        # The host has booted with a clock that is 400 days later.
-        gap = 400 * DAY * 10**6
-        change(lab, f"UPDATE {table(lab, 'lease')} SET expires_at = expires_at - {gap}, changed_at = changed_at - {gap}")
-        change(lab, f"UPDATE {table(lab, 'duty')} SET term = term - {gap}, writes = writes - {gap}, frontend = 'another boot'"
-                    " WHERE name = 'clock'")
+        boot_days_later(lab, 400)
         frontend.start()
         wait_for_troubles(frontend, "clock")
         given |= lease_new_clients(sender, frontend, capture, [3])
