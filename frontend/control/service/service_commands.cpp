@@ -173,7 +173,7 @@ CommandAnswer trace_client(const CommandContext& context) {
 
 constexpr CommandRow kServiceCommands[] = {
     {"shutdown", "ends this frontend, as SIGTERM does; others take its clients", shutdown,
-     CommandFamily::Whole, Role::Admin, RunsOn::CommandThread, takes("dry-run exit-value")},
+     CommandFamily::Whole, Role::Admin, RunsOn::CommandThread, takes("dry-run exit-value", "type")},
     {"dhcp-disable", "stops serving DHCP, for a time or until dhcp-enable; others take its clients",
      dhcp_disable, CommandFamily::ByService, Role::Operator, RunsOn::CommandThread,
      takes("dry-run max-period origin origin-id"), kForPartners | kOnlyNamedFamilies},
