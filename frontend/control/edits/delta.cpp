@@ -65,6 +65,20 @@ class Delta {
         return count;
     }
 
+    std::vector<std::string> missing_pools(const Json& map, const Json& delta) const {
+        std::vector<std::string> missing;
+        for (const char* key : {"pools", "pd-pools"}) {
+            const ListOf list = list_of(key);
+            std::set<std::string> present;
+            for (const Json& pool : map.value(key, Json())) present.insert(identity(list, pool));
+            for (const Json& pool : delta.value(key, Json())) {
+                if (!present.contains(identity(list, pool)))
+                    missing.push_back(text_at(pool, list == ListOf::Pools ? "pool" : "prefix"));
+            }
+        }
+        return missing;
+    }
+
     ListOf list_of(const std::string& key) const {
         if (names_ == nullptr) return ListOf::Values;
         if (key == "pools") return ListOf::Pools;
@@ -152,8 +166,13 @@ void OpenBody::add(const Json& delta, const OptionObjectNames& names) {
     edit(delta, names, [&] { add_delta(rest_, delta, names); });
 }
 
-void OpenBody::remove(const Json& delta, const OptionObjectNames& names) {
-    edit(delta, names, [&] { remove_delta(rest_, delta, names); });
+std::vector<std::string> OpenBody::remove(const Json& delta, const OptionObjectNames& names) {
+    std::vector<std::string> missing;
+    edit(delta, names, [&] {
+        missing = Delta(&names).missing_pools(rest_, delta);
+        remove_delta(rest_, delta, names);
+    });
+    return missing;
 }
 
 /// Moves the items that the delta names into `rest_`, applies it there, and takes them back.

@@ -8,6 +8,7 @@
 #include <map>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "config/objects/names.h"
 #include "control/envelope.h"
@@ -28,7 +29,8 @@ class OpenBody {
     explicit OpenBody(Json body) : rest_(std::move(body)) {}
 
     void add(const Json& delta, const OptionObjectNames& names);
-    void remove(const Json& delta, const OptionObjectNames& names);
+    /// Returns the pools of the delta that the body does not have, as they were sent.
+    std::vector<std::string> remove(const Json& delta, const OptionObjectNames& names);
     /// The body, whose lists of pools and options may lack items.
     const Json& settings() const { return rest_; }
     Json whole() const;

@@ -47,8 +47,10 @@ CommandAnswer host_add(const Edit& edit) {
     if (old != nullptr && !(edit.may_repeat() && body_of(*old) == host->body)) {
         return failed(duplicate_host(host->key.name.substr(host->key.name.find('/') + 1)));
     }
-    return unless_failed(edit.own().put(host->key, host->body),
-                         host_changed(edit, host_added(edit.arguments.at("reservation"))));
+    const Json& sent = edit.arguments.at("reservation");
+    return unless_failed(
+        edit.own().put(host->key, host->body),
+        host_changed(edit, host_added(sent) + remark_on_global(edit.config, sent)));
 }
 
 CommandAnswer host_update(const Edit& edit) {
@@ -72,6 +74,8 @@ CommandAnswer host_del(const Edit& edit) {
     if (search.address) {
         found = own.labelled(edit.family(), ObjectKind::Reservation,
                              address_label(*search.subnet_id, *search.address));
+        if (const auto client = named_client(edit.arguments, edit.family(), *search.subnet_id))
+            std::erase_if(found, [&](const ObjectKey& key) { return key != *client; });
     } else if (own.find(named) != nullptr) {
         found = {named};
     }
@@ -101,6 +105,30 @@ CommandAnswer host_changed(const Edit& edit, std::string text) {
             "with config-write.";
     }
     return {CommandResult::Done, std::move(text), nullptr};
+}
+
+std::optional<ObjectKey> named_client(const Json& arguments, Family family,
+                                      std::uint32_t subnet_id) {
+    if (!arguments.contains("ip-address")) return std::nullopt;
+    const auto key_of = [&](const std::string& type, const std::string& argument) {
+        const std::string value = text_at(arguments, argument);
+        if (type.empty() || value.empty()) return std::optional<ObjectKey>();
+        return std::optional(reservation_key(family, subnet_id, tree_of(Json{{type, value}})));
+    };
+    auto key = key_of(text_at(arguments, "identifier-type"), "identifier");
+    for (const char* type : {"circuit-id", "client-id", "duid", "flex-id", "hw-address"}) {
+        if (!key) key = key_of(type, type);
+    }
+    return key;
+}
+
+std::string remark_on_global(const Config& config, const Json& reservation) {
+    const auto ignores_it = [](const Subnet& subnet) { return !subnet.reservation_modes.global; };
+    const bool is_ignored = reservation.value("subnet-id", Json(0)) == kGlobalReservations &&
+                            !config.early_global_reservations && !config.subnets.empty() &&
+                            std::ranges::all_of(config.subnets, ignores_it);
+    return is_ignored ? " Global reservations do not count: reservations-global is true nowhere."
+                      : "";
 }
 
 bool targets_configuration(const Json& arguments, const Config& config) {

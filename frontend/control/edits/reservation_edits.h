@@ -31,4 +31,11 @@ constexpr CommandRow with_hosts_database(CommandAnswer (*run)(const CommandConte
     return row;
 }
 
+/// The reservation of the client that a deletion by address names as well. nullopt: it names none.
+std::optional<ObjectKey> named_client(const Json& arguments, Family family,
+                                      std::uint32_t subnet_id);
+
+/// A sentence for a new global reservation that no subnet looks for. Otherwise it is empty.
+std::string remark_on_global(const Config& config, const Json& reservation);
+
 }  // namespace leasehold

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "base/text.h"
 #include "config/document/section.h"
 #include "config/document/tree_json.h"
 #include "config/keywords/keywords.h"
@@ -109,7 +110,10 @@ const OptionObjectNames& own_option_names(const Edit& edit) {
     return edit.workspace.option_names(edit.family(), edit.config.server_tag);
 }
 
-Result<void> apply_delta(const Edit& edit, SubnetUpdate update, OpenBody& body, Json sent) {
+/// The pools that a removal names, but the subnet does not have.
+using MissingPools = std::vector<std::string>;
+
+Result<MissingPools> apply_delta(const Edit& edit, SubnetUpdate update, OpenBody& body, Json sent) {
     sent.erase("id");
     if (update == SubnetUpdate::Extend) {
         body.add(sent, own_option_names(edit));
@@ -117,24 +121,26 @@ Result<void> apply_delta(const Edit& edit, SubnetUpdate update, OpenBody& body, 
     }
     sent.erase("subnet");
     return check_removal(sent, edit.family() == Family::V4 ? Scope::Subnet4 : Scope::Subnet6)
-        .transform([&] { body.remove(sent, own_option_names(edit)); });
+        .transform([&] { return body.remove(sent, own_option_names(edit)); });
 }
 
 /// Turns the present body into the new one.
-Result<void> update_body(const Edit& edit, SubnetUpdate update, Json& body, Json sent) {
+Result<MissingPools> update_body(const Edit& edit, SubnetUpdate update, Json& body, Json sent) {
     if (update != SubnetUpdate::Replace) {
         OpenBody open(std::exchange(body, Json()));
-        return apply_delta(edit, update, open, std::move(sent)).transform([&] {
-            body = open.whole();
-        });
+        auto missing = apply_delta(edit, update, open, std::move(sent));
+        body = open.whole();
+        return missing;
     }
     if (body.contains(kNetworkOfSubnet)) sent[kNetworkOfSubnet] = body[kNetworkOfSubnet];
     body = std::move(sent);
     return {};
 }
 
-CommandAnswer subnet_updated(const Edit& edit, const Json& body) {
-    return {CommandResult::Done, edit.protocol() + " subnet updated", subnet_summary(body)};
+CommandAnswer subnet_updated(const Edit& edit, const Json& body, const MissingPools& missing) {
+    std::string text = edit.protocol() + " subnet updated";
+    if (!missing.empty()) text += ". No such pool exists: " + join(missing, ", ") + ".";
+    return {CommandResult::Done, std::move(text), subnet_summary(body)};
 }
 
 /// The subnet, if the delta is one of a list and can leave it open. nullptr: it cannot.
@@ -168,7 +174,7 @@ CommandAnswer subnet_update(const Edit& edit) {
         const auto done = take_extras(open->settings()).and_then([&] {
             return apply_delta(edit, update, *open, std::move(*sent));
         });
-        return unless_failed(done, subnet_updated(edit, open->settings()));
+        return done ? subnet_updated(edit, open->settings(), *done) : failed(done.error().message);
     }
     edit.workspace.close_subnet(key);
     const ObjectPtr old = edit.own().find(key);
@@ -186,7 +192,7 @@ CommandAnswer subnet_update(const Edit& edit) {
         !edit.own().labelled(edit.family(), ObjectKind::Subnet, prefix_label(body)).empty()) {
         return failed("subnet with the prefix of '" + prefix_text(body) + "' already exists");
     }
-    return unless_failed(edit.own().put(key, body), subnet_updated(edit, body));
+    return unless_failed(edit.own().put(key, body), subnet_updated(edit, body, *done));
 }
 
 CommandAnswer subnet_del(const Edit& edit) {

@@ -291,6 +291,7 @@ CommandAnswer del(const CommandContext& context) {
         if (!held) return failed(held.error().message);
         if (*held && may_see(context.caller, context.served, **held)) lease = std::move(*held);
     }
+    if (lease && contradicts(context.arguments, *lease)) lease.reset();
     if (lease && context.is_dry_run())
         return dry_run_answer("delete the lease of " + text_of(*lease));
     CommandAnswer answer = delete_lease({context, "del"}, lease);
@@ -393,6 +394,7 @@ CommandAnswer bulk_apply(const CommandContext& context) {
         unwanted.push_back(find_lease(of_lease, context));
         if (of_lease.wrong())
             return about_entry("deleted-leases", unwanted.size() - 1, *of_lease.wrong());
+        if (auto& lease = unwanted.back(); lease && contradicts(one, *lease)) lease.reset();
     }
     for (const Json& one : leases) {
         Arguments of_lease = entry_of_bulk(kOfBulkLease, one);

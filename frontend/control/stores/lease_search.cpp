@@ -3,9 +3,12 @@
 #include "control/stores/lease_search.h"
 
 #include <algorithm>
+#include <array>
 #include <set>
 
+#include "codec/option_value.h"
 #include "config/document/section.h"
+#include "control/edits/labels.h"
 #include "control/host_json.h"
 #include "control/subnet_rights.h"
 #include "domain/lease_marks.h"
@@ -315,6 +318,23 @@ std::optional<Lease> find_lease(Arguments& arguments, const CommandContext& cont
     });
     if (!read) arguments.complain(read.error().message);
     return found;
+}
+
+bool contradicts(const Json& arguments, const Lease& lease) {
+    const Json subnet_id = arguments.value("subnet-id", Json(0));
+    if (subnet_id != 0 && subnet_id != lease.subnet_id) return true;
+    const Json shown = lease_to_json(lease);
+    const auto differs = [&](const std::string& argument, const std::string& field) {
+        const std::string sent = text_at(arguments, argument);
+        return !sent.empty() && option_from_hex(sent) != option_from_hex(text_at(shown, field));
+    };
+    const std::string type = text_at(arguments, "identifier-type");
+    if (!type.empty() && differs("identifier", type)) return true;
+    // The sender of a whole lease may know an identifier that the row does not keep.
+    return std::ranges::any_of(std::array{"client-id", "duid", "hw-address"}, [&](const char* key) {
+        return lease.state != LeaseState::Declined && !text_at(shown, key).empty() &&
+               differs(key, key);
+    });
 }
 
 std::string why_not_found(const CommandContext& context) {

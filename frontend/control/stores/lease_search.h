@@ -41,6 +41,9 @@ Result<void> for_each_lease(LeaseStore& leases, const LeaseWalk& walk,
 /// limited caller finds only those of its subnets.
 std::optional<Lease> find_lease(Arguments& arguments, const CommandContext& context);
 
+/// True if the arguments of a deletion name another subnet or client than the lease has.
+bool contradicts(const Json& arguments, const Lease& lease);
+
 /// The end of a "not found" text: a full stop, or a remark that the subnet does not exist.
 std::string why_not_found(const CommandContext& context);
 

@@ -6,7 +6,9 @@
 #include "base/text.h"
 #include "codec/option_value.h"
 #include "config/document/section.h"
+#include "config/document/tree_json.h"
 #include "config/objects/mistakes.h"
+#include "config/objects/names.h"
 #include "control/arguments.h"
 #include "control/command.h"
 #include "control/configuration/change_review.h"
@@ -312,11 +314,16 @@ CommandAnswer add_host(const CommandContext& context) {
     if (!host) return failed(host.error().message);
     const auto why_not = find_duplicate(command, *host, false);
     if (!why_not || !why_not->empty()) return failed(why_not ? *why_not : why_not.error().message);
-    if (is_dry) return dry_run(command, {}, &*host);
+    const std::string remark = remark_on_global(command.config, reservation);
+    if (is_dry) {
+        CommandAnswer answer = dry_run(command, {}, &*host);
+        answer.text += remark;
+        return answer;
+    }
     const auto done = command.table->add(command.config.family, host->rows, host->is_shared);
     if (!done) return not_written(command, *host, false, done.error());
-    return {CommandResult::Done, host_added(reservation) + remark_on_addresses(command, *host),
-            nullptr};
+    return {CommandResult::Done,
+            host_added(reservation) + remark_on_addresses(command, *host) + remark, nullptr};
 }
 
 /// The reservations in the writable table that the search finds, and that the caller may see.
@@ -377,12 +384,19 @@ CommandAnswer delete_host(const CommandContext& context) {
     HostSearch search = one_host(arguments, command.config.family);
     if (arguments.wrong()) return *arguments.wrong();
     search.limit = kHostsMax;  // several clients may share an address
-    const auto found = visible_rows(command, search);
+    auto found = visible_rows(command, search);
     if (!found) return failed(found.error().message);
+    const Family family = command.config.family;
+    if (const auto client = named_client(context.arguments, family, *search.subnet_id)) {
+        std::erase_if(*found, [&](const HostRows& rows) {
+            return reservation_key(family, *search.subnet_id,
+                                   tree_of(host_to_json(rows, family))) != *client;
+        });
+    }
     if (is_dry && !found->empty()) return dry_run(command, *found, nullptr);
     bool deleted = false;
     for (const HostRows& rows : *found) {
-        const auto gone = command.table->remove(command.config.family, rows);
+        const auto gone = command.table->remove(family, rows);
         if (!gone) return failed(gone.error().message);
         deleted = deleted || *gone;
     }
