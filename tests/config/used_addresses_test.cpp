@@ -1,3 +1,4 @@
+#include "config/objects/mistakes.h"
 #include "tests/config/parsing.h"
 
 namespace leasehold {
@@ -83,6 +84,16 @@ TEST(ConfigUsedAddresses, AnUnusableReservationIsReportedButLoads) {
     ASSERT_NE(loaded.config, nullptr) << texts(loaded.errors);
     EXPECT_TRUE(texts(loaded.notes).contains("192.0.2.7 is the broadcast address of 192.0.2.0/29"))
         << texts(loaded.notes);
+}
+
+TEST(ConfigUsedAddresses, AnUnusableReservationIsNotReportedTwice) {
+    const LoadedConfig loaded = parse_config(
+        "Dhcp6: {subnet6: [{id: 1, subnet: 'fd00::/64', reservations: [\n"
+        "  {duid: '02:00:00:00:00:01', ip-addresses: ['fd00::']}]}]}\n",
+        "site.yaml");
+    ASSERT_TRUE(loaded.errors.empty()) << texts(loaded.errors);
+    EXPECT_TRUE(likely_mistakes(loaded.configs).empty());
+    EXPECT_EQ(likely_mistakes(loaded.configs, /*repeats_notes=*/true).size(), 1U);
 }
 
 TEST(ConfigUsedAddresses, SubnetsOfOnePrefixHaveTheirOwnPingSettings) {

@@ -5,7 +5,10 @@
 #include <map>
 #include <set>
 
+#include "base/loopback.h"
 #include "base/text.h"
+#include "codec/option_defs6.h"
+#include "config/document/value.h"
 #include "config/objects/names.h"
 #include "config/readers.h"
 #include "domain/clients/subnet_ends.h"
@@ -45,6 +48,18 @@ std::vector<const OptionValue*> values_for(const Config& config, const Subnet& s
     return values;
 }
 
+/// The addresses in the values of an option.
+std::vector<Ip> addresses_for(const Config& config, const Subnet& subnet, std::uint16_t code) {
+    const std::size_t size = subnet.prefix.address.bytes().size();
+    std::vector<Ip> addresses;
+    for (const OptionValue* option : values_for(config, subnet, code)) {
+        if (option->never_send) return {};
+        for (std::size_t at = 0; at + size <= option->data.size(); at += size)
+            addresses.push_back(Ip::from_bytes({option->data.data() + at, size}).value());
+    }
+    return addresses;
+}
+
 /// The prefix of a subnet, or one of its pools of prefixes.
 struct SubnetRange {
     IpRange range;
@@ -62,11 +77,34 @@ bool are_told_apart(const Subnet& one, const Subnet& other) {
 
 class MistakeFinder {
   public:
-    explicit MistakeFinder(const Config& config) : config_(config) {
+    explicit MistakeFinder(const Config& config, bool repeats_notes = true)
+        : config_(config), repeats_notes_(repeats_notes) {
         for (const ClientClass& one : config.client_classes) add_routers(one.options, of_classes_);
     }
 
-    void check_subnet(const Subnet& subnet) {
+    void check_mask_and_name_servers(const Subnet& subnet) {
+        const bool v4 = config_.family == Family::V4;
+        const ObjectKey key = subnet_key(config_.family, subnet.id);
+        const auto servers =
+            addresses_for(config_, subnet, v4 ? option4::kDomainNameServers : option6::kDnsServers);
+        if (const auto found = std::ranges::find_if(servers, is_loopback); found != servers.end()) {
+            warn(key, "the name server " + found->text() +
+                          " is a loopback address, so each client would ask itself. Give the "
+                          "server's address on the network");
+        }
+        if (!v4) return;
+        const Ip own =
+            first_of_network(Ip::from_text("255.255.255.255").value(), subnet.prefix.length);
+        for (const Ip& mask : addresses_for(config_, subnet, option4::kSubnetMask)) {
+            if (mask == own) continue;
+            warn(key, "the subnet-mask " + mask.text() +
+                          " has no effect, because clients get that of " + subnet.text() +
+                          ". Correct the prefix, or remove the option");
+            break;
+        }
+    }
+
+    void check_routers(const Subnet& subnet) {
         if (config_.family == Family::V6 ||
             std::ranges::count(config_.flexible_options, option4::kRouters, &FlexibleOption::code) >
                 0) {
@@ -87,6 +125,8 @@ class MistakeFinder {
         const std::set<Ip>& routers = routers_of(subnet);
         const auto outside = std::ranges::find_if(
             routers, [&](const Ip& router) { return !subnet.prefix.contains(router); });
+        const auto unusable = std::ranges::find_if(
+            routers, [&](const Ip& router) { return is_unusable_end(subnet.prefix, router); });
         if (routers.empty()) {
             warn(key, subnet.text() +
                           " has no router, so its clients cannot reach other networks. Set the "
@@ -94,6 +134,9 @@ class MistakeFinder {
         } else if (outside != routers.end()) {
             warn(key, "the router " + outside->text() + " is outside " + subnet.text() +
                           ", so clients may not reach it. Give the subnet a router of its own");
+        } else if (unusable != routers.end()) {
+            warn(key, "the router " + describe_unusable(*unusable, subnet.prefix) +
+                          ". Correct the option 'routers'");
         }
     }
 
@@ -131,7 +174,10 @@ class MistakeFinder {
                const std::function<bool(const Reservation&)>& is_changed) {
         std::vector<SubnetRange> links, delegated;
         for (const Subnet& subnet : config_.subnets) {
-            if (is_affected(subnet)) check_subnet(subnet);
+            if (is_affected(subnet)) {
+                check_routers(subnet);
+                check_mask_and_name_servers(subnet);
+            }
             links.push_back({{subnet.prefix.first(), subnet.prefix.last()}, &subnet});
             for (const Pool& pool : subnet.pd_pools) delegated.push_back({pool.range, &subnet});
         }
@@ -210,6 +256,7 @@ class MistakeFinder {
         };
         const auto used = subnet->used.find(address);
         if (is_unusable_end(subnet->prefix, address)) {
+            if (!repeats_notes_ && host.subnet_id != kGlobalReservations) return;
             warn(key_of(host),
                  describe_unusable(address, subnet->prefix) + ". Reserve another address");
         } else if (routers_of(*subnet).contains(address)) {
@@ -220,6 +267,7 @@ class MistakeFinder {
     }
 
     const Config& config_;
+    bool repeats_notes_;
     std::set<Ip> of_classes_;
     std::map<std::uint32_t, std::set<Ip>> routers_;  ///< by subnet id
     std::vector<std::string> warnings_;
@@ -229,9 +277,12 @@ class MistakeFinder {
 
 std::vector<std::string> likely_mistakes(const Config& config, const ConfigObjects& changes) {
     const Family family = config.family;
-    const bool changes_global_routers =
-        !objects_of(changes, family, ObjectKind::Option, "dhcp4.3@").empty() ||
-        !objects_of(changes, family, ObjectKind::Option, "dhcp4.121@").empty();
+    const auto changes_option = [&](std::string_view prefix) {
+        return !objects_of(changes, family, ObjectKind::Option, prefix).empty();
+    };
+    const bool changes_global_routers = changes_option("dhcp4.3@") || changes_option("dhcp4.121@");
+    const bool changes_mask_or_name_servers =
+        changes_option("dhcp4.1@") || changes_option("dhcp4.6@") || changes_option("dhcp6.23@");
     MistakeFinder finder(config);
     std::set<std::uint32_t> affected;
     for (const Subnet& subnet : config.subnets) {
@@ -240,6 +291,8 @@ std::vector<std::string> likely_mistakes(const Config& config, const ConfigObjec
             (network != nullptr &&
              changes.contains({family, ObjectKind::Network, network->name}))) {
             affected.insert(subnet.id);
+        } else if (changes_mask_or_name_servers) {
+            finder.check_mask_and_name_servers(subnet);
         }
     }
     finder.check([&](const Subnet& subnet) { return affected.contains(subnet.id); },
@@ -247,10 +300,10 @@ std::vector<std::string> likely_mistakes(const Config& config, const ConfigObjec
     return finder.take_warnings();
 }
 
-std::vector<std::string> likely_mistakes(const Configs& configs) {
+std::vector<std::string> likely_mistakes(const Configs& configs, bool repeats_notes) {
     std::vector<std::string> warnings;
     for (const Family family : configs.families()) {
-        MistakeFinder finder(*configs.of(family));
+        MistakeFinder finder(*configs.of(family), repeats_notes);
         finder.check([](const Subnet&) { return true; }, [](const Reservation&) { return true; });
         warnings.append_range(finder.take_warnings());
     }

@@ -17,8 +17,9 @@ struct Reservation;
 /// is the result of the changes.
 std::vector<std::string> likely_mistakes(const Config& config, const ConfigObjects& changes);
 
-/// The same for a whole configuration.
-std::vector<std::string> likely_mistakes(const Configs& configs);
+/// The same for a whole configuration. It omits those that the loader warns of, unless
+/// `repeats_notes`.
+std::vector<std::string> likely_mistakes(const Configs& configs, bool repeats_notes = false);
 /// The same for a reservation in a hosts database.
 std::vector<std::string> likely_mistakes(const Config& config, const Reservation& host);
 

@@ -109,7 +109,8 @@ struct WholeReview {
 
 WholeReview review_whole(const CommandContext& context, ChangeReview& review,
                          const Configs& wanted) {
-    return {review.check(address_changes(context.served, wanted)), likely_mistakes(wanted)};
+    return {review.check(address_changes(context.served, wanted)),
+            likely_mistakes(wanted, /*repeats_notes=*/true)};
 }
 
 /// nullopt: the tree does not load.
@@ -142,8 +143,10 @@ CommandAnswer switched(const CommandContext& context, ChangeReview& review,
                        std::optional<WholeReview> found) {
     if (!found) {
         review.check_switch(context.served);
-        (void)has_memory_for(
-            [&] { found = WholeReview{{}, likely_mistakes(context.frontend().configs())}; });
+        (void)has_memory_for([&] {
+            found = WholeReview{
+                {}, likely_mistakes(context.frontend().configs(), /*repeats_notes=*/true)};
+        });
     }
     return with_mistakes(configured(context), std::move(found));
 }

@@ -106,5 +106,44 @@ TEST_P(LikelyMistakes4, APointToPointLinkHasNoBroadcastAddress) {
         expect_warning(frontend, "reservation-add", reservation(address), "");
 }
 
+TEST_P(LikelyMistakes4, ARouterCannotHaveAnEndOfItsSubnet) {
+    expect_warning(alone(), "subnet#-add", subnet(router("@1.0")), "is the network address");
+    expect_warning(alone(), "subnet#-add", subnet(router("@1.255")), "is the broadcast address");
+}
+
+TEST_P(LikelyMistakes4, AMaskMustBeThatOfThePrefix) {
+    const std::string mask = "`option-data`: [{`name`: `subnet-mask`, `data`: `255.255.255.";
+    SmallFrontend& frontend = alone(router("@1.1"));
+    expect_warning(frontend, "subnet#-add", subnet(mask + "0`}]"), "");
+    expect_warning(frontend, "subnet#-add", subnet(mask + "252`}]"), "255.255.255.252");
+}
+
+TEST_P(LikelyMistakes, ANameServerCannotHaveALoopbackAddress) {
+    const bool is_v4 = GetParam() == Family::V4;
+    const std::string option =
+        is_v4 ? "[{`code`: 6, `data`: `@1.2, 127.0.0.53`}]" : "[{`code`: 23, `data`: `@1.2, ::1`}]";
+    expect_warning(alone(is_v4 ? router("@1.1") : ""), "subnet#-add",
+                   subnet("`option-data`: " + option), "is a loopback address");
+    expect_warning(following("", subnet()), "remote-option#-global-set",
+                   "`server-tags`: [`all`], `options`: " + option, "is a loopback address");
+}
+
+TEST_P(LikelyMistakes, TheRemovalOfAPoolThatDoesNotExistSaysSo) {
+    const std::string pool = "`pools`: [{`pool`: `@1.10-@1.20`}]";
+    SmallFrontend& frontend = following("", subnet(pool));
+    EXPECT_TRUE(
+        answers(send(frontend, "subnet#-delta-del", subnet("`pools`: [{`pool`: `@1.10-@1.15`}]")),
+                0, spelt("No such pool exists: @1.10-@1.15")));
+    EXPECT_FALSE(send(frontend, "subnet#-delta-del", subnet(pool)).dump().contains("No such"));
+}
+
+TEST_P(LikelyMistakes, AGlobalReservationSaysIfNoSubnetLooksForIt) {
+    const std::string host = "`reservation`: {`subnet-id`: 0, `hw-address`: `020000000001`}";
+    EXPECT_TRUE(answers(send(alone(subnet()), "reservation-add", host), 0, "true nowhere"));
+    EXPECT_FALSE(send(alone(subnet("`reservations-global`: true")), "reservation-add", host)
+                     .dump()
+                     .contains("nowhere"));
+}
+
 }  // namespace
 }  // namespace leasehold::test
