@@ -119,7 +119,8 @@ ProposeChange propose_import(const AdminOptions& options, const ImportSource& so
 AddressReview review_in_database(const DatabaseConfig& database, AddressChanges changes,
                                  std::string& listing) {
     const bool reads_leases = may_take_leases(changes);
-    if (!reads_leases && std::ranges::none_of(changes, has_new_subnet)) return {};
+    if (!reads_leases && std::ranges::none_of(changes, has_new_subnet))
+        return {.may_drop = may_drop_clients(changes)};
     const auto leases = open_leases(database, Random(0), seconds(60));  // it only reads
     std::vector<HostTable> tables = open_host_tables({database}, SessionPurpose::commands());
     std::vector<HostTable*> hosts;

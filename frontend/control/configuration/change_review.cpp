@@ -134,6 +134,7 @@ void ReviewFindings::add_to(CommandAnswer& answer) const {
 
 void ChangeReview::find(AddressChanges changes) {
     findings_ = {};
+    findings_.review.may_drop = may_drop_clients(changes);
     const bool reads_leases = may_take_leases(changes);
     const Configs served = frontend_.configs();
     const bool reads_hosts = std::ranges::any_of(changes, [&](const AddressChange& change) {

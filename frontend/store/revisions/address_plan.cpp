@@ -61,6 +61,46 @@ std::map<std::string, ConfigNode, std::less<>> named_bodies(const ConfigObjects&
     return bodies;
 }
 
+struct GlobalValue {
+    std::string_view key;
+    std::string tag;
+    ConfigNode value;
+};
+
+/// The values of kAdmissionGlobals. Of those with one key, an earlier one overrides a later one.
+std::vector<GlobalValue> admission_globals(const ConfigObjects& file, const ConfigObjects& stored,
+                                           Family family) {
+    std::vector<GlobalValue> values;
+    for (const ConfigObjects* source : {&stored, &file}) {
+        for (const std::string_view name : kAdmissionGlobals) {
+            for (const auto& [key, object] :
+                 objects_of(*source, family, ObjectKind::Global, std::string(name) + "@")) {
+                const std::string tag = key.name.substr(name.size() + 1);
+                values.insert(tag == kAllServers ? values.end() : values.begin(),
+                              {name, tag, tree_or_nothing(*object)});
+            }
+        }
+    }
+    return values;
+}
+
+const ConfigNode* global_for(std::span<const GlobalValue> values, const ConfigObject& subnet,
+                             std::string_view key) {
+    const auto found = std::ranges::find_if(values, [&](const GlobalValue& one) {
+        return one.key == key && (one.tag == kAllServers || subnet.serves(one.tag));
+    });
+    return found == values.end() ? nullptr : &found->value;
+}
+
+/// True if the changes have an object that several subnets depend on.
+bool has_shared_settings(const ConfigObjects& changes, Family family) {
+    return !objects_of(changes, family, ObjectKind::Network).empty() ||
+           !objects_of(changes, family, ObjectKind::Class).empty() ||
+           std::ranges::any_of(kAdmissionGlobals, [&](std::string_view name) {
+               return !objects_of(changes, family, ObjectKind::Global, name).empty();
+           });
+}
+
 /// `touched` has the ids of the subnets whose reservations matter. The global ones always do, and
 /// if one of those has changed, so do all others.
 AddressPlan plan_of_objects(const ConfigObjects& file, const ConfigObjects& stored, Family family,
@@ -70,6 +110,8 @@ AddressPlan plan_of_objects(const ConfigObjects& file, const ConfigObjects& stor
     const auto class_bodies = named_bodies(file, stored, family, ObjectKind::Class);
     ClassNodes classes;
     for (const auto& [name, body] : class_bodies) classes.emplace(name, &body);
+    plan.drop_tests = drop_tests(classes);
+    const std::vector<GlobalValue> globals = admission_globals(file, stored, family);
     std::set<std::pair<Ip, std::uint8_t>> stored_prefixes;
     for (const ConfigObjects* source : {&stored, &file}) {
         const auto is_used = [&](const ObjectKey& key, const ConfigObject& object) {
@@ -82,7 +124,8 @@ AddressPlan plan_of_objects(const ConfigObjects& file, const ConfigObjects& stor
             if (!subnet) continue;
             const auto network = networks.find(body.text_at("shared-network-name"));
             subnet->admission = read_admission(
-                body, network == networks.end() ? nullptr : &network->second, classes);
+                body, network == networks.end() ? nullptr : &network->second, classes,
+                [&](std::string_view name) { return global_for(globals, *object, name); });
             const std::pair prefix(subnet->prefix.address, subnet->prefix.length);
             if (source == &stored) stored_prefixes.insert(prefix);
             if (source == &file && stored_prefixes.contains(prefix)) continue;
@@ -116,11 +159,13 @@ AddressPlan subnets_of_loaded(const Configs& configs, Family family) {
         for (const std::uint32_t id : section.network_subnets.at(i))
             network_of_subnet[id] = &networks[i];
     }
+    const FindGlobal global = [&](std::string_view key) { return section.node->find(key); };
     AddressPlan plan;
+    plan.drop_tests = drop_tests(classes);
     for (const Subnet& subnet : configs.of(family)->subnets) {
         plan.add_subnet(subnet);
-        plan.subnets[subnet.id].admission = read_admission(*section.subnets.at(subnet.id).node,
-                                                           network_of_subnet[subnet.id], classes);
+        plan.subnets[subnet.id].admission = read_admission(
+            *section.subnets.at(subnet.id).node, network_of_subnet[subnet.id], classes, global);
     }
     return plan;
 }
@@ -140,7 +185,8 @@ void AddressPlan::add_reservation(const ObjectKey& key, const ConfigNode& body) 
         const auto space = network_of(text);
         if (!space || space->address.is_v4() != (key.family == Family::V4)) return;
         reserved.emplace(space->address,
-                         ReservedSpace{*space, key.name.substr(key.name.find('/') + 1)});
+                         ReservedSpace{*space, key.name.substr(key.name.find('/') + 1),
+                                       subnet_id_in(key) == kGlobalReservations});
     };
     if (body.has("ip-address")) add(std::string(body.text_at("ip-address")) + "/32");
     for (const ConfigNode& address : body.items("ip-addresses")) add(address.text + "/128");
@@ -148,13 +194,24 @@ void AddressPlan::add_reservation(const ObjectKey& key, const ConfigNode& body) 
 }
 
 void AddressPlan::add_reservation(const Reservation& host) {
-    for (const Prefix& space : reserved_spaces(host))
-        reserved.emplace(space.address, ReservedSpace{space, host.identifier.text()});
+    for (const Prefix& space : reserved_spaces(host)) {
+        reserved.emplace(space.address, ReservedSpace{space, host.identifier.text(),
+                                                      host.subnet_id == kGlobalReservations});
+    }
 }
 
 const SubnetSpace* AddressPlan::subnet(std::uint32_t id) const {
     const auto found = subnets.find(id);
     return found == subnets.end() ? nullptr : &found->second;
+}
+
+std::set<std::uint32_t> AddressChange::subnets_with_other_hosts() const {
+    std::set<std::uint32_t> ids;
+    for (const auto& [id, old] : before.subnets) {
+        const SubnetSpace* now = after.subnet(id);
+        if (now != nullptr && now->admission.hosts != old.admission.hosts) ids.insert(id);
+    }
+    return ids;
 }
 
 std::vector<Prefix> reserved_spaces(const Reservation& host) {
@@ -229,12 +286,16 @@ AddressChanges address_changes(const ConfigObjects& file, const ConfigObjects& b
                 touched.insert(subnet_id_in(one.first));
             }
         }
-        if (touched.empty() && objects_of(changed, family, ObjectKind::Network).empty() &&
-            objects_of(changed, family, ObjectKind::Class).empty()) {
-            continue;
-        }
-        changes.push_back({family, plan_of_objects(file, before, family, touched),
-                           plan_of_objects(file, served ? *served : after, family, touched)});
+        if (touched.empty() && !has_shared_settings(changed, family)) continue;
+        const auto plan_change = [&] {
+            return AddressChange{family, plan_of_objects(file, before, family, touched),
+                                 plan_of_objects(file, served ? *served : after, family, touched)};
+        };
+        changes.push_back(plan_change());
+        // Only the plans show which subnets inherit a changed setting.
+        const std::size_t count = touched.size();
+        touched.merge(changes.back().subnets_with_other_hosts());
+        if (touched.size() > count) changes.back() = plan_change();
     }
     return changes;
 }
@@ -246,7 +307,8 @@ AddressChanges address_changes(const Configs& before, const Configs& after) {
         const Config &old = *before.of(family), &now = *after.of(family);
         AddressChange change{family, subnets_of_loaded(before, family),
                              subnets_of_loaded(after, family)};
-        if (change.before.subnets == change.after.subnets && old.reservations == now.reservations) {
+        if (change.before.subnets == change.after.subnets && old.reservations == now.reservations &&
+            change.before.drop_tests == change.after.drop_tests) {
             continue;
         }
         for (const Reservation& host : old.reservations.all()) change.before.add_reservation(host);

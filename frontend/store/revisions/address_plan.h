@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -38,12 +39,14 @@ struct SubnetSpace {
 struct ReservedSpace {
     Prefix space;
     std::string identifier;  ///< "hw-address=02:00:00:00:00:01"
+    bool is_global = false;
     bool operator==(const ReservedSpace&) const = default;
 };
 
 struct AddressPlan {
     std::map<std::uint32_t, SubnetSpace> subnets;  ///< by id
     std::multimap<Ip, ReservedSpace> reserved;     ///< by first address
+    std::string drop_tests = {};                   ///< see drop_tests()
 
     void add_subnet(const Subnet& subnet);
     /// Skips invalid values, which the loader reports.
@@ -83,9 +86,12 @@ struct AddressChange {
     AddressPlan before = {}, after = {};
     /// The earlier configuration is unknown, so every lease that `after` does not renew counts.
     bool lacks_before = false;
+
+    /// The ids of the subnets in which other reservations count than before.
+    std::set<std::uint32_t> subnets_with_other_hosts() const;
 };
 
-/// One for each family whose subnets or reservations differ.
+/// One for each family whose subnets, reservations or class DROP differ.
 using AddressChanges = std::vector<AddressChange>;
 
 /// True if one of the frontends follows the database for this family, with a tag of the object.

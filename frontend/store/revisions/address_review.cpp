@@ -39,17 +39,18 @@ Result<void> for_each_host(std::span<HostTable* const> tables, Family family,
     return {};
 }
 
-/// A reservation in a hosts database keeps its lease outside the pools. Adds those that may do so
-/// to both plans, and returns whether there were any.
+/// A reservation in a hosts database keeps its lease outside the pools. Adds those that may do so,
+/// or may cease to, to both plans, and returns whether there were any.
 Result<bool> add_keeping_hosts(std::span<HostTable* const> tables, const LeaseImpact& impact,
                                AddressChange& change) {
-    std::set<std::uint32_t> ids;
+    std::set<std::uint32_t> ids = change.subnets_with_other_hosts();
     for (const LostLeases& group : impact.lost) {
         if (group.family == change.family && group.cause == kIsInNoPool)
-            ids.insert({group.subnet_id, kGlobalReservations});
+            ids.insert(group.subnet_id);
     }
     bool has_added = false;
     if (ids.empty()) return false;
+    ids.insert(kGlobalReservations);
     const auto add = [&](const Reservation& host) {
         change.before.add_reservation(host);
         change.after.add_reservation(host);
@@ -149,6 +150,11 @@ std::vector<std::string> AddressReview::warnings() const {
     if (!leases_error.empty()) all.push_back("the leases could not be checked: " + leases_error);
     if (!hosts_error.empty())
         all.push_back("a hosts database could not be checked: " + hosts_error);
+    if (may_drop) {
+        all.emplace_back(
+            "the class DROP has a new test. Clients that pass it get no answer, so their live "
+            "leases will end.");
+    }
     if (!exposed.empty()) {
         all.push_back(std::format(
             "reservations in a hosts database would stop working, because their addresses are now "
@@ -170,9 +176,16 @@ bool has_new_subnet(const AddressChange& change) {
     });
 }
 
+bool may_drop_clients(const AddressChanges& changes) {
+    return std::ranges::any_of(changes, [](const AddressChange& change) {
+        const std::string& tests = change.after.drop_tests;
+        return !change.lacks_before && !tests.empty() && tests != change.before.drop_tests;
+    });
+}
+
 AddressReview review_addresses(LeaseStore& leases, std::span<HostTable* const> hosts,
                                AddressChanges changes) {
-    AddressReview review;
+    AddressReview review{.may_drop = may_drop_clients(changes)};
     auto impact = find_lease_impact(leases, changes);
     bool has_more_hosts = false;
     for (AddressChange& change : changes) {

@@ -33,6 +33,7 @@ struct AddressReview {
     std::map<ObjectKey, std::uint64_t> stranded = {}, exposed = {};
     /// Why the leases or the hosts databases could not be read. Empty if they could.
     std::string leases_error = {}, hosts_error = {};
+    bool may_drop = false;  ///< see may_drop_clients()
 
     /// False if the change is known to take no address from a client.
     bool needs_confirmation() const;
@@ -42,6 +43,10 @@ struct AddressReview {
 
 /// True if a subnet is new or has another prefix, and so may cover reservations of another id.
 bool has_new_subnet(const AddressChange& change);
+
+/// True if the class DROP has a new test. That gets only a warning: leases do not record classes,
+/// so a confirmation would be about all of them, even if the test names one device.
+bool may_drop_clients(const AddressChanges& changes);
 
 AddressReview review_addresses(LeaseStore& leases, std::span<HostTable* const> hosts,
                                AddressChanges changes);

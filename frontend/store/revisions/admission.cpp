@@ -63,11 +63,52 @@ std::set<std::string> selectors_in(const ConfigNode& node, const ConfigNode& sub
     return selectors;
 }
 
+/// Follows the loader (config/reservations.cpp).
+CountedHosts counted_hosts(const ConfigNode& subnet, const ConfigNode* network,
+                           const FindGlobal& global) {
+    const auto inherited = [&](std::string_view key) {
+        const ConfigNode* value = subnet.find(key);
+        if (value == nullptr && network != nullptr) value = network->find(key);
+        return value != nullptr ? value : global(key);
+    };
+    CountedHosts hosts;
+    if (const ConfigNode* mode = inherited("reservation-mode")) {
+        hosts.global = mode->text == "global";
+        hosts.own = mode->text == "all" || mode->text == "out-of-pool";
+    }
+    if (const ConfigNode* flag = inherited("reservations-global"))
+        hosts.global = boolean_of(*flag).value_or(hosts.global);
+    if (const ConfigNode* flag = inherited("reservations-in-subnet"))
+        hosts.own = boolean_of(*flag).value_or(hosts.own);
+    if (const ConfigNode* types = global("host-reservation-identifiers")) {
+        hosts.types.emplace();
+        for (const ConfigNode& type : types->children) hosts.types->insert(type.text);
+        if (hosts.types->contains("auto")) hosts.types.reset();
+    } else {
+        hosts.types =
+            std::set<std::string, std::less<>>{"circuit-id", "client-id", "duid", "hw-address"};
+    }
+    return hosts;
+}
+
 }  // namespace
 
+bool CountedHosts::has(std::string_view identifier, bool is_global) const {
+    return (is_global ? global : own) &&
+           (!types || types->contains(identifier.substr(0, identifier.find('='))));
+}
+
+std::string drop_tests(const ClassNodes& classes) {
+    const auto found = classes.find("DROP");
+    const bool has_test = found != classes.end() && (!found->second->text_at("test").empty() ||
+                                                     found->second->has("template-test"));
+    return has_test ? class_with_tests("DROP", classes) : "";
+}
+
 SubnetAdmission read_admission(const ConfigNode& subnet, const ConfigNode* network,
-                               const ClassNodes& classes) {
-    SubnetAdmission admission{.selectors = selectors_in(subnet, subnet)};
+                               const ClassNodes& classes, const FindGlobal& global) {
+    SubnetAdmission admission{.selectors = selectors_in(subnet, subnet),
+                              .hosts = counted_hosts(subnet, network, global)};
     add_guard(admission, subnet, std::nullopt, classes);
     if (network != nullptr) {
         admission.is_in_network = true;

@@ -2,6 +2,7 @@
 // The settings that decide which clients reach a subnet and its pools, as plain values. Leases
 // record neither classes nor relays, so a review can only tell that a change may shut clients out.
 
+#include <functional>
 #include <map>
 #include <optional>
 #include <set>
@@ -20,20 +21,41 @@ struct ClassGuard {
     bool operator==(const ClassGuard&) const = default;
 };
 
+/// The reservations that count in a subnet.
+struct CountedHosts {
+    bool own = true, global = false;
+    /// The types of identifiers, such as "duid". nullopt: all.
+    std::optional<std::set<std::string, std::less<>>> types = {};
+    bool operator==(const CountedHosts&) const = default;
+
+    /// `identifier` is HostIdentifier::text().
+    bool has(std::string_view identifier, bool is_global) const;
+};
+
 struct SubnetAdmission {
     std::vector<ClassGuard> guards = {};
     /// The relays and interfaces that select the subnet: its own, and its shared network's.
     std::set<std::string> selectors = {}, network_selectors = {};
     bool is_in_network = false;
+    CountedHosts hosts = {};
     bool operator==(const SubnetAdmission&) const = default;
 };
 
 /// The entries of client-classes.
 using ClassNodes = std::map<std::string, const ConfigNode*, std::less<>>;
 
+/// The global settings that read_admission() asks for.
+inline constexpr std::string_view kAdmissionGlobals[] = {"host-reservation-identifiers",
+                                                         "reservation-mode", "reservations-global",
+                                                         "reservations-in-subnet"};
+/// The value of such a setting. nullptr: it is not set.
+using FindGlobal = std::function<const ConfigNode*(std::string_view key)>;
+
 /// `network` is nullptr outside a shared network. Skips invalid values, which the loader reports.
 SubnetAdmission read_admission(const ConfigNode& subnet, const ConfigNode* network,
-                               const ClassNodes& classes);
+                               const ClassNodes& classes, const FindGlobal& global);
+/// The tests that put a client into the class DROP. Empty if it has none.
+std::string drop_tests(const ClassNodes& classes);
 
 /// True if a relay or an interface that selected the subnet no longer does.
 bool loses_selector(const SubnetAdmission& before, const SubnetAdmission& after);

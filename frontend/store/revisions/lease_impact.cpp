@@ -37,6 +37,7 @@ void add_uncovered(IpRange range, std::span<const IpRange> covers, std::vector<I
 void add_guarded_ranges(const SubnetSpace& old, const SubnetSpace& now,
                         std::vector<IpRange>& ranges) {
     if (loses_selector(old.admission, now.admission) ||
+        old.admission.hosts != now.admission.hosts ||
         has_stricter_guard(old.admission, now.admission, std::nullopt)) {
         ranges.push_back(range_of_prefix(old.prefix));
         for (const DelegatedRange& pool : old.delegated) ranges.push_back(pool.range);
@@ -81,6 +82,10 @@ std::vector<IpRange> affected_ranges(const AddressChange& change) {
     std::vector<IpRange> ranges;
     for (const auto& [id, old] : before.subnets) add_lost_ranges(old, after.subnet(id), ranges);
     const SubnetsByAddress old_subnets(before);
+    if (!change.subnets_with_other_hosts().empty()) {
+        // A reserved prefix may lie outside all subnets and pools.
+        for (const auto& one : before.reserved) ranges.push_back(range_of_prefix(one.second.space));
+    }
     for (const auto& [one, other] : {std::pair(&before, &after), std::pair(&after, &before)}) {
         for (const auto& [address, reserved] : one->reserved) {
             if (has_same_reservation(*other, reserved)) continue;
@@ -135,6 +140,16 @@ bool is_in_pool_of(const SubnetSpace& subnet, const Lease& lease) {
     });
 }
 
+/// True if a pool of the subnet has the lease, or a reservation that counts there may give it.
+bool is_given_in(const AddressPlan& plan, const SubnetSpace& subnet, const Lease& lease) {
+    const auto [first, last] = plan.reserved.equal_range(lease.address);
+    return is_in_pool_of(subnet, lease) || std::any_of(first, last, [&](const auto& one) {
+               const ReservedSpace& host = one.second;
+               return subnet.admission.hosts.has(host.identifier, host.is_global) &&
+                      identifies_client(host.identifier, lease).value_or(true);
+           });
+}
+
 /// The subnet that renews the lease: one whose pool has it, even if the lease names another.
 std::uint32_t renewing_subnet(const AddressPlan& plan, const SubnetsByAddress& subnets,
                               const Lease& lease) {
@@ -159,9 +174,7 @@ std::string cause_of_misfit(const AddressPlan& plan, const SubnetsByAddress& sub
     }
     const ReservedFor reserved = reserved_for(plan, lease);
     if (reserved == ReservedFor::Another) return kIsForAnother;
-    const bool is_given =
-        reserved != ReservedFor::Nobody || is_in_pool_of(*plan.subnet(subnet_id), lease);
-    return is_given ? "" : kIsInNoPool;
+    return is_given_in(plan, *plan.subnet(subnet_id), lease) ? "" : kIsInNoPool;
 }
 
 /// Why the change takes the lease from its client. Empty: it does not.
@@ -191,6 +204,8 @@ std::string cause_of_loss(const AddressChange& change, const SubnetsByAddress& n
         if (is_in_pool_of(*old, lease)) return kIsInNoPool;
         if (was >= ReservedFor::Unknown) return kIsNoLongerReserved;
     }
+    if (is_given_in(before, *old, lease) && !is_given_in(after, *now, lease))
+        return "whose reservation does not count, and in no pool";
     // The classes of a pool do not apply to a reserved address.
     const auto pooled = is == ReservedFor::Nobody ? std::optional(lease.address) : std::nullopt;
     if (has_stricter_guard(old->admission, now->admission, pooled))

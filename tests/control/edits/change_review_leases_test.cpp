@@ -175,5 +175,79 @@ TEST_P(EndangeredLeases, ASubnetAroundAnotherIsALikelyMistakeEverywhere) {
     EXPECT_TRUE(warns(send_json(edited, "config-test", done(edited, "config-get"))));
 }
 
+TEST_P(EndangeredLeases, IncludeThoseWhoseReservationIsSwitchedOff) {
+    const std::string words = "whose reservation does not count";
+    for (const bool in_database : {false, true}) {
+        SmallFrontend& frontend = alone(subnet());
+        if (in_database) add_hosts_database(frontend);
+        done(frontend, "reservation-add", reservation("@1.5", client()));
+        give_lease(frontend, "@1.5");
+        done(frontend, "subnet#-update", subnet(", `reservations-global`: true"));
+        expect_question(frontend, "subnet#-update", subnet(", `reservations-in-subnet`: false"),
+                        words);
+    }
+    SmallFrontend& frontend = following("", subnet());
+    done(frontend, "reservation-add", reservation("@1.5", client()));
+    give_lease(frontend, "@1.5");
+    expect_question(frontend, "remote-global-parameter#-set",
+                    "`server-tags`: [`all`], `parameters`: {`reservations-in-subnet`: false}",
+                    words);
+}
+
+TEST_P(EndangeredLeases, IncludeThoseWhoseTypeOfIdentifierIsDropped) {
+    const std::string host = "`reservations`: [{" + client() + ", " + reserving("@1.5") + "}]";
+    const std::string global = subnet() + ", " + host;
+    SmallFrontend &by_type = alone(subnet(", " + host)),
+                  &by_flag = alone(global + ", `reservations-global`: true");
+    give_lease(by_type, "@1.5");
+    expect_question(
+        by_type, "config-set",
+        "`Dhcp#`: {`host-reservation-identifiers`: [`flex-id`], " + subnet(", " + host) + "}",
+        "does not count");
+    give_lease(by_flag, "@1.5");
+    expect_question(by_flag, "config-set", "`Dhcp#`: {" + global + "}", "does not count");
+}
+
+TEST_P(EndangeredLeases, ANewTestOfTheClassDropGetsAWarning) {
+    const std::string drop = "`client-classes`: [{`name`: `DROP`, `test`: `not member('KNOWN')`}]";
+    for (SmallFrontend* frontend : {&alone(subnet()), &following("", subnet())}) {
+        give_lease(*frontend);
+        EXPECT_TRUE(answers(send(*frontend, "class-add", drop), 0, "DROP has a new test"));
+        EXPECT_FALSE(send(*frontend, "class-add", staff("'a' == 'a'")).dump().contains("DROP"));
+    }
+    EXPECT_TRUE(
+        answers(send(alone(subnet()), "config-set", "`Dhcp#`: {" + drop + ", " + subnet() + "}"), 0,
+                "DROP has a new test"));
+}
+
+TEST_P(EndangeredLeases, AreNotDeletedForAnotherClientOrSubnet) {
+    const std::string type = GetParam() == Family::V4 ? "hw-address" : "duid";
+    SmallFrontend& frontend = alone(subnet());
+    give_lease(frontend);
+    for (const std::string& other :
+         {"`identifier-type`: `" + type + "`, `identifier`: `02:00:00:00:00:02`",
+          "`" + type + "`: `02:00:00:00:00:02`", std::string("`subnet-id`: 5")}) {
+        EXPECT_TRUE(answers(send(frontend, "lease#-del", "`ip-address`: `@1.10`, " + other), 3));
+    }
+    const Json whole = done(frontend, "lease#-get", "`ip-address`: `@1.10`");
+    EXPECT_TRUE(answers(send_json(frontend, spelt("lease#-del"), whole), 0));
+}
+
+TEST_P(EndangeredLeases, AReservationIsNotDeletedForAnotherClient) {
+    const std::string named = "`subnet-id`: 1, `ip-address`: `@1.5`, ";
+    for (const bool in_database : {false, true}) {
+        SmallFrontend& frontend = alone(subnet());
+        if (in_database) add_hosts_database(frontend);
+        done(frontend, "reservation-add", reservation("@1.5", client()));
+        for (const char* other :
+             {"`identifier-type`: `hw-address`, `identifier`: `02:00:00:00:00:02`",
+              "`hw-address`: `02:00:00:00:00:02`"})
+            EXPECT_TRUE(answers(send(frontend, "reservation-del", named + other), 3));
+        Json whole = done(frontend, "reservation-get", named + client());
+        whole["ip-address"] = spelt("@1.5");
+        EXPECT_TRUE(answers(send_json(frontend, "reservation-del", whole), 0));
+    }
+}
+
 }  // namespace
 }  // namespace leasehold::test
