@@ -101,7 +101,7 @@ constexpr std::array kCommands = {
         "import reservations",
         "Brings a table of reservations that a spreadsheet has saved as CSV (-i), into the\n"
         "subnets of a configuration (--config).",
-        import_reservations},
+        import_reservations, true},
     AdminCommand{"clock confirm",
                  "Tells the frontends that the database's clock is right, although it has jumped.",
                  clock_confirm},

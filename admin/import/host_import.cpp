@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <ranges>
 
 #include "store/hosts/host_row.h"
 #include "store/hosts/host_statements.h"
@@ -138,7 +139,9 @@ SessionResult<Answer> insert(Session& session, const HostTable& table,
 
 class HostImport {
   public:
-    HostImport(Session& session, std::string_view server) : session_(session), server_(server) {}
+    /// With `tried` it writes nothing, and collects there the addresses that it would reserve.
+    HostImport(Session& session, std::string_view server, std::set<std::string>* tried = nullptr)
+        : session_(session), server_(server), tried_(tried) {}
 
     Result<void> bring(const std::vector<SourceHost>& page) {
         report_.read += page.size();
@@ -158,6 +161,10 @@ class HostImport {
         const auto here = Here::read(session_, table, page);
         if (!here) return std::unexpected(here.error());
         std::erase_if(page, [&](const SourceHost& host) { return stands(*here, host); });
+        if (tried_ != nullptr) {
+            for (const SourceHost& host : page) try_alone(table, *here, host);
+            return {};
+        }
         // Together, unless one of them is refused.
         if (page.empty() || insert(session_, table, page)) {
             report_.added += page.size();
@@ -185,6 +192,22 @@ class HostImport {
         report_.missing.push_back(table_of(host.family).key_of(host.columns) + " " + why);
     }
 
+    static std::string wants_taken(const HostTable& table, const SourceHost& host,
+                                   const std::string& holder) {
+        return "wants " + *host.columns[table.column("address")] + ", which is reserved for " +
+               holder + " here";
+    }
+
+    void try_alone(const HostTable& table, const Here& here, const SourceHost& host) {
+        if (const std::string holder = here.holder(host.columns);
+            !holder.empty() && !host.shares_address) {
+            miss(host, wants_taken(table, host, holder));
+            return;
+        }
+        ++report_.added;
+        if (const auto& address = host.columns[table.column("address")]) tried_->insert(*address);
+    }
+
     Result<void> insert_alone(const HostTable& table, const SourceHost& host) {
         if (!session_.connected()) {
             if (auto again = session_.connect(); !again) return fail(again.error().message);
@@ -202,13 +225,13 @@ class HostImport {
         if (stands(*here, host)) return {};
         const std::string holder = here->holder(host.columns);
         miss(host, holder.empty() ? "is refused by the database: " + done.error().message
-                                  : "wants " + *host.columns[table.column("address")] +
-                                        ", which is reserved for " + holder + " here");
+                                  : wants_taken(table, host, holder));
         return {};
     }
 
     Session& session_;
     std::string_view server_;
+    std::set<std::string>* tried_;
     HostReport report_;
 };
 
@@ -230,6 +253,18 @@ Result<HostReport> import_hosts(HostSource& source, Session& session) {
         if (page->empty()) return import.take();
         if (auto done = import.bring(*page); !done) return std::unexpected(done.error());
     }
+}
+
+Result<HostTrial> try_hosts(std::span<const SourceHost> hosts, std::string_view server,
+                            Session& session) {
+    constexpr std::ptrdiff_t kHostsAtOnce = 500;
+    std::set<std::string> addresses;
+    HostImport import(session, server, &addresses);
+    for (const auto page : hosts | std::views::chunk(kHostsAtOnce)) {
+        if (auto done = import.bring({page.begin(), page.end()}); !done)
+            return std::unexpected(done.error());
+    }
+    return HostTrial{import.take(), std::move(addresses)};
 }
 
 }  // namespace leasehold

@@ -4,6 +4,8 @@
 // came since.
 
 #include <cstdint>
+#include <set>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -23,5 +25,14 @@ struct HostReport {
 
 /// The session is of Leasehold's database. Error: a database failed; what was brought stays.
 Result<HostReport> import_hosts(HostSource& source, Session& session);
+
+struct HostTrial {
+    HostReport report;
+    std::set<std::string> addresses;  ///< of the reservations that would be added
+};
+
+/// What import_hosts() would do with these reservations of `server`. It only reads.
+Result<HostTrial> try_hosts(std::span<const SourceHost> hosts, std::string_view server,
+                            Session& session);
 
 }  // namespace leasehold

@@ -136,6 +136,10 @@ int run_host_import(HostSource& source, const AdminOptions& options, std::ostrea
                           "'s, delete what stands in its place and run the same again"});
 }
 
+void say_who_uses_reservations(std::ostream& out) {
+    out << "Frontends use these reservations only if 'hosts-databases' names this database.\n";
+}
+
 void say_who_renews(const std::string& duid, std::ostream& out) {
     out << "DHCPv6 clients renew only at a server whose DUID they know. Give this database the "
            "DUID of "

@@ -28,6 +28,9 @@ int run_import(LeaseSource& source, const AdminOptions& options, std::ostream& o
 int run_host_import(HostSource& source, const AdminOptions& options, std::ostream& out,
                     std::ostream& error);
 
+/// What frontends need in order to use imported reservations.
+void say_who_uses_reservations(std::ostream& out);
+
 /// The last words of an import, after its leases and its reservations. Says nothing unless `code`,
 /// which it returns, is 0. `with_exceptions`: a line has named something that was left out.
 int conclude_import(int code, bool with_exceptions, std::ostream& out);

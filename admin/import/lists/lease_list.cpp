@@ -116,6 +116,7 @@ int LeaseList::import(std::string_view server, const AdminOptions& options, std:
     if (!server_duid_.empty()) say_who_renews("--duid " + duid_text(server_duid_), out);
     if (hosts_.empty()) return conclude_import(code, has_left_out_, out);
     const int host_code = import_listed_hosts(hosts_, server, options, out, error);
+    say_who_uses_reservations(out);
     return conclude_import(std::max(code, host_code), has_left_out_, out);
 }
 
@@ -138,9 +139,7 @@ SourceHost host_with_address(std::uint32_t subnet_id, const HostIdentifier& iden
 int import_listed_hosts(const std::map<Ip, SourceHost>& hosts, std::string_view server,
                         const AdminOptions& options, std::ostream& out, std::ostream& error) {
     ListedHosts source(hosts, server);
-    const int code = run_host_import(source, options, out, error);
-    out << "Frontends use these reservations only if 'hosts-databases' names this database.\n";
-    return code;
+    return run_host_import(source, options, out, error);
 }
 
 }  // namespace leasehold

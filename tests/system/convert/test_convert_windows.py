@@ -82,7 +82,7 @@ def test_a_table_does_not_take_a_globally_reserved_address() -> None:
 
 
 @case()
-def test_a_table_that_reserves_leased_addresses_gets_a_warning() -> None:
+def test_a_table_that_reserves_leased_addresses_needs_a_confirmation() -> None:
     duid = "00:03:00:01:"
     files = {"hosts.csv": f"192.0.2.5,{hardware(1)}\n192.0.2.6,{hardware(2)}\n"
                           f"2001:db8::5,{duid}{hardware(1)}\n2001:db8::6,{hardware(2)}\n",
@@ -94,9 +94,27 @@ def test_a_table_that_reserves_leased_addresses_gets_a_warning() -> None:
         result.admin(0, "db-init", "sqlite", "-n", "db")
         options = ("sqlite", "-n", "db", "--config=base.yaml", "-i")
         result.admin(0, "import", "dnsmasq-leases", *options, "leases")
-        shows(result.admin(0, "import", "reservations", *options, "hosts.csv"),
-              *(f"WARNING.* 1 live lease reserved for another client: {one}\n" for one in ("192.0.2.5", "2001:db8::5")))
+        lost = [f"WARNING.* 1 live lease reserved for another client: {one}\n" for one in ("192.0.2.5", "2001:db8::5")]
+        shows(result.admin(0, "import", "reservations", *options, "hosts.csv", "--dry-run"), *lost, "4 added", "needs --yes")
+        shows(result.admin(1, "import", "reservations", *options, "hosts.csv"), *lost, "Add --yes")
+        shows(result.admin(0, "import", "reservations", *options, "hosts.csv", "--yes"), *lost, "4 added", "'hosts-databases'")
+        shows(result.admin(0, "import", "reservations", *options, "hosts.csv"), "4 here already", "!live lease")
         shows(result.admin(1, "import", "reservations", *options, "refused.csv"), "MISSING", "!live lease")
+
+
+@case()
+def test_an_imported_table_is_checked_for_mistakes() -> None:
+    addresses = ("192.0.2.0", "192.0.2.255", "2001:db8::", "192.0.2.1")
+    hosts = "hosts-databases: [{type: sqlite, name: DATABASE}]"
+    files = {"hosts.csv": "".join(f"{address},{hardware(n)}\n" for n, address in enumerate(addresses, 1)),
+             "base.yaml": BASE.replace("subnet4", f"{hosts}, option-data: [{{name: routers, data: 192.0.2.1}}], subnet4")
+             + f"Dhcp6: {{{hosts}, subnet6: [{{id: 1, subnet: '2001:db8::/64'}}]}}\n"}
+    with converting(files, "--config=base.yaml") as result:
+        result.admin(0, "db-init", "sqlite", "-n", "db")
+        (result.folder / "base.yaml").write_text(files["base.yaml"].replace("DATABASE", str(result.folder / "db")), "utf-8")
+        shows(result.admin(1, *"import reservations sqlite -n db -i hosts.csv --config base.yaml".split()),
+              "hosts.csv:1: .*network address", "hosts.csv:2: .*broadcast address", "hosts.csv:3: .*anycast address",
+              "WARNING.*192.0.2.1 is the router", "1 added", "!'hosts-databases'")
 
 
 @case()
