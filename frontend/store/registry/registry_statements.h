@@ -12,7 +12,9 @@ inline constexpr Fragment kRegistryFragments[] = {
     {"details", R"(instance, server_identifiers, gossip_address, gossip_port, version, state)"},
     {"pool", R"(kind, subnet_id, prefix, shared_network, pool_id, first_address, last_address,
         prefix_length, addresses, frontend, configured_at)"},
-    {"long_gone", R"((state = @left AND seen_at < @now - $age OR seen_at > @now + $age))"},
+    // Releases before 0.5 write the raw clock, which may be ahead.
+    {"long_gone", R"((state = @left AND seen_at < @now - $age
+                      OR seen_at > @now + $age AND seen_at > @clock + $age))"},
     number("not_serving", FrontendState::NotServing),
     number("left", FrontendState::Left)};
 
