@@ -142,7 +142,8 @@ def test_a_lease_that_a_command_has_shortened_goes_to_another_client_last(databa
         address = alice.wait_for("bound")["address"]
         alice.kill()
         key = {"ip-address": address}
-        expect(ask(lab, "lease4-update", {**ask(lab, "lease4-get", key)["arguments"], "valid-lft": 1})["result"] == 0, "no update")
+        answer = ask(lab, "lease4-update", {**ask(lab, "lease4-get", key)["arguments"], "valid-lft": 1})
+        expect(answer["result"] == 0, f"the lease is not updated: {answer}")
         shown = ask(lab, "lease4-get", key)["arguments"]
         expect(shown["valid-lft"] == 1 and "user-context" not in shown, f"the lease is {shown}")
         until(lambda: ask(lab, "leases-reclaim", {"remove": False}) and ask(lab, "lease4-get", key)["arguments"]["state"] == 2,
