@@ -301,9 +301,19 @@ void PoolView::search_shares(std::span<const Pool> pools, const ProbeWish& wish,
         rotate(slices, start);
         for (const Slice& each : slices) search({each.pool, 1}, each.begin, each.end, probing);
     };
-    search_zone(0, ShareZone::Main);
+    // Turns that were lost in the reserves are no reason to enter another frontend's main zone,
+    // where it may have made offers that are not written.
+    const auto has_own_room = [&] {
+        Probing own{probing.owner_hash, 1, probing.reserved, probing.links};
+        for (const Slice& each : slices_of(numbers_, pools, wish.share, ShareZone::Main))
+            search({each.pool, 1}, each.begin, each.end, own);
+        return own.done();
+    };
+    const bool begins_in_main = first.part == wish.share.part || has_own_room();
+    if (begins_in_main) search_zone(0, ShareZone::Main);
     for (std::uint32_t i = 0; i < first.parts; ++i) search_zone(i, ShareZone::Reserve);
-    for (std::uint32_t i = 1; i < first.parts; ++i) search_zone(i, ShareZone::Main);
+    for (std::uint32_t i = begins_in_main ? 1 : 0; i < first.parts; ++i)
+        search_zone(i, ShareZone::Main);
 }
 
 void PoolView::put_own_hold_first(std::span<const Pool> pools, Probing& probing) const {

@@ -1,6 +1,7 @@
 #include "server/packets/rules4.h"
 
 #include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "base/hash.h"
@@ -41,6 +42,17 @@ bool start_ping(const Exchange<Rules4>& exchange, const Ip& address, const PingC
             context.view.with([&](const PoolView& view) { return ping_witnesses(subnet, view); });
     }
     return context.wait_for_ping(discover, order);
+}
+
+/// For an address outside this frontend's main zone. True if it is in another's, and so many
+/// clients are asking that the other has probably offered it without a write.
+bool may_be_on_offer(const Subnet& subnet, const Ip& address, Share own, PoolView& view) {
+    constexpr std::size_t kOpenOffersInStorm = 32;
+    const auto is_main_zone_of = [&](std::uint32_t part) {
+        return view.is_in_main_zone(subnet.pools, address, {part, own.parts});
+    };
+    return view.written_offers().has_open(subnet.pools, kOpenOffersInStorm, view.now()) &&
+           std::ranges::any_of(std::views::iota(0U, own.parts), is_main_zone_of);
 }
 
 }  // namespace
@@ -214,14 +226,18 @@ bool Rules4::add_offer_writes(Exchange<Rules4>& exchange, SharedPoolView& shared
                                 !view.is_in_main_zone(subnet.pools, address, exchange.pool_share);
         const std::uint32_t max =
             in_reserve ? WrittenOffers::kPerPlaceMaxInReserve : WrittenOffers::kPerPlaceMax;
-        if (!view.written_offers().has_room(origin, view.now(), max)) {
-            const std::uint64_t owner = hash64(exchange.owner(0), HashSeed::Probe);
-            if (in_reserve && view.written_offers().puts_off(owner, view.now())) {
-                exchange.reply.reset();
-                grant.event = {EventKind::LostRace, address, "too many offers are written"};
-            } else {
-                grant.event.not_kept = true;
-            }
+        const bool has_room = view.written_offers().has_room(origin, view.now(), max);
+        const bool may_collide =
+            in_reserve &&
+            (!has_room || may_be_on_offer(subnet, address, exchange.pool_share, view));
+        if (may_collide && view.written_offers().puts_off(
+                               hash64(exchange.owner(0), HashSeed::Probe), view.now())) {
+            exchange.reply.reset();
+            grant.event = {EventKind::LostRace, address, "another frontend may offer it too"};
+            return false;
+        }
+        if (!has_room) {
+            grant.event.not_kept = true;
             return false;
         }
         view.written_offers().add(address, origin,
