@@ -40,8 +40,8 @@ std::string with_shortened_lifetime(const std::string& context,
 }
 
 std::optional<std::int64_t> promised_end_in(const std::string& context) {
-    constexpr std::uint64_t kEndMax = std::uint64_t{1}
-                                      << 40U;  // its microseconds must not overflow
+    // The caller turns it into microseconds, which must not overflow.
+    constexpr std::uint64_t kEndMax = std::uint64_t{1} << 40U;
     if (!context.contains(kPromisedEndKey)) return std::nullopt;
     nlohmann::json map = shallow_map_in(context);
     const nlohmann::json& end = map[kPromisedEndKey];

@@ -50,7 +50,9 @@ void keep_promised_end(const ClientTransaction& transaction, const RenewalTimes&
         !(told && has_heard(*told, transaction, times, facts.now - facts.waited - written))) {
         // Another frontend may just have answered this message with the longer lifetime.
         const bool is_only_reply = told || !may_predate(written, facts, seconds(1));
-        if (is_only_reply) shortened = {lease.valid_lifetime, transaction.id};
+        // Some clients use one id for all their messages. A renewal repeats no other request.
+        const std::uint32_t id = transaction.is_renewal ? transaction.id : ~transaction.id;
+        if (is_only_reply) shortened = {lease.valid_lifetime, id};
         lease.valid_lifetime = promised;
     }
     if (shortened != told) {

@@ -1,6 +1,7 @@
 """Real DHCP clients of both families get their names into real DNS servers."""
 import os
 import shutil
+import time
 
 from lab import PATIENCE, Lab, until
 from lab.cases import Skip, case
@@ -118,11 +119,15 @@ def play_life_of_leases(kind: str, mode: str) -> None:
         lab.reload(settings)
 
         def are_short() -> bool:
+            # udhcpc repeats its transaction id, so only its first renewal after a start shows anything.
+            switch_off(staying[:1])
+            boot(staying[:1], "-new")
+            time.sleep(SHORT_LIFETIME / 3)
             renew(staying[:1])  # the other client renews by itself
             return not any(lab.rows("address", table, f"state = 0 AND valid_lifetime > {SHORT_LIFETIME}")
                            for table in ("lease4", "lease6"))
 
-        until(are_short, PATIENCE, "renewals that show that the clients have heard of the short lifetime", pause=1.5)
+        until(are_short, PATIENCE, "renewals that show that the clients have heard of the short lifetime")
         switch_off(staying)
         zones_have("expire", set())
         expect(not log_lines(frontend, "CONFLICT"), f"a client conflicted with itself: {log_lines(frontend, 'CONFLICT')}")
