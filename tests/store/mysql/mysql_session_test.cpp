@@ -3,6 +3,7 @@
 #include <chrono>
 #include <thread>
 
+#include "store/cells.h"
 #include "store/lease_table/lease_row.h"
 #include "store/leases/claim_statements.h"
 #include "store/open/session_factory.h"
@@ -27,13 +28,17 @@ class MariaDbServer : public ::testing::Test {
 TEST_F(MariaDbServer, KilledSessionsCostNoLeaseAndInventNone) {
     commits_while_sessions_are_killed(*bed_, 100, 20, [](Session& killer) {
         // In what commits: such a call goes on until the database answers.
-        const auto busy = killer.run_raw(
-            "SELECT id FROM information_schema.processlist WHERE id <> CONNECTION_ID() AND "
-            "db = 'bed' AND command = 'Execute' AND info LIKE 'INSERT INTO lease%'");
+        // MySQL 9 fails to read information_schema.processlist if a statement has binary values.
+        const auto busy = killer.run_raw("SHOW PROCESSLIST");
         EXPECT_TRUE(busy) << busy.error().message;
         unsigned kills = 0;
         for (std::size_t i = 0; busy && i < busy->rows.size(); ++i) {
-            const auto id = std::get<std::int64_t>(busy->rows[i].at(0));
+            const Row& row = busy->rows[i];
+            if (string_of(row.at(3)) != "bed" || string_of(row.at(4)) != "Execute" ||
+                !string_of(row.at(7)).starts_with("INSERT INTO lease")) {
+                continue;
+            }
+            const auto id = std::get<std::int64_t>(row.at(0));
             if (killer.run_raw("KILL " + std::to_string(id))) ++kills;
         }
         return kills;
