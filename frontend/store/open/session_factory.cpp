@@ -24,9 +24,9 @@ namespace {
 /// The memory database has no server, so it takes the host's time once, and ignores later jumps.
 DatabaseTime system_now() {
     using std::chrono::steady_clock;
-    static const auto origin = std::chrono::system_clock::now().time_since_epoch() -
-                               steady_clock::now().time_since_epoch();
-    const auto now = origin + steady_clock::now().time_since_epoch();
+    static const auto kOrigin = std::chrono::system_clock::now().time_since_epoch() -
+                                steady_clock::now().time_since_epoch();
+    const auto now = kOrigin + steady_clock::now().time_since_epoch();
     return {std::chrono::duration_cast<std::chrono::microseconds>(now).count()};
 }
 

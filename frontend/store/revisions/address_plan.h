@@ -66,7 +66,7 @@ class SubnetsByAddress {
 
     struct OwnedPool {
         DelegatedRange pool;
-        std::uint32_t subnet_id;
+        std::uint32_t subnet_id = 0;
     };
     /// nullptr: no pool of prefixes has the address.
     const OwnedPool* delegating(const Ip& address) const;

@@ -35,8 +35,8 @@ TEST(ConfigSecrets, AreNotShownAsUnknownKeywords) {
           "lease-database:\n    type: postgresql\n    password: abc\n    Hunter2x",
           "lease-database: {type: postgresql}\n  passwordHunter2x:", "cluster: {key: abc,Hunter2x}",
           "control-socket: {socket-type: http, authentication: {clients: [{user: a, Hunter2x}]}}",
-          "hooks-libraries: [{library: libdhcp_legal_log.so, parameters: {password: a, "
-          "Hunter2x}}]"}) {
+          ("hooks-libraries: [{library: libdhcp_legal_log.so, parameters: {password: a, "
+           "Hunter2x}}]")}) {
         const auto read = parse("Dhcp4:\n  " + keywords + "\n");
         const std::string said = texts(read.errors) + texts(read.notes);
         EXPECT_NE(said, "") << keywords;
