@@ -16,11 +16,11 @@ ACK = "05"
 
 
 class Conversation4(Conversation):
-    """`host` has the address `own`, the relay's. The relay also takes answers at the addresses in `others`. The server's
-    host may send no pings from now on, because the probes would overtake an offer that waits for one."""
+    """`host` has the address `own`, the relay's. The relay also takes answers at the addresses in `others`. The server may
+    no longer ping, because the probes would overtake an offer that waits for that."""
 
     def __init__(self, host: Any, own: str, server: Any, pools: Sequence[str], others: Sequence[str] = ()) -> None:
-        server.host.run("ip", "rule", "add", "ipproto", "icmp", "prohibit")
+        server.host.forbid_pings()
         self.own, self.host = own, str(ipaddress.IPv4Address(own) + 200)
         host.address("eth0", f"{self.host}/32")
         sockets = [(own, 67), (own, 68), (self.host, 68), *((other, 67) for other in others)]

@@ -58,6 +58,10 @@ class Namespace:
         """Runs several commands of `ip` in one process."""
         self.run("ip", "-batch", "-", input="".join(f"{command}\n" for command in commands))
 
+    def forbid_pings(self) -> None:
+        """A frontend here then offers at once, and so answers messages in the order in which they came."""
+        self.run("ip", "rule", "add", "ipproto", "icmp", "prohibit")
+
     def setting(self, name, value):
         self.settings({name: value})
 

@@ -56,8 +56,11 @@ class RelaySocket:
         self.socket = socket_in(lab.relay_host, socket.AF_INET if family == 4 else socket.AF_INET6)
         self.socket.setsockopt(socket.SOL_SOCKET, SO_RCVBUFFORCE, 1 << 22)
         self.socket.bind((self.address, self.port))
-        for frontend in lab.frontends if family == 6 else ():
-            frontend.host.ip(f"route replace {CLIENTS}/64 via {SERVERS}2")
+        for frontend in lab.frontends:
+            if family == 4:
+                frontend.host.forbid_pings()  # cases take the answer to their last message for the end
+            else:
+                frontend.host.ip(f"route replace {CLIENTS}/64 via {SERVERS}2")
         lab.own(self)
 
     def address_of(self, frontend: Frontend) -> str:
