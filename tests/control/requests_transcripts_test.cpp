@@ -84,8 +84,13 @@ TEST_P(ReleasedTranscript, StillWorks) {
         // A command that was refused may succeed today, which would change the later answers.
         const Json& released = step["answer"].is_array() ? step["answer"][0] : step["answer"];
         if (released.value("result", 0) == 1) step["unix"] = {{"command", "version-get"}};
-        const std::string answer = play(step, frontend, bed).body;
+        std::string answer = play(step, frontend, bed).body;
         if (released.value("result", 0) == 1) continue;
+        // The changelog tells scripts to confirm a change that takes addresses from live leases.
+        if (answer.contains("To confirm the change")) {
+            step["unix"]["arguments"]["protect-leases"] = false;
+            answer = play(step, frontend, bed).body;
+        }
         const std::string line = stem_of(GetParam()) + ": " + step.value("about", "") + "\n";
         if (corrected.find("\n" + line) != std::string::npos) continue;
         Json today = Json::parse(answer, nullptr, false);
