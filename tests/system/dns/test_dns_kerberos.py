@@ -259,7 +259,8 @@ def test_a_cache_of_credentials_works_for_as_long_as_it_is_renewed() -> None:
         cache = f"FILE:{realm.directory}/cache"
         realm.kinit(cache, "5s")
         frontend = lab.serve(lab.secure_settings(client_keytab=None, client_principal=None, credentials_cache=cache))
-        wait_for_trouble(lab, frontend, "run kinit")
+        # A key may outlive its ticket by a part of a second, and would then still sign the update.
+        wait_for_trouble(lab, frontend, "it has no GSS-TSIG key", "run kinit")
         alice = device(4, 1, "alice")
         lab.devices().lease(alice)
         realm.kinit(cache, "1h")
