@@ -1,3 +1,4 @@
+#include "codec/context/shortened_lifetime.h"
 #include "domain/ending_changes.h"
 #include "tests/store/contract.h"
 
@@ -131,6 +132,24 @@ TEST_P(Contract, TheRowOfADeletedLeaseStaysUntilThatWouldHaveEnded) {
     bed_->pass(seconds(120));
     EXPECT_EQ(reclaim(0), 1U);
     EXPECT_EQ(row_at(kAddress), std::nullopt);
+}
+
+TEST_P(Contract, TheRowOfAShortenedLeaseStaysUntilItsPromisedEnd) {
+    const DatabaseTime now = facts(question(1)).now;
+    const auto shorten = [&](const Ip& address, DatabaseTime promised) {
+        Lease lease = wish(address == kAddress ? 1 : 2, address);
+        lease.user_context = with_promised_end("", promised.us / seconds(1).us);
+        EXPECT_EQ(kind_of(claim(lease)), kApplied);
+    };
+    const Ip overdue = kAddress.plus(1);
+    shorten(kAddress, now + seconds(10 * kLifetime));
+    shorten(overdue, now);
+    bed_->pass(seconds(2 * kLifetime));
+    EXPECT_EQ(reclaim(0), 2U) << "both are marked as expired";
+    bed_->pass(seconds(kLifetime));
+    EXPECT_EQ(reclaim(0), 1U);
+    EXPECT_NE(row_at(kAddress), std::nullopt);
+    EXPECT_EQ(row_at(overdue), std::nullopt);
 }
 
 /// The database's clock ran ahead for a while.

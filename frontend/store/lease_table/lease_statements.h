@@ -186,6 +186,15 @@ inline constexpr Statement kReclaimPage = {
     R"(WITH page AS MATERIALIZED (@page) @due_in_page)",
     R"(WITH page AS (@page) @due_in_page)"};
 
+/// Reads the addresses' rows if they may have a promised_end_of(). Rows: now and the lease columns.
+inline constexpr Statement kPromisedAt = {
+    {"promised_at", kReads, "addresses:bytea[]"},
+    R"(SELECT @now, @all FROM lease
+       WHERE address IN ($addresses*) AND user_context LIKE '%"promised-end"%')",
+    kAsAbove,
+    R"(SELECT @now, @all FROM lease FORCE INDEX (PRIMARY)
+       WHERE address IN ($addresses*) AND user_context LIKE '%"promised-end"%')"};
+
 inline constexpr Statement kReclaimMark = {
     {"reclaim_mark", kWrites, "addresses:bytea[] margin:bigint write_id:bigint", kReclaimFragments},
     R"(UPDATE lease SET state = @reclaimed, changed_at = @now, write_id = $write_id

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "base/hash.h"
+#include "domain/lease_context.h"
 #include "domain/lease_marks.h"
 #include "store/lease_store.h"
 #include "store/store_options.h"
@@ -21,7 +22,8 @@ inline Reclaim reclaim_rule(const Lease& row, DatabaseTime now, std::uint32_t ho
         row.state == LeaseState::ExpiredReclaimed || row.state == LeaseState::Released;
     if (!remembered) return Reclaim::Mark;
     const bool forgotten = row.expires_at <= now - seconds(hold_seconds) &&
-                           row.changed_at <= now - kMarkKept && end_of_deleted(row) <= now;
+                           row.changed_at <= now - kMarkKept && end_of_deleted(row) <= now &&
+                           promised_end_of(row) <= now;
     return forgotten ? Reclaim::Delete : Reclaim::Nothing;
 }
 

@@ -4,6 +4,7 @@
 #include <bit>
 #include <iterator>
 #include <limits>
+#include <set>
 #include <utility>
 
 #include "base/check.h"
@@ -376,8 +377,10 @@ Result<std::size_t> SqlLeaseStore::reclaim_pages(Share share, std::size_t max,
 }
 
 /// Deletes old rows first, then marks expired ones, so that no row is counted twice.
-Result<std::size_t> SqlLeaseStore::reclaim_rows(const std::vector<Ip>& addresses,
+Result<std::size_t> SqlLeaseStore::reclaim_rows(std::vector<Ip> addresses,
                                                 std::uint32_t hold_seconds) {
+    if (auto read = spare_promised(addresses, hold_seconds); !read)
+        return std::unexpected(read.error());
     if (addresses.empty()) return 0;
     if (gate_ != nullptr && gate_->is_active() && seconds(hold_seconds) < kWritesKept) {
         if (auto read = remember_ended(addresses); !read) return std::unexpected(read.error());
@@ -391,6 +394,25 @@ Result<std::size_t> SqlLeaseStore::reclaim_rows(const std::vector<Ip>& addresses
         .and_then([&](std::size_t removed) {
             return database_.call([&] { return reclaim.mark(id); })
                 .transform([&](std::size_t marked) { return removed + marked; });
+        });
+}
+
+/// Promise P12: removes the addresses whose rows must stay because a command has shortened their
+/// leases. The old end is in `user_context`, which the statements that delete do not parse.
+Result<void> SqlLeaseStore::spare_promised(std::vector<Ip>& addresses, std::uint32_t hold_seconds) {
+    if (addresses.empty()) return {};
+    std::vector<Argument> arguments = {Argument::list({})};
+    for (const Ip& address : addresses) arguments.front().values.emplace_back(address.bytes());
+    return database_.run(statements::kPromisedAt, arguments)
+        .and_then(read_rows)
+        .transform([&](const LeasesRead& read) {
+            std::set<Ip> spared;
+            for (const Lease& row : read.rows) {
+                if (reclaim_rule(row, read.now, hold_seconds, options_.skew_margin) ==
+                    Reclaim::Nothing)
+                    spared.insert(row.address);
+            }
+            std::erase_if(addresses, [&](const Ip& address) { return spared.contains(address); });
         });
 }
 

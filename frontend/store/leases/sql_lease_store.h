@@ -50,7 +50,8 @@ class SqlLeaseStore final : public LeaseStore {
     Result<Answer> search(const LeaseFilter& filter, std::vector<Argument> arguments);
     Result<std::size_t> reclaim_pages(Share share, std::size_t max, std::uint32_t hold_seconds,
                                       unsigned pages_max);
-    Result<std::size_t> reclaim_rows(const std::vector<Ip>& addresses, std::uint32_t hold_seconds);
+    Result<std::size_t> reclaim_rows(std::vector<Ip> addresses, std::uint32_t hold_seconds);
+    Result<void> spare_promised(std::vector<Ip>& addresses, std::uint32_t hold_seconds);
     Result<void> remember_ended(const std::vector<Ip>& addresses);
 
     Database& database_;

@@ -21,7 +21,8 @@ constexpr const Statement* kStatements[] = {
     &statements::kRecordChange,  &statements::kReclaimChoose, &statements::kReclaimChosen,
     &statements::kForgetChanges, &statements::kReservations,  &statements::kAround,
     &statements::kIndexRows,     &statements::kFind,          &statements::kExtend,
-    &statements::kIndexChanges,  &statements::kEndedAround,   &statements::kEndedAt};
+    &statements::kIndexChanges,  &statements::kEndedAround,   &statements::kEndedAt,
+    &statements::kPromisedAt};
 
 /// The highest N of the $N in a text.
 std::size_t parameters_of(std::string_view text) {

@@ -162,6 +162,7 @@ std::vector<PlanSample::Call> PlanSample::calls() const {
         {&statements::kReclaimPage,
          {one(least_), one(2048), one(second), one(second), one(second)},
          15'000},
+        {&statements::kPromisedAt, {batch}, kBatchRowsMax},
         {&statements::kHeld, {batch}, kBatchRowsMax},
         {&statements::kRecord, records_.arguments(HistoryEvent::AssignedOrRenewed, frontend_),
          kBatchRowsMax},
