@@ -315,8 +315,13 @@ void read_subnets(const Section& dhcp, const OptionSchema& schema, ReservationRe
     for (Placed& placed : subnets) {
         if (config.compatibility.exclude_first_last_24) leave_out_ends(placed.subnet);
         read_subnet_tuning(placed.section, placed.subnet.id, schema, config);
+        config.client_domains.insert(lower_case(placed.subnet.hostnames.suffix));
+        for (const Pool& pool : placed.subnet.pools) {
+            if (pool.hostnames) config.client_domains.insert(lower_case(pool.hostnames->suffix));
+        }
         config.subnets.push_back(std::move(placed.subnet));
     }
+    config.client_domains.erase("");
     std::ranges::stable_sort(config.subnets, {}, &Subnet::id);
     config.subnet_index = SubnetIndex(config.subnets);
 }

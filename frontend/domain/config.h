@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -376,6 +377,8 @@ struct Config {
     DhcpDdnsClient dhcp_ddns;
     DdnsRules ddns;  ///< the global ones, for leases whose subnet is not configured
     DdnsTuning ddns_tuning;
+    /// The ddns-qualifying-suffix of every subnet and pool, in lower case.
+    std::set<std::string, std::less<>> client_domains;
     std::string server_tag;  ///< in lower case; empty: none is set
     /// This section names config-databases, so it takes objects from there.
     bool follows_database = false;

@@ -100,6 +100,11 @@ std::string why_no_record(const Lease& lease, const Config& config) {
     if (subnet != nullptr && needs_reservation(lease.hostname, subnet->hostnames_of(lease))) {
         return "other hosts trust this name, so a client cannot choose it: reserve the hostname";
     }
+    if (subnet != nullptr &&
+        is_in_other_domain(lease.hostname, subnet->hostnames_of(lease), config)) {
+        return "the name is in the domain of another subnet, so a client cannot choose it: reserve "
+               "the hostname";
+    }
     return "the lease has neither fqdn-fwd nor fqdn-rev: wait for its renewal if updates were off "
            "when it was given, or set ddns-override-no-update if its client asks for none";
 }

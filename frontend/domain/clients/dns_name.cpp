@@ -136,6 +136,7 @@ class Naming {
         const bool is_partial = text.find('.') == std::string::npos;
         name_.hostname = is_partial ? reserved_hostname(text, names_) : hostname_of(text);
         name_.generated = false;
+        is_computed_ = true;
         return true;
     }
 
@@ -154,10 +155,16 @@ class Naming {
                name_.hostname != reserved_hostname(request_.host->hostname, names_);
     }
 
+    /// A client that adds its forward record by itself needs only the PTR record from us.
+    bool takes_foreign_name() const {
+        return name_.forward && !is_reserved_ && !is_computed_ && !name_.generated &&
+               is_in_other_domain(name_.hostname, names_, *request_.config);
+    }
+
     DnsName finish() {
         if (name_.generated) name_.hostname = generated_name();
         name_.hostname = lower_case(name_.hostname);
-        if (skips_ddns(request_) || is_forbidden()) {
+        if (skips_ddns(request_) || is_forbidden() || takes_foreign_name()) {
             name_.forward = name_.reverse = false;
             if (name_.fqdn) say_no_updates(*name_.fqdn);
         }
@@ -178,6 +185,7 @@ class Naming {
     const DdnsRules& rules_;
     const HostnameRules& names_;
     const bool is_reserved_;
+    bool is_computed_ = false;  ///< by hostname-expr
     DnsName name_;
 };
 
@@ -195,6 +203,14 @@ bool needs_reservation(std::string_view name, const HostnameRules& rules) {
                                             "autoconfig"};
     const bool is_domain = !name.empty() && name == lower_case(rules.suffix);
     return is_domain || std::ranges::contains(kLabels, name.substr(0, name.find('.')));
+}
+
+bool is_in_other_domain(std::string_view name, const HostnameRules& rules, const Config& config) {
+    if (rules.suffix.empty()) return false;
+    while (!name.empty() && !config.client_domains.contains(name)) {
+        name.remove_prefix(std::min(name.find('.'), name.size() - 1) + 1);
+    }
+    return !name.empty() && name != lower_case(rules.suffix);
 }
 
 bool skips_ddns(const Request& request) {

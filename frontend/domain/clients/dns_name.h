@@ -31,6 +31,10 @@ DnsName dns_name_of(const Request& request, const Lease& lease);
 /// themselves and trust the answer, as with `wpad`. `name` is in lower case.
 bool needs_reservation(std::string_view name, const HostnameRules& rules);
 
+/// True if the name is in the domain of another subnet or pool than the one with these rules, so
+/// that its client cannot choose it. `name` is in lower case.
+bool is_in_other_domain(std::string_view name, const HostnameRules& rules, const Config& config);
+
 /// True if ddns_tuning keeps this client out of DNS, because it is in the class SKIP_DDNS.
 bool skips_ddns(const Request& request);
 

@@ -66,7 +66,9 @@ void keep_dns_name(const Request6& request, const Lease& own, Lease& lease) {
     const bool is_renamed = !lease.hostname.empty() && lease.hostname != own.hostname;
     if (is_renamed || lease.fqdn_forward || lease.fqdn_reverse) return;
     const HostnameRules& names = request.config->subnet(lease.subnet_id)->hostnames_of(lease);
-    if (lease.hostname.empty() && needs_reservation(own.hostname, names)) return;
+    const bool is_foreign = own.fqdn_forward && !request.config->ddns_tuning.loaded &&
+                            is_in_other_domain(own.hostname, names, *request.config);
+    if (lease.hostname.empty() && (is_foreign || needs_reservation(own.hostname, names))) return;
     lease.hostname = own.hostname;
     lease.fqdn_forward = own.fqdn_forward;
     lease.fqdn_reverse = own.fqdn_reverse;
