@@ -8,8 +8,8 @@
 #include <algorithm>
 #include <bit>
 #include <filesystem>
-#include <ranges>
-#include <sstream>
+#include <map>
+#include <set>
 
 #include "admin/command/command.h"
 #include "admin/command/output_file.h"
@@ -17,20 +17,13 @@
 #include "admin/conversion.h"
 #include "admin/convert/output/document.h"
 #include "admin/convert/spreadsheet.h"
-#include "admin/import/host_import.h"
 #include "admin/import/import_command.h"
 #include "admin/import/lists/lease_list.h"
 #include "admin/import/lists/text_file.h"
-#include "admin/rehearse/rehearsal_site.h"
 #include "base/text.h"
 #include "config/document/value.h"
-#include "config/objects/mistakes.h"
 #include "domain/clients/subnet_ends.h"
-#include "domain/config.h"
 #include "domain/overlap.h"
-#include "domain/settings/process_settings.h"
-#include "store/open/session_factory.h"
-#include "store/revisions/address_review.h"
 
 namespace leasehold {
 namespace {
@@ -143,18 +136,13 @@ Result<void> check_convert_arguments(const AdminOptions& options) {
     return fail(output + " exists: add -y to replace it");
 }
 
-/// The usable rows of a table of reservations.
-struct ReservationTable {
-    std::map<Ip, SourceHost> rows;
-    std::map<Ip, Reservation> hosts;
-};
-
-/// Reports the other rows to `sources`.
-ReservationTable usable_rows(std::span<const convert::SiteHost> hosts, const SubnetPlan& plan,
-                             LeaseFamily family, convert::Sources& sources) {
+/// The usable rows of a table of reservations. Reports the others to `sources`.
+std::map<Ip, SourceHost> usable_rows(std::span<const convert::SiteHost> hosts,
+                                     const SubnetPlan& plan, LeaseFamily family,
+                                     convert::Sources& sources) {
     std::set<Ip> in_file;
     for (const Prefix& reserved : plan.reserved()) in_file.insert(reserved.address);
-    ReservationTable table;
+    std::map<Ip, SourceHost> rows;
     for (const convert::SiteHost& host : hosts) {
         const Ip& address = host.addresses.front();
         if (family == (address.is_v4() ? LeaseFamily::V6 : LeaseFamily::V4)) continue;
@@ -171,83 +159,13 @@ ReservationTable usable_rows(std::span<const convert::SiteHost> hosts, const Sub
             report_row(host.origin, describe_unusable(address, subnet->prefix), sources);
             continue;
         }
-        Reservation& reserved = table.hosts[address];
-        reserved.subnet_id = subnet->id;
-        reserved.identifier = host.identifier;
-        if (address.is_v4()) reserved.address = address;
-        if (!address.is_v4()) reserved.prefixes = {{address, 128}};
-        SourceHost& row = table.rows[address] =
+        SourceHost& row = rows[address] =
             host_with_address(subnet->id, host.identifier, address, host.hostname);
         if (!host.name.empty())
             row.columns.back() =
                 "{\"comment\": " + json_text(convert::text_node(host.name).text) + "}";
     }
-    return table;
-}
-
-/// Warns of the likely mistakes and the endangered leases of the rows that the database would take.
-/// Returns whether they need a confirmation.
-bool review_rows(const ReservationTable& table, const HostTrial& trial,
-                 const Result<Configs>& configs, const AdminOptions& options, std::ostream& error) {
-    constexpr std::size_t kSubnetsListedMax = 20;
-    std::vector<std::string> warnings;
-    if (!configs)
-        warnings.push_back("likely mistakes could not be checked: " + configs.error().message);
-    AddressChanges changes{{Family::V4}, {Family::V6}};
-    for (const auto& [address, host] : table.hosts) {
-        if (!trial.addresses.contains(address.text())) continue;
-        AddressChange& change = changes[address.is_v4() ? 0 : 1];
-        change.after.add_reservation(host);
-        if (configs && configs->of(change.family) != nullptr)
-            warnings.append_range(likely_mistakes(*configs->of(change.family), host));
-    }
-    const AddressReview review = review_addresses(
-        *open_leases(options.database, Random(0), seconds(60)), {}, std::move(changes));
-    warnings.append_range(review.warnings());
-    warnings.append_range(review.impact.warnings(kSubnetsListedMax));
-    for (const std::string& line : warnings)
-        error << "WARNING/leasehold-admin: " << printable(line) << "\n";
-    return review.needs_confirmation();
-}
-
-bool has_hosts_database(const Configs& configs, const DatabaseConfig& database) {
-    const auto is_same = [&](const DatabaseConfig& named) {
-        std::error_code missing;
-        return named.type == database.type &&
-               (named.name == database.name ||
-                (named.type == DatabaseType::Sqlite &&
-                 std::filesystem::equivalent(named.name, database.name, missing)));
-    };
-    const auto asks = [&](Family family) { return configs.of(family)->asks_hosts_databases; };
-    return std::ranges::all_of(configs.families(), asks) &&
-           std::ranges::any_of(configs.process->hosts_databases, is_same);
-}
-
-int import_reviewed(const ReservationTable& table, const AdminOptions& options, std::ostream& out,
-                    std::ostream& error) {
-    constexpr auto kSource = "the table";
-    const auto trial = open_session(options.database).and_then([&](const auto& session) {
-        return try_hosts(table.rows | std::views::values | std::ranges::to<std::vector>(), kSource,
-                         *session);
-    });
-    if (!trial) return refuse(error, trial.error());
-    // Unlike the plan of its subnets, the whole file may load only on a frontend's host.
-    std::ostringstream remarks;
-    const auto configs = load_rehearsed_configs(options, remarks);
-    const bool lacks_confirmation =
-        review_rows(table, *trial, configs, options, error) && !options.yes;
-    if (options.dry_run) {
-        out << printable(trial->report.text()) << "Nothing was written (--dry-run)."
-            << (lacks_confirmation ? " The import needs --yes.\n" : "\n");
-        return trial->report.missing.empty() ? 0 : 1;
-    }
-    if (lacks_confirmation) {
-        return refuse(error, {"nothing was written, because clients could lose their addresses. "
-                              "Add --yes if you mean that"});
-    }
-    const int code = import_listed_hosts(table.rows, kSource, options, out, error);
-    if (!configs || !has_hosts_database(*configs, options.database)) say_who_uses_reservations(out);
-    return code;
+    return rows;
 }
 
 }  // namespace
@@ -289,11 +207,10 @@ int import_reservations(const AdminOptions& options, std::ostream& out, std::ost
     convert::Sources sources(surroundings_of(options).value());
     const auto file = sources.open(options.input);
     if (!file) return refuse(error, file.error());
-    const ReservationTable table =
-        usable_rows(read_spreadsheet(*file, sources), *plan, options.family, sources);
+    const auto rows = usable_rows(read_spreadsheet(*file, sources), *plan, options.family, sources);
     if (!sources.ok()) return refuse(error, {sources.error()});
     out << text_of_findings(sources);
-    const int code = import_reviewed(table, options, out, error);
+    const int code = import_listed_hosts(rows, "the table", options, out, error);
     if (std::ranges::none_of(sources.findings(), &convert::Finding::is_gap)) return code;
     return refuse(error, {"some rows were not imported: see the lines above"});
 }

@@ -129,7 +129,7 @@ void declare(CLI::App& app, Arguments& into) {
     app.add_flag("-6", into.v6, "Only IPv6")->excludes(v4);
     app.add_flag("-y,--yes", into.yes,
                  "Overwrite the file of lease-dump or convert without asking; confirm a config "
-                 "import or revert, or import reservations");
+                 "import or revert, or imported reservations");
     app.add_flag("--dry-run", into.dry_run,
                  "Print what would be done, change nothing; not every command takes it");
 }

@@ -55,6 +55,16 @@ HostTexts texts_of(const Row& row) {
     return texts;
 }
 
+Row row_of(const HostTable& table, const HostTexts& texts) {
+    Row row(texts.size());
+    for (std::size_t i = 0; i < texts.size(); ++i) {
+        if (!texts[i]) continue;
+        row[i] =
+            is_number(table.columns[i]) ? Cell(std::int64_t{std::stoll(*texts[i])}) : *texts[i];
+    }
+    return row;
+}
+
 /// The rows that stand where some of the source's would go, by key, and who has an address.
 class Here {
   public:
@@ -139,10 +149,20 @@ SessionResult<Answer> insert(Session& session, const HostTable& table,
 
 class HostImport {
   public:
-    /// With `tried` it writes nothing, and collects there the addresses that it would reserve.
-    HostImport(Session& session, std::string_view server, std::set<std::string>* tried = nullptr)
+    /// With `tried` it writes nothing, and passes on the reservations that it would add.
+    HostImport(Session& session, std::string_view server, const HostVisitor* tried = nullptr)
         : session_(session), server_(server), tried_(tried) {}
 
+    Result<HostReport> run(HostSource& source) {
+        for (;;) {
+            auto page = source.next_page();
+            if (!page) return std::unexpected(page.error());
+            if (page->empty()) return std::move(report_);
+            if (auto done = bring(*page); !done) return std::unexpected(done.error());
+        }
+    }
+
+  private:
     Result<void> bring(const std::vector<SourceHost>& page) {
         report_.read += page.size();
         for (const Family family : {Family::V4, Family::V6}) {
@@ -153,9 +173,7 @@ class HostImport {
         }
         return {};
     }
-    HostReport take() { return std::move(report_); }
 
-  private:
     Result<void> bring(const HostTable& table, std::vector<SourceHost> page) {
         if (page.empty()) return {};
         const auto here = Here::read(session_, table, page);
@@ -205,7 +223,9 @@ class HostImport {
             return;
         }
         ++report_.added;
-        if (const auto& address = host.columns[table.column("address")]) tried_->insert(*address);
+        const OptionSchema standard({}, nullptr, host.family);
+        const auto read = read_host(row_of(table, host.columns), standard, /*with_options=*/false);
+        if (read) (*tried_)(read->reservation);
     }
 
     Result<void> insert_alone(const HostTable& table, const SourceHost& host) {
@@ -231,7 +251,7 @@ class HostImport {
 
     Session& session_;
     std::string_view server_;
-    std::set<std::string>* tried_;
+    const HostVisitor* tried_;
     HostReport report_;
 };
 
@@ -246,25 +266,11 @@ std::string HostReport::text() const {
 }
 
 Result<HostReport> import_hosts(HostSource& source, Session& session) {
-    HostImport import(session, source.server());
-    for (;;) {
-        auto page = source.next_page();
-        if (!page) return std::unexpected(page.error());
-        if (page->empty()) return import.take();
-        if (auto done = import.bring(*page); !done) return std::unexpected(done.error());
-    }
+    return HostImport(session, source.server()).run(source);
 }
 
-Result<HostTrial> try_hosts(std::span<const SourceHost> hosts, std::string_view server,
-                            Session& session) {
-    constexpr std::ptrdiff_t kHostsAtOnce = 500;
-    std::set<std::string> addresses;
-    HostImport import(session, server, &addresses);
-    for (const auto page : hosts | std::views::chunk(kHostsAtOnce)) {
-        if (auto done = import.bring({page.begin(), page.end()}); !done)
-            return std::unexpected(done.error());
-    }
-    return HostTrial{import.take(), std::move(addresses)};
+Result<HostReport> try_hosts(HostSource& source, Session& session, const HostVisitor& added) {
+    return HostImport(session, source.server(), &added).run(source);
 }
 
 }  // namespace leasehold

@@ -4,12 +4,12 @@
 // came since.
 
 #include <cstdint>
-#include <set>
-#include <span>
+#include <functional>
 #include <string>
 #include <vector>
 
 #include "admin/import/host_source.h"
+#include "domain/reservation.h"
 #include "store/session.h"
 
 namespace leasehold {
@@ -26,13 +26,10 @@ struct HostReport {
 /// The session is of Leasehold's database. Error: a database failed; what was brought stays.
 Result<HostReport> import_hosts(HostSource& source, Session& session);
 
-struct HostTrial {
-    HostReport report;
-    std::set<std::string> addresses;  ///< of the reservations that would be added
-};
+using HostVisitor = std::function<void(const Reservation&)>;
 
-/// What import_hosts() would do with these reservations of `server`. It only reads.
-Result<HostTrial> try_hosts(std::span<const SourceHost> hosts, std::string_view server,
-                            Session& session);
+/// What import_hosts() would do. It only reads, and shows `added` each reservation that it would
+/// add, without its options.
+Result<HostReport> try_hosts(HostSource& source, Session& session, const HostVisitor& added);
 
 }  // namespace leasehold

@@ -35,7 +35,7 @@ class HostSource {
 
     /// What messages call the other server: "Kea".
     virtual std::string_view server() const = 0;
-    /// The next ones; none: the end.
+    /// The next ones. An empty page is the end, and the call after it starts again.
     virtual Result<std::vector<SourceHost>> next_page() = 0;
 };
 

@@ -8,7 +8,6 @@
 #include "admin/command/command.h"
 #include "admin/command/progress_bar.h"
 #include "admin/import/compared_import.h"
-#include "admin/import/host_import.h"
 #include "admin/import/stored_subnets.h"
 #include "admin/migrate/migrator.h"
 #include "base/text.h"
@@ -121,23 +120,6 @@ int conclude_import(int code, bool with_exceptions, std::ostream& out) {
            "brings what changed since."
         << std::endl;
     return 0;
-}
-
-int run_host_import(HostSource& source, const AdminOptions& options, std::ostream& out,
-                    std::ostream& error) {
-    auto session = open_session(options.database);
-    if (!session) return refuse(error, session.error());
-    const auto report = import_hosts(source, **session);
-    if (!report) return refuse(error, report.error());
-    out << printable(report->text());
-    if (report->missing.empty()) return 0;
-    return refuse(error, {"not every reservation is here: see the lines with MISSING. To have " +
-                          std::string(source.server()) +
-                          "'s, delete what stands in its place and run the same again"});
-}
-
-void say_who_uses_reservations(std::ostream& out) {
-    out << "Frontends use these reservations only if 'hosts-databases' names this database.\n";
 }
 
 void say_who_renews(const std::string& duid, std::ostream& out) {

@@ -5,7 +5,6 @@
 #include <ostream>
 
 #include "admin/command/options.h"
-#include "admin/import/host_source.h"
 #include "admin/import/lease_source.h"
 #include "admin/import/subnet_plan.h"
 #include "base/random.h"
@@ -23,13 +22,6 @@ Result<SubnetPlan> import_plan(const AdminOptions& options, std::ostream& out);
 /// Brings every lease and compares it. 1 if a database failed or anything is missing.
 int run_import(LeaseSource& source, const AdminOptions& options, std::ostream& out,
                std::ostream& error);
-
-/// Brings every reservation. 1 if a database failed or one is missing.
-int run_host_import(HostSource& source, const AdminOptions& options, std::ostream& out,
-                    std::ostream& error);
-
-/// What frontends need in order to use imported reservations.
-void say_who_uses_reservations(std::ostream& out);
 
 /// The last words of an import, after its leases and its reservations. Says nothing unless `code`,
 /// which it returns, is 0. `with_exceptions`: a line has named something that was left out.

@@ -11,9 +11,6 @@
 
 namespace leasehold {
 
-/// The file of --config, under config-control with the database's objects.
-Result<Configs> load_rehearsed_configs(const AdminOptions& options, std::ostream& out);
-
 class RehearsalSite {
   public:
     /// The configuration must serve the family.

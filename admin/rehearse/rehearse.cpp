@@ -4,6 +4,7 @@
 #include <charconv>
 
 #include "admin/command/command.h"
+#include "admin/import/whole_config.h"
 #include "admin/migrate/migrator.h"
 #include "admin/rehearse/capture_file.h"
 #include "admin/rehearse/capture_rehearsal.h"
@@ -184,7 +185,7 @@ int rehearse(const AdminOptions& options, std::ostream& out, std::ostream& error
         const auto schema = read_schema_version(options.database).and_then(check_schema);
         if (!schema) return refuse(error, schema.error());
     }
-    const auto code = load_rehearsed_configs(options, out).and_then([&](const Configs& configs) {
+    const auto code = load_whole_config(options, out).and_then([&](const Configs& configs) {
         if (options.input.empty()) return rehearse_one(options, configs, *own, out);
         return rehearse_capture(options, configs, {*own, move.interface, move.ignored}, out, error);
     });

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "admin/command/command.h"
-#include "admin/import/host_import.h"
+#include "admin/import/host_command.h"
 #include "admin/import/import_command.h"
 #include "admin/import/isc/isc_source.h"
 #include "base/text.h"
@@ -32,12 +32,7 @@ int bring_hosts(const IscSource& source, const SubnetPlan& plan, const AdminOpti
     const std::vector<HostRemark>& remarks = hosts.remarks();
     for (std::size_t i = 0; i < std::min(remarks.size(), kWarningsMax); ++i)
         warn(options.input, remarks[i].line, remarks[i].text, error);
-    const bool any = hosts.size() > 0;
-    const int code = any ? run_host_import(hosts, options, out, error) : 0;
-    if (any)
-        out << "Frontends heed these reservations only if 'hosts-databases' names this database; "
-               "without that they give the addresses to others."
-            << std::endl;
+    const int code = hosts.size() > 0 ? run_host_import(hosts, options, out, error) : 0;
     if (hosts.without_address() > 0)
         out << counted(hosts.without_address(), "reservation")
             << " without an address: for every subnet where 'reservations-global' is true."

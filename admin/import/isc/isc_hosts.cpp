@@ -151,7 +151,7 @@ Result<std::vector<SourceHost>> IscHosts::next_page() {
         return reservations_.begin() + static_cast<std::ptrdiff_t>(i);
     };
     std::vector<SourceHost> page(at(next_), at(end));
-    next_ = end;
+    next_ = page.empty() ? 0 : end;
     return page;
 }
 

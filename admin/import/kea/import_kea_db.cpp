@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "admin/command/command.h"
+#include "admin/import/host_command.h"
 #include "admin/import/import_command.h"
 #include "admin/import/kea/kea_database.h"
 #include "admin/import/kea/kea_hosts.h"

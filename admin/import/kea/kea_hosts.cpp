@@ -264,6 +264,7 @@ Result<std::vector<SourceHost>> KeaHosts::next_page() {
                          .and_then([&] { return add_prefixes(hosts, v6); });
         if (!added) return std::unexpected(added.error());
     }
+    if (hosts.empty()) after_ = -1;
     return hosts;
 }
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "admin/import/host_command.h"
 #include "admin/import/import_command.h"
 #include "base/text.h"
 #include "codec/duid.h"
@@ -46,6 +47,7 @@ class ListedHosts final : public HostSource {
         std::vector<SourceHost> page;
         for (; next_ != hosts_.end() && page.size() < kLoadMax; ++next_)
             page.push_back(next_->second);
+        if (page.empty()) next_ = hosts_.begin();
         return page;
     }
 
@@ -116,7 +118,6 @@ int LeaseList::import(std::string_view server, const AdminOptions& options, std:
     if (!server_duid_.empty()) say_who_renews("--duid " + duid_text(server_duid_), out);
     if (hosts_.empty()) return conclude_import(code, has_left_out_, out);
     const int host_code = import_listed_hosts(hosts_, server, options, out, error);
-    say_who_uses_reservations(out);
     return conclude_import(std::max(code, host_code), has_left_out_, out);
 }
 

@@ -174,6 +174,25 @@ TEST_F(IscImport, BringsLeasesAndHosts) {
     EXPECT_EQ(import_file(lease(11) + host).exit_code, 0) << "again";
 }
 
+TEST_F(IscImport, ReviewsItsHosts) {
+    const auto host = [](const std::string& number, const std::string& address) {
+        return "host h" + number + " { hardware ethernet 02:00:00:00:10:" + number +
+               "; fixed-address " + address + "; }\n";
+    };
+    const ProgramResult stopped =
+        import_file(lease(11) + host("01", "192.0.2.11") + host("02", "192.0.2.255"));
+    EXPECT_EQ(stopped.exit_code, 1) << stopped;
+    expect_says(stopped.errors, {"1 live lease reserved for another client: 192.0.2.11",
+                                 "192.0.2.255 is the broadcast address", "Add --yes"});
+    EXPECT_EQ(leases(), "1");
+    EXPECT_EQ(database_.value("SELECT count(*) FROM reservation"), "0");
+    const ProgramResult confirmed =
+        run("import isc-leases", database_.config(),
+            {"-i", path("dhcpd.leases"), "--config", path("leasehold.json"), "--yes"});
+    EXPECT_EQ(confirmed.exit_code, 0) << confirmed;
+    EXPECT_EQ(database_.value("SELECT count(*) FROM reservation"), "2");
+}
+
 // As a frontend does, which a second import meets.
 TEST_F(IscImport, KnowsTheClientsOfASharedNetworkByItsLowestId) {
     write("leasehold.json", R"({"Dhcp4": {"shared-networks": [{"name": "n", "subnet4": [
