@@ -26,6 +26,8 @@ from runner.process import ROOT  # noqa: E402
 
 PROGRAM = "clang-tidy-22"
 CACHE = pathlib.Path(os.environ.get("XDG_CACHE_HOME") or pathlib.Path.home() / ".cache") / "leasehold" / "clang-tidy"
+# The newest commit on which --all is known to have passed. A new machine checks only what has changed since.
+LAST_FULL_CHECK = "b8396601"
 SECONDS_MAX = 1800  # for one batch
 # A test need not save allocations. A batch lies in build/, so a .clang-tidy in tests/ would not apply to it.
 NOT_FOR_TESTS = ("performance-inefficient-string-concatenation", "performance-inefficient-vector-operation")
@@ -124,8 +126,9 @@ def unread(files: set[str], units: list[Unit], code: NewCode) -> list[str]:
 
 
 def last_clean_commit() -> str | None:
-    """The newest ancestor of which this machine has checked everything. A fresh clone knows no other base."""
-    return next((commit for commit in git_lines("rev-list", "--max-count=1000", "HEAD") if (CACHE / commit).exists()), None)
+    """The newest ancestor that has passed a full check, on this machine or elsewhere."""
+    return next((commit for commit in git_lines("rev-list", "--max-count=1000", "HEAD")
+                 if commit.startswith(LAST_FULL_CHECK) or (CACHE / commit).exists()), None)
 
 
 def check(units: list[Unit], tool: list[str], code: NewCode, jobs: int) -> Tally:
