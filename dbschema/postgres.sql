@@ -166,6 +166,7 @@ CREATE TABLE dns_record (
     attempted_at bigint NOT NULL,
     error character varying(500) NOT NULL,
     pending_family smallint NOT NULL,
+    reverse_zone bytea NOT NULL,
     CONSTRAINT dns_record_row_check CHECK (((((family = 4) AND (length(address) = 4)) OR ((family = 6) AND (length(address) = 16))) AND (record_key >= 0) AND ((conflict_mode >= 0) AND (conflict_mode <= 3)) AND ((forward_state >= 0) AND (forward_state <= 11)) AND ((reverse_state >= 0) AND (reverse_state <= 11)) AND ((length(name) >= 1) AND (length(name) <= 1020)) AND ((ttl >= 0) AND (ttl <= '4294967295'::bigint)) AND (pending_family =
 CASE
     WHEN ((forward_state = ANY (ARRAY[1, 3])) OR (reverse_state = ANY (ARRAY[1, 3]))) THEN (family)::integer
@@ -669,6 +670,7 @@ CREATE VIEW frontend_status AS
             WHEN 1 THEN 'serving'::text
             WHEN 2 THEN 'not-serving'::text
             WHEN 3 THEN 'left'::text
+            WHEN 4 THEN 'serving-partly'::text
             ELSE 'unknown'::text
         END AS state_name,
     '1970-01-01 00:00:00+00'::timestamp with time zone + (frontend.started_at / 1000000)::double precision * '00:00:01'::interval AS started,
@@ -750,6 +752,11 @@ CREATE VIEW lease6 AS
    FROM lease
   WHERE lease.kind = ANY (ARRAY[6, 7]);
 
+CREATE VIEW lease_clock AS
+ SELECT t.reading - COALESCE(r.term - r.writes, 0::bigint) AS now_us
+   FROM ( SELECT (EXTRACT(epoch FROM statement_timestamp()) * 1000000::numeric)::bigint AS reading) t
+     LEFT JOIN duty r ON r.name::text = 'clock'::text AND r.term >= (t.reading - 120000000) AND r.term <= (t.reading + 120000000);
+
 CREATE VIEW lease_history AS
  SELECT lease_change.changed_at AS changed,
     lease_change.event,
@@ -828,9 +835,11 @@ CREATE VIEW leases_expiring AS
     lease.subnet_id,
     lease.pool_id,
     '1970-01-01 00:00:00+00'::timestamp with time zone + (lease.expires_at / 1000000)::double precision * '00:00:01'::interval + (lease.expires_at % 1000000::bigint)::double precision * '00:00:00.000001'::interval AS expire,
-    (lease.expires_at - (( SELECT (EXTRACT(epoch FROM statement_timestamp()) * 1000000::numeric)::bigint AS int8))) / 1000000 AS seconds_left
+    (lease.expires_at - (( SELECT lease_clock.now_us
+           FROM lease_clock))) / 1000000 AS seconds_left
    FROM lease
-  WHERE (lease.state = ANY (ARRAY[0, 4])) AND lease.expires_at < '9223372036854775807'::bigint AND lease.expires_at > (( SELECT (EXTRACT(epoch FROM statement_timestamp()) * 1000000::numeric)::bigint AS int8));
+  WHERE (lease.state = ANY (ARRAY[0, 4])) AND lease.expires_at < '9223372036854775807'::bigint AND lease.expires_at > (( SELECT lease_clock.now_us
+           FROM lease_clock));
 
 CREATE VIEW pool_utilisation AS
  WITH claimed AS (
@@ -846,7 +855,8 @@ CREATE VIEW pool_utilisation AS
             p.addresses,
             p.configured_at,
                 CASE
-                    WHEN f.state = 1 AND f.seen_at > ((( SELECT (EXTRACT(epoch FROM statement_timestamp()) * 1000000::numeric)::bigint AS int8)) - 60000000) THEN p.frontend
+                    WHEN (f.state = ANY (ARRAY[1, 4])) AND f.seen_at > ((( SELECT lease_clock.now_us
+                       FROM lease_clock)) - 60000000) THEN p.frontend
                     ELSE NULL::character varying
                 END AS serving,
             rank() OVER (PARTITION BY p.kind, p.subnet_id ORDER BY p.configured_at DESC, p.frontend DESC) AS place
@@ -893,12 +903,14 @@ CREATE VIEW pool_utilisation AS
             lease.pool_id,
             count(
                 CASE
-                    WHEN (lease.state = ANY (ARRAY[0, 4])) AND lease.expires_at > (( SELECT (EXTRACT(epoch FROM statement_timestamp()) * 1000000::numeric)::bigint AS int8)) THEN 1
+                    WHEN (lease.state = ANY (ARRAY[0, 4])) AND lease.expires_at > (( SELECT lease_clock.now_us
+                       FROM lease_clock)) THEN 1
                     ELSE NULL::integer
                 END) AS assigned,
             count(
                 CASE
-                    WHEN lease.state = 1 AND lease.expires_at > (( SELECT (EXTRACT(epoch FROM statement_timestamp()) * 1000000::numeric)::bigint AS int8)) THEN 1
+                    WHEN lease.state = 1 AND lease.expires_at > (( SELECT lease_clock.now_us
+                       FROM lease_clock)) THEN 1
                     ELSE NULL::integer
                 END) AS declined,
             count(*) AS known

@@ -163,7 +163,7 @@ CREATE TABLE dns_record (
     planned_at integer NOT NULL,
     attempted_at integer NOT NULL,
     error text NOT NULL,
-    pending_family integer NOT NULL,
+    pending_family integer NOT NULL, reverse_zone blob NOT NULL DEFAULT x'',
     PRIMARY KEY (family, address, record_key),
     CONSTRAINT dns_record_row_check CHECK (
         (family = 4 AND length(address) = 4 OR family = 6 AND length(address) = 16) AND record_key >= 0
@@ -658,7 +658,8 @@ SELECT name,
            || ':' || gossip_port AS gossip_endpoint,
        version,
        state,
-       CASE state WHEN 1 THEN 'serving' WHEN 2 THEN 'not-serving' WHEN 3 THEN 'left' ELSE 'unknown' END AS state_name,
+       CASE state WHEN 1 THEN 'serving' WHEN 2 THEN 'not-serving' WHEN 3 THEN 'left'
+                  WHEN 4 THEN 'serving-partly' ELSE 'unknown' END AS state_name,
        datetime(started_at / 1000000, 'unixepoch') AS started,
        datetime(seen_at / 1000000, 'unixepoch') AS last_seen
   FROM frontend;
@@ -747,6 +748,11 @@ SELECT (WITH RECURSIVE quad(at, digits) AS (
   FROM lease
  WHERE kind IN (6, 7);
 
+CREATE VIEW lease_clock AS
+SELECT t.reading - coalesce(r.term - r.writes, 0) AS now_us
+  FROM (SELECT strftime('%s', 'now') * 1000000 + substr(strftime('%f', 'now'), 4) * 1000 AS reading) AS t
+  LEFT JOIN duty AS r ON r.name = 'clock' AND r.term BETWEEN t.reading - 120000000 AND t.reading + 120000000;
+
 CREATE VIEW lease_history AS
 SELECT changed_at AS changed,
        event,
@@ -783,14 +789,14 @@ SELECT changed_at AS changed,
 
 CREATE VIEW leases_expiring AS
 SELECT family, lease_type_name, address, prefix_len, hwaddr, client_id, hostname, subnet_id, pool_id, expire,
-       strftime('%s', expire) - strftime('%s', 'now') AS seconds_left
+       strftime('%s', expire) - (SELECT now_us FROM lease_clock) / 1000000 AS seconds_left
   FROM (SELECT 4 AS family, 'V4' AS lease_type_name, address, 32 AS prefix_len, hwaddr, client_id, hostname,
                subnet_id, pool_id, expire, state
           FROM lease4
         UNION ALL
         SELECT 6, lease_type_name, address, prefix_len, hwaddr, duid, hostname, subnet_id, pool_id, expire, state
           FROM lease6) AS lease46
- WHERE state IN (0, 4) AND expire > datetime('now') AND expire < 'infinity';
+ WHERE state IN (0, 4) AND expire > datetime((SELECT now_us FROM lease_clock) / 1000000, 'unixepoch') AND expire < 'infinity';
 
 CREATE VIEW pool_utilisation AS
 WITH written AS (
@@ -812,7 +818,7 @@ WITH written AS (
            END AS text
       FROM (SELECT first_address AS bytes FROM configured_pool UNION SELECT last_address FROM configured_pool)
 ), claimed AS (
-    SELECT p.*, CASE WHEN f.state = 1 AND f.seen_at > (SELECT strftime('%s', 'now') * 1000000 + substr(strftime('%f', 'now'), 4) * 1000) - 60000000
+    SELECT p.*, CASE WHEN f.state IN (1, 4) AND f.seen_at > (SELECT now_us FROM lease_clock) - 60000000
                      THEN p.frontend END AS serving,
            rank() OVER (PARTITION BY p.kind, p.subnet_id ORDER BY p.configured_at DESC, p.frontend DESC) AS place
       FROM configured_pool AS p JOIN frontend AS f ON f.name = p.frontend
@@ -833,9 +839,9 @@ WITH written AS (
     HAVING min(place) = 1
 ), counted AS (
     SELECT kind, subnet_id, pool_id,
-           count(CASE WHEN state IN (0, 4) AND expires_at > (SELECT strftime('%s', 'now') * 1000000 + substr(strftime('%f', 'now'), 4) * 1000)
+           count(CASE WHEN state IN (0, 4) AND expires_at > (SELECT now_us FROM lease_clock)
                       THEN 1 END) AS assigned,
-           count(CASE WHEN state = 1 AND expires_at > (SELECT strftime('%s', 'now') * 1000000 + substr(strftime('%f', 'now'), 4) * 1000)
+           count(CASE WHEN state = 1 AND expires_at > (SELECT now_us FROM lease_clock)
                       THEN 1 END) AS declined,
            count(*) AS known
       FROM lease

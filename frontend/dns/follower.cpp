@@ -67,7 +67,11 @@ DnsRecord& find_or_add(const DnsRecordId& id, const DnsRecord& reported,
                        std::vector<DnsRecord>& known) {
     const auto found = std::ranges::find(known, id, &DnsRecord::id);
     if (found != known.end()) return *found;
-    known.push_back({id, reported.name, reported.dhcid, {}, 0, reported.mode});
+    known.push_back({.id = id,
+                     .name = reported.name,
+                     .dhcid = reported.dhcid,
+                     .mode = reported.mode,
+                     .reverse_zone = reported.reverse_zone});
     return known.back();
 }
 
@@ -272,7 +276,8 @@ Result<void> LeaseFollower::reconcile(const KeeperContext& context, std::vector<
         for (Lease& lease : *leases) rows[lease.address].lease = std::move(lease);
         for (DnsRecord& record : *records) rows[record.id.address].records.push_back(record);
     }
-    for (const DnsRecord& reported : std::exchange(changes.put, {})) {
+    for (DnsRecord& reported : std::exchange(changes.put, {})) {
+        reported.reverse_zone = reverse_domain_of(reported.id.address, context.config);
         adopt(reported, rows[reported.id.address].records);
     }
     const PlanContext planning{context.config, context.database_now, retry_before_, context.zones,

@@ -143,7 +143,7 @@ void DnsJobs::send(std::uint64_t id, Running& running) {
         return sender_.send(
             id,
             NameChange{job.adds, job.forward, job.reverse, record.name, record.id.address,
-                       record.dhcid, record.ttl, mode, job.reverse_zone},
+                       record.dhcid, record.ttl, mode, record.reverse_zone},
             *job.through_kea);
     }
     job.route = route_to(*running.server);

@@ -32,7 +32,6 @@ struct DnsJob {
     std::optional<Ip> displaced = {};
     /// For a removal: the row that takes the record over. Cleared if the handover fails.
     std::optional<DnsRecord> heir = {};
-    std::string reverse_zone = {};  ///< only for kea-dhcp-ddns
 
     bool was_sent = false;
     bool is_confirmed = false;  ///< a server has added or removed the record

@@ -47,7 +47,7 @@ DnsState when_unwanted(bool forward, const DnsRecord& record, const PlanContext&
     const DnsState state = forward ? record.forward : record.reverse;
     // A record without a zone was never sent, even if the publisher has not marked it yet.
     if (state == DnsState::Adding && context.zones != nullptr &&
-        place_of(record, forward, *context.zones, context.config).zone == nullptr) {
+        place_of(record, forward, *context.zones).zone == nullptr) {
         return DnsState::Unused;
     }
     if (state == DnsState::Unused || state == DnsState::NoZone || state == DnsState::Invalid) {
@@ -172,6 +172,30 @@ bool follow_wanted(DnsRecord& record, const WantedRecord& wanted) {
     return resend;
 }
 
+/// Gives the record the configured ddns-reverse-zone. A PTR record that it may have under the old
+/// one gets a row of its own, which plan() removes since no lease has its key.
+void follow_reverse_zone(DnsRecord& record, const PlanContext& context,
+                         std::vector<DnsRecord>& left_behind) {
+    const std::string& zone = reverse_domain_of(record.id.address, context.config);
+    if (record.reverse_zone == zone) return;
+    // If its zone has left the configuration too, the old record is out of reach.
+    const bool has_zone =
+        context.zones == nullptr || place_of(record, false, *context.zones).zone != nullptr;
+    if (has_zone && when_unwanted(false, record, context) != DnsState::Unused) {
+        const std::uint64_t key = record_key(record.name + " " + record.reverse_zone, record.dhcid);
+        left_behind.push_back({.id = {record.id.address, key},
+                               .name = record.name,
+                               .dhcid = record.dhcid,
+                               .mode = record.mode,
+                               .reverse = DnsState::Removing,
+                               .since = context.now,
+                               .planned_at = context.now,
+                               .reverse_zone = record.reverse_zone});
+    }
+    record.reverse_zone = zone;
+    record.reverse = DnsState::Unused;
+}
+
 }  // namespace
 
 bool wants_dns(const Lease& lease) {
@@ -186,10 +210,9 @@ const std::string& reverse_domain_of(const Ip& address, const Config& config) {
     return (pool != nullptr && pool->ddns ? *pool->ddns : subnet->ddns).reverse_zone;
 }
 
-DnsPlace place_of(const DnsRecord& record, bool forward, const DnsSettings& zones,
-                  const Config& config) {
+DnsPlace place_of(const DnsRecord& record, bool forward, const DnsSettings& zones) {
     if (forward) return zones.forward_place(record.name);
-    return zones.reverse_place(record.id.address, reverse_domain_of(record.id.address, config));
+    return zones.reverse_place(record.id.address, record.reverse_zone);
 }
 
 bool updates_on_renewal(const Config& config) {
@@ -216,10 +239,11 @@ std::vector<DnsRecord> plan(const Ip& address, const Lease* lease, std::vector<D
         records.push_back(
             {.id = wanted.id, .name = wanted.name, .dhcid = wanted.dhcid, .mode = wanted.mode});
     }
-    std::vector<DnsRecord> changed;
+    std::vector<DnsRecord> changed, left_behind;
     for (const DnsRecord& before : records) {
         DnsRecord record = before;
         const bool is_own = own && record.id == own->record.id;
+        if (is_own) follow_reverse_zone(record, context, left_behind);
         const bool again = is_own && (follow_wanted(record, *own) || resend);
         const auto next = [&](bool forward, bool wanted) {
             if (!wanted) return when_unwanted(forward, record, context);
@@ -237,10 +261,16 @@ std::vector<DnsRecord> plan(const Ip& address, const Lease* lease, std::vector<D
         if (!is_own && !is_leaving(before.forward) && !is_leaving(before.reverse)) {
             record.since = context.now;
         }
-        const bool has_work = again || record.mode != before.mode ||
-                              record.forward != before.forward || record.reverse != before.reverse;
+        const bool has_work =
+            again || record.mode != before.mode || record.forward != before.forward ||
+            record.reverse != before.reverse || record.reverse_zone != before.reverse_zone;
         if (has_work) record.planned_at = std::max(context.now, before.planned_at + Duration{1});
         if (record != before) changed.push_back(std::move(record));
+    }
+    for (DnsRecord& record : left_behind) {
+        // An earlier change of the zone may have left a row with this key.
+        std::erase_if(changed, [&](const DnsRecord& other) { return other.id == record.id; });
+        changed.push_back(std::move(record));
     }
     return changed;
 }
@@ -261,7 +291,8 @@ void add_dhcpd_record(Lease lease, const DhcpdName& dhcpd, bool has_changed,
                        .mode = is_gone ? ConflictMode::CheckWithDhcid : rules.conflict_mode,
                        .forward = dhcpd.guard ? DnsState::Adding : DnsState::Unused,
                        .reverse = dhcpd.has_pointer ? DnsState::Adding : DnsState::Unused,
-                       .planned_at = context.now});
+                       .planned_at = context.now,
+                       .reverse_zone = reverse_domain_of(lease.address, context.config)});
 }
 
 }  // namespace leasehold

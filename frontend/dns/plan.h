@@ -19,12 +19,10 @@ inline bool is_live(const Lease& lease) {
 /// expired lease keeps its name until it is reclaimed, because it can still be renewed.
 bool wants_dns(const Lease& lease);
 
-/// The ddns-reverse-zone of the address's pool or subnet. It does not depend on a lease, because a
-/// PTR record is removed after its lease has gone.
+/// The ddns-reverse-zone of the address's pool or subnet.
 const std::string& reverse_domain_of(const Ip& address, const Config& config);
 
-DnsPlace place_of(const DnsRecord& record, bool forward, const DnsSettings& zones,
-                  const Config& config);
+DnsPlace place_of(const DnsRecord& record, bool forward, const DnsSettings& zones);
 
 /// True if ddns-update-on-renew is set anywhere.
 bool updates_on_renewal(const Config& config);

@@ -38,8 +38,8 @@ void give_up_forward(DnsRecord& record, DnsState state, const KeeperContext& con
     record.forward = state;
     if (record.reverse != DnsState::Adding) return;
     // A withheld PTR is removed when its lease ends, which would get stuck without a zone.
-    const bool has_zone = context.zones == nullptr ||
-                          place_of(record, false, *context.zones, context.config).zone != nullptr;
+    const bool has_zone =
+        context.zones == nullptr || place_of(record, false, *context.zones).zone != nullptr;
     record.reverse = has_zone ? DnsState::Withheld : DnsState::NoZone;
 }
 
@@ -149,9 +149,7 @@ std::vector<DnsRecord> DnsPublisher::take_candidates(const KeeperContext& contex
                                                      const std::vector<DnsJob>& finished) {
     const DnsZone kea = zone_for(context.config.dhcp_ddns);
     const auto zone_of = [&](const DnsRecord& record, bool forward) {
-        return context.zones == nullptr
-                   ? &kea
-                   : place_of(record, forward, *context.zones, context.config).zone;
+        return context.zones == nullptr ? &kea : place_of(record, forward, *context.zones).zone;
     };
     // The PTRs that follow finished jobs start first. A candidate that then found no room would
     // lose its place in the queue.
@@ -385,7 +383,7 @@ bool DnsPublisher::may_add(const DnsRecord& record, bool forward, WorkingSet& se
 }
 
 bool DnsPublisher::prepare_update(DnsJob& job, WorkingSet& set, const KeeperContext& context) {
-    auto [zone, owner] = place_of(job.record, job.forward, *context.zones, context.config);
+    auto [zone, owner] = place_of(job.record, job.forward, *context.zones);
     // A client that is named like a zone must not change the zone's own addresses.
     if (zone != nullptr && (!job.forward || zone->name != owner)) {
         job.zone = *zone;
@@ -421,7 +419,6 @@ bool DnsPublisher::prepare_request(DnsJob& job, const KeeperContext& context) {
     job.reverse = job.reverse || job.record.reverse == job.record.forward;
     job.through_kea = context.config.dhcp_ddns;
     job.zone = zone_for(*job.through_kea);
-    job.reverse_zone = reverse_domain_of(job.record.id.address, context.config);
     return true;
 }
 

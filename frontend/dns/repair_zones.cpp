@@ -108,12 +108,13 @@ Result<void> RepairZones::transfer(Zone& zone, const DnsServer& server) {
 }
 
 DnsPlace RepairZones::place_of(const DnsRecord& record, bool forward) const {
+    if (forward) return settings_.forward_place(record.name);
     const Ip& address = record.id.address;
     for (const auto& config : families_) {
         if ((config->family == Family::V4) != address.is_v4()) continue;
-        return leasehold::place_of(record, forward, settings_, *config);
+        return settings_.reverse_place(address, reverse_domain_of(address, *config));
     }
-    return forward ? settings_.forward_place(record.name) : settings_.reverse_place(address);
+    return settings_.reverse_place(address);
 }
 
 const DnsNode* RepairZones::copy_of(const DnsPlace& place) const {

@@ -39,6 +39,12 @@ const DnsRecord* newest_in(const std::vector<const DnsRecord*>& records, DnsStat
     return found == records.end() ? nullptr : *found;
 }
 
+/// True if both records are about one address and, as PTR records, have one owner name.
+bool has_same_place(const DnsRecord& one, const DnsRecord& other, bool forward) {
+    return one.id.address == other.id.address &&
+           (forward || one.reverse_zone == other.reverse_zone);
+}
+
 }  // namespace
 
 bool has_lost_conflict(const DnsRecord& record) { return record.error.starts_with(kNameIsTaken); }
@@ -157,13 +163,13 @@ const DnsRecord* WorkingSet::removal_before(const DnsRecord& record, bool forwar
     // back with another client identifier.
     for (const DnsRecord* other : namesakes(record, /*same_family=*/true)) {
         const DnsState state = forward ? other->forward : other->reverse;
-        if (other->id.address == record.id.address && state == DnsState::Removing) return other;
+        if (has_same_place(*other, record, forward) && state == DnsState::Removing) return other;
     }
     if (!forward && is_reserved(record)) {
         // A lease's PTR record may lack a DHCID, and would then look like a static one.
         const auto near = pending_near(record);
         const auto removal = std::ranges::find_if(near, [&](const DnsRecord* other) {
-            return other->id.address == record.id.address && other->reverse == DnsState::Removing;
+            return has_same_place(*other, record, false) && other->reverse == DnsState::Removing;
         });
         if (removal != near.end()) return *removal;
     }
@@ -174,7 +180,7 @@ const DnsRecord* WorkingSet::removal_before(const DnsRecord& record, bool forwar
 
 const DnsRecord* WorkingSet::heir_of(const DnsRecord& record, bool forward) const {
     for (const DnsRecord* other : namesakes(record, /*same_family=*/true)) {
-        if (other->id.address != record.id.address) continue;
+        if (!has_same_place(*other, record, forward)) continue;
         const DnsState state = forward ? other->forward : other->reverse;
         // An heir fails while the server refuses the handover.
         const bool wants =
@@ -244,7 +250,7 @@ void WorkingSet::wake_other_family(const DnsRecord& record) {
 void WorkingSet::restore_successor(const DnsRecord& removed, bool forward) {
     const auto direction = forward ? &DnsRecord::forward : &DnsRecord::reverse;
     for (const DnsRecord* other : namesakes(removed, /*same_family=*/true)) {
-        if (other->id.address == removed.id.address && is_published(other->*direction)) {
+        if (has_same_place(*other, removed, forward) && is_published(other->*direction)) {
             edit(*other).*direction = DnsState::Adding;
         }
     }

@@ -149,6 +149,29 @@ TEST_P(KeeperModes, PutsThePointerUnderTheReverseZoneOfTheRules) {
     EXPECT_TRUE(is_clean());
 }
 
+TEST_P(KeeperModes, MovesThePointerWithTheReverseZone) {
+    rules.publishes_reservations = true;  // so that the subnet has these rules too
+    if (zones) zones->reverse["example.net"] = {"example.net", {{kServer}}};
+    server.zones.insert("example.net");
+    const std::string domains[] = {"", "a.example.net", "b.example.net"};
+    for (const std::size_t next : {1U, 2U, 0U, 1U}) {
+        rules.reverse_zone = domains[next];
+        reload();
+        run();
+        for (const std::string& domain : domains) {
+            EXPECT_EQ(resolve(reverse_name(first, domain)), domain == domains[next] ? kName : "")
+                << "under '" << domain << "'";
+        }
+        EXPECT_EQ(resolve(kName), first.text());
+    }
+    // The lease ends before the keeper has seen the last change.
+    end(lease);
+    rules.reverse_zone = "";
+    reload();
+    run();
+    EXPECT_TRUE(is_clean());
+}
+
 TEST_P(KeeperModes, HandsAddressAndNameToAnotherClient) {
     lease = give(first, 2, kName);
     run();

@@ -62,6 +62,8 @@ struct DnsRecord {
     DatabaseTime planned_at = {};
     DatabaseTime attempted_at = {};  ///< when the last attempt ended; zero before the first
     std::string error = {};          ///< why the last attempt failed, and the remedy
+    /// The ddns-reverse-zone under which its PTR record is, or may be.
+    std::string reverse_zone = {};
 
     bool pending() const { return is_pending(forward) || is_pending(reverse); }
     bool operator==(const DnsRecord&) const = default;

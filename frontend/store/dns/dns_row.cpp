@@ -54,7 +54,7 @@ ColumnLists put_columns(std::span<const DnsRecord> records, std::vector<std::str
                      dns_number(record.forward), dns_number(record.reverse),
                      ByteView(record.hwaddr), dns_number(record.ttl), record.since.us,
                      record.planned_at.us, record.attempted_at.us, error,
-                     dns_number(record.pending() ? family : 0)});
+                     as_bytes(record.reverse_zone), dns_number(record.pending() ? family : 0)});
     }
     return columns;
 }
@@ -90,6 +90,7 @@ Result<std::vector<DnsRecord>> read_dns_records(const Answer& answer) {
         record->planned_at = {number_of(row.at(11))};
         record->attempted_at = {number_of(row.at(12))};
         record->error = string_of(row.at(13));
+        record->reverse_zone = string_of(row.at(14));
         records.push_back(std::move(*record));
     }
     return records;

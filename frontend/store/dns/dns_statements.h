@@ -12,9 +12,9 @@ namespace leasehold::statements {
 inline constexpr Fragment kDnsFragments[] = {
     {"request",
      "family, address, record_key, name, dhcid, conflict_mode, forward_state, reverse_state"},
-    {"record", "@request, hwaddr, ttl, since, planned_at, attempted_at, error"},
+    {"record", "@request, hwaddr, ttl, since, planned_at, attempted_at, error, reverse_zone"},
     {"replaced", R"(name, dhcid, conflict_mode, forward_state, reverse_state, hwaddr, ttl, since,
-                    planned_at, attempted_at, error, pending_family)"}};
+                    planned_at, attempted_at, error, reverse_zone, pending_family)"}};
 
 /// OFFSET keeps PostgreSQL from merging the subquery into a join, which might scan the table.
 inline constexpr Statement kDnsAt = {
@@ -96,7 +96,7 @@ inline constexpr Statement kDnsPut = {
     {"dns_put", kWrites, "family:smallint[] address:bytea[] key:bigint[] name:bytea[] "
      "dhcid:bytea[] mode:smallint[] forward:smallint[] reverse:smallint[] hwaddr:bytea[] "
      "ttl:bigint[] since:bigint[] planned_at:bigint[] attempted_at:bigint[] error:text[] "
-     "pending_family:smallint[]", kDnsFragments},
+     "reverse_zone:bytea[] pending_family:smallint[]", kDnsFragments},
     R"(INSERT INTO dns_record (@record, pending_family)
        SELECT * FROM unnest($family..pending_family)
        ON CONFLICT (family, address, record_key) DO UPDATE SET @replace(@replaced))",

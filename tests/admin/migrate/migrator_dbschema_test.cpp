@@ -219,6 +219,7 @@ TEST(DbschemaReadme, ExplainsEveryColumn) {
                               "pool_utilisation",
                               "subnet_utilisation",
                               "leases_expiring",
+                              "lease_clock",
                               "lease_change",
                               "lease_history",
                               "reservation",

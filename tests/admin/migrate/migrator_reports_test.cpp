@@ -3,7 +3,9 @@
 
 #include <gtest/gtest.h>
 
+#include <format>
 #include <map>
+#include <utility>
 
 #include "admin/migrate/migrator.h"
 #include "tests/admin/stored_rows.h"
@@ -27,7 +29,7 @@ const ScratchDatabase& database_of(DatabaseType type) {
 class ReportViews : public testing::TestWithParam<DatabaseType> {
   protected:
     ReportViews() {
-        for (const char* table : {"lease", "frontend", "configured_pool"}) {
+        for (const char* table : {"lease", "frontend", "configured_pool", "duty"}) {
             database_.run(std::string("DELETE FROM ") + table);
         }
     }
@@ -170,6 +172,38 @@ TEST_P(ReportViews, UtilisationCountsWhatIsTakenNow) {
     EXPECT_EQ(rows(kSubnets),
               (Table{{"4", "V4", "1", "192.0.2.0/24", "1", "10", "2", "1", "4", "7", "1"}}));
     EXPECT_EQ(rows("SELECT count(*) FROM subnet_utilisation WHERE percent = 30.0"), (Table{{"1"}}));
+}
+
+TEST_P(ReportViews, AFrontendThatMissesALinkStillCountsAsServing) {
+    store<StoredFrontend>({{.name = "a", .state = 4}});
+    store<StoredPool>({{.frontend = "a",
+                        .prefix = "192.0.2.0/24",
+                        .first = "192.0.2.1",
+                        .last = "192.0.2.10",
+                        .addresses = 10}});
+    EXPECT_EQ(rows("SELECT state_name FROM frontend_status"), (Table{{"serving-partly"}}));
+    EXPECT_EQ(rows("SELECT frontends FROM subnet_utilisation"), (Table{{"1"}}));
+}
+
+TEST_P(ReportViews, FollowTheFrontendsWhileTheyCorrectAJumpOfTheClock) {
+    const Duration jump = seconds(400 * 86'400);
+    const DatabaseTime reading = std::exchange(now_, now_ - jump);
+    store<StoredLease>({{.address = "192.0.2.1", .ends_in_s = 1000}});
+    const auto record_at = [&](DatabaseTime time) {
+        database_.run("DELETE FROM duty");
+        database_.run(
+            std::format("INSERT INTO duty (name, frontend, instance, term, writes, ends_at) "
+                        "VALUES ('clock', '', 0, {}, {}, 0)",
+                        time.us, (time - jump).us));
+    };
+    record_at(reading);
+    EXPECT_EQ(rows("SELECT count(*) FROM leases_expiring WHERE seconds_left BETWEEN 900 AND 1000"),
+              (Table{{"1"}}));
+    EXPECT_EQ(rows("SELECT assigned FROM subnet_utilisation"), (Table{{"1"}}));
+    // No frontend has vouched for the correction lately.
+    record_at(reading - seconds(3600));
+    EXPECT_EQ(rows("SELECT count(*) FROM leases_expiring"), (Table{{"0"}}));
+    EXPECT_EQ(rows("SELECT assigned FROM subnet_utilisation"), (Table{{"0"}}));
 }
 
 TEST_P(ReportViews, UtilisationShowsEveryPoolAndThoseThatNobodyConfigures) {

@@ -114,7 +114,8 @@ TEST_P(DnsContract, StoresReplacesAndErasesEveryField) {
                      {1},
                      {2},
                      {3},
-                     std::string(kDnsErrorMax, 'e')};
+                     std::string(kDnsErrorMax, 'e'),
+                     "rev.example"};
     const DnsRecord neighbour = record_at(address6(1), "b");
     put({record, neighbour});
     EXPECT_EQ(all(Family::V6), (Records{neighbour, record}));
