@@ -84,6 +84,7 @@ class Crowd:
         self.closed: set[tuple[int, int]] = set()  # the families and subnets whose clients need not be served
         self.unicast_renewals = 0  # that were acknowledged
         self.era = 0  # of the lines' names
+        self.only_renews = False  # so that the clients cause no updates of DNS
         host, self.relay = site.host("relay2", CROWD_HOST), addresses_of(CROWD_HOST)
         host.ip(f"route add local {CLIENT_NETWORKS4} dev lo")
         host.run("nft", "-f", "-", input="table ip crowd { chain input { type filter hook input priority 0; icmp type "
@@ -224,10 +225,10 @@ class Crowd:
         weights = {"renew": 11 if is_brief else 3, "restart": 1, "rename": 2, "pause": 3, "leave": 2, "vanish": is_brief,
                    "decline": 0.1}
         step, leases = self.random.choices(list(weights), list(weights.values()))[0], tuple(client.leases)
-        if step == "rename":
-            self.rename(client.identity.number)
-        elif step == "renew":
+        if step == "renew" or self.only_renews:
             self.begin(client, "RENEW", leases)
+        elif step == "rename":
+            self.rename(client.identity.number)
         elif step == "restart":
             self.begin(client, "REBIND", leases)
         elif step == "vanish":

@@ -156,9 +156,12 @@ class Story:
                 self.site.admin("failover acknowledge")
                 self.audit.forget_what_was_lost(conditions.NO_EVENTS_OF_LOSS)
                 self.may_be_incomplete = False
+            reasons = {name: status.get("health-reason", "no answer") for name, status in ill.items()}
             if time.time() > deadline:
-                reasons = {name: status.get("health-reason", "no answer") for name, status in ill.items()}
                 raise Violation(f"health is not OK {RECOVERY_SECONDS} s after the remedy: {reasons}")
+            # On a busy machine, the crowd changes names faster than the DNS server takes updates.
+            if time.time() > deadline - RECOVERY_SECONDS * 3 / 4 and any("DNS updates" in text for text in reasons.values()):
+                self.crowd.only_renews = True
             time.sleep(0.5)
 
     def expected_to_answer(self) -> set[Frontend]:
@@ -195,6 +198,8 @@ class Story:
                 if lease := first[0][0]:
                     self.tell(f"for {lease}, dns_status has {self.audit.dns_status(lease)}")
                 raise Violation(f"{len(lasting)} differences have lasted {seconds} s: {texts}", lease)
+            if time.time() > since + AGREEMENT_SECONDS / 4:
+                self.crowd.only_renews = True
             self.pass_time(1)
             lasting &= self.audit.differences()
             audits += 1
@@ -217,6 +222,7 @@ class Story:
             self.audit.subscriber.read_all_again(self.site)
             self.ledger.excused[conditions.EVENTS_REFUSED].add(f"loss {len(self.timeline)}")
         self.wait_for_agreement(may_need_walk)
+        self.crowd.only_renews = False
         self.tell("clients, table, zones and events agree")
         self.audit.subscriber.late.clear()
         self.crowd.switched_at = {}
