@@ -13,7 +13,8 @@ OLDER, NEWEST = "8.4", "9"
 INSTALL_SECONDS_MAX = 600
 # The tests of MariaDB in which MySQL may differ, by program.
 TESTS = {"store_tests": "*Contract*/MariaDb:*Registry*/MariaDb:Deadlock*/MariaDb:MariaDbPlan*:MariaDbServer*-*Galera*",
-         "admin_tests": "On/Reservation*/MariaDb:On/MigratorTest*/MariaDb:Recipes*MariaDb*:On/Check*/MariaDb-*Galera*"}
+         "admin_tests": "On/Reservation*/MariaDb:On/MigratorTest*/MariaDb:Recipes*MariaDb*:On/Check*/MariaDb:"
+                        "On/ReportViews*/MariaDb-*Galera*"}
 
 _installing = threading.Lock()
 
