@@ -142,9 +142,9 @@ TEST_P(Contract, TheRowOfAShortenedLeaseStaysUntilItsPromisedEnd) {
         EXPECT_EQ(kind_of(claim(lease)), kApplied);
     };
     const Ip overdue = kAddress.plus(1);
-    shorten(kAddress, now + seconds(10 * kLifetime));
+    shorten(kAddress, now + seconds(std::int64_t{10} * kLifetime));
     shorten(overdue, now);
-    bed_->pass(seconds(2 * kLifetime));
+    bed_->pass(seconds(std::int64_t{2} * kLifetime));
     EXPECT_EQ(reclaim(0), 2U) << "both are marked as expired";
     bed_->pass(seconds(kLifetime));
     EXPECT_EQ(reclaim(0), 1U);
