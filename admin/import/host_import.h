@@ -28,8 +28,8 @@ Result<HostReport> import_hosts(HostSource& source, Session& session);
 
 using HostVisitor = std::function<void(const Reservation&)>;
 
-/// What import_hosts() would do. It only reads, and shows `added` each reservation that it would
-/// add, without its options.
+/// A dry run of import_hosts(). It calls `added` for each reservation that the import would add,
+/// without that reservation's options.
 Result<HostReport> try_hosts(HostSource& source, Session& session, const HostVisitor& added);
 
 }  // namespace leasehold
