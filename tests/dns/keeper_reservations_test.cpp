@@ -78,6 +78,26 @@ TEST_F(KeeperReservations, GoWhenTheSettingIsSwitchedOff) {
     EXPECT_TRUE(is_clean());
 }
 
+TEST_F(KeeperReservations, MoveTheirPointerWithTheReverseZone) {
+    zones->reverse["example.net"] = {"example.net", {{kServer}}};
+    server.zones.insert("example.net");
+    reserve(v4, 1, "switch1");
+    const std::string domains[] = {"", "a.example.net", "b.example.net"};
+    for (const std::size_t next : {1U, 2U, 0U, 1U}) {
+        rules.reverse_zone = domains[next];
+        reload();
+        run();
+        for (const std::string& domain : domains) {
+            EXPECT_EQ(resolve(reverse_name(v4, domain)), domain == domains[next] ? switch1 : "")
+                << "under '" << domain << "'";
+        }
+        EXPECT_EQ(resolve(switch1), v4.text());
+    }
+    rules.reverse_zone = "";
+    unreserve_all();
+    EXPECT_TRUE(is_clean());
+}
+
 TEST_F(KeeperReservations, StayUntouchedWhileTheirLeasesComeAndGo) {
     reserve(v4, 1, "switch1");
     const auto before = network.messages_to;
