@@ -6,6 +6,7 @@ from collections.abc import Iterator
 
 from lab.frontend import Frontend
 from lab.process import BrokenPromise, LabError, Process, text_of
+from lab.sanitizers import sanitized
 from week import conditions
 from week.audit import DEVICE_LIST, Audit, Difference, repair_state
 from week.crowd import Crowd
@@ -15,7 +16,8 @@ from week.site import Site
 ALARM_SECONDS = 15
 # The slowest documented all-clear is that of a full pool, after 70 s.
 RECOVERY_SECONDS = 120
-SERVICE_SECONDS = 30  # promise P8, as in the simulator
+# Promise P8, as in the simulator. Programs with a sanitizer may need longer than that to work off a storm.
+SERVICE_SECONDS = 90 if sanitized() else 30
 AGREEMENT_SECONDS = 40
 # After a failover or a restore, only the indexer's walk mends the list of devices, and a busy machine slows that down.
 WALK_SECONDS = 300
