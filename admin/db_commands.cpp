@@ -74,6 +74,9 @@ int db_upgrade(const AdminOptions& options, std::ostream& out, std::ostream& err
         return exit_code;
     }
     out << "Schema version reported after upgrade: " << text_of(*after) << "\n";
+    if (after->version > kSchemaVersion) {
+        out << "It is of a later release, but frontends of this one can serve from it.\n";
+    }
     if (after->version != before->version) {
         record_schema_change(options, "from schema " + text_of(*before) + " to " + text_of(*after),
                              error);

@@ -76,7 +76,7 @@ Result<std::vector<std::string>> Migration::plan(MigrationKind kind) {
     if (!found) return std::unexpected(found.error());
     if (auto fit = refuse_unfit(kind, *found); !fit) return std::unexpected(fit.error());
     std::vector<std::string> all;
-    if (found->version.version == steps_.back().version) return all;
+    if (found->version.version >= steps_.back().version) return all;
     if (!found->ours) {
         if (!statements_.create_schema.empty()) {
             all.emplace_back(statements_.create_schema);
@@ -153,6 +153,7 @@ Result<SchemaVersion> Migration::run_locked(MigrationKind kind) {
     if (auto fit = refuse_unfit(kind, *found); !fit) return std::unexpected(fit.error());
     const int version = found->version.version;
     const Step& newest = steps_.back();
+    if (version > newest.version) return found->version;
     if (version == newest.version) {
         if (auto whole = complete(); !whole) return std::unexpected(whole.error());
         return found->version;
@@ -185,9 +186,10 @@ Result<void> Migration::refuse_unfit(MigrationKind kind, const SchemaFound& foun
                         ? "the database is not initialized; run leasehold-admin db-init"
                         : "the database is not Leasehold's, it holds " + join(found.tables, ", ") +
                               "; give Leasehold one of its own");
-    if (kind == MigrationKind::Upgrade && found.version.version > steps_.back().version)
+    if (kind == MigrationKind::Upgrade && found.version.oldest_compatible > steps_.back().version)
         return fail("the database's schema " + version + " is newer than this program's " + newest +
-                    "; use the newer release. There is no way down but a backup");
+                    ", and this release cannot serve from it. Use the newer release, or restore a "
+                    "backup from before the upgrade into an empty database");
     if (kind == MigrationKind::Initialise && found.version.version > 0)
         return fail("Expected empty database. Aborting, Leasehold's schema " + version +
                     " is present; to bring it to a newer release, run leasehold-admin "

@@ -20,8 +20,8 @@ Result<SchemaVersion> read_schema_version(const DatabaseConfig& database);
 /// interrupted is ended.
 Result<SchemaVersion> initialise_schema(const DatabaseConfig& database, const Progress& progress);
 
-/// db-upgrade: runs no step at the newest version. Error: not initialised, or newer than this
-/// program.
+/// db-upgrade: runs no step at the newest version, or at a later one that this release can serve
+/// from. Error: not initialised, or too new for that.
 Result<SchemaVersion> upgrade_schema(const DatabaseConfig& database, const Progress& progress);
 
 /// What db-init (Initialise) or db-upgrade (Upgrade) would run, and nothing is changed: not even a

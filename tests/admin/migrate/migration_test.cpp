@@ -135,9 +135,15 @@ TEST_P(MigrationTest, RefusesToUpgradeWhatItDoesNotKnow) {
     EXPECT_EQ(inspect().tables, std::vector<std::string>{});
 
     ASSERT_TRUE(run(MigrationKind::Initialise, history(3)));
-    const auto newer = run(MigrationKind::Upgrade, history(2));
+    const auto newer = run(MigrationKind::Upgrade, history(1));
     ASSERT_FALSE(newer);
     EXPECT_NE(newer.error().message.find("newer"), std::string::npos);
+}
+
+TEST_P(MigrationTest, LeavesANewerSchemaThatItCanServeFrom) {
+    ASSERT_TRUE(run(MigrationKind::Initialise, history(3)));
+    EXPECT_EQ(run(MigrationKind::Upgrade, history(2)), (SchemaVersion{3, 2}));
+    EXPECT_EQ(inspect().version, (SchemaVersion{3, 2}));
 }
 
 TEST_P(MigrationTest, RefusesSomebodyElsesTablesWithoutAnyChange) {
