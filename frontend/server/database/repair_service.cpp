@@ -3,6 +3,8 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <chrono>
+#include <filesystem>
 
 #include "base/hash.h"
 #include "control/controlled_frontend.h"
@@ -13,6 +15,9 @@ namespace leasehold {
 namespace {
 
 constexpr LogId kWritesNotKept = "LEASEHOLD_FAILOVER_WRITES_NOT_KEPT";
+constexpr std::string_view kWritesFilePrefix = "recent-writes-";
+/// The number of other frontends' files that a folder keeps. Each may have 48 MiB.
+constexpr std::size_t kWritesFilesMax = 8;
 
 void log_repair(const Log& log, RepairNote note, const std::string& text) {
     switch (note) {
@@ -38,7 +43,26 @@ void log_repair(const Log& log, RepairNote note, const std::string& text) {
 std::string writes_file_name(const DatabaseConfig& database, const std::string& frontend) {
     Writer hash;
     hash.u64(hash64(as_bytes(frontend + "\n" + database.name), HashSeed::Name));
-    return "recent-writes-" + to_hex(hash.view());
+    return std::string(kWritesFilePrefix) + to_hex(hash.view());
+}
+
+/// A container gets a new name at each start, so no frontend ever loads the file of its last run.
+/// Deletes the files that no repair waits for any more, and the oldest of too many.
+void delete_unused_writes(const std::string& folder) {
+    namespace fs = std::filesystem;
+    std::error_code ignored;
+    std::vector<std::pair<fs::file_time_type, fs::path>> files;
+    for (const fs::directory_entry& entry : fs::directory_iterator(folder, ignored)) {
+        if (!entry.path().filename().string().starts_with(kWritesFilePrefix)) continue;
+        files.emplace_back(entry.last_write_time(ignored), entry.path());
+    }
+    std::ranges::sort(files, std::ranges::greater{});
+    const auto oldest_used =
+        fs::file_time_type::clock::now() - std::chrono::microseconds(kIncompleteLasts.us);
+    std::size_t kept = 0;
+    for (const auto& [written, path] : files) {
+        if (written < oldest_used || ++kept > kWritesFilesMax) fs::remove(path, ignored);
+    }
 }
 
 /// In seconds; 0 if there is no subnet.
@@ -69,6 +93,7 @@ RepairService::RepairService(const DatabaseConfig& database, const std::string& 
         [&log](RepairNote note, const std::string& text) { log_repair(log, note, text); },
         kWriteMemoryMax, std::shared_ptr<ServerChoice>(shared, &shared->choice()));
     load();
+    delete_unused_writes(folder);
 }
 
 void RepairService::load() {
