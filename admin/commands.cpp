@@ -6,6 +6,8 @@
 
 #include "admin/access/recorded_command.h"
 #include "admin/access/user_commands.h"
+#include "admin/backup/backup.h"
+#include "admin/backup/restore.h"
 #include "admin/check.h"
 #include "admin/clock_confirm.h"
 #include "admin/config/config_commands.h"
@@ -38,6 +40,15 @@ constexpr std::array kCommands = {
                  "Brings the schema to this release, or does nothing (--dry-run: prints the SQL).\n"
                  "Make a backup first.",
                  db_upgrade, true},
+    AdminCommand{"backup",
+                 "Writes all data into one SQLite file, while frontends serve. In a folder, it "
+                 "names\nthe file by the time, and keeps the last seven: backup [BACKEND] "
+                 "FILE|FOLDER",
+                 backup_command, false, 1},
+    AdminCommand{"restore",
+                 "Replaces the data by a backup of any kind of database, all or nothing. Newer "
+                 "leases,\nhistory and removed rights stay: restore [BACKEND] FILE [--yes]",
+                 restore_command, false, 1},
     AdminCommand{"after-restore",
                  "Before frontends serve from a database restored from a backup: keeps what was "
                  "given since\nfrom being given again, for one lifetime (--config).",

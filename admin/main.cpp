@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <fstream>
 #include <iostream>
 #include <iterator>
@@ -24,7 +25,9 @@ std::optional<std::string> environment(const std::string& name) {
 
 Result<std::string> read_file(const std::string& path) {
     std::ifstream file(path);
-    if (!file) return fail("cannot read the file " + path);
+    std::error_code unknown;
+    if (!file || std::filesystem::is_directory(path, unknown))
+        return fail("cannot read the file " + path);
     return std::string(std::istreambuf_iterator<char>(file), {});
 }
 

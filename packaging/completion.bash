@@ -41,8 +41,8 @@ _leasehold_admin() {
         choices=$(_parse_help "$1")
     elif ((cword == 1)); then
         choices='db-init db-version db-upgrade after-restore check config duid-add import kea-views lease-dump lease-upload'
-        choices+=' clock convert failover rehearse stats-recount'
-    elif [[ ${words[1]} == convert ]]; then
+        choices+=' backup restore clock convert failover rehearse stats-recount'
+    elif [[ ${words[1]} =~ ^(convert|backup|restore)$ ]]; then
         _filedir
         return
     elif [[ $prev == clock ]]; then

@@ -65,8 +65,8 @@ void write_admin_entry(const AuditEntry& entry, const AdminOptions& options, std
 
 int run_recorded(const AdminCommand& command, const AdminOptions& options, std::ostream& out,
                  std::ostream& error) {
-    const bool changes_schema =
-        options.command.starts_with("db-") || options.command == "kea-views";
+    const bool changes_schema = options.command.starts_with("db-") ||
+                                options.command == "kea-views" || options.command == "restore";
     if (options.dry_run || changes_schema) {
         return command.run(options, out, error);
     }

@@ -11,8 +11,12 @@
 
 namespace leasehold {
 
-/// Whether the word BACKEND follows the command.
-enum class BackendWord : std::uint8_t { Required, Optional, None };
+/// What it means if no database is named after the command.
+enum class BackendWord : std::uint8_t {
+    OrFromFile,  ///< the command uses the one in the frontend's file
+    Optional,    ///< the command works without one
+    None,        ///< the command takes none
+};
 
 struct AdminCommand {
     std::string_view name;  ///< "db-init"; with its source for an import: "import kea-csv"
@@ -23,7 +27,7 @@ struct AdminCommand {
     /// The options of --help's named groups that it takes, separated by blanks. It refuses the
     /// others.
     std::string_view config_options = {};
-    BackendWord backend = BackendWord::Required;
+    BackendWord backend = BackendWord::OrFromFile;
 };
 
 /// All of them: the table in commands.cpp.
@@ -33,5 +37,8 @@ const AdminCommand* find_admin_command(std::string_view name);
 
 /// Says an error, with what an operator can do about it; answers the exit code 1.
 int refuse(std::ostream& error, const Error& reason);
+
+/// Asks a question, and reads the answer from the standard input. Its end means no.
+bool ask_yes(std::string_view question, std::ostream& out);
 
 }  // namespace leasehold

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "admin/command/command.h"
+#include "admin/command/named_database.h"
 #include "base/text.h"
 #include "config/database_hosts.h"
 #include "config/database_tls.h"
@@ -47,7 +48,12 @@ std::string introduction() {
             text += c == '\n' ? "\n" + std::string(kHelpColumn, ' ') : std::string(1, c);
         text += '\n';
     }
-    return text + "\nBACKEND: pgsql (or postgresql), mysql (MariaDB too), sqlite.";
+    return text +
+           "\nBACKEND: pgsql (or postgresql), mysql (MariaDB too), sqlite.\n"
+           "A URL may stand in its place: postgresql://USER@HOST/NAME, mysql://USER@HOST/NAME, "
+           "sqlite:FILE.\n"
+           "Without either, the database is that of the frontend's file: --config, or " +
+           kFrontendFile + ".";
 }
 
 const std::map<std::string, DatabaseType> kBackends = {{"pgsql", DatabaseType::Postgres},
@@ -67,7 +73,8 @@ struct Arguments {
     std::uint16_t port = 0, from_port = 0;
     bool from_password_passed = false;
     bool v4 = false, v6 = false, yes = false, dry_run = false, version = false;
-    bool password_passed = false;
+    bool password_passed = false, user_passed = false;
+    std::string server_option;  ///< one of those given that say where the database is
     std::string password_file, ssl_mode;
     DatabaseTls tls, from_tls;
     std::uint32_t connect_timeout = 5;
@@ -116,20 +123,21 @@ void declare(CLI::App& app, Arguments& into) {
     app.add_option("-x,--extra", into.extra, "No effect: no client program is called")->expected(1);
     app.add_option(
         "-i,--input", into.input,
-        "The file to read: lease-upload, import, duid-add, rehearse; for user, the new password");
+        "The file to read: lease-upload, import, duid-add, rehearse, restore; for user, the new "
+        "password");
     app.add_option("--duid", into.duid, "duid-add, rehearse: the DUID in hexadecimal");
     app.add_option("--schema", into.schema,
                    "kea-views: their schema (pgsql: kea) or database (mysql: NAME_kea)");
     app.add_option("-o,--output", into.output,
-                   "The file to write: lease-dump, config export, convert");
+                   "The file to write: lease-dump, config export, convert, backup");
     CLI::Option* v4 =
         app.add_flag("-4", into.v4,
                      "Only IPv4: lease-dump, lease-upload, import kea-csv, import reservations, "
                      "config, rehearse. Other imports ignore -4 and -6");
     app.add_flag("-6", into.v6, "Only IPv6")->excludes(v4);
     app.add_flag("-y,--yes", into.yes,
-                 "Overwrite the file of lease-dump or convert without asking; confirm a config "
-                 "import or revert, or imported reservations");
+                 "Overwrite the file of lease-dump, convert or backup without asking; confirm a "
+                 "restore, a config import or revert, or imported reservations");
     app.add_flag("--dry-run", into.dry_run,
                  "Print what would be done, change nothing; not every command takes it");
 }
@@ -141,7 +149,7 @@ void declare_source(CLI::App& app, Arguments& into) {
         "are, for import, after-restore, check, convert and rehearse. For config: a frontend's "
         "file, which the "
         "database's objects may rely on. For user: the file whose users no account may be named "
-        "after (/etc/leasehold/leasehold.yaml)");
+        "after (/etc/leasehold/leasehold.yaml). Without BACKEND: the file that names the database");
     app.add_option("--from-type", into.from_type,
                    "Kea's database, for import kea-db and config: pgsql or mysql");
     app.add_option("--from-host", into.from_host, "Its host (localhost)");
@@ -322,8 +330,12 @@ Result<void> sort_words(Arguments& arguments) {
     }
     const AdminCommand* command = find_admin_command(arguments.command);
     if (command == nullptr) return fail("invalid command: " + arguments.command);
-    if (words.size() > next && command->backend != BackendWord::None)
-        arguments.backend = words[next++];
+    if (words.size() > next && command->backend != BackendWord::None) {
+        // A word for which the operands have no room can only be a misspelt backend.
+        const bool names_database = kBackends.contains(words[next]) || is_url(words[next]) ||
+                                    words.size() - next > command->operands_max;
+        if (names_database) arguments.backend = words[next++];
+    }
     std::vector<std::string>& operands = arguments.of_config.operands;
     while (next < words.size() && operands.size() < command->operands_max) {
         operands.push_back(words[next++]);
@@ -369,17 +381,49 @@ void take_files(const Arguments& arguments, AdminOptions& options) {
     if (arguments.v6) options.family = LeaseFamily::V6;
 }
 
+/// For a command without the word BACKEND. Only the login may differ from the URL or the file.
+Result<void> take_named_database(const Arguments& arguments, const ReadFile& read_file,
+                                 const Environment& environment, AdminOptions& options) {
+    if (!arguments.server_option.empty()) {
+        return fail("missing backend: " + arguments.server_option +
+                    " needs pgsql, mysql or sqlite after the command, and goes with no URL");
+    }
+    const LoadContext context{read_file, environment};
+    auto all = arguments.backend.empty()
+                   ? databases_in_file(arguments.config, arguments.command, context)
+                   : databases_in_url(arguments.backend, context);
+    if (!all) return std::unexpected(all.error());
+    DatabaseConfig& database = options.database = all->front();
+    options.other_databases.assign(std::next(all->begin()), all->end());
+    if (database.type == DatabaseType::Sqlite) return {};
+    const bool is_other_user = arguments.user_passed && arguments.user != database.user;
+    if (is_other_user) database.user = arguments.user;
+    if (!is_other_user && !arguments.password_passed && arguments.password_file.empty() &&
+        !database.password.empty()) {
+        return {};
+    }
+    database.password = database.password_file = "";
+    return find_password(arguments, read_file, environment, options);
+}
+
 std::variant<AdminOptions, AdminAnswer> make_options(const Arguments& arguments,
                                                      const ReadFile& read_file,
                                                      const Environment& environment) {
     AdminOptions options;
     options.command = arguments.command;
     take_files(arguments, options);
-    if (arguments.backend.empty()) {
-        const bool is_required =
-            find_admin_command(options.command)->backend == BackendWord::Required;
-        if (is_required || !arguments.name.empty()) return refuse("missing backend");
+    if (arguments.backend.empty() && arguments.name.empty() &&
+        find_admin_command(options.command)->backend != BackendWord::OrFromFile) {
         options.has_database = false;
+        return options;
+    }
+    if (auto source = take_source(arguments, read_file, environment, options); !source)
+        return refuse(source.error().message);
+    if (!arguments.from_password.empty())
+        options.warnings.push_back("--from-password" + std::string(kExposed));
+    if (arguments.backend.empty() || is_url(arguments.backend)) {
+        const auto taken = take_named_database(arguments, read_file, environment, options);
+        if (!taken) return refuse(taken.error().message);
         return options;
     }
     const auto backend = kBackends.find(arguments.backend);
@@ -391,10 +435,6 @@ std::variant<AdminOptions, AdminAnswer> make_options(const Arguments& arguments,
     options.database.port = arguments.port;
     options.database.user = arguments.user;
     options.database.name = arguments.name;
-    if (auto source = take_source(arguments, read_file, environment, options); !source)
-        return refuse(source.error().message);
-    if (!arguments.from_password.empty())
-        options.warnings.push_back("--from-password" + std::string(kExposed));
     if (options.database.type == DatabaseType::Sqlite) {
         if (arguments.name.empty()) return refuse("sqlite needs the database's file: -n FILE");
         return options;
@@ -440,6 +480,11 @@ std::variant<AdminOptions, AdminAnswer> parse_admin_options(
     if (const auto taken = take_config_options(app, environment, into); !taken)
         return refuse(taken.error().message);
     into.password_passed = app.count("--password") > 0;
+    into.user_passed = app.count("--user") > 0;
+    for (const char* name : {"--host", "--port", "--name", "--connect-timeout", "--trust-anchor",
+                             "--cert-file", "--key-file", "--cipher-list", "--ssl-mode"}) {
+        if (app.count(name) > 0) into.server_option = name;
+    }
     into.from_password_passed = app.count("--from-password") > 0;
     return make_options(into, read_file, environment);
 }

@@ -1,7 +1,7 @@
 #pragma once
 // The words and flags of leasehold-admin, which are kea-admin's
-// (docs/reference/leasehold-admin.md). Reads arguments, environment and password files; opens
-// nothing else, prints nothing.
+// (docs/reference/leasehold-admin.md). Reads arguments, environment, password files and the
+// frontend's file; opens nothing else, prints nothing.
 
 #include <cstdint>
 #include <optional>
@@ -25,7 +25,7 @@ struct SourceOptions {
     std::string utc_offset;               ///< --from-utc-offset as typed; empty: not given
 };
 
-/// The arguments of the `config` and `user` commands.
+/// The arguments of the `config` and `user` commands, and the operands of all.
 struct ConfigOptions {
     std::vector<std::string> operands;  ///< the files, revisions or names after the backend
     std::optional<std::string> tag;
@@ -58,7 +58,9 @@ struct AdminOptions {
     SourceOptions source;     ///< --from-…
     ConfigOptions config;
     MoveOptions move;
-    bool has_database = true;  ///< false: no BACKEND was given, so `database` means nothing
+    /// The other databases in the frontend's file, if that is where `database` comes from.
+    std::vector<DatabaseConfig> other_databases;
+    bool has_database = true;  ///< false: the command needs none, so `database` means nothing
     LeaseFamily family = LeaseFamily::Unsaid;
     bool yes = false;                     ///< -y: what would be asked is answered with yes
     bool dry_run = false;                 ///< print what would be done, change nothing

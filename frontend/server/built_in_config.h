@@ -1,14 +1,6 @@
 #pragma once
 // The configuration that `leasehold --database URL` stands for. It has only what a file must have;
 // everything else comes from the database.
-//
-//   url   = ("postgresql" | "postgres" | "mysql" | "mariadb") "://" [user "@"] [hosts] ["/" name]
-//           ["?" query]
-//         | "sqlite:" ["//"] path ["?" query]
-//   query = keyword "=" value *("&" keyword "=" value)
-//
-// `hosts` is as in config/database_hosts.h, and the keywords are those of lease-database. Each part
-// may be percent-encoded (RFC 3986 §2.1).
 
 #include <string>
 #include <vector>

@@ -46,7 +46,7 @@ ROOMS = (
     "server/devices", "server/dns", "server/hooks", "server/radius", "server/receivers", "server/scripts", "server/events",
     "server/access", "server/control", "server/cluster", "server/revisions", "server",
     "admin/command", "admin/migrate", "admin/import", "admin/import/isc", "admin/import/kea",
-    "admin/import/lists", "admin/access", "admin/kea_views", "admin/config",
+    "admin/import/lists", "admin/access", "admin/backup", "admin/kea_views", "admin/config",
     "admin/convert", "admin/convert/output", "admin/convert/dhcpd", "admin/convert/dnsmasq", "admin/convert/windows",
     "admin/rehearse", "admin",
 )
@@ -160,7 +160,7 @@ BANS = [
 SQL = re.compile(r"\b(SELECT\s+(.*\s)?FROM\b|SELECT\s+[\w*(]|INSERT\s+(OR\s+\w+\s+|IGNORE\s+)?INTO\s|"
                  r"UPDATE\s+\w+\s+SET\s|DELETE\s+FROM\s|(CREATE|ALTER|DROP)\s+"
                  r"(TABLE|INDEX|UNIQUE|VIEW|SCHEMA|DATABASE)\b)")
-SQL_FILES = re.compile(r"(frontend/store/\w+|admin/migrate)/(\w+_statements|common_fragments)\.(h|cpp)|tests/"
+SQL_FILES = re.compile(r"(frontend/store/\w+|admin/(migrate|backup))/(\w+_statements|common_fragments)\.(h|cpp)|tests/"
                        r"|admin/kea_views/views_\w+\.cpp"
                        r"|admin/import/kea/kea_(database|hosts|tables)\.cpp")  # Kea's tables, told by their columns
 

@@ -4,7 +4,6 @@
 #include <cstring>
 #include <filesystem>
 #include <fstream>
-#include <iostream>
 
 #include "admin/command/command.h"
 #include "admin/command/output_file.h"
@@ -58,11 +57,8 @@ class DumpedRows {
 
 Result<void> confirm(const AdminOptions& options, const OutputTarget& target, std::ostream& out) {
     if (options.yes || target.streams || !std::filesystem::exists(options.output_file)) return {};
-    out << "Output file, " << options.output_file << ", exists. Remove it and go on? (y/n) "
-        << std::flush;
-    std::string answer;
-    std::getline(std::cin, answer);
-    if (answer == "y" || answer == "Y" || answer == "yes") return {};
+    if (ask_yes("Output file, " + options.output_file + ", exists. Remove it and go on?", out))
+        return {};
     return fail(options.output_file + " exists and was left as it is");
 }
 

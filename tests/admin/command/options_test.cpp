@@ -8,6 +8,15 @@ namespace leasehold {
 
 namespace {
 
+constexpr const char* kSiteFile = R"(
+Dhcp4:
+  lease-database: {type: postgresql, host: "db1,db2", name: leases, user: runtime, password: own}
+  config-control: {config-databases: [{type: mysql, host: db3, name: settings, user: u}]}
+  hosts-databases:
+    - {type: postgresql, host: "db1,db2", name: leases, user: runtime, password: own}
+    - {type: mysql, host: db4, name: inventory, user: u, readonly: true}
+)";
+
 using Variables = std::map<std::string, std::string>;
 
 std::variant<AdminOptions, AdminAnswer> parse(const std::vector<std::string>& arguments,
@@ -18,6 +27,10 @@ std::variant<AdminOptions, AdminAnswer> parse(const std::vector<std::string>& ar
     };
     const ReadFile read_file = [](const std::string& path) -> Result<std::string> {
         if (path == "/run/secrets/db") return "from-file\n";
+        if (path == "/etc/leasehold/leasehold.yaml") return "Dhcp4: {}\n";
+        if (path == "/site.yaml") return kSiteFile;
+        if (path == "/memory.yaml")
+            return "Dhcp4: {lease-database: {type: memfile, persist: false}}";
         if (path == "/latin1") return "gr\xfcn\n";
         return fail("cannot read the file " + path);
     };
@@ -56,6 +69,51 @@ TEST(AdminOptions, TakesKeaAdminsShortFlags) {
     EXPECT_EQ(parsed.command, "db-init");
     EXPECT_EQ(parsed.database, postgres());
     EXPECT_FALSE(parsed.password_from_terminal);
+}
+
+TEST(AdminOptions, FindsTheDatabaseInTheFrontendsFile) {
+    EXPECT_EQ(options({"db-version"}).database.name, "/var/lib/leasehold/leases.sqlite");
+    const auto backup = options({"backup", "folder", "--config", "/site.yaml"});
+    EXPECT_EQ(backup.config.operands, std::vector<std::string>{"folder"});
+    EXPECT_EQ(backup.database.host + " " + backup.database.password, "db1,db2 own");
+    ASSERT_EQ(backup.other_databases.size(), 1U);
+    EXPECT_EQ(backup.other_databases.front().name, "settings");
+    EXPECT_EQ(options({"config", "log", "7", "--config", "/site.yaml"}).database.name, "settings");
+}
+
+TEST(AdminOptions, GivesAnotherUserNotThePasswordOfTheFile) {
+    const std::vector<std::string> owner = {"db-upgrade", "--config", "/site.yaml", "-u", "owner"};
+    EXPECT_EQ(options(owner).database.user, "owner");
+    EXPECT_EQ(options(owner).database.password, "");
+    EXPECT_EQ(options(owner, {{"LEASEHOLD_DB_PASSWORD", "other"}}).database.password, "other");
+}
+
+TEST(AdminOptions, TakesAUrl) {
+    const auto parsed =
+        options({"user", "remove", "mysql://kim@db1:3307/dhcp?ssl-mode=require", "lee"},
+                {{"LEASEHOLD_DB_PASSWORD", "secret"}});
+    const DatabaseConfig& given = parsed.database;
+    EXPECT_EQ(given.type, DatabaseType::MySql);
+    EXPECT_EQ(given.user + " " + given.password + " " + given.host + " " + given.name,
+              "kim secret db1 dhcp");
+    EXPECT_EQ(given.port, 3307);
+    EXPECT_EQ(given.tls.mode, SslMode::Require);
+    EXPECT_EQ(parsed.config.operands, std::vector<std::string>{"lee"});
+    EXPECT_EQ(options({"db-init", "sqlite:/srv/a.db"}).database.name, "/srv/a.db");
+}
+
+TEST(AdminOptions, GuessesNoDatabaseFromHalfOfItsName) {
+    const std::pair<std::vector<std::string>, std::string> refused[] = {
+        {{"restore", "file", "-h", "db9"}, "missing backend: --host"},
+        {{"db-init", "postgresql://db1", "-n", "other"}, "missing backend: --name"},
+        {{"config", "import", "pgsq", "file"}, "invalid backend: pgsq"},
+        {{"db-init", "--config", "/none"}, "cannot read the file /none"},
+        {{"db-init", "--config", "/memory.yaml"}, "keeps its leases in memory"},
+        {{"db-init", "postgresql://kim:secret@db1/dhcp"}, "LEASEHOLD_DB_PASSWORD"}};
+    for (const auto& [words, message] : refused) {
+        const std::string text = answer(words).text;
+        EXPECT_TRUE(text.contains(message) && !text.contains("secret")) << text;
+    }
 }
 
 TEST(AdminOptions, TakesTheConnectionWordsOfAConfiguration) {
@@ -159,7 +217,7 @@ TEST(AdminOptions, NeedsTheFileOfASqliteDatabase) {
 TEST(AdminOptions, RefusesWordsItDoesNotKnow) {
     EXPECT_EQ(answer({}).text.substr(0, 38), "ERROR/leasehold-admin: missing command");
     EXPECT_EQ(answer({"db-drop", "pgsql"}).exit_code, 1);
-    EXPECT_EQ(answer({"db-init"}).exit_code, 1);
+    EXPECT_EQ(answer({"db-init", "-n", "leases"}).exit_code, 1);
     EXPECT_EQ(answer({"db-init", "oracle"}).exit_code, 1);
     EXPECT_EQ(answer({"db-init", "pgsql", "today"}).exit_code, 1);
     EXPECT_NE(answer({"import"}).text.find("needs a source"), std::string::npos);
