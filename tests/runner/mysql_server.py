@@ -14,7 +14,7 @@ INSTALL_SECONDS_MAX = 600
 # The tests of MariaDB in which MySQL may differ, by program.
 TESTS = {"store_tests": "*Contract*/MariaDb:*Registry*/MariaDb:Deadlock*/MariaDb:MariaDbPlan*:MariaDbServer*-*Galera*",
          "admin_tests": "On/Reservation*/MariaDb:On/MigratorTest*/MariaDb:Recipes*MariaDb*:On/Check*/MariaDb:"
-                        "On/ReportViews*/MariaDb-*Galera*"}
+                        "On/ReportViews*/MariaDb:Databases/Backup*/MariaDb:Databases/Restore*/MariaDb-*Galera*"}
 
 _installing = threading.Lock()
 
