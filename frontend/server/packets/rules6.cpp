@@ -56,9 +56,9 @@ bool lost_races_for_slots(const Grant& grant) {
            !grant.question.limited_classes.empty();
 }
 
-/// True if the grant gives an address that the frontend has chosen from a pool in doubt.
+/// True if the grant gives an address or prefix that the frontend has chosen from a pool in doubt.
 bool is_new_address_in_doubt(const Request6& request, std::size_t index, const Grant& grant) {
-    if (!grant.facts.doubt_ends_at || grant.question.kind != LeaseKind::Na) return false;
+    if (!grant.facts.doubt_ends_at) return false;
     const Ip& address = grant.event.address;
     const bool is_offer = request.packet.type == MessageType6::Solicit;
     return got_address(grant) && (is_offer || !names_address(request.ias[index], address)) &&

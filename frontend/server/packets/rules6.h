@@ -90,7 +90,8 @@ struct Rules6 {
     /// Records the conflict. Returns true if it counts against the associations that claimed a
     /// lease, and false if it must use up a round of the exchange.
     static bool charge_conflict_to_grants(Exchange<Rules6>& exchange, const Outcome& outcome);
-    /// Pings an address only during a doubt. Otherwise the client's own check is enough (RFC 4862).
+    /// Pings only during a doubt. Otherwise the client's own check is enough (RFC 4862). A prefix
+    /// is pinged at its first address, to which a router that uses it listens (RFC 4291 §2.6.1).
     static bool leave_for_ping(Exchange<Rules6>& exchange, BatchContext& context);
     static bool is_known_to_answer(const Exchange<Rules6>& exchange, const Ip& address) {
         return std::ranges::contains(exchange.datagram->pings, PingAnswer{address, true});

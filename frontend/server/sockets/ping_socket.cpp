@@ -13,7 +13,6 @@
 #include <utility>
 
 #include "codec/frames/icmp_echo.h"
-#include "server/sockets/socket_address.h"
 
 namespace leasehold {
 namespace {
@@ -52,27 +51,36 @@ Result<PingSocket> PingSocket::open(Family family) {
 
 bool PingSocket::send(const Ip& address) {
     Bytes message = encode(IcmpEcho{IcmpEcho::Kind::Request, identifier_, ++sequence_});
-    if (family_ == Family::V6) message.front() = kEchoRequest6;
+    if (family_ == Family::V6) {
+        message.front() = kEchoRequest6;
+        // A router answers for an anycast address from another one, but returns the data.
+        message.append_range(address.bytes());
+    }
     const SocketAddress to(address, 0);
     return sendto(number(), message.data(), message.size(), 0, to.get(), to.size()) >= 0;
 }
 
 /// A raw socket gets the replies to all programs of the host, and in IPv4 the IP header too.
-bool PingSocket::is_own_reply(ByteView message) const {
+std::optional<Ip> PingSocket::answered_by(ByteView message, const SocketAddress& sender) const {
     if (family_ == Family::V6) {
         Reader reader(message);
         const bool is_reply = reader.u8() == kEchoReply6;
         reader.bytes(3);
-        return is_reply && (!is_raw_ || reader.u16() == identifier_);
+        const bool is_own = reader.u16() == identifier_ || !is_raw_;
+        reader.u16();
+        const ByteView pinged = reader.bytes(16);
+        if (!is_reply || !is_own || !reader.ok()) return std::nullopt;
+        return *Ip::from_bytes(pinged);
     }
     if (is_raw_) message = message.subspan(std::min(message.size(), (message[0] & 0x0fU) * 4UZ));
     const auto echo = decode_icmp_echo(message);
-    return echo && (!is_raw_ || echo->identifier == identifier_);
+    const bool is_own = echo && (!is_raw_ || echo->identifier == identifier_);
+    return is_own ? ip_of(sender.get()) : std::nullopt;
 }
 
 std::vector<Ip> PingSocket::receive() const {
     static constexpr unsigned kAtOnce = 256;
-    std::vector<Ip> senders;
+    std::vector<Ip> answered;
     std::array<std::uint8_t, 576> buffer{};
     for (unsigned i = 0; i < kAtOnce; ++i) {
         SocketAddress from;
@@ -80,11 +88,12 @@ std::vector<Ip> PingSocket::receive() const {
         const auto size =
             recvfrom(number(), buffer.data(), buffer.size(), 0, from.get(), &from_size);
         if (size <= 0) break;
-        if (is_own_reply({buffer.data(), static_cast<std::size_t>(size)})) {
-            senders.push_back(ip_of(from.get()).value_or(Ip()));
+        if (const auto pinged =
+                answered_by({buffer.data(), static_cast<std::size_t>(size)}, from)) {
+            answered.push_back(*pinged);
         }
     }
-    return senders;
+    return answered;
 }
 
 }  // namespace leasehold

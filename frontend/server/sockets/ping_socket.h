@@ -1,11 +1,13 @@
 #pragma once
 // Sends echo requests of one family, and reads the replies. Not thread-safe.
 
+#include <optional>
 #include <vector>
 
 #include "base/ip.h"
 #include "base/result.h"
 #include "codec/family.h"
+#include "server/sockets/socket_address.h"
 #include "threads/descriptor.h"
 
 namespace leasehold {
@@ -20,12 +22,12 @@ class PingSocket {
     /// resolve it. So a full buffer stops the pings before they fill the table of neighbours, which
     /// would keep replies from being sent.
     bool send(const Ip& address);
-    /// The senders of some of the replies that have arrived. Never waits.
+    /// The pinged addresses of some of the replies that have arrived. Never waits.
     std::vector<Ip> receive() const;
 
   private:
     PingSocket(Descriptor socket, Family family, bool is_raw);
-    bool is_own_reply(ByteView message) const;
+    std::optional<Ip> answered_by(ByteView message, const SocketAddress& sender) const;
 
     Descriptor socket_;
     Family family_;

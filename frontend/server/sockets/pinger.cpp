@@ -87,7 +87,7 @@ void Pinger::run() {
         for (const auto& [family, socket] : sockets_) {
             if (!socket) continue;
             replies.push_back({socket->number(), POLLIN, 0});
-            for (const Ip& sender : socket->receive()) table_.replied(sender);
+            for (const Ip& address : socket->receive()) table_.replied(address);
         }
         table_.tick(monotonic_now());
         std::vector<Datagram> done = table_.take_done();

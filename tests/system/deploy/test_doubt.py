@@ -26,7 +26,8 @@ class DoubtSite(Site):
             settings["Dhcp4"]["control-socket"] = {"socket-type": "unix", "socket-name": self.socket_of(frontend)}
             frontend.configure(settings)
             frontend.program = program
-            frontend.host.run("ip", "-6", "route", "add", f"{CLIENTS}/64", "via", f"{SERVERS}2")
+            for network in (f"{CLIENTS}/64", "2001:db8:100::/40"):
+                frontend.host.run("ip", "-6", "route", "add", network, "via", f"{SERVERS}2")
         self.start()
         return self.relays()
 
@@ -62,10 +63,13 @@ class DoubtSite(Site):
         self.has_doubt()
 
     def answer_pings(self, relays: Sequence[Relay]) -> None:
-        """The clients that have a lease now do so from now on."""
+        """The clients that have a lease now do so from now on. Each is a router that uses its prefix's first /64."""
+        self.relay_host.settings({"ipv6/conf/all/forwarding": 1})
         for relay in relays:
             host = self.router if isinstance(relay, Relay4) else self.relay_host
             host.ip(*(f"address replace {leases[0]} dev lo" for leases in relay.held.values()))
+            host.ip(*(f"address replace {prefix.split('/')[0]}1/64 dev clients0 nodad"
+                      for leases in relay.held.values() for prefix in leases[1:]))
 
 
 def try_lease(relay: Relay, client: int) -> list[str]:
@@ -137,10 +141,10 @@ def play_hard_restore(database: str, story: str, answers_pings: bool) -> list[st
 
 
 @case("sqlite", soak=("postgres", "mariadb"), seconds=900)
-def test_clients_that_answer_pings_lose_no_address_even_in_the_reserve(database: str) -> None:
-    for story in ("a pool that filled", "a second restore"):
+def test_clients_that_answer_pings_lose_nothing_even_in_the_reserve(database: str) -> None:
+    for story in ("a pool of eight", "a pool that filled", "a second restore"):
         conflicts = play_hard_restore(database, story, answers_pings=True)
-        expect(all("/" in one for one in conflicts), f"{story}: addresses were given twice: {conflicts}")
+        expect(not conflicts, f"{story}: these were given twice: {conflicts}")
 
 
 @case("sqlite", "postgres", "mariadb", suite="soak", seconds=900)
@@ -348,4 +352,4 @@ def test_a_dump_of_the_last_release_is_noticed_after_its_upgrade(database: str) 
             conflicts = conflicts_of_new_clients(relays, 200)
             others_renew(relays, conflicts)
             print(f"{'with' if answers_pings else 'without'} answers to pings: {len(conflicts)} conflicts {conflicts}")
-            expect(not answers_pings or all("/" in one for one in conflicts), f"addresses were given twice: {conflicts}")
+            expect(not answers_pings or not conflicts, f"these were given twice: {conflicts}")
