@@ -51,6 +51,16 @@ class Counting(unittest.TestCase):
         findings = ("", "Violation: seed 1: P8: a client gets no lease", "Violation: seed 1: P9: the zones lack a name")
         self.assertEqual([not fault_of_finding({"finds": "P9:"}, found) for found in findings], [False, False, True])
 
+    def test_a_system_case_has_priority_over_the_programs_that_it_starts(self) -> None:
+        def niceness(script: str) -> list[str]:
+            return subprocess.check_output([sys.executable, "-c", script], cwd=f"{ROOT}/tests/system", text=True).split()
+
+        if subprocess.run(["nice", "-n", "-1", "true"], capture_output=True, check=False).stderr:
+            self.skipTest("needs CAP_SYS_NICE")
+        own, childs = niceness("import os, run; os.nice(-os.nice(0)); run.run_before_children(); "
+                               "print(os.nice(0), flush=True); os.system('nice')")
+        self.assertEqual((own, childs), ("-10", "0"))
+
     def test_processor_time_includes_children(self) -> None:
         burn = f"{sys.executable} -c 'import time\nwhile time.process_time() < 0.2: pass'; true"
         self.assertGreaterEqual(counted(burn).processor_seconds, 0.19)

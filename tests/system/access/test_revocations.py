@@ -66,6 +66,22 @@ def test_leasehold_admin_reports_a_removal_as_done_only_if_a_frontend_or_the_sta
               PATIENCE, "the frontend to repeat the removal that it has read", pause=0.2)
 
 
+@case("postgres")
+def test_leasehold_admin_that_knows_no_standby_fails_if_no_frontend_reads_its_removal(database: str) -> None:
+    with AccountsWithStandby(database) as lab:
+        frontend, = lab.open(1)
+        lab.database.hosts = lab.database.primary.address
+        for attempt in range(5):
+            lab.kim.ask(frontend, "account-add", {"name": f"unread{attempt}", "role": "admin"})
+            frontend.process.freeze()
+            said = lab.database.admin("user remove", f"unread{attempt}", check=False)
+            frontend.process.send(signal.SIGCONT)
+            # If the command starts so slowly that the frontend counts as stopped, it only warns.
+            if "not every standby is named" not in said:
+                break
+        expect("no frontend has read it" in said, f"nobody has the removal, but the command says: {said}")
+
+
 @case("postgres", soak=("mariadb",))
 def test_a_locked_account_blocks_no_other_revocation_and_health_says_so(database: str) -> None:
     with AccountsWithStandby(database) as lab:
