@@ -46,10 +46,10 @@ COPY --from=build /src/build/bin/ /usr/local/bin/
 COPY --from=build /src/runtime/lib/leasehold/ /usr/local/lib/
 # The loader reads these files in order, and on arm64 the one that leads to Debian's older C++ runtime would be first.
 RUN echo /usr/local/lib >/etc/ld.so.conf.d/00-leasehold.conf && ldconfig
-# Port 67 and raw sockets, without root: the file brings what the user lacks. A container that is not allowed
-# both capabilities cannot start it ("operation not permitted"); with no-new-privileges it starts without them.
-RUN setcap cap_net_bind_service,cap_net_raw=ep /usr/local/bin/leasehold
+# Port 67, raw sockets and shared addresses, without root. The program gets those of the three that the container
+# allows, and none with no-new-privileges.
+RUN setcap cap_net_bind_service,cap_net_raw,cap_net_admin=p /usr/local/bin/leasehold
 USER leasehold
-EXPOSE 67/udp 547/udp 7946/udp
+EXPOSE 67/udp 547/udp 7946/udp 7946/tcp
 STOPSIGNAL SIGTERM
 CMD ["start-leasehold"]

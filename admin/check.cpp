@@ -54,6 +54,8 @@ constexpr OptionalTable kOptionalTables[] = {
     {"device_sighting", "the list of devices"},
     {"device_progress", "the list of devices"},
     {"other_server", "the list of other DHCP servers"},
+    {"relay_heard", "the list of relays"},
+    {"relay_subnet", "the list of relays"},
     {"account", "accounts"},
     {"credential", "tokens and sessions"},
     {"audit_record", "the audit trail"},

@@ -400,6 +400,22 @@ CREATE TABLE recent_change (
     CONSTRAINT recent_change_pkey PRIMARY KEY (made_at, change_id)
 );
 
+CREATE TABLE relay_heard (
+    relay character varying(45) NOT NULL,
+    frontend character varying(255) NOT NULL,
+    first_seen bigint NOT NULL,
+    last_seen bigint NOT NULL,
+    per_minute bigint NOT NULL,
+    CONSTRAINT relay_heard_pkey PRIMARY KEY (relay, frontend)
+);
+
+CREATE TABLE relay_subnet (
+    relay character varying(45) NOT NULL,
+    subnet_id bigint NOT NULL,
+    last_seen bigint NOT NULL,
+    CONSTRAINT relay_subnet_pkey PRIMARY KEY (relay, subnet_id)
+);
+
 CREATE TABLE reservation (
     subnet_id bigint NOT NULL,
     identifier_type character varying(10) NOT NULL,
@@ -992,6 +1008,30 @@ CREATE VIEW pool_utilisation AS
     round(((1000 * (pool.assigned + pool.declined) + pool.total / 2) / NULLIF(pool.total, 0))::numeric / 10.0, 1) AS percent,
     pool.frontends
    FROM pool;
+
+CREATE VIEW relay_status AS
+ SELECT r.relay,
+        CASE
+            WHEN r.relay::text ~~ '%:%'::text THEN 6
+            ELSE 4
+        END AS family,
+    ( SELECT string_agg(s.subnet_id::text, ', '::text ORDER BY s.subnet_id) AS string_agg
+           FROM relay_subnet s
+          WHERE s.relay::text = r.relay::text) AS subnet_ids,
+    ( SELECT COALESCE(max(h.per_minute), 0::bigint) AS "coalesce"
+           FROM relay_heard h
+          WHERE h.relay::text = r.relay::text AND h.last_seen > ((( SELECT lease_clock.now_us
+                   FROM lease_clock)) - 120000000)) AS messages_per_minute,
+    '1970-01-01 00:00:00+00'::timestamp with time zone + (r.first_seen / 1000000)::double precision * '00:00:01'::interval AS first_message,
+    '1970-01-01 00:00:00+00'::timestamp with time zone + (r.last_seen / 1000000)::double precision * '00:00:01'::interval AS last_message,
+    ( SELECT string_agg(h.frontend::text, ', '::text ORDER BY (h.frontend::text)) AS string_agg
+           FROM relay_heard h
+          WHERE h.relay::text = r.relay::text AND h.last_seen > (r.last_seen - 120000000)) AS frontends
+   FROM ( SELECT relay_heard.relay,
+            min(relay_heard.first_seen) AS first_seen,
+            max(relay_heard.last_seen) AS last_seen
+           FROM relay_heard
+          GROUP BY relay_heard.relay) r;
 
 CREATE VIEW reservation4 AS
  SELECT reservation.subnet_id,

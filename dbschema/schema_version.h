@@ -18,7 +18,7 @@ inline constexpr std::array kSchemaSteps = {
     SchemaStep{6, 1},  SchemaStep{7, 1},  SchemaStep{8, 1},  SchemaStep{9, 1},  SchemaStep{10, 1},
     SchemaStep{11, 1}, SchemaStep{12, 1}, SchemaStep{13, 1}, SchemaStep{14, 1}, SchemaStep{15, 1},
     SchemaStep{16, 1}, SchemaStep{17, 1}, SchemaStep{18, 1}, SchemaStep{19, 1}, SchemaStep{20, 1},
-    SchemaStep{21, 1}, SchemaStep{22, 1},
+    SchemaStep{21, 1}, SchemaStep{22, 1}, SchemaStep{23, 1},
 };
 
 /// What this release knows, and needs.

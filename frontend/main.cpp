@@ -26,6 +26,7 @@
 #include "server/frontend.h"
 #include "server/health.h"
 #include "server/own_identifiers.h"
+#include "server/runtime/capabilities.h"
 #include "server/runtime/clock.h"
 #include "server/runtime/within_memory.h"
 #include "server/start_check.h"
@@ -419,6 +420,7 @@ void add_options(CLI::App& app, Arguments& arguments) {
 }
 
 int run(int argc, char** argv) {
+    use_permitted_capabilities();
     Arguments arguments;
     arguments.all = argv;
     const std::string called = argv[0];

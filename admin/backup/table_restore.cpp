@@ -43,6 +43,7 @@ constexpr std::pair<std::string_view, Kept> kKeptRows[] = {
     {"config_use", Kept::IfServed},    {"duty", Kept::IfServed},
     {"subscriber", Kept::IfServed},    {"lease_event", Kept::IfServed},
     {"lease_index", Kept::Equal},      {"device", Kept::Equal},
+    {"relay_heard", Kept::IfServed},   {"relay_subnet", Kept::IfServed},
 };
 
 Kept kept_rows_of(const Table& table) {

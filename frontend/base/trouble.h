@@ -43,13 +43,16 @@ enum class TroublePart : std::uint8_t {
     Subnets,
     Restore,
     Backup,
+    SharedAddress,
 };
 
 inline constexpr std::string_view kTroubleParts[] = {
-    "other",    "service",         "database",       "sockets", "packets", "failover", "split",
-    "revision", "config-database", "hosts-database", "hook",    "scripts", "events",   "outbox",
-    "dns",      "pools",           "accounts",       "audit",   "devices", "kerberos", "radius",
-    "clock",    "subnets",         "restore",        "backup"};
+    "other",         "service",  "database", "sockets",         "packets",
+    "failover",      "split",    "revision", "config-database", "hosts-database",
+    "hook",          "scripts",  "events",   "outbox",          "dns",
+    "pools",         "accounts", "audit",    "devices",         "kerberos",
+    "radius",        "clock",    "subnets",  "restore",         "backup",
+    "shared-address"};
 
 inline std::string_view name_of(TroublePart part) {
     return kTroubleParts[static_cast<std::size_t>(part)];

@@ -109,10 +109,21 @@ void add_shares(ClusterStatus& status, const ClusterView& view) {
     for (const MemberStatus& each : status.members) {
         if (each.member.name == status.self) own_tags = tags_of(each.member);
     }
+    const auto answers_of = [](const MemberStatus& each) {
+        return each.member.gives_leases() && !is_gone(each.member) ? each.recent_answers : 0.0;
+    };
+    double answers = 0;
+    bool do_all_tell = true;
     for (MemberStatus& each : status.members) {
         if (view.relationships.empty() && tags_of(each.member) != own_tags) continue;
         const double owned = each.member.serving ? buckets[each.member.name] : 0;
         each.share = owned / static_cast<double>(kBuckets * elections.size());
+        answers += answers_of(each).value_or(0);
+        do_all_tell = do_all_tell && answers_of(each).has_value();
+    }
+    if (!do_all_tell || answers <= 0) return;
+    for (MemberStatus& each : status.members) {
+        if (each.share) each.share = answers_of(each).value_or(0) / answers;
     }
 }
 

@@ -34,6 +34,9 @@ struct MemberStatus {
     std::vector<Trouble> troubles = {};
     /// Gossip takes it for dead, but it has since written to the database that it serves.
     bool serves_out_of_reach = false;
+    /// The messages that it has answered. Each counts for less with every minute that passes.
+    /// Earlier releases do not tell it.
+    std::optional<double> recent_answers = std::nullopt;
 };
 
 /// One server of a relationship.
@@ -73,8 +76,8 @@ struct ClusterStatus {
 };
 
 struct ClusterView;
-/// Fills in MemberStatus::share from this frontend's elections. With several relationships it is
-/// the mean of them.
+/// Fills in MemberStatus::share from the recent answers of the members that serve. If there are
+/// none, or one does not tell them, it takes the mean of this frontend's elections.
 void add_shares(ClusterStatus& status, const ClusterView& view);
 
 /// `cluster` needs only its name and its members.

@@ -215,10 +215,36 @@ bool others_differ(const std::string& self, std::span<const Member> members) {
     });
 }
 
+std::vector<Member> helpers_of(const std::string& self, std::span<const Member> members) {
+    const auto own = std::ranges::find(members, self, &Member::name);
+    std::vector<Member> helpers;
+    for (const Member& other : members) {
+        if (own == members.end() || other.name == self) continue;
+        if (other.state == MemberState::Alive && other.serving && !is_in_maintenance(other) &&
+            other.report.configuration == own->report.configuration &&
+            other.report.dhcp6_alone == own->report.dhcp6_alone) {
+            helpers.push_back(other);
+        }
+    }
+    return helpers;
+}
+
+bool came_to_sole_shared_address(const Arrival& arrival, const ClusterView& cluster) {
+    const std::vector<Ip>& shared = cluster.identifiers.shared;
+    return std::ranges::contains(shared, arrival.interface_address) &&
+           std::ranges::count(shared, arrival.interface_address.is_v4(), &Ip::is_v4) == 1;
+}
+
 namespace {
 
 /// The election that decides who answers this message; nullptr: nobody else could.
 const Election* deciding(const Request& request, const ClusterView& cluster) {
+    // A relay may send to several shared addresses. Their holders must learn that from gossip.
+    if (std::ranges::contains(cluster.identifiers.shared, request.arrival.interface_address) &&
+        (came_to_sole_shared_address(request.arrival, cluster) || !cluster.relays_heard ||
+         !relayed_message(request))) {
+        return nullptr;
+    }
     const Election* election = cluster.election_of(request.subnet);
     return election == nullptr || election->alone() ? nullptr : election;
 }
@@ -292,6 +318,14 @@ std::optional<std::string> answered_by_other(const Request& request, const Clust
     };
     return election->answerer(heard.bucket, waited, std::cref(can_answer),
                               /*steps_in=*/relayed.has_value());
+}
+
+bool is_unknown_to_a_helper(const Request& request, const ClusterView& cluster) {
+    if (deciding(request, cluster) == nullptr || !request.heard().by_all) return true;
+    const auto relayed = cluster.relays_heard ? relayed_message(request) : std::nullopt;
+    return relayed && std::ranges::any_of(cluster.helpers, [&](const Member& helper) {
+               return !is_listed(*cluster.relays_heard, helper.name, relayed->relay);
+           });
 }
 
 std::optional<Unanswered> unanswered(const Request& request, const ClusterView& cluster) {

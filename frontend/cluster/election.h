@@ -115,6 +115,9 @@ bool others_serve(const std::string& self, std::span<const Member> members);
 /// Does one of those members report another configuration than `self`?
 bool others_differ(const std::string& self, std::span<const Member> members);
 
+/// The other members that would answer a message as `self` does, and may do so now.
+std::vector<Member> helpers_of(const std::string& self, std::span<const Member> members);
+
 /// By the name of a member, each list ascending: RelayedMessage::relay, and Subnet::id.
 using RelaysByMember = std::map<std::string, std::vector<std::uint64_t>>;
 using SubnetsByMember = std::map<std::string, std::vector<std::uint32_t>>;
@@ -135,6 +138,7 @@ struct ClusterView {
     std::shared_ptr<const SubnetsByMember> subnets_lacking = nullptr;
     /// Another frontend serves with another configuration, so it may have subnets that we lack.
     bool others_differ = false;
+    std::vector<Member> helpers = {};  ///< the result of helpers_of()
 
     /// The one that a client of this subnet is subject to; nullptr: this frontend answers by
     /// itself.
@@ -154,6 +158,11 @@ std::optional<RelayedMessage> relayed_message(const Request& request);
 /// wait if the message claims a shorter one.
 std::optional<std::string> answered_by_other(const Request& request, const ClusterView& cluster,
                                              Duration measured = {});
+
+/// True if the message came to the only shared address of its family, so nobody else got it.
+bool came_to_sole_shared_address(const Arrival& arrival, const ClusterView& cluster);
+/// True if some helper has not got this message's like, and so has no share of such clients.
+bool is_unknown_to_a_helper(const Request& request, const ClusterView& cluster);
 
 /// A client of a partner that does not answer, and is not given up yet.
 struct Unanswered {

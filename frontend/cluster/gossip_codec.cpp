@@ -1,5 +1,7 @@
 #include "cluster/gossip_codec.h"
 
+#include <bit>
+
 #include "base/check.h"
 
 namespace leasehold {
@@ -98,7 +100,37 @@ void write_trace(Writer& out, const ClientTrace& trace) {
     out.u8(trace.ended ? 1 : 0);
 }
 
-enum class Extra : std::uint8_t { Sightings = 1, SubnetsWanted = 2, Subnets = 3, Condition = 4 };
+enum class Extra : std::uint8_t {
+    Sightings = 1,
+    SubnetsWanted = 2,
+    Subnets = 3,
+    Condition = 4,
+    Claims = 5,
+    RecentAnswers = 6
+};
+
+Bytes encode_claims(std::span<const AddressClaim> claims) {
+    Writer out;
+    for (const AddressClaim& claim : claims) {
+        out.u8(static_cast<std::uint8_t>(claim.address.bytes().size()));
+        out.bytes(claim.address.bytes());
+        out.u8(static_cast<std::uint8_t>(claim.fitness));
+        out.u8(static_cast<std::uint8_t>(claim.hold));
+    }
+    return out.take();
+}
+
+std::optional<std::vector<AddressClaim>> read_claims(Reader in) {
+    std::vector<AddressClaim> claims;
+    while (in.remaining() > 0) {
+        const auto address = Ip::from_bytes(in.bytes(in.u8()));
+        const auto fitness = std::min(static_cast<Fitness>(in.u8()), Fitness::Well);
+        const auto hold = std::min(static_cast<AddressHold>(in.u8()), AddressHold::Holding);
+        if (!address || !in.ok()) return std::nullopt;
+        claims.push_back({*address, fitness, hold});
+    }
+    return claims;
+}
 
 Bytes encode_extras(const GossipMessage& message) {
     Writer out;
@@ -137,6 +169,15 @@ Bytes encode_extras(const GossipMessage& message) {
             out.bytes(as_bytes(trouble.text));
         }
     }
+    if (message.claims) {
+        const Bytes claims = encode_claims(*message.claims);
+        begin(Extra::Claims, claims.size());
+        out.bytes(claims);
+    }
+    if (message.recent_answers) {
+        begin(Extra::RecentAnswers, 8);
+        out.u64(std::bit_cast<std::uint64_t>(*message.recent_answers));
+    }
     return out.take();
 }
 
@@ -163,6 +204,11 @@ void read_extras(Reader all, GossipMessage& message) {
         const auto kind = static_cast<Extra>(all.u8());
         Reader in(all.bytes(all.u16()));
         if (kind == Extra::Condition) message.condition = read_condition(in);
+        if (kind == Extra::Claims) message.claims = read_claims(in);
+        if (kind == Extra::RecentAnswers) {
+            const auto count = std::bit_cast<double>(in.u64());
+            if (in.ok() && count >= 0 && count < 1e18) message.recent_answers = count;
+        }
         while (kind == Extra::Sightings && in.remaining() >= 8 + 2 + 1) {
             message.sightings.push_back({in.u64(), in.u16(), in.u8() != 0});
         }

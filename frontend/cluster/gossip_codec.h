@@ -22,6 +22,8 @@
 //            | 3:u8 length:u16 configuration:u64 first:u32 total:u32 *key:u64      (subnets)
 //            | 4:u8 length:u16 epoch:u64 epoch-began-at:u64                 (condition)
 //              *( part:u8 level:u8 length:u16 text )
+//            | 5:u8 length:u16 *( length:u8 address fitness:u8 hold:u8 )    (shared addresses)
+//            | 6:u8 length:u16 count:binary64                               (recent answers)
 //   endpoint = family:u8 (4 or 6) address (4 or 16 octets) port:u16
 //   name     = length:u8 (1 to 255), so many octets of UTF-8
 //   mac      = 32 octets: HMAC-SHA256 with the cluster's key over all before it

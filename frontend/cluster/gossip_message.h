@@ -60,6 +60,25 @@ struct MemberCondition {
     bool operator==(const MemberCondition&) const = default;
 };
 
+/// How good a holder of a shared address a frontend would be. Numbers on the wire: only append.
+enum class Fitness : std::uint8_t {
+    Unable,      ///< it cannot have the address, or it is stopping
+    Mute,        ///< it answers no client of that family
+    NoDatabase,  ///< or its workers stand still, which a database may cause too
+    Well,
+};
+
+/// Numbers on the wire: only append.
+enum class AddressHold : std::uint8_t { None, Taking, Holding };
+
+/// What the sender says about one of its shared addresses (sharing/address_holders.h).
+struct AddressClaim {
+    Ip address;
+    Fitness fitness = Fitness::Unable;
+    AddressHold hold = AddressHold::None;
+    bool operator==(const AddressClaim&) const = default;
+};
+
 struct GossipMessage {
     GossipType type = GossipType::Gossip;
     std::string sender;
@@ -72,6 +91,9 @@ struct GossipMessage {
     std::optional<SubnetPlace> subnets_wanted = std::nullopt;
     std::optional<SubnetPage> subnets = std::nullopt;
     std::optional<MemberCondition> condition = std::nullopt;
+    std::optional<std::vector<AddressClaim>> claims = std::nullopt;
+    /// As in MemberStatus. It travels with the condition.
+    std::optional<double> recent_answers = std::nullopt;
     bool operator==(const GossipMessage&) const = default;
 };
 

@@ -1,12 +1,6 @@
 #include "cluster/gossip_seal.h"
 
-#include <openssl/core_names.h>
-#include <openssl/crypto.h>
-#include <openssl/evp.h>
-#include <openssl/params.h>
-
 #include <algorithm>
-#include <array>
 
 #include "base/check.h"
 
@@ -18,8 +12,6 @@ namespace {
 constexpr std::size_t kWindow = 128;
 // "LHG", version, type, stamp, a name of one octet, count and mac.
 constexpr std::size_t kDatagramMin = 3 + 1 + 1 + 8 + 2 + 1 + kGossipMacSize;
-
-using Digest = std::array<std::uint8_t, kGossipMacSize>;
 
 /// True after a silence, and after the database's clock was set back.
 bool far_apart(DatabaseTime one, DatabaseTime other) {
@@ -38,39 +30,6 @@ bool take(std::vector<DatabaseTime>& stamps, DatabaseTime stamp) {
 
 }  // namespace
 
-/// One key, prepared: its two hash states are computed once, not for every datagram.
-class GossipSeal::Mac {
-  public:
-    explicit Mac(ByteView key) {
-        check(key.size() >= kGossipKeyMin, "a gossip key has at least 16 octets");
-        const std::unique_ptr<EVP_MAC, decltype(&EVP_MAC_free)> hmac(
-            EVP_MAC_fetch(nullptr, "HMAC", nullptr), EVP_MAC_free);
-        check(hmac != nullptr, "OpenSSL has HMAC");
-        context_.reset(EVP_MAC_CTX_new(hmac.get()));
-        std::array<char, 7> digest{"SHA256"};
-        const std::array<OSSL_PARAM, 2> parameters{
-            OSSL_PARAM_construct_utf8_string(OSSL_MAC_PARAM_DIGEST, digest.data(), 0),
-            OSSL_PARAM_construct_end()};
-        check(context_ && EVP_MAC_init(context_.get(), key.data(), key.size(), parameters.data()),
-              "OpenSSL takes the key");
-    }
-
-    Digest of(ByteView bytes) {
-        Digest out{};
-        std::size_t size = 0;
-        // Without a key: the one it has.
-        check(EVP_MAC_init(context_.get(), nullptr, 0, nullptr) &&
-                  EVP_MAC_update(context_.get(), bytes.data(), bytes.size()) &&
-                  EVP_MAC_final(context_.get(), out.data(), &size, out.size()) &&
-                  size == out.size(),
-              "OpenSSL computes HMAC-SHA256");
-        return out;
-    }
-
-  private:
-    std::unique_ptr<EVP_MAC_CTX, decltype(&EVP_MAC_CTX_free)> context_{nullptr, EVP_MAC_CTX_free};
-};
-
 GossipSeal::GossipSeal(const std::vector<Bytes>& keys) { replace_keys(keys, DatabaseTime{}); }
 GossipSeal::~GossipSeal() = default;
 GossipSeal::GossipSeal(GossipSeal&&) noexcept = default;
@@ -85,7 +44,10 @@ void GossipSeal::replace_keys(const std::vector<Bytes>& keys, DatabaseTime now) 
         retired_.push_back(std::move(before));
     }
     keys_.clear();
-    for (const Bytes& key : keys) keys_.push_back({key, std::make_unique<Mac>(key), {}});
+    for (const Bytes& key : keys) {
+        check(key.size() >= kGossipKeyMin, "a gossip key has at least 16 octets");
+        keys_.push_back({key, std::make_unique<Hmac>(key), {}});
+    }
     const auto place = std::ranges::find(keys_, used, &Key::text) - keys_.begin();
     sealing_ = std::min(static_cast<std::size_t>(place), keys_.size() - 1);
 }
@@ -93,7 +55,7 @@ void GossipSeal::replace_keys(const std::vector<Bytes>& keys, DatabaseTime now) 
 Bytes GossipSeal::seal(const GossipMessage& message, DatabaseTime now) {
     last_stamp_ = std::max(now, last_stamp_ + Duration{1});
     Bytes out = encode_gossip(message, last_stamp_);
-    const Digest mac = keys_[sealing_].mac->of(out);
+    const Hmac::Digest mac = keys_[sealing_].mac->of({out});
     out.insert(out.end(), mac.begin(), mac.end());
     return out;
 }
@@ -101,9 +63,7 @@ Bytes GossipSeal::seal(const GossipMessage& message, DatabaseTime now) {
 bool GossipSeal::authentic(ByteView datagram, DatabaseTime now) {
     const ByteView payload = datagram.first(datagram.size() - kGossipMacSize);
     const ByteView mac = datagram.last(kGossipMacSize);
-    const auto fits = [&](const Key& key) {
-        return CRYPTO_memcmp(key.mac->of(payload).data(), mac.data(), kGossipMacSize) == 0;
-    };
+    const auto fits = [&](const Key& key) { return key.mac->verifies({payload}, mac); };
     const auto found = std::ranges::find_if(keys_, fits);
     if (found != keys_.end()) {
         sealing_ = std::min(sealing_, static_cast<std::size_t>(found - keys_.begin()));

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "cluster/gossip_codec.h"
+#include "cluster/hmac.h"
 
 namespace leasehold {
 
@@ -58,8 +59,6 @@ class GossipSeal {
     std::expected<GossipMessage, GossipRefusal> open(ByteView datagram, DatabaseTime now);
 
   private:
-    class Mac;  // OpenSSL's types stop in the .cpp
-
     /// The latest stamps of a sender, ascending, and when the last of them was accepted.
     struct Window {
         std::vector<DatabaseTime> stamps;
@@ -68,7 +67,7 @@ class GossipSeal {
 
     struct Key {
         Bytes text;
-        std::unique_ptr<Mac> mac;
+        std::unique_ptr<Hmac> mac;
         DatabaseTime retired;  ///< when it was replaced, if it was
     };
     /// A sender's name, and whether the stamps are from the future.

@@ -33,6 +33,10 @@ bool revisions_differ(const Member& one, const Member& other) {
     return its && others && its->number != others->number;
 }
 
+bool is_in_maintenance(const Member& member) {
+    return std::ranges::contains(member.report.parts, HaState::InMaintenance, &MemberPart::state);
+}
+
 bool is_alone(const Member& self, std::span<const Member> members) {
     return std::ranges::none_of(members, [&](const Member& member) {
         return member.state == MemberState::Alive && member.name != self.name;

@@ -93,6 +93,8 @@ std::string some_names(std::span<const std::string> names);
 
 /// True if both follow the configuration database, and serve different revisions.
 bool revisions_differ(const Member& one, const Member& other);
+/// True after ha-maintenance-start, in any of its relationships.
+bool is_in_maintenance(const Member& member);
 /// True if no member but `self` is alive.
 bool is_alone(const Member& self, std::span<const Member> members);
 

@@ -93,6 +93,7 @@ class NamedHosts {
         for (std::size_t i = 0; i < node.children.size(); ++i) {
             const std::string_view key = node.keys.empty() ? std::string_view() : node.keys[i];
             if (std::ranges::contains(kFreeText, key)) continue;
+            if (key == "shared-addresses") add_shared(node.children[i]);
             add_texts(node.children[i], is_about_clients
                                             ? !std::ranges::contains(kToldToClients, key)
                                             : std::ranges::contains(kAboutClients, key));
@@ -102,6 +103,14 @@ class NamedHosts {
     const AddressUsers& users() const { return users_; }
 
   private:
+    /// Unlike other texts, these name a host with the length of its network.
+    void add_shared(const ConfigNode& list) {
+        for (const ConfigNode& entry : list.children) {
+            for (const Ip& address : addresses_in_text(entry.text.substr(0, entry.text.find('/'))))
+                add(address, AddressUser::Server);
+        }
+    }
+
     void add_option(const OptionValue& option) {
         const bool is_v4 = config_.family == Family::V4;
         const auto def =

@@ -157,6 +157,7 @@ std::span<const CommandRow> address_map_rows();
 std::span<const CommandRow> next_reservation_rows();
 std::span<const CommandRow> bulk_reservation_rows();
 std::span<const CommandRow> other_server_rows();
+std::span<const CommandRow> relay_rows();
 std::span<const CommandRow> account_command_rows();
 std::span<const CommandRow> audit_command_rows();
 

@@ -20,6 +20,7 @@
 #include "base/trouble.h"
 #include "cluster/client_traces.h"
 #include "cluster/cluster_status.h"
+#include "cluster/sharing/address_status.h"
 #include "config/document/tree.h"
 #include "control/audit_sink.h"
 #include "control/service_switch.h"
@@ -90,6 +91,9 @@ struct FrontendStatus {
     DenialCounts denials = {};  ///< since the start
     /// For each family, the other DHCP servers that raise an alert.
     std::map<Family, std::size_t> unexpected_servers = {};
+    std::vector<SharedAddressStatus> shared_addresses = {};
+    /// Returns the messages that this frontend has received from each relay. Thread-safe.
+    std::function<std::map<Ip, std::uint64_t>()> relay_messages = nullptr;
     /// What is wrong now. A trouble ends when its service no longer reports it.
     std::vector<Trouble> troubles = {};
 

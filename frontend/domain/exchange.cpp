@@ -18,11 +18,13 @@ std::string came_by(const Ip& relay, const Arrival& arrival) {
     return relay.is_unspecified() ? arrival.interface : relay.text();
 }
 
-std::string came_by(const Request& request) {
+std::string came_by(const Request& request) { return came_by(relay_of(request), request.arrival); }
+
+Ip relay_of(const Request& request) {
     const AnyPacket message = request.message();
-    if (message.v4() != nullptr) return came_by(message.v4()->giaddr, request.arrival);
+    if (message.v4() != nullptr) return message.v4()->giaddr;
     // The relay next to this server has sent it.
-    return came_by(message.v6()->relays.empty() ? Ip() : request.arrival.source, request.arrival);
+    return message.v6()->relays.empty() ? Ip() : request.arrival.source;
 }
 
 bool ServerIdentifiers::contains(const Ip& ip) const {

@@ -46,6 +46,8 @@ struct Arrival {
 struct ServerIdentifiers {
     std::vector<Ip> ours;
     std::vector<Bytes> duids = {};
+    /// cluster.shared-addresses, of both families. Those of IPv4 are in `ours` too.
+    std::vector<Ip> shared = {};
     bool contains(const Ip& ip) const;
     bool operator==(const ServerIdentifiers&) const = default;
 };
@@ -146,6 +148,8 @@ struct Request4 final : Request {
 /// The relay or the interface that a message came by, for those who count by that.
 std::string came_by(const Ip& relay, const Arrival& arrival);
 std::string came_by(const Request& request);
+/// The address by which came_by() names the relay; unspecified if there is none.
+Ip relay_of(const Request& request);
 
 /// RFC 2131 §3: a message without a type is BOOTP (RFC 951).
 bool is_bootp(const Packet4& packet);

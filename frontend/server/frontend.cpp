@@ -100,6 +100,10 @@ Frontend::Frontend(FrontendSetup setup, const Configs& configs, MakeStores maker
           counters),
       radius_([this](std::vector<Datagram> done) { dispatch(std::move(done)); }, log, counters),
       workers_(worker_context(), workers_of(*configs.process), configs.process->lane_size),
+      sharing_(sharing_context(), counters, log),
+      addresses_(
+          cluster.addresses(), families_.of(Family::V4).sockets, families_.of(Family::V6).sockets,
+          [this](Family of) { return fitness(of); }, log),
       pinger_([this](std::vector<Datagram> done) { dispatch(std::move(done)); }, log, counters),
       queries_(
           context_of(Family::V4), context_of(Family::V6),
@@ -151,6 +155,7 @@ void Frontend::add_services() {
                               std::span<const Grant> grants, const Writes& writes) {
         setup_.scripts->ended(request, datagram, grants, writes);
         devices_->sightings().note(request, grants);
+        devices_->relays().note_subnet(request);
         FamilyState& family = families_.of(datagram.family());
         family.unheard.note(request);
         family.bare_links.note(request, grants);
@@ -183,6 +188,8 @@ void Frontend::add_services() {
         return Switch{[this, wanted] { announce_identifiers(wanted); },
                       [this, in_use] { announce_identifiers(in_use); }};
     });
+    services_.add(sharing_);
+    services_.add(addresses_);
     services_.add(families_);
     // Preparing the log creates its files, so it comes after everything else that can fail.
     services_.add([this](const Configs& wanted, const Configs& in_use) -> Result<Switch> {
@@ -195,107 +202,6 @@ void Frontend::add_services() {
     services_.add(std::make_unique<PacketReader>(
         families_.of(Family::V4).sockets, families_.of(Family::V6).sockets, answer_watch_,
         [this](Received received) { receive(std::move(received)); }));
-}
-
-ServedFamily Frontend::context_of(Family family) {
-    return {families_.of(family).config, families_.of(family).view, cluster_.view(family)};
-}
-
-std::vector<ServedFamily> Frontend::served_contexts() {
-    std::vector<ServedFamily> all;
-    for (const FamilyState* each : families_.served()) all.push_back(context_of(each->family));
-    return all;
-}
-
-WorkerContext Frontend::worker_context() {
-    return {.v4 = context_of(Family::V4),
-            .v6 = context_of(Family::V6),
-            .observer = observer_,
-            .log = log_,
-            .send = [this](std::span<const Outgoing> all) { send(all); },
-            .opener = std::bind_front(store_opener, maker_),
-            .plan = plan_,
-            .reconnects = cluster_.reconnects(),
-            .gave_up = [this] { give_up_database(); },
-            .may_serve = [this](Family family) { return may_serve(family); },
-            .unanswered = [this](const Unanswered& client) { cluster_.note(client); },
-            .make_hosts = std::bind_front(&HostDatabasesMaker::make, &hosts_),
-            .wait_for_ping = std::bind_front(&Pinger::wait, &pinger_),
-            .authorities4 = {&hooks_.broker(Family::V4), &radius_.broker(Family::V4)},
-            .authorities6 = {&hooks_.broker(Family::V6), &radius_.broker(Family::V6)},
-            .relayed = [this](const RelayedMessage& relayed,
-                              MonotonicTime arrived) { cluster_.note(relayed, arrived); }};
-}
-
-void Frontend::give_up_database() {
-    if (gave_up_.exchange(true)) return;
-    const std::string tries = std::to_string(plan_.tries_max.value_or(0));
-    if (plan_.tries_max == 0U) {
-        return log_.write(LogTopic::Database, LogSeverity::Fatal,
-                          "DHCP4_FATAL_DB_RECONNECT_DISABLED",
-                          "the database is lost, and max-reconnect-tries or reconnect-wait-time is "
-                          "0: ends");
-    }
-    log_.write(LogTopic::Database, LogSeverity::Fatal, "DHCP4_FATAL_DB_RECONNECT_FAILED",
-               "the database is lost, and max-reconnect-tries, " + tries + ", are used up: ends");
-}
-
-bool Frontend::may_serve(Family family) {
-    if (!control_->service_on(family)) return false;
-    if (!plan_.stops_service) return true;
-    return workers_.all_connected() && housekeeping_.connected();
-}
-
-bool Frontend::may_serve_any() {
-    return std::ranges::any_of(families_.served(),
-                               [&](auto* one) { return may_serve(one->family); });
-}
-
-Answering Frontend::answering() {
-    if (!workers_.any_connected() || !may_serve_any()) return Answering::Nobody;
-    const Answering answering = answer_watch_.answering(awake_now(), workers_.waiting_since());
-    if (answering != Answering::Some) return answering;
-    // The interfaces that are left may all belong to a disabled family.
-    const std::shared_ptr<const Listening> listening = families_.listeners().state();
-    const auto is_enabled = [&](Family family) { return may_serve(family); };
-    return std::ranges::any_of(listening->heard, is_enabled) ? Answering::Some : Answering::Nobody;
-}
-
-void Frontend::send(std::span<const Outgoing> all) {
-    std::vector<Outgoing> redirected;
-    if (setup_.client_port) {
-        redirected.assign(all.begin(), all.end());
-        for (Outgoing& one : redirected) one.destination_port = *setup_.client_port;
-        all = redirected;
-    }
-    // The replies of one batch are all of the same family.
-    const Family family = family_of(all.front().destination);
-    for (const Error& error : families_.of(family).sockets.send(all))
-        observer_.send_failed(family, error);
-}
-
-void Frontend::receive(Received received) {
-    if (received.malformed > 0) {
-        counters_.add(Counter::FramesMalformed, received.malformed);
-        log_.write(LogTopic::Packets, LogSeverity::Debug, "DHCP4_BUFFER_RECEIVE_FAIL",
-                   "dropped " + counted(received.malformed, "packet") +
-                       " of a raw socket, the last one: " + received.why,
-                   kDebugBasic);
-    }
-    dispatch(std::move(received.datagrams));
-}
-
-void Frontend::dispatch(std::vector<Datagram> datagrams) {
-    std::vector<Queued> queued;
-    queued.reserve(datagrams.size());
-    for (Datagram& datagram : datagrams) {
-        const Peek seen = peek(datagram.family(), datagram.wire);
-        const bool asks =
-            is_lease_query(datagram.family(), seen.type) && may_serve(datagram.family());
-        if (asks && queries_.takes(datagram)) continue;
-        queued.push_back({std::move(datagram), seen});
-    }
-    workers_.dispatch(std::move(queued));
 }
 
 void Frontend::announce_identifiers(const Configs& configs) {
@@ -427,6 +333,7 @@ ExitCode Frontend::run(const Signals& signals) {
 void Frontend::hand_over(const Signals& signals) {
     const Duration period = milliseconds(families_.configs().process->cluster.heartbeat_delay_ms);
     const MonotonicTime deadline = monotonic_now() + std::min(period, kHandOverMax);
+    (void)addresses_.stop(kHandOverMax);
     cluster_.say_leaving();
     while (!cluster_.leave_heard() && monotonic_now() < deadline) {
         if (!turn(signals, kQuickTurn)) return;  // a second signal ends the wait

@@ -25,6 +25,8 @@
 #include "server/runtime/service_manager.h"
 #include "server/runtime/signals.h"
 #include "server/served_families.h"
+#include "server/sharing/shared_address_service.h"
+#include "server/sharing/work_sharing.h"
 #include "server/sockets/answer_watch.h"
 #include "server/sockets/pinger.h"
 #include "server/startup.h"
@@ -81,7 +83,10 @@ class Frontend {
     bool may_serve(Family family);
     bool may_serve_any();
     Answering answering();
+    Fitness fitness(Family family);
+    SharingContext sharing_context();
     void send(std::span<const Outgoing> all);
+    void send_here(std::span<const Outgoing> all);
     void receive(Received received);
     void dispatch(std::vector<Datagram> datagrams);
 
@@ -139,6 +144,8 @@ class Frontend {
     HookService hooks_;
     RadiusService radius_;
     WorkerGroup workers_;
+    WorkSharing sharing_;
+    SharedAddressService addresses_;
     Pinger pinger_;
     LeaseQueries queries_;
     std::unique_ptr<StartupControl> commands_;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "codec/duid.h"
+#include "domain/settings/process_settings.h"
 
 namespace leasehold {
 
@@ -54,6 +55,10 @@ ServerIdentifiers own_identifiers(const Configs& configs, std::vector<Ip> addres
     ServerIdentifiers own;
     if (configs.v4 != nullptr) own.ours = std::move(addresses);
     for (const Family family : configs.families()) add_own_in_pools(*configs.of(family), own.ours);
+    for (const SharedAddress& one : configs.process->cluster.shared_addresses) {
+        own.shared.push_back(one.address);
+        if (one.address.is_v4() && configs.v4 != nullptr) own.ours.push_back(one.address);
+    }
     std::ranges::sort(own.ours);
     own.ours.erase(std::ranges::unique(own.ours).begin(), own.ours.end());
     if (configs.v6 == nullptr || !configs.v6->server_id) return own;

@@ -18,6 +18,7 @@ class DnsStore;
 class DutyStore;
 class EventStore;
 class OtherServerStore;
+class RelayStore;
 class ReportStore;
 
 struct Stores {
@@ -35,6 +36,7 @@ struct Stores {
     DeviceStore* devices = nullptr;             ///< likewise
     OtherServerStore* other_servers = nullptr;  ///< likewise
     ChangeJournal* changes = nullptr;           ///< likewise
+    RelayStore* relays = nullptr;               ///< likewise
 };
 
 inline constexpr Duration kQuietAfter = seconds(2);

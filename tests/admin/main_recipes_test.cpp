@@ -136,41 +136,16 @@ class Recipes : public testing::Test {
 constexpr const char* kViews[] = {
     "lease4",           "lease6",        "leases_expiring", "subnet_utilisation",
     "pool_utilisation", "frontend_pool", "frontend_status", "lease_history",
-    "reservation4",     "reservation6",  "dns_status"};
-constexpr const char* kTables[] = {"lease",
-                                   "frontend",
-                                   "configured_pool",
-                                   "lease_change",
-                                   "gossip_key",
-                                   "reservation",
-                                   "reservation_ipv6",
-                                   "schema_version",
-                                   "schema_statement",
-                                   "server_duid",
-                                   "lease_index",
-                                   "lease_count",
-                                   "lease_index_state",
-                                   "lease_slot",
-                                   "duty",
-                                   "dns_record",
-                                   "dns_request",
-                                   "config_revision",
-                                   "config_object",
-                                   "config_use",
-                                   "subscriber",
-                                   "lease_event",
-                                   "pool_sample",
-                                   "cluster_log",
-                                   "device",
-                                   "device_sighting",
-                                   "device_progress",
-                                   "other_server",
-                                   "failover_state",
-                                   "failover_member",
-                                   "account",
-                                   "credential",
-                                   "audit_record",
-                                   "audit_setting"};
+    "reservation4",     "reservation6",  "dns_status",      "relay_status"};
+constexpr const char* kTables[] = {
+    "lease",           "frontend",         "configured_pool",   "lease_change",     "gossip_key",
+    "reservation",     "reservation_ipv6", "schema_version",    "schema_statement", "server_duid",
+    "lease_index",     "lease_count",      "lease_index_state", "lease_slot",       "duty",
+    "dns_record",      "dns_request",      "config_revision",   "config_object",    "config_use",
+    "subscriber",      "lease_event",      "pool_sample",       "cluster_log",      "device",
+    "device_sighting", "device_progress",  "other_server",      "relay_heard",      "relay_subnet",
+    "failover_state",  "failover_member",  "account",           "credential",       "audit_record",
+    "audit_setting"};
 constexpr char kDelete[] = "DELETE FROM leasehold.lease";
 constexpr char kRead[] = "SELECT * FROM leasehold.lease4";
 constexpr char kReadFrontends[] = "SELECT * FROM leasehold.frontend_status";

@@ -30,17 +30,58 @@ TEST(ConfigCluster, ReadsEveryKeyword) {
     expected.max_response_delay_ms = 2000;
     expected.max_ack_delay_ms = 5000;
     expected.weight = 50;
-    EXPECT_EQ(loaded(cluster("address: 198.51.100.1, port: 7000, key: a key that people type, "
-                             "seeds: [198.51.100.2], heartbeat-delay: 500, "
-                             "max-response-delay: 2000, max-ack-delay: 5000, weight: 50"))
-                  .cluster,
-              expected);
+    expected.replaces_dead = true;
+    EXPECT_EQ(
+        loaded(
+            cluster(
+                "address: 198.51.100.1, port: 7000, key: a key that people type, "
+                "seeds: [198.51.100.2], heartbeat-delay: 500, "
+                "max-response-delay: 2000, max-ack-delay: 5000, weight: 50, replaces-dead: true"))
+            .cluster,
+        expected);
     EXPECT_EQ(loaded(R"({"Dhcp4": {"cluster": {"address": "198.51.100.1", "port": 7000,
                          "key": "a key that people type", "seeds": ["198.51.100.2"],
                          "heartbeat-delay": 500, "max-response-delay": 2000,
-                         "max-ack-delay": 5000, "weight": 50}}})")
+                         "max-ack-delay": 5000, "weight": 50, "replaces-dead": true}}})")
                   .cluster,
               expected);
+}
+
+TEST(ConfigCluster, ReadsSharedAddresses) {
+    const auto network = [](std::string_view text) { return Prefix::from_text(text).value(); };
+    const std::vector<SharedAddress> expected{
+        {ip("192.0.2.67")},
+        {ip("192.0.2.68"), std::nullopt, std::nullopt, "eth1"},
+        {ip("198.51.100.67"), network("198.51.100.0/24"), ip("198.51.100.1"), "lan"},
+        {ip("2001:db8::67"), network("2001:db8::/64"), ip("fe80::1")}};
+    EXPECT_EQ(loaded(cluster("shared-addresses: [192.0.2.67, ' 192.0.2.68/32  dev eth1 ', "
+                             "198.51.100.67/24 via 198.51.100.1 dev lan, "
+                             "'2001:db8::67/64 via fe80::1']"))
+                  .cluster.shared_addresses,
+              expected);
+}
+
+TEST(ConfigCluster, NamesWhatIsWrongWithASharedAddress) {
+    const std::pair<const char*, const char*> mistakes[] = {
+        {"''", "expected an address first"},
+        {"eth0/192.0.2.67", "expected an address first"},
+        {"127.0.0.1", "neither loopback nor link-local"},
+        {"'fe80::67'", "neither loopback nor link-local"},
+        {"224.0.0.18", "a unicast address"},
+        {"192.0.2.0/24", "the address of a host"},
+        {"192.0.2.67/33", "a prefix length from 1 to 32"},
+        {"192.0.2.67/255.255.255.0", "a prefix length from 1 to 32"},
+        {"192.0.2.67 eth0", "only 'dev INTERFACE'"},
+        {"192.0.2.67 dev", "only 'dev INTERFACE'"},
+        {"192.0.2.67 via 192.0.2.1", "whose network contains the gateway"},
+        {"'192.0.2.67/24 via 2001:db8::1'", "of the same family"},
+        {"192.0.2.67, 192.0.2.67/24", "appears a second time"},
+        {"192.0.2.9", "is cluster.address too"}};
+    for (const auto& [entry, message] : mistakes) {
+        const std::string said =
+            errors(cluster("address: 192.0.2.9, shared-addresses: [" + std::string(entry) + "]"));
+        EXPECT_TRUE(said.contains(message)) << entry << ": " << said;
+    }
 }
 
 TEST(ConfigCluster, TakesThePreviousKeyToo) {

@@ -42,13 +42,13 @@ Shown all_shown() {
 // What cannot be shown of a command.
 const Names kRefused = {"config-backend-pull", "subnet4o6-select-test"};
 const Names kWithoutArguments = {
-    "build-report",       "class-list",       "cluster-status",    "config-backend-pull",
-    "config-get",         "config-reload",    "hook-cache-clear",  "interface-list",
-    "interface-redetect", "config-hash-get",  "list-commands",     "network4-list",
-    "network6-list",      "server-tag-get",   "status-get",        "subnet4-list",
-    "subnet6-list",       "version-get",      "statistic-get-all", "statistic-global-get-all",
-    "features-get",       "option-list",      "account-list",      "keyword-list",
-    "settings-get",       "other-server-list"};
+    "build-report",       "class-list",        "cluster-status",    "config-backend-pull",
+    "config-get",         "config-reload",     "hook-cache-clear",  "interface-list",
+    "interface-redetect", "config-hash-get",   "list-commands",     "network4-list",
+    "network6-list",      "server-tag-get",    "status-get",        "subnet4-list",
+    "subnet6-list",       "version-get",       "statistic-get-all", "statistic-global-get-all",
+    "features-get",       "option-list",       "account-list",      "keyword-list",
+    "settings-get",       "other-server-list", "relay-list"};
 const Names kSeeksNothing = {"account-add",
                              "password-set",
                              "class-add",

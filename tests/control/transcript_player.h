@@ -40,6 +40,7 @@ inline void add_reports(SmallFrontend& frontend, std::unique_ptr<Bed>& bed) {
     frontend.stores.reports = frontend.report_tables.reports;
     frontend.stores.devices = frontend.report_tables.devices;
     frontend.stores.other_servers = frontend.report_tables.other_servers;
+    frontend.stores.relays = frontend.report_tables.relays;
     ReportStore& tables = *frontend.stores.reports;
     const DatabaseTime now{frontend.host_time().us};
     const std::vector<SharedLine> lines{
@@ -53,6 +54,9 @@ inline void add_reports(SmallFrontend& frontend, std::unique_ptr<Bed>& bed) {
     bed->sql(
         "INSERT INTO lease_change VALUES ('192.0.2.10', 1, '2026-01-01 00:00:07.500', 3, 4, 32, 1, "
         "0, 0, '02:00:00:00:00:01', NULL, 'printer', 3, 600, 0, x'', x'', 'b')");
+    bed->sql("INSERT INTO relay_heard VALUES ('192.0.2.1', 'gone', 0, 5000000, 1)");
+    bed->sql("INSERT INTO relay_heard VALUES ('192.0.2.1', 'west', 7000000, 900000000, 60)");
+    bed->sql("INSERT INTO relay_subnet VALUES ('192.0.2.1', 1, 0), ('192.0.2.1', 99, 0)");
     bed->sql("INSERT INTO other_server VALUES (4, x'c0000263', 1, 0, 7000000, x'', x'c0000264')");
     bed->sql(
         "INSERT INTO device VALUES (x'04c000020a', 4, 1, 2, 0, 0, 7000000, 32, 3, x'7063', "

@@ -27,6 +27,11 @@ ClusterPart::ClusterPart(const Surroundings& around, Process& process, ClusterHo
     row_.name = std::move(name);
     row_.instance = random_.next();
     row_.server_identifiers = {address};
+    if (around_.link != nullptr) {
+        row_.server_identifiers.push_back(around_.link->address_of(Family::V4));
+        identifiers_.shared = around_.link->addresses();
+        address_holders_.emplace(row_.name);
+    }
     row_.gossip_address = address;
     row_.gossip_port = kGossipPort;
     identifiers_.ours = row_.server_identifiers;
@@ -103,11 +108,34 @@ void ClusterPart::begin(const Registered& registered) {
     peer_ = std::make_unique<GossipPeer>(
         self, random_.split(),
         GossipPeer::Surroundings{process_, around_.network, around_.oracle, *keys,
-                                 [this](const MemberEvent& event) { changed(event); }});
+                                 [this](const MemberEvent& event) { changed(event); },
+                                 [this](const GossipMessage& message) {
+                                     if (address_holders_)
+                                         address_holders_->receive(message, process_.clock());
+                                 }});
     process_.after(kWaitForOthers, [this] {
         ready_ = true;
         keep_looking();
+        if (address_holders_) hold_addresses();
     });
+}
+
+void ClusterPart::hold_addresses() {
+    const MonotonicTime now = process_.clock();
+    std::map<Ip, Fitness> own;
+    for (const Ip& address : around_.link->addresses()) {
+        if (!leaving_) own[address] = serving_ && registered_ ? Fitness::Well : Fitness::NoDatabase;
+    }
+    for (const AddressAction& action : address_holders_->step(own, now)) {
+        if (action.kind == AddressAction::Kind::Take) {
+            around_.tell(row_.name + " takes " + action.address.text());
+        }
+        if (const auto other = around_.link->act(row_.name, action)) {
+            address_holders_->hear_neighbour(action.address, *other, now);
+        }
+    }
+    peer_->tell(address_holders_->tell(peer_->membership().members(), now));
+    process_.after(AddressHolders::kStep, [this] { hold_addresses(); });
 }
 
 void ClusterPart::changed(const MemberEvent& event) {

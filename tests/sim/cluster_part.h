@@ -10,6 +10,7 @@
 #include "gossip/gossip_oracle.h"
 #include "server/cluster/cluster_views.h"
 #include "server/packets/unanswered_clients.h"
+#include "sharing/shared_link.h"
 
 namespace leasehold::sim {
 
@@ -22,6 +23,7 @@ class ClusterPart {
         GossipNetwork& network;
         GossipOracle& oracle;
         std::function<void(const std::string&)> tell;
+        SharedLink* link = nullptr;  ///< nullptr: the cluster has no shared addresses
     };
 
     /// Begins at once: the first beat, then gossip.
@@ -57,6 +59,7 @@ class ClusterPart {
     /// What follows from the members: the state, what others hear of it, the view.
     void look();
     void keep_looking();
+    void hold_addresses();
     void wait_until_heard(unsigned looks_left, std::function<void()> heard);
 
     const Surroundings around_;
@@ -68,6 +71,7 @@ class ClusterPart {
     std::unique_ptr<GossipPeer> peer_;
     std::optional<ClusterViews> views_;
     UnansweredClients unanswered_;
+    std::optional<AddressHolders> address_holders_;
     /// `registered_`: the last beats were answered. Without them idle sessions prove nothing.
     bool ready_ = false, serving_ = true, registered_ = true, leaving_ = false;
     unsigned beats_failed_ = 0;

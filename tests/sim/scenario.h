@@ -85,6 +85,9 @@ struct Scenario {
     unsigned client_renames = 0;      ///< of 1,000, every second, each client
     bool changes_revisions = false;   ///< frontends follow and write a configuration database
     bool fails_over = false;          ///< to standbys that lack the last commits
+    /// The relay knows only a shared address of each family. Half of the cuts of gossip also cut
+    /// the frontends' link, and all last four times as long.
+    bool shares_addresses = false;
     std::optional<Hardships> hardships = std::nullopt;
     /// Names of counts that no run over many seeds may end without.
     std::vector<std::string_view> promises;

@@ -4,6 +4,7 @@
 #include <cstdio>
 #include <memory>
 #include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -84,6 +85,9 @@ World::World(const Scenario& scenario, std::uint64_t seed, const RunOptions& opt
         surroundings_.revisions =
             &revisions_.emplace(scenario_, options.break_revisions, timeline_, random_.split(),
                                 oracle_, result_.counts, surroundings_.cluster.tell);
+    }
+    if (scenario.shares_addresses) {
+        surroundings_.cluster.link = &link_.emplace(timeline_, result_.counts);
     }
     if (scenario.fails_over) begin_failovers();
     if (layout_.hardships.restores) surroundings_.repairs_failovers = !options.break_repair;
@@ -191,6 +195,9 @@ void World::transmit(unsigned client, const Saying& saying) {
 }
 
 void World::send(const Saying& saying, const Message& message) {
+    if (link_) {
+        return through_network([this, saying, message] { to_holder(saying, message.datagram); });
+    }
     for (unsigned i = 0; i < nodes_.size(); ++i) {
         if (!message.to_all && frontend_identifier(saying.family(), i) != saying.server) continue;
         through_network([this, i, saying, datagram = message.datagram] {
@@ -200,9 +207,21 @@ void World::send(const Saying& saying, const Message& message) {
     }
 }
 
+void World::to_holder(const Saying& saying, const Datagram& datagram) {
+    const Ip& address = link_->address_of(saying.family());
+    if (link_->holders(address).size() > 1) result_.counts.add("messages among two holders");
+    const auto holder = link_->receiver(address);
+    for (unsigned i = 0; i < nodes_.size(); ++i) {
+        if (holder != name_of_node(i)) continue;
+        answers_.delivered(saying, i);
+        to_node(i, datagram);
+    }
+}
+
 void World::to_node(unsigned number, Datagram datagram) {
     if (!nodes_[number]) return result_.counts.add("packets to the dead");
-    const Ip here = frontend_address(datagram.family(), number);
+    const Ip here =
+        link_ ? link_->address_of(datagram.family()) : frontend_address(datagram.family(), number);
     datagram.arrival.destination = datagram.arrival.interface_address = here;
     nodes_[number]->deliver(std::move(datagram));
 }
@@ -296,6 +315,19 @@ void World::check() {
     if (gossip_oracle_.verdict()) oracle_.broken(*gossip_oracle_.verdict());
     if (answers_.verdict()) oracle_.broken(*answers_.verdict());
     if (gossips_ && views_should_agree()) check_views();
+    if (link_ && views_should_agree()) check_holders();
+}
+
+void World::check_holders() {
+    std::set<std::string> all;
+    for (const Ip& address : link_->addresses()) {
+        const std::vector<std::string> holders = link_->holders(address);
+        if (holders.size() != 1 || link_->receiver(address) != holders.front() ||
+            !all.insert(holders.front()).second) {
+            return oracle_.broken("long after the faults " + address.text() +
+                                  " lacks a holder of its own that the relay knows");
+        }
+    }
 }
 
 void World::check_views() {

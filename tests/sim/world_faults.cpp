@@ -71,14 +71,21 @@ void World::trouble_links() {
 void World::trouble_gossip() {
     if (!gossips_ || gossip_.is_cut() || !happens(scenario_.gossip_cuts)) return;
     std::set<Endpoint> island;
+    std::set<std::string> names;
     for (unsigned i = 0; i < nodes_.size(); ++i) {
-        if (random_.chance(1, 2)) island.insert(gossip_endpoint_of(i));
+        if (!random_.chance(1, 2)) continue;
+        island.insert(gossip_endpoint_of(i));
+        names.insert(name_of_node(i));
     }
     if (island.empty()) return;
     result_.counts.add("gossip cuts");
     tell(std::to_string(island.size()) + " of the frontends are cut off from gossip");
     gossip_.cut_off(std::move(island));
-    timeline_.after(up_to(30), [this] { gossip_.cut_off({}); });
+    if (link_ && random_.chance(1, 2)) link_->cut_off(std::move(names));
+    timeline_.after(up_to(link_ ? 120 : 30), [this] {
+        gossip_.cut_off({});
+        if (link_) link_->cut_off({});
+    });
 }
 
 void World::trouble_frontend(unsigned number) {
@@ -247,6 +254,7 @@ void World::stop_faults() {
     database_.faults_on = database_.down = database_.slow = false;
     gossip_.cut_off({});
     gossip_.hear_all();
+    if (link_) link_->cut_off({});
     if (dns_) dns_->stop_faults();
     gossip_.set_faults(0, 0);
     database_.cut_off.clear();

@@ -56,11 +56,13 @@ class World {
     void check();
     void check_hardships(const std::vector<Lease>& rows);
     void check_views();
+    void check_holders();
     std::vector<Client*> first_clients(std::size_t count) const;
     Configs configs() const { return {config_.current(), config6_.current()}; }
     bool views_should_agree() const;
     void transmit(unsigned client, const Saying& saying);
     void send(const Saying& saying, const Message& message);
+    void to_holder(const Saying& saying, const Datagram& datagram);
     void to_node(unsigned number, Datagram datagram);
     void to_client(unsigned from, const Outgoing& outgoing);
     /// Delivers after the network's delay, perhaps twice, perhaps never.
@@ -97,6 +99,7 @@ class World {
     std::optional<RevisionWorld> revisions_;
     std::optional<Failovers> failovers_;
     std::optional<HostsInPools> hosts_;
+    std::optional<SharedLink> link_;
     Surroundings surroundings_;
     std::uint16_t visitors_ = 0;
     std::vector<std::unique_ptr<Client>> clients_;

@@ -35,7 +35,7 @@ ROOMS = (
     "store/access", "store/hosts", "store/changes",
     "store/registry", "store/slots", "store/repair", "store/leases", "store/servers",
     "store/memory", "store/mysql", "store/postgres", "store/sqlite", "store/open", "store/revisions",
-    "cluster", "cluster/health",
+    "cluster", "cluster/health", "cluster/sharing",
     "dns", "dns/wire",
     "events", "events/hooks", "events/kea", "events/radius",
     "control", "control/service", "control/configuration", "control/edits", "control/remote",
@@ -45,7 +45,7 @@ ROOMS = (
     "server/runtime", "server/observer", "server/programs",
     "server/sockets", "server/database", "server/queues", "server/packets", "server/queries",
     "server/devices", "server/dns", "server/hooks", "server/radius", "server/receivers", "server/scripts", "server/events",
-    "server/access", "server/control", "server/cluster", "server/revisions", "server",
+    "server/access", "server/control", "server/sharing", "server/cluster", "server/revisions", "server",
     "admin/command", "admin/migrate", "admin/import", "admin/import/isc", "admin/import/kea",
     "admin/import/lists", "admin/access", "admin/backup", "admin/kea_views", "admin/config",
     "admin/convert", "admin/convert/output", "admin/convert/dhcpd", "admin/convert/dnsmasq", "admin/convert/windows",
@@ -69,7 +69,7 @@ THIRD_PARTY = {
     r"curl/": r"frontend/server/receivers/http_client\.cpp",
     r"prometheus/": r"frontend/control/monitoring/(exposition|metric_rows)\.(h|cpp)",
     r"openssl/": r"frontend/domain/limits/limits\.cpp|admin/migrate/schema_statements\.cpp|"
-                 r"frontend/(cluster/gossip_seal|control/configuration/config_hash|dns/dhcid|dns/wire/\w+"
+                 r"frontend/(cluster/hmac|control/configuration/config_hash|dns/dhcid|dns/wire/\w+"
                  r"|events/webhook_request|server/receivers/http_client|codec/base64|codec/radius/radius_message)\.cpp",
     r"sodium\.h": r"frontend/store/access/hashing\.cpp",
     r"jose/": r"frontend/control/sign_on/signature\.cpp",

@@ -51,7 +51,8 @@ void Conditions::set_own(MemberCondition own) {
 }
 
 void Conditions::receive(const GossipMessage& message, MonotonicTime now) {
-    if (message.condition) heard_[message.sender] = {*message.condition, now};
+    if (message.condition)
+        heard_[message.sender] = {*message.condition, now, message.recent_answers};
 }
 
 std::vector<GossipToMember> Conditions::tick(std::span<const Member> members,
@@ -74,6 +75,7 @@ std::vector<GossipToMember> Conditions::tick(std::span<const Member> members,
         told->second = {version_, now};
         due.push_back({member.name, gossip_from(self)});
         due.back().message.condition = own_;
+        due.back().message.recent_answers = recent_answers_;
     }
     return due;
 }
@@ -84,6 +86,13 @@ bool Conditions::has_member_without(TroublePart part) const {
             return trouble.part == part || trouble.level == HealthLevel::Down;
         });
     });
+}
+
+std::optional<double> Conditions::recent_answers_of(const std::string& member,
+                                                    const std::string& self) const {
+    if (member == self) return recent_answers_;
+    const auto found = heard_.find(member);
+    return found == heard_.end() ? std::nullopt : found->second.recent_answers;
 }
 
 const MemberCondition* Conditions::of(const std::string& member) const {

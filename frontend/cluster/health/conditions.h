@@ -22,6 +22,8 @@ class Conditions {
 
     /// Drops the details of the troubles, and shortens the list to fit into one datagram.
     void set_own(MemberCondition own);
+    /// A change of this number waits for the next round.
+    void set_recent_answers(double own) { recent_answers_ = own; }
     void receive(const GossipMessage& message, MonotonicTime now);
     /// Returns the messages that are due. Call it several times a second.
     std::vector<GossipToMember> tick(std::span<const Member> members, const std::string& self,
@@ -30,6 +32,9 @@ class Conditions {
     const MemberCondition& own() const { return own_; }
     /// nullptr: the member is gone, has not been heard lately, or runs an earlier release.
     const MemberCondition* of(const std::string& member) const;
+    /// `member` may be this frontend.
+    std::optional<double> recent_answers_of(const std::string& member,
+                                            const std::string& self) const;
     /// True if some other member has no trouble of this part, and is not down.
     bool has_member_without(TroublePart part) const;
 
@@ -37,6 +42,7 @@ class Conditions {
     struct Heard {
         MemberCondition condition;
         MonotonicTime at;
+        std::optional<double> recent_answers;
     };
     struct Told {
         std::uint64_t version = 0;
@@ -44,6 +50,7 @@ class Conditions {
     };
 
     MemberCondition own_;
+    double recent_answers_ = 0;
     std::uint64_t version_ = 0;  ///< counts the changes of `own_`
     std::map<std::string, Heard> heard_;
     std::map<std::string, Told> told_;

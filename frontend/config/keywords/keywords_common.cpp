@@ -92,7 +92,7 @@ constexpr Keyword kCommonKeywords[] = {
     // Leasehold's own: how frontends hear of each other
     {Scope::Dhcp4 | Scope::Dhcp6, "cluster", {Map, Scope::Cluster}, "", kIsPlain, "How frontends hear of each other.", "ConfigCluster.ReadsEveryKeyword"},
     {Scope::Cluster, "address", Text, "", kIsPlain | kNeedsRestart | kPerHost, "Where this frontend listens for the others, by default the IP address in its high-availability url, or else the first address that it serves.", "ConfigCluster.ReadsEveryKeyword"},
-    {Scope::Cluster, "port", {Integer, 1, 65535}, "7946", kNeedsRestart | kPerHost, "The UDP port for gossip.", "ConfigCluster.ReadsEveryKeyword"},
+    {Scope::Cluster, "port", {Integer, 1, 65535}, "7946", kNeedsRestart | kPerHost, "The port for gossip (UDP) and for shared work (TCP).", "ConfigCluster.ReadsEveryKeyword"},
     {Scope::Cluster, "key", Text, "", kIsSecret, "The key that authenticates gossip, by default the one in the database. Give at least 32 hexadecimal digits, or a text of at least 16 octets.", "ConfigCluster.TakesAKeyAsHexadecimalOrAsText"},
     {Scope::Cluster, "previous-key", Text, "", kIsSecret, "A second key that is accepted while the key changes: give each frontend both, and then remove this one.", "ConfigCluster.TakesThePreviousKeyToo"},
     {Scope::Cluster, "seeds", TextList, "", kIsPlain | kPerHost, "Frontends to contact besides those in the database, as ADDRESS, ADDRESS:PORT or [IPv6]:PORT.", "ConfigCluster.ReadsSeedsWithAndWithoutAPort"},
@@ -100,6 +100,8 @@ constexpr Keyword kCommonKeywords[] = {
     {Scope::Cluster, "max-response-delay", {Integer, 50, 600000}, "3000", kIsPlain, "Milliseconds of silence after which a frontend counts as gone, at least heartbeat-delay. It grows with more than five frontends. With high-availability, the default is 60000.", "ConfigCluster.ReadsEveryKeyword"},
     {Scope::Cluster, "max-ack-delay", {Integer, 1000, 3600000}, "10000", kIsPlain, "Milliseconds that a client waits until the next frontend answers too.", "ConfigCluster.ReadsEveryKeyword"},
     {Scope::Cluster, "weight", {Integer, 1, 1000}, "100", kPerHost, "This frontend's share of the clients, relative to the others' weights. The modes hot-standby and passive-backup ignore it.", "ConfigCluster.ReadsEveryKeyword"},
+    {Scope::Cluster, "shared-addresses", TextList, "", kIsPlain | kPerHost, "Addresses of either family that belong to the cluster. One frontend at a time holds each, so relays need no other. Write ADDRESS, or in full ADDRESS/LENGTH dev INTERFACE via GATEWAY.", "ConfigCluster.ReadsSharedAddresses"},
+    {Scope::Cluster, "replaces-dead", Boolean, "false", kNeedsRestart | kPerHost, "A frontend that starts under a new name dismisses one that had crashed. It suits containers, whose names change.", "ConfigCluster.ReadsEveryKeyword"},
 
     // Leasehold's own: what became of leases
     {Scope::Dhcp4 | Scope::Dhcp6, "lease-history", {Map, Scope::LeaseHistory}, "", kIsPlain, "The record of changes to leases.", "ConfigHistory.ReadsEveryKeyword"},

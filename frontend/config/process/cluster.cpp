@@ -2,6 +2,7 @@
 #include <charconv>
 
 #include "base/bytes.h"
+#include "config/process/shared_addresses.h"
 #include "config/readers.h"
 
 namespace leasehold {
@@ -95,6 +96,8 @@ ClusterConfig read_cluster(const Section& dhcp) {
         section->error("previous-key", "needs 'key', the new one, beside it");
     }
     cluster.seeds = read_seeds(*section, cluster.port);
+    cluster.shared_addresses = read_shared_addresses(*section, cluster);
+    cluster.replaces_dead = section->boolean("replaces-dead").value_or(false);
     const auto number = [&](std::string_view name, std::uint32_t standard) {
         return section->integer(name).value_or(standard);
     };

@@ -49,6 +49,8 @@ constexpr CountedMetric kCounters[] = {
     {"leasehold_gossip_received_total", {"gossip-received"}},
     {"leasehold_gossip_sent_total", {"gossip-sent"}},
     {"leasehold_gossip_errors_total", {"gossip-*"}},
+    {"leasehold_messages_handed_over_total", {"messages-handed-over"}},
+    {"leasehold_messages_taken_back_total", {"messages-taken-back"}},
     {"leasehold_dns_records_added_total", {"dns-records-added"}},
     {"leasehold_dns_records_removed_total", {"dns-records-removed"}},
     {"leasehold_dns_conflicts_total", {"dns-conflicts"}},
@@ -237,6 +239,16 @@ void add_health(Exposition& page, const Health& health) {
     }
 }
 
+void add_addresses_and_relays(Exposition& page, const FrontendStatus& status) {
+    page.begin("leasehold_shared_address_held");
+    for (const SharedAddressStatus& one : status.shared_addresses)
+        page.add({{"address", one.address.text()}}, one.holder == status.name ? 1 : 0);
+    if (status.relay_messages == nullptr) return;
+    page.begin("leasehold_relay_messages_total");
+    for (const auto& [relay, count] : status.relay_messages())
+        page.add({{"relay", relay.text()}}, static_cast<double>(count));
+}
+
 void add_other_servers(Exposition& page, const FrontendStatus& status) {
     page.begin("leasehold_unexpected_servers");
     for (const auto& [family, count] : status.unexpected_servers)
@@ -291,6 +303,7 @@ std::string metrics_page(ControlledFrontend& frontend) {
     add_revision(page, status);
     add_denials(page, status.denials);
     add_other_servers(page, status);
+    add_addresses_and_relays(page, status);
     add_failover(page, status.failover);
     EventsStatus events = status.events;
     // The outbox reports its faults only as troubles.

@@ -59,6 +59,7 @@ std::vector<CommandRow> all_rows() {
         {"Pools, devices and the cluster's log", device_list_rows()},
         {"Pools, devices and the cluster's log", address_map_rows()},
         {"Pools, devices and the cluster's log", other_server_rows()},
+        {"Pools, devices and the cluster's log", relay_rows()},
         {"DNS", dns_command_rows()},
         {"Events", event_command_rows()},
         {"Reservations", reservation_command_rows()},

@@ -273,6 +273,10 @@ CommandAnswer cluster_status(const CommandContext& context) {
     for (const auto& [family, backlog] : status.dns) {
         json["dns"][numbered("dhcp", family)] = to_json(backlog);
     }
+    for (const SharedAddressStatus& one : status.shared_addresses) {
+        json["shared-addresses"].push_back({{"address", one.address.text()}});
+        if (!one.holder.empty()) json["shared-addresses"].back()["holder"] = one.holder;
+    }
     for (const GssKeyStatus& key : status.gss_keys) {
         json["gss-tsig"].push_back({{"id", key.id},
                                     {"server", key.server},

@@ -285,7 +285,7 @@ std::vector<Trouble> troubles_of(const MemberStatus& status, const ClusterStatus
     std::vector<Trouble> troubles = member.name == cluster.self
                                         ? std::vector<Trouble>(own.begin(), own.end())
                                         : troubles_of_living(status);
-    if (std::ranges::count(member.report.parts, HaState::InMaintenance, &MemberPart::state) > 0) {
+    if (is_in_maintenance(member)) {
         troubles.push_back(impairment(TroublePart::Service,
                                       "it is in maintenance, and others answer its clients"));
     }

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "base/bytes.h"
@@ -16,6 +17,19 @@ struct ClusterSeed {
     std::uint16_t port = 0;
     bool operator==(const ClusterSeed&) const = default;
 };
+
+/// One of shared-addresses: an address that one frontend at a time has.
+struct SharedAddress {
+    Ip address;
+    /// The holder adds routes to this network and by this gateway, for a host that has none.
+    std::optional<Prefix> network = std::nullopt;
+    std::optional<Ip> gateway = std::nullopt;
+    std::string interface = {};  ///< empty: the one whose network contains the address
+    bool operator==(const SharedAddress&) const = default;
+};
+
+/// One datagram of gossip tells of all.
+inline constexpr std::size_t kSharedAddressesMax = 32;
 
 /// With high-availability, the loader sets the timings to the shortest of all relationships, and
 /// adds their peers to the seeds.
@@ -33,6 +47,9 @@ struct ClusterConfig {
     std::uint32_t max_ack_delay_ms = 10000;
     /// This frontend's share of the clients is its weight divided by the sum of all weights.
     std::uint32_t weight = 100;
+    std::vector<SharedAddress> shared_addresses;
+    /// A frontend with a new name dismisses one that has crashed, as a new container should.
+    bool replaces_dead = false;
     bool operator==(const ClusterConfig&) const = default;
 };
 

@@ -188,6 +188,20 @@ bool was_unicast(const Request4& request) {
     return true;
 }
 
+/// A shared address outlives the frontend that answers, so renewals by unicast do too.
+Ip default_identifier(const Request4& request, const ServerIdentifiers& identifiers) {
+    const Ip& own = request.arrival.interface_address;
+    if (request.subnet == nullptr || std::ranges::contains(identifiers.shared, own)) return own;
+    const auto on_link = std::ranges::find_if(identifiers.shared, [&](const Ip& address) {
+        if (!address.is_v4()) return false;
+        if (request.subnet->prefix.contains(address)) return true;
+        const Subnet* other = request.config->subnet_of(address);
+        return request.network != nullptr && other != nullptr &&
+               request.config->network_of(*other) == request.network;
+    });
+    return on_link == identifiers.shared.end() ? own : *on_link;
+}
+
 Result<Request4> begin_request4(Packet4 packet, Arrival arrival, const Config& config) {
     const auto type = type_of(packet, config);
     if (!type) return std::unexpected(type.error());
@@ -210,7 +224,8 @@ void read_server_identifier(Request4& request, const ServerIdentifiers& identifi
     const auto relayed = identifier_override(request.packet);
     const auto configured = configured_identifier(request);
     const Ip& interface = request.arrival.interface_address;
-    request.server_identifier = relayed.value_or(configured.value_or(interface));
+    request.server_identifier =
+        relayed.value_or(configured.value_or(default_identifier(request, identifiers)));
     if (!request.packet.options.contains(option4::kServerIdentifier)) return;
     const auto named = request.packet.options.ip4(option4::kServerIdentifier).value_or(Ip());
     const bool ours =

@@ -27,6 +27,7 @@ import { OtherServersView } from "./views/other_servers";
 import { OverviewView } from "./views/overview";
 import { PoolsView } from "./views/pools";
 import { RehearsalView } from "./views/rehearsal";
+import { RelaysView } from "./views/relays";
 import { ReservationFormView } from "./views/reservation_form";
 import { ReservationImport } from "./views/reservation_import";
 import { ReservationsView } from "./views/reservations";
@@ -43,6 +44,7 @@ const SECTIONS = new Map([
   ["pools", "Pools"],
   ["devices", "Devices"],
   ["reservations", "Reservations"],
+  ["relays", "Relays"],
   ["servers", "Other servers"],
   ["options", "Options"],
   ["classes", "Classes"],
@@ -67,6 +69,7 @@ const VIEWS = new Map<string, [section: string, view: FunctionComponent<Route>]>
   ["reservations/import", ["reservations", ReservationImport]],
   ["reservation", ["reservations", ReservationFormView]],
   ["reservation/next", ["reservations", NextReservationView]],
+  ["relays", ["relays", RelaysView]],
   ["servers", ["servers", OtherServersView]],
   ["options", ["options", OptionsView]],
   ["classes", ["classes", Classes]],

@@ -81,7 +81,14 @@ std::vector<ConfiguredPool> configured_pools(const Configs& configs) {
 }
 
 ClusterService::ClusterService(ClusterSetup setup, const Log& log)
-    : setup_(std::move(setup)), log_(log), health_(log), config_(setup_.config) {
+    : setup_(std::move(setup)),
+      log_(log),
+      health_(log),
+      addresses_(setup_.name,
+                 [this] {
+                     if (gossip_) gossip_->wake();
+                 }),
+      config_(setup_.config) {
     publish_alone(setup_.identifiers);
 }
 
@@ -139,6 +146,7 @@ Result<void> ClusterService::open(Counters& counters) {
         return is_disabled_ && is_disabled_(family);
     };
     neighbours.health = &health_;
+    neighbours.addresses = &addresses_;
     auto gossip = GossipLoop::open(listen, std::move(neighbours), config_.every_address);
     if (!gossip) return std::unexpected(gossip.error());
     auto registry = make_registry(setup_.database);
@@ -149,6 +157,7 @@ Result<void> ClusterService::open(Counters& counters) {
                               if (thread_) thread_->wake();
                           }));
     registration_->replace_pools(setup_.pools);
+    if (config_.replaces_dead) registration_->replace_dead();
     return {};
 }
 
@@ -220,6 +229,7 @@ void ClusterService::join() {
     start.config = setup_.gossip;
     start.clock = introduced_->clock.with_correction(clock_correction_of(setup_.database));
     start.keys = keys_of(config_, introduced_->keys);
+    keys_.publish(std::make_shared<const std::vector<Bytes>>(start.keys));
     start.identifiers = introduced_->identifiers;
     start.random = setup_.random.split();
     thread_.emplace(
@@ -314,7 +324,10 @@ void ClusterService::spread(const ClusterNews& news) {
     gossip_->set_clock(news.clock.with_correction(clock_correction_of(setup_.database)));
     gossip_->set_identifiers(news.identifiers);
     const std::vector<Bytes> keys = keys_of(config, news.keys);
-    if (!keys.empty()) gossip_->replace_keys(keys);
+    if (!keys.empty() && keys != *keys_.current()) {
+        keys_.publish(std::make_shared<const std::vector<Bytes>>(keys));
+        gossip_->replace_keys(keys);
+    }
     if (keys.empty() && !news.keys_error.empty() && no_keys_.happened(monotonic_now())) {
         log_.warn(LogTopic::Cluster, "LEASEHOLD_CLUSTER_NO_KEY",
                   news.keys_error + "; gossip goes on with the key it has");
@@ -415,8 +428,8 @@ Result<ClusterStatus> ClusterService::status(Family family) {
         const std::string cause = database_error();
         return cause.empty() ? status : fail(status.error().message + ": " + cause);
     }
-    add_shares(*status, *views_.of(family).current());
     health_.add_troubles(*status);
+    add_shares(*status, *views_.of(family).current());
     const std::lock_guard lock(mutex_);
     add_registered_members(*status, table_, monotonic_now() - table_read_at_);
     for (MemberStatus& each : status->members) {

@@ -79,6 +79,10 @@ class ClusterService final : public Service {
     ClientTraces& traces() { return traces_; }
     /// The troubles and the epochs that the frontends tell each other.
     HealthGossip& health() { return health_; }
+    /// The election of the shared addresses' holders.
+    AddressGossip& addresses() { return addresses_; }
+    /// The keys that gossip uses, the newest first. nullptr before join(). Thread-safe.
+    const SharedValue<std::vector<Bytes>>& keys() const { return keys_; }
     /// Lets the first thread that finds the database again wake the others.
     ReconnectSchedule& reconnects() { return reconnects_; }
     /// The address and port of gossip; nullopt with a database in memory.
@@ -139,6 +143,8 @@ class ClusterService final : public Service {
     ClusterHolders views_;
     ClientTraces traces_;
     HealthGossip health_;
+    AddressGossip addresses_;
+    SharedValue<std::vector<Bytes>> keys_;
     std::vector<Bytes> duids_;  ///< as read at the start; later changes reach the views by gossip_
 
     mutable std::mutex mutex_;

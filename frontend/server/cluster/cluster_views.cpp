@@ -7,7 +7,7 @@
 namespace leasehold {
 
 ServerIdentifiers merge_identifiers(const ServerIdentifiers& table, const ServerIdentifiers& own) {
-    ServerIdentifiers all{table.ours, own.duids};
+    ServerIdentifiers all{table.ours, own.duids, own.shared};
     all.ours.insert(all.ours.end(), own.ours.begin(), own.ours.end());
     std::ranges::sort(all.ours);
     all.ours.erase(std::unique(all.ours.begin(), all.ours.end()), all.ours.end());
@@ -19,7 +19,7 @@ ServerIdentifiers merge_identifiers(const ServerIdentifiers& table, const Server
 
 ClusterViews::ClusterViews(const FamilyRelationships& configs, const std::string& self,
                            MonotonicTime now, ClusterHolders& holders)
-    : holders_(holders) {
+    : self_(self), holders_(holders) {
     for (const auto& [family, relationships] : configs) {
         parts_.push_back({family, Relationships(relationships, self, now, family), {}});
     }
@@ -102,6 +102,7 @@ void ClusterViews::publish(const ServerIdentifiers& identifiers, std::span<const
     for (const Part& part : parts_) {
         auto view = std::make_shared<ClusterView>(part.relationships.view(identifiers, members));
         view->relays_heard = part.relays_heard;
+        view->helpers = helpers_of(self_, members);
         view->subnets_lacking = part.subnets_lacking;
         holders_.of(part.family).publish(std::move(view));
     }

@@ -66,6 +66,7 @@ class ClusterViews {
     };
 
     std::list<Part> parts_;  ///< ascending by family
+    std::string self_;
     ClusterHolders& holders_;
 };
 

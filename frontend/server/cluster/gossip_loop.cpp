@@ -303,6 +303,7 @@ void GossipLoop::Loop::open(ByteView datagram, const Endpoint& from) {
     send(membership_->receive(*message, from, now));
     relays_.receive(*message, now);
     if (neighbours_.health != nullptr) neighbours_.health->receive(*message, now);
+    if (neighbours_.addresses != nullptr) neighbours_.addresses->receive(*message, now);
     const auto reply = subnets_.receive(*message, membership_->self().name, now);
     if (reply) send({{*reply, from}});
 }
@@ -402,10 +403,13 @@ MemberReport GossipLoop::Loop::report(MonotonicTime now) {
 void GossipLoop::Loop::compare_notes(MonotonicTime now) {
     const auto members = membership_->members();
     const Member& self = membership_->self();
-    std::vector<GossipToMember> health;
-    if (neighbours_.health != nullptr) health = neighbours_.health->tick(members, self.name, now);
-    for (const auto& all :
-         {relays_.tick(members, self.name, now), subnets_.tick(members, self.name, now), health}) {
+    std::vector<GossipToMember> health, claims;
+    if (neighbours_.health != nullptr) {
+        health = neighbours_.health->tick(members, self.name, now, own_report_.recent_answers());
+    }
+    if (neighbours_.addresses != nullptr) claims = neighbours_.addresses->tell(members, self, now);
+    for (const auto& all : {relays_.tick(members, self.name, now),
+                            subnets_.tick(members, self.name, now), health, claims}) {
         for (const auto& [member, message] : all) send({{message, membership_->way_to(member)}});
     }
     views_->cover(relays_.heard(), subnets_);
@@ -477,6 +481,9 @@ Result<HaAnswer> GossipLoop::order(Family family, const std::string& server_name
             if (!relationship) return std::unexpected(relationship.error());
             return what(**relationship, monotonic_now());
         });
+}
+void GossipLoop::wake() {
+    loop_->post([] {});
 }
 void GossipLoop::leave() {
     loop_->post([loop = loop_.get()] { loop->leave(); });

@@ -18,6 +18,7 @@
 #include "server/observer/observer_log.h"
 #include "server/packets/unanswered_clients.h"
 #include "server/runtime/shared_value.h"
+#include "server/sharing/address_gossip.h"
 
 namespace leasehold {
 
@@ -62,6 +63,7 @@ struct GossipNeighbours {
     /// True for a family that is disabled while the frontend serves the other.
     std::function<bool(Family)> is_disabled = [](Family) { return false; };
     HealthGossip* health = nullptr;
+    AddressGossip* addresses = nullptr;
 };
 
 class GossipLoop {
@@ -95,6 +97,8 @@ class GossipLoop {
     void note(const Unanswered& client);
     /// RelayWatch::note().
     void note(const RelayedMessage& relayed, MonotonicTime arrived);
+    /// Makes the loop send what is due.
+    void wake();
     /// Announces that this frontend is leaving, and freezes the view.
     void leave();
 

@@ -28,6 +28,7 @@ void HealthGossip::add_troubles(ClusterStatus& status) const {
     const std::lock_guard lock(mutex_);
     for (MemberStatus& each : status.members) {
         if (const auto* told = conditions_.of(each.member.name)) each.troubles = told->troubles;
+        each.recent_answers = conditions_.recent_answers_of(each.member.name, status.self);
     }
 }
 
@@ -37,8 +38,10 @@ void HealthGossip::receive(const GossipMessage& message, MonotonicTime now) {
 }
 
 std::vector<GossipToMember> HealthGossip::tick(std::span<const Member> members,
-                                               const std::string& self, MonotonicTime now) {
+                                               const std::string& self, MonotonicTime now,
+                                               double recent_answers) {
     const std::lock_guard lock(mutex_);
+    conditions_.set_recent_answers(recent_answers);
     std::vector<GossipToMember> due = conditions_.tick(members, self, now);
     const std::string before = epochs_.split();
     const auto newer = epochs_.look(members, self, conditions_, now);

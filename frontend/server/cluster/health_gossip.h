@@ -28,13 +28,13 @@ class HealthGossip {
     std::string split() const;
     /// See Conditions::has_member_without().
     bool has_member_without(TroublePart part) const;
-    /// Fills in MemberStatus::troubles of the other members.
+    /// Fills in MemberStatus::troubles of the other members, and the recent answers of all.
     void add_troubles(ClusterStatus& status) const;
 
     // For the gossip thread; see Conditions.
     void receive(const GossipMessage& message, MonotonicTime now);
     std::vector<GossipToMember> tick(std::span<const Member> members, const std::string& self,
-                                     MonotonicTime now);
+                                     MonotonicTime now, double recent_answers = 0);
 
   private:
     const Log& log_;

@@ -2,7 +2,9 @@
 
 #include <algorithm>
 #include <bit>
+#include <cmath>
 #include <limits>
+#include <utility>
 
 namespace leasehold {
 
@@ -21,6 +23,9 @@ void OwnReport::update(MemberReport& report, Duration offset, std::uint64_t sent
         report.clock_offset_ms =
             static_cast<std::int32_t>(std::clamp(offset.us / 1000, -kMax, kMax));
     }
+    const Duration passed = now - std::exchange(counted_at_, now);
+    recent_answers_ *= std::exp2(-static_cast<double>(passed.us) / 60e6);
+    recent_answers_ += static_cast<double>(sent - std::min(sent, std::exchange(counted_, sent)));
     if (now - load_since_ < kLoadTime) return;
     const auto rate = static_cast<std::uint64_t>(static_cast<double>(sent - load_from_) * 1e6 /
                                                  static_cast<double>((now - load_since_).us));

@@ -39,7 +39,9 @@ Result<std::optional<FrontendRow>> Registration::holder_of_name() {
     if (!table) return std::unexpected(table.error());
     clock_.learn(table->now, asked, now_());
     for (const FrontendRow& row : table->rows) {
-        if (row.name == own_.name && is_held(row, table->now)) return row;
+        if (row.name != own_.name) continue;
+        if (row.instance != own_.instance) replaces_dead_ = false;
+        if (is_held(row, table->now)) return row;
     }
     return std::nullopt;
 }
@@ -156,7 +158,26 @@ std::optional<ClusterNews> Registration::tick(bool serving, bool misses_clients)
     }
     backoff_.reset();
     if (pools_due_) write_pools();
+    if (replaces_dead_) dismiss_predecessor(news->table);
     return std::move(*news);
+}
+
+void Registration::dismiss_predecessor(const Registered& table) {
+    // A running frontend writes its row three times as often.
+    constexpr Duration kSilenceMin = seconds(10);
+    replaces_dead_ = false;
+    std::vector<FrontendRow> rows = table.rows;
+    std::ranges::sort(rows, std::greater(), &FrontendRow::seen_at);
+    for (const FrontendRow& row : rows) {
+        if (row.state == FrontendState::Left || row.seen_at >= started_at_) continue;
+        const auto dismissed =
+            table.now - row.seen_at < kSilenceMin ? Result<bool>(false) : registry_->leave(row);
+        // If another new frontend has come first, the next heartbeat shows who is left.
+        replaces_dead_ = !dismissed.value_or(false);
+        if (replaces_dead_) return;
+        return log_.info(LogTopic::Cluster, "LEASEHOLD_CLUSTER_REPLACED",
+                         "this frontend replaces \"" + row.name + "\", which had crashed");
+    }
 }
 
 void Registration::write_pools() {

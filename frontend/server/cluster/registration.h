@@ -73,6 +73,9 @@ class Registration {
     /// Makes the next tick write these pools, which reports use. Every heartbeat retries until that
     /// succeeds. With `by_difference` it skips the subnets whose pools it has written already.
     void replace_pools(std::vector<ConfiguredPool> pools, bool by_difference = false);
+    /// If this frontend's name is new, it will dismiss one frontend that was last seen before it
+    /// started, and stays silent. Call it before holder_of_name().
+    void replace_dead() { replaces_dead_ = true; }
     /// Marks the row as Left. If that fails, the others still notice the departure.
     void leave();
 
@@ -97,6 +100,7 @@ class Registration {
     void read_keys(ClusterNews& news);
     void read_duids();
     void write_pools();
+    void dismiss_predecessor(const Registered& table);
 
     std::unique_ptr<FrontendRegistry> registry_;
     FrontendRow own_;
@@ -114,12 +118,13 @@ class Registration {
     bool pools_due_ = false;
     /// The pools in the database while others are due. nullopt: all must be written.
     std::optional<std::vector<ConfiguredPool>> stored_pools_;
-    std::string pools_error_;   ///< empty if the last write succeeded
-    DatabaseTime started_at_;   ///< from this frontend's row
-    bool beaten_ = false;       ///< this instance has written its row
-    std::string settings_;      ///< the settings that lose commits, as last logged
-    std::string asynchronous_;  ///< why no standby is synchronous, as last logged
-    std::string last_error_;    ///< empty if the last heartbeat succeeded
+    std::string pools_error_;     ///< empty if the last write succeeded
+    DatabaseTime started_at_;     ///< from this frontend's row
+    bool beaten_ = false;         ///< this instance has written its row
+    std::string settings_;        ///< the settings that lose commits, as last logged
+    std::string asynchronous_;    ///< why no standby is synchronous, as last logged
+    std::string last_error_;      ///< empty if the last heartbeat succeeded
+    bool replaces_dead_ = false;  ///< until it has done so, or has found nobody to replace
     Backoff backoff_;
     LogLimiter conflicts_;
     std::atomic<bool> hurried_ = false;

@@ -44,11 +44,13 @@ DeviceService::DeviceService(const std::string& frontend, Stores stores,
       served_(std::move(served)),
       configs_(std::move(configs)),
       log_(log),
+      relays_(frontend),
       servers_([this](const OtherServer& server) { return is_own(server); }, log),
       duty_(device_duty(frontend, configs_()), kDutyLength) {}
 
 void DeviceService::report(FrontendStatus& status) {
     if (const auto counts = unexpected_.current()) status.unexpected_servers = *counts;
+    status.relay_messages = std::bind_front(&RelayList::totals, &relays_);
     // Without a session nothing is tried, and the part `database` tells why.
     if (!status.has_database) return;
     for (const Task* task : {&listing_, &recording_}) {
@@ -131,6 +133,8 @@ bool DeviceService::has_news(const Configs& configs, MonotonicTime now) {
 Result<void> DeviceService::keep_lists(const Configs& configs) {
     idle_due_ = monotonic_now() + kIdlePeriod;
     if (monotonic_now() >= servers_due_) watch_servers(configs);
+    if (const auto listed = relays_.write(*stores_.relays, monotonic_now()); !listed)
+        log_error("update the list of relays", listed.error());
     if (unwritten_.empty()) unwritten_ = sightings_.take_vendor_classes(kDeviceChangesAtOnce);
     auto done = stores_.devices->add_sightings(unwritten_);
     if (done) unwritten_.clear();

@@ -1,13 +1,14 @@
 #pragma once
-// Keeps the lists of devices and of other DHCP servers. Every frontend writes its sightings, and
-// the holder of a duty runs the indexers. Clients come first: under load the service pauses for a
-// multiple of the time that it has worked. The reports thread calls tick().
+// Keeps the lists of devices, relays and other DHCP servers. Every frontend writes its sightings,
+// and the holder of a duty runs the indexers. Clients come first: under load the service pauses for
+// a multiple of the time that it has worked. The reports thread calls tick().
 
 #include <list>
 
 #include "server/database/served_family.h"
 #include "server/devices/device_indexer.h"
 #include "server/devices/other_server_watch.h"
+#include "server/devices/relay_list.h"
 #include "server/devices/sightings.h"
 #include "server/runtime/service.h"
 #include "store/duties/duty.h"
@@ -21,6 +22,7 @@ class DeviceService final : public Service {
                   std::function<Configs()> configs, const Log& log);
 
     Sightings& sightings() { return sightings_; }
+    RelayList& relays() { return relays_; }
     /// Does the work that is due, and returns the wait until the next call.
     Duration tick();
     void report(FrontendStatus& status) override;
@@ -60,6 +62,7 @@ class DeviceService final : public Service {
     const std::function<Configs()> configs_;
     const Log& log_;
     Sightings sightings_;
+    RelayList relays_;
     std::vector<DeviceSighting> unwritten_;  ///< kept for the next try after an error
     OtherServerWatch servers_;
     SharedValue<OtherServerWatch::Counts> unexpected_;

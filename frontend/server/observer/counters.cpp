@@ -103,6 +103,8 @@ constexpr std::array<Names, kCounters> kNames{{
     {"gossip-malformed", ""},
     {"gossip-wrong-key", ""},
     {"gossip-replayed", ""},
+    {"messages-handed-over", ""},
+    {"messages-taken-back", ""},
     {"dns-records-added", ""},
     {"dns-records-removed", ""},
     {"dns-conflicts", ""},

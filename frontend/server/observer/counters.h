@@ -110,6 +110,8 @@ enum class Counter : std::size_t {
     GossipMalformed,
     GossipWrongKey,
     GossipReplayed,
+    MessagesHandedOver,
+    MessagesTakenBack,
     DnsRecordsAdded,
     DnsRecordsRemoved,
     DnsConflicts,

@@ -33,6 +33,8 @@ class ReplyQueue {
         observer_.ended(exchange.request, *exchange.datagram, exchange.grants, exchange.writes);
         if (!exchange.reply) return;
         queued_.push_back(Rules::outgoing(*exchange.reply));
+        if (const auto& from = exchange.datagram->handover)
+            queued_.back().connection = from->connection;
         observer_.sent(exchange.request, *exchange.reply, now - exchange.datagram->received);
     }
     /// Records that an exchange left the batch without add(): it waits, or a database failed it.

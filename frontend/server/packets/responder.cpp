@@ -95,7 +95,10 @@ auto ResponderBy<Rules>::decode(std::span<const Datagram> batch, const Config& c
             observer.malformed(datagram, {"another message of this client is in its batch"});
             continue;
         }
-        if (auto answerer = elected_other(*request, datagram.received, cluster, context_.view)) {
+        auto answerer = datagram.handover != nullptr
+                            ? std::nullopt
+                            : elected_other(*request, datagram.received, cluster, context_.view);
+        if (answerer) {
             observer.decided(*request, {EventKind::NotElected, {}, std::move(*answerer)});
             continue;
         }

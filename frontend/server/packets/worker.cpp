@@ -120,12 +120,19 @@ void WorkerGroup::start() {
 }
 
 template <class Rules>
-bool WorkerGroup::another_answers(const Datagram& datagram, const ServedFamily& family) const {
+bool WorkerGroup::another_answers(Queued& queued, const ServedFamily& family) const {
+    const Datagram& datagram = queued.datagram;
     const std::shared_ptr<const ClusterView> cluster = family.cluster.current();
     // A frontend that serves alone need not decode and classify each message twice.
     const bool is_only_candidate =
         cluster->election.size() == 1 && cluster->election.answers(0, {});
     if (is_only_candidate && !cluster->others_serve && cluster->relationships.empty()) return false;
+    const bool may_hand_over =
+        !cluster->helpers.empty() && cluster->relationships.empty() && Backlog::can_keep(queued);
+    if (came_to_sole_shared_address(datagram.arrival, *cluster)) {
+        queued.may_hand_over = may_hand_over;
+        return false;
+    }
     const std::shared_ptr<const Config> config = family.config.current();
     auto request = Rules::decode(datagram.wire).and_then([&](auto packet) {
         return read_for_election(std::move(packet), datagram.arrival, *config,
@@ -140,16 +147,21 @@ bool WorkerGroup::another_answers(const Datagram& datagram, const ServedFamily& 
         context_.relayed(*relayed, datagram.received);
     }
     auto answerer = left_to_other(*request, datagram.received, *cluster, family.view);
-    if (!answerer) return false;
+    if (!answerer) {
+        queued.may_hand_over = may_hand_over && is_unknown_to_a_helper(*request, *cluster);
+        return false;
+    }
     if (datagram.first_seen) context_.observer.received(datagram);
     context_.observer.decided(*request, {EventKind::NotElected, {}, std::move(*answerer)});
     return true;
 }
 
-bool WorkerGroup::another_answers(const Datagram& datagram) const {
-    if (datagram.verdict != nullptr) return false;  // this frontend was elected before it asked
-    return datagram.family() == Family::V4 ? another_answers<Rules4>(datagram, context_.v4)
-                                           : another_answers<Rules6>(datagram, context_.v6);
+bool WorkerGroup::another_answers(Queued& queued) const {
+    const Datagram& datagram = queued.datagram;
+    // This frontend was elected before it asked, or the one that has handed it over was.
+    if (datagram.verdict != nullptr || datagram.handover != nullptr) return false;
+    return datagram.family() == Family::V4 ? another_answers<Rules4>(queued, context_.v4)
+                                           : another_answers<Rules6>(queued, context_.v6);
 }
 
 bool WorkerGroup::may_answer(const Datagram& datagram) const {
@@ -158,13 +170,22 @@ bool WorkerGroup::may_answer(const Datagram& datagram) const {
 }
 
 void WorkerGroup::dispatch(std::vector<Queued> queued) {
-    std::erase_if(queued, [&](const Queued& one) {
-        if (context_.may_serve(one.datagram.family()) && may_answer(one.datagram)) {
-            return another_answers(one.datagram);
+    std::vector<Queued> ours;
+    ours.reserve(queued.size());
+    for (Queued& one : queued) {
+        if (!context_.may_serve(one.datagram.family()) || !may_answer(one.datagram)) {
+            context_.observer.service_stopped(one.datagram);
+        } else if (!another_answers(one)) {
+            ours.push_back(std::move(one));
         }
-        context_.observer.service_stopped(one.datagram);
-        return true;
-    });
+    }
+    if (context_.hand_over && std::ranges::any_of(ours, &Queued::may_hand_over)) {
+        context_.hand_over(ours, queue_.load());
+    }
+    enqueue(std::move(ours));
+}
+
+void WorkerGroup::enqueue(std::vector<Queued> queued) {
     if (queued.empty()) return;
     report_dropped(context_.observer, queue_.push(std::move(queued)));
 }

@@ -40,6 +40,9 @@ struct WorkerContext {
     /// Called with each relayed message that other frontends may have received too, and its time of
     /// arrival. Thread-safe.
     std::function<void(const RelayedMessage&, MonotonicTime)> relayed = [](auto&, auto) {};
+    /// Removes the messages that other frontends will answer. `load` is WorkerQueue::load().
+    /// Thread-safe.
+    std::function<void(std::vector<Queued>&, std::optional<std::size_t> load)> hand_over = {};
 };
 
 class Worker {
@@ -77,6 +80,8 @@ class WorkerGroup final : public Service {
     /// session. Messages that another frontend answers are dropped first: otherwise each of N
     /// frontends that receive everything could use only 1/N of its lanes. Thread-safe.
     void dispatch(std::vector<Queued> queued);
+    /// Queues the datagrams, without asking who answers them. Thread-safe.
+    void enqueue(std::vector<Queued> queued);
     /// True if a worker has a session with the database. Thread-safe.
     bool any_connected();
     /// True if every worker has a session. Thread-safe.
@@ -94,8 +99,9 @@ class WorkerGroup final : public Service {
 
   private:
     template <class Rules>
-    bool another_answers(const Datagram& datagram, const ServedFamily& family) const;
-    bool another_answers(const Datagram& datagram) const;
+    bool another_answers(Queued& queued, const ServedFamily& family) const;
+    /// Also sets Queued::may_hand_over.
+    bool another_answers(Queued& queued) const;
     /// False for DHCPv6 until the server has a DUID, which every reply needs (RFC 9915 §21.3).
     bool may_answer(const Datagram& datagram) const;
 

@@ -5,70 +5,18 @@
 #include <utility>
 
 #include "base/check.h"
+#include "server/queues/packed_datagram.h"
 
 namespace leasehold {
 namespace {
 
 /// The nodes of the list and the table, a bucket, and the allocator's share of `packed`.
-constexpr std::size_t kBacklogEntryBytes = 80 + 32 + 8 + 16;
-
-/// Most of a DHCPv4 message is zeros: sname and file, which end here (RFC 2131 §2), and the padding
-/// after the options.
-constexpr std::size_t kBlankEnd = 236;
+constexpr std::size_t kBacklogEntryBytes = 96 + 32 + 8 + 16;
 
 std::uint64_t backlog_key_of(const Queued& queued) {
     const Peek& peek = queued.peek;
     return 3 * peek.client_id.value_or(0) + peek.hwaddr.value_or(0) + queued.origin() +
            (std::uint64_t{peek.subject} << 32);
-}
-
-ByteView without_trailing_zeros(ByteView bytes) {
-    const auto last = std::find_if(bytes.rbegin(), bytes.rend(), [](auto one) { return one != 0; });
-    return bytes.first(static_cast<std::size_t>(bytes.rend() - last));
-}
-
-/// packed = wire size, source port, and six parts: the source, the destination, the interface's
-///          address and name, and the wire before and from kBlankEnd, each without trailing zeros
-/// part   = its size in 16 bits, its bytes
-Bytes pack_datagram(const Datagram& datagram) {
-    const Arrival& arrival = datagram.arrival;
-    const ByteView wire = datagram.wire;
-    const std::size_t cut = std::min(wire.size(), kBlankEnd);
-    const ByteView parts[] = {arrival.source.bytes(),
-                              arrival.destination.bytes(),
-                              arrival.interface_address.bytes(),
-                              as_bytes(arrival.interface),
-                              without_trailing_zeros(wire.first(cut)),
-                              without_trailing_zeros(wire.subspan(cut))};
-    std::size_t size = 2 + 2;
-    for (const ByteView part : parts) size += 2 + part.size();
-    Writer packed;
-    packed.reserve(size);
-    packed.u16(static_cast<std::uint16_t>(wire.size()));
-    packed.u16(arrival.source_port);
-    for (const ByteView part : parts) {
-        packed.u16(static_cast<std::uint16_t>(part.size()));
-        packed.bytes(part);
-    }
-    return packed.take();
-}
-
-Datagram unpack_datagram(ByteView packed) {
-    Reader reader(packed);
-    const auto part = [&] { return reader.bytes(reader.u16()); };
-    Datagram datagram;
-    Arrival& arrival = datagram.arrival;
-    Bytes& wire = datagram.wire;
-    wire.resize(reader.u16());
-    arrival.source_port = reader.u16();
-    for (Ip* ip : {&arrival.source, &arrival.destination, &arrival.interface_address}) {
-        *ip = Ip::from_bytes(part()).value();
-    }
-    arrival.interface = to_string(part());
-    std::ranges::copy(part(), wire.begin());
-    const std::size_t cut = std::min(wire.size(), kBlankEnd);
-    std::ranges::copy(part(), std::span(wire).subspan(cut).begin());
-    return datagram;
 }
 
 }  // namespace
@@ -90,8 +38,11 @@ bool Backlog::is_first_stale(MonotonicTime now) const {
 void Backlog::add(const Queued& queued) {
     const std::uint64_t key = backlog_key_of(queued);
     const Duration wait = std::min(kWaitMin + seconds(queued.peek.elapsed_s), wait_max_);
+    Writer packed;
+    packed.reserve(packed_size_of(queued.datagram));
+    pack_datagram(queued.datagram, packed);
     entries_.push_back({key, queued.datagram.received, queued.queued_at, queued.queued_at + wait,
-                        pack_datagram(queued.datagram)});
+                        packed.take(), queued.datagram.handover});
     // Rehashing a large table would stop the reader until its socket overflows.
     constexpr std::size_t kRehashedMax = 50'000, kBucketsInStorm = 2'000'000;
     if (size() == kRehashedMax && by_key_.bucket_count() < kBucketsInStorm)
@@ -111,7 +62,9 @@ std::optional<Queued> Backlog::remove_like(const Queued& queued) {
 }
 
 Queued Backlog::remove(Entries::iterator entry) {
-    Queued queued{unpack_datagram(entry->packed), {}, false, entry->queued_at};
+    Reader packed(entry->packed);
+    Queued queued{unpack_datagram(packed), {}, false, entry->queued_at};
+    queued.datagram.handover = std::move(entry->handover);
     queued.datagram.received = entry->received;
     queued.peek = peek(queued.datagram.family(), queued.datagram.wire);
     bytes_ -= kBacklogEntryBytes + entry->packed.size();

@@ -50,6 +50,7 @@ class Backlog {
         std::uint64_t key = 0;
         MonotonicTime received, queued_at, stale_at;
         Bytes packed;  ///< the arrival and the wire
+        std::shared_ptr<const Handover> handover;
     };
     using Entries = std::list<Entry>;
 

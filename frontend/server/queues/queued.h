@@ -13,6 +13,8 @@ struct Queued {
     /// It was dropped because another datagram of its client is answered in its place.
     bool is_copy = false;
     MonotonicTime queued_at = {};  ///< WorkerQueue sets it, by awake_now()
+    /// This frontend may hand it to another one, which would otherwise not see it.
+    bool may_hand_over = false;
 
     /// Identifies the relay, or else the interface, by which it came.
     std::uint64_t origin() const {

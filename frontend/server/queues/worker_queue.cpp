@@ -19,7 +19,8 @@ std::vector<Queued> WorkerQueue::push(std::vector<Queued> queued) {
             one.queued_at = awake;
             if (one.datagram.first_seen) {
                 longest_wait_ = std::max(longest_wait_, now - one.datagram.received);
-                if (may_yield()) gathering_.read(now - one.datagram.received, now);
+                if (may_yield() && one.datagram.handover == nullptr)
+                    gathering_.read(now - one.datagram.received, now);
             }
             update_averages();
             lanes_.push(std::move(one));
@@ -147,6 +148,11 @@ Duration WorkerQueue::take_longest_wait() {
     const std::lock_guard lock(mutex_);
     const MonotonicTime now = awake_now();
     return std::max(now - std::min(now, lanes_.oldest()), std::exchange(longest_wait_, {}));
+}
+
+std::optional<std::size_t> WorkerQueue::load() const {
+    const std::scoped_lock lock(mutex_);
+    return connected_ > 0 ? std::optional(lanes_.size()) : std::nullopt;
 }
 
 bool WorkerQueue::any_connected() const {

@@ -41,6 +41,8 @@ class WorkerQueue {
     /// The longest time since the last call that a datagram has spent in its socket, or queued and
     /// in progress. Waits that still last count too, but those for pings and hooks do not.
     Duration take_longest_wait();
+    /// The number of datagrams that wait; nullopt if no worker has a session.
+    std::optional<std::size_t> load() const;
     bool any_connected() const;
     bool all_connected() const;
     /// The queue length that arriving datagrams found, averaged over about the last 10, 100 and

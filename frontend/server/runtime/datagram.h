@@ -1,6 +1,7 @@
 #pragma once
 // The incoming and outgoing messages that sockets and workers exchange.
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,6 +10,12 @@
 #include "server/runtime/family_names.h"
 
 namespace leasehold {
+
+/// Shared by the messages that another frontend has handed over together. That frontend learns
+/// that they have ended when this is destroyed (sharing/work_sharing.h).
+struct Handover {
+    std::uint64_t connection = 0;
+};
 
 struct Datagram {
     Bytes wire;
@@ -21,6 +28,8 @@ struct Datagram {
     /// What RADIUS and the hook have said, once the message has waited for one of them.
     std::shared_ptr<const Verdict> verdict = nullptr;
     std::optional<Ip> pinged_resort = std::nullopt;  ///< as in Request4
+    /// nullptr if this frontend has received the message itself.
+    std::shared_ptr<const Handover> handover = nullptr;
 
     Family family() const { return family_of(arrival.source); }
 };
@@ -40,6 +49,8 @@ struct Outgoing {
     std::string interface;
     Ip source;
     std::optional<HardwareAddress> link_destination = std::nullopt;  ///< as in Reply4
+    /// Handover::connection of the message that it answers; 0: this frontend sends it.
+    std::uint64_t connection = 0;
     bool operator==(const Outgoing&) const = default;
 };
 

@@ -31,6 +31,7 @@ struct Interface {
     bool settles = false;
     std::vector<Ip> tentative = {};  ///< the addresses that are being checked
     bool has_broadcast = false;      ///< the link can carry broadcasts
+    Bytes hardware = {};
     bool operator==(const Interface&) const = default;
 };
 
@@ -41,7 +42,8 @@ struct Hearing {
 };
 
 /// Lists every interface of this host by ascending index, even one without addresses of this
-/// family. Omits addresses that the host cannot use (yet), and temporary ones (RFC 8981).
+/// family. Omits addresses that the host cannot use (yet), temporary ones (RFC 8981), and
+/// those that are about to expire, as a shared address always is.
 Result<std::vector<Interface>> read_interfaces(Family family = Family::V4);
 using ReadInterfaces = std::function<Result<std::vector<Interface>>()>;
 /// Reads one interface, in constant time. Returns nullopt if it no longer exists.

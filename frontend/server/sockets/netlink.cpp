@@ -1,8 +1,10 @@
 #include "server/sockets/netlink.h"
 
 #include <linux/netlink.h>
+#include <sys/socket.h>
 
 #include <algorithm>
+#include <cerrno>
 
 namespace leasehold {
 
@@ -35,6 +37,46 @@ ByteView netlink_attribute(ByteView attributes, std::uint16_t type) {
         attributes = after_padded(attributes, length);
     }
     return {};
+}
+
+void add_netlink_attribute(Bytes& body, std::uint16_t type, ByteView value) {
+    const nlattr header{static_cast<std::uint16_t>(sizeof(nlattr) + value.size()), type};
+    body.append_range(bytes_of_struct(header));
+    body.append_range(value);
+    body.resize((body.size() + 3) / 4 * 4);
+}
+
+Descriptor open_netlink() {
+    return Descriptor(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE));
+}
+
+Result<bool> ask_kernel(const Descriptor& socket, const NetlinkMessage& request,
+                        const std::string& what, const std::function<void(ByteView)>& take) {
+    nlmsghdr header{};
+    header.nlmsg_len = static_cast<std::uint32_t>(sizeof header + request.body.size());
+    header.nlmsg_type = request.type;
+    header.nlmsg_flags = request.flags | NLM_F_REQUEST;
+    Bytes buffer = to_bytes(bytes_of_struct(header));
+    buffer.append_range(request.body);
+    if (send(socket.number(), buffer.data(), buffer.size(), 0) < 0) return system_error(what);
+    buffer.resize(kNetlinkDatagramMax);
+    bool consistent = true;
+    while (true) {
+        const auto size = recv(socket.number(), buffer.data(), buffer.size(), 0);
+        if (size < 0 && errno == EINTR) continue;
+        if (size < 0) return system_error(what);
+        for (const NetlinkMessage& message :
+             netlink_messages({buffer.data(), static_cast<std::size_t>(size)})) {
+            consistent = consistent && (message.flags & NLM_F_DUMP_INTR) == 0;
+            if (message.type != NLMSG_DONE && message.type != NLMSG_ERROR) {
+                if (take) take(message.body);
+                continue;
+            }
+            errno = -netlink_header<int>(message.body).value_or(0);
+            if (errno == 0 || errno == ENODEV) return consistent;
+            return system_error(what);
+        }
+    }
 }
 
 }  // namespace leasehold

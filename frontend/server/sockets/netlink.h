@@ -1,5 +1,5 @@
 #pragma once
-// Takes apart what the kernel sends over a netlink socket (netlink(7)). Integers are in the host's
+// Talks to the kernel over a netlink socket (netlink(7)). Integers are in the host's
 // order, and every part is padded to four octets.
 //
 //   datagram  = *( length:u32 type:u16 flags:u16 sequence:u32 port:u32 body )
@@ -8,10 +8,13 @@
 
 #include <cstdint>
 #include <cstring>
+#include <functional>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "base/bytes.h"
+#include "threads/descriptor.h"
 
 namespace leasehold {
 
@@ -38,5 +41,21 @@ std::optional<Header> netlink_header(ByteView bytes) {
     std::memcpy(&header, bytes.data(), sizeof header);
     return header;
 }
+
+template <class Struct>
+ByteView bytes_of_struct(const Struct& value) {
+    return {reinterpret_cast<const std::uint8_t*>(&value), sizeof value};
+}
+
+/// Appends an attribute to the body of a request.
+void add_netlink_attribute(Bytes& body, std::uint16_t type, ByteView value);
+
+/// A socket for ask_kernel(). After an error its number is negative, and errno is set.
+Descriptor open_netlink();
+/// Sends a request with NLM_F_DUMP or NLM_F_ACK, and passes each message of the answer to `take`.
+/// False: a change interrupted the dump. An interface that does not exist gives an empty answer.
+/// Errors begin with `what`.
+Result<bool> ask_kernel(const Descriptor& socket, const NetlinkMessage& request,
+                        const std::string& what, const std::function<void(ByteView)>& take = {});
 
 }  // namespace leasehold

@@ -9,10 +9,10 @@
 #include <linux/rtnetlink.h>
 #include <sys/socket.h>
 
-#include <cerrno>
 #include <map>
 #include <utility>
 
+#include "cluster/sharing/address_holders.h"
 #include "server/sockets/interfaces.h"
 #include "server/sockets/netlink.h"
 #include "server/sockets/socket_address.h"
@@ -40,6 +40,7 @@ void add_link(ByteView message, InterfacesByIndex& all) {
     one.carrier = (link->ifi_flags & IFF_RUNNING) != 0;
     one.loopback = (link->ifi_flags & IFF_LOOPBACK) != 0;
     one.ethernet = link->ifi_type == ARPHRD_ETHER;
+    one.hardware = to_bytes(netlink_attribute(message.subspan(sizeof *link), IFLA_ADDRESS));
     one.has_broadcast = (link->ifi_flags & IFF_BROADCAST) != 0;
 }
 
@@ -53,6 +54,8 @@ void add_address(ByteView message, Family family, InterfacesByIndex& all) {
     const auto address =
         Ip::from_bytes(local.empty() ? netlink_attribute(attributes, IFA_ADDRESS) : local);
     if (found == all.end() || !address) return;
+    const auto times = netlink_header<ifa_cacheinfo>(netlink_attribute(attributes, IFA_CACHEINFO));
+    if (times && seconds(times->ifa_valid) <= AddressHolders::kLifetime) return;
     Interface& one = found->second;
     if (family == Family::V6) {
         if ((about->ifa_flags & (IFA_F_TEMPORARY | IFA_F_DADFAILED)) != 0) return;
@@ -69,39 +72,6 @@ void add_address(ByteView message, Family family, InterfacesByIndex& all) {
     }
 }
 
-/// Sends a request, and passes each message of the answer to `take`. False: a change interrupted
-/// the dump. An interface that does not exist gives an empty answer.
-template <class Body, class Take>
-Result<bool> ask_kernel(const Descriptor& socket, std::uint16_t type, bool dump, const Body& body,
-                        const Take& take) {
-    struct {
-        nlmsghdr header;
-        Body body;
-    } request{{}, body};
-    request.header.nlmsg_len = sizeof request;
-    request.header.nlmsg_type = type;
-    request.header.nlmsg_flags = dump ? NLM_F_REQUEST | NLM_F_DUMP : NLM_F_REQUEST | NLM_F_ACK;
-    if (send(socket.number(), &request, sizeof request, 0) < 0) return system_error(kCannotList);
-    Bytes buffer(kNetlinkDatagramMax);
-    bool consistent = true;
-    while (true) {
-        const auto size = recv(socket.number(), buffer.data(), buffer.size(), 0);
-        if (size < 0 && errno == EINTR) continue;
-        if (size < 0) return system_error(kCannotList);
-        for (const NetlinkMessage& message :
-             netlink_messages({buffer.data(), static_cast<std::size_t>(size)})) {
-            consistent = consistent && (message.flags & NLM_F_DUMP_INTR) == 0;
-            if (message.type != NLMSG_DONE && message.type != NLMSG_ERROR) {
-                take(message.body);
-                continue;
-            }
-            errno = -netlink_header<int>(message.body).value_or(0);
-            if (errno == 0 || errno == ENODEV) return consistent;
-            return system_error(kCannotList);
-        }
-    }
-}
-
 struct LinkRequest {
     ifinfomsg link{};
     // Statistics are most of the work of a dump.
@@ -111,10 +81,11 @@ struct LinkRequest {
 
 /// Reads one interface, or all if `index` is 0.
 Result<std::vector<Interface>> read_from_kernel(Family family, unsigned index) {
-    const Descriptor socket(::socket(AF_NETLINK, SOCK_RAW | SOCK_CLOEXEC, NETLINK_ROUTE));
+    const Descriptor socket = open_netlink();
     if (socket.number() < 0) return system_error(kCannotList);
     // Kernels before 4.20 refuse this, and then send the addresses of all interfaces.
     set_option(socket, SOL_NETLINK, NETLINK_GET_STRICT_CHK, 1);
+    constexpr std::uint16_t kDump = NLM_F_DUMP, kSingle = NLM_F_ACK;
     LinkRequest links;
     links.link.ifi_index = static_cast<int>(index);
     ifaddrmsg addresses{};
@@ -123,11 +94,13 @@ Result<std::vector<Interface>> read_from_kernel(Family family, unsigned index) {
     InterfacesByIndex found;
     for (unsigned dumps = 0; dumps < kDumpsMax; ++dumps) {
         found.clear();
-        const auto first = ask_kernel(socket, RTM_GETLINK, index == 0, links,
-                                      [&](ByteView one) { add_link(one, found); });
+        const auto first =
+            ask_kernel(socket, {RTM_GETLINK, index == 0 ? kDump : kSingle, bytes_of_struct(links)},
+                       kCannotList, [&](ByteView one) { add_link(one, found); });
         if (!first) return std::unexpected(first.error());
-        const auto second = ask_kernel(socket, RTM_GETADDR, true, addresses,
-                                       [&](ByteView one) { add_address(one, family, found); });
+        const auto second =
+            ask_kernel(socket, {RTM_GETADDR, kDump, bytes_of_struct(addresses)}, kCannotList,
+                       [&](ByteView one) { add_address(one, family, found); });
         if (!second) return std::unexpected(second.error());
         if (*first && *second) break;
     }

@@ -78,16 +78,34 @@ Result<std::unique_ptr<Sockets::Served>> Sockets::open_one(const Interface& inte
     return served;
 }
 
-/// Registers the sockets with epoll, which drops them by itself when they are closed.
+/// Registers a socket with epoll, which drops it by itself when it is closed.
+Result<void> Sockets::watch(int descriptor, const std::string& interface) const {
+    epoll_event event{};
+    event.events = EPOLLIN;
+    event.data.fd = descriptor;
+    if (epoll_ctl(poller_.number(), EPOLL_CTL_ADD, descriptor, &event) == 0) return {};
+    return system_error("cannot wait for packets on " + interface);
+}
+
+Result<void> Sockets::open_shared(const Interface& interface, const Ip& address) {
+    auto socket = UdpSocket::for_shared_address(interface, address, port_);
+    if (!socket) return std::unexpected(socket.error());
+    return watch(socket->descriptor(), interface.name).transform([&] {
+        const std::unique_lock lock(mutex_);
+        shared_.erase(address);
+        shared_.emplace(address, std::move(*socket));
+    });
+}
+
+void Sockets::close_shared(const Ip& address) {
+    const std::unique_lock lock(mutex_);
+    shared_.erase(address);
+}
+
 Result<void> Sockets::add(std::unique_ptr<Served> served) {
     const std::vector<int> descriptors = served->descriptors();
     for (const int descriptor : descriptors) {
-        epoll_event event{};
-        event.events = EPOLLIN;
-        event.data.fd = descriptor;
-        if (epoll_ctl(poller_.number(), EPOLL_CTL_ADD, descriptor, &event) != 0) {
-            return system_error("cannot wait for packets on " + served->interface.name);
-        }
+        if (auto watched = watch(descriptor, served->interface.name); !watched) return watched;
     }
     served->number = ++opened_;
     const std::string name = served->interface.name;
@@ -226,10 +244,14 @@ Received Sockets::receive() {
     Received all;
     for (int i = 0; i < count; ++i) {
         const int descriptor = ready[static_cast<std::size_t>(i)].data.fd;
-        const auto found = by_descriptor_.find(descriptor);
-        if (found == by_descriptor_.end()) continue;  // it is being opened or closed
-        Received one = found->second->receive(descriptor);
-        if (!one.datagrams.empty()) found->second->heard = true;
+        Received one;  // it stays empty while the socket is being opened or closed
+        if (const auto found = by_descriptor_.find(descriptor); found != by_descriptor_.end()) {
+            one = found->second->receive(descriptor);
+            if (!one.datagrams.empty()) found->second->heard = true;
+        }
+        for (auto& [address, socket] : shared_) {
+            if (socket.descriptor() == descriptor) one = socket.receive();
+        }
         all.malformed += one.malformed;
         if (one.malformed > 0) all.why = std::move(one.why);
         if (all.datagrams.empty()) all.datagrams.swap(one.datagrams);
@@ -272,16 +294,19 @@ std::vector<Error> Sockets::send(std::span<const Outgoing> all) const {
 /// Sends packets that all have the same source and interface.
 std::vector<Error> Sockets::send_from(std::span<const Outgoing> all) const {
     const Outgoing& first = all.front();
-    const auto socket = by_address_.find(first.source);
-    if (socket == by_address_.end()) {
+    const UdpSocket* socket = nullptr;
+    if (const auto own = by_address_.find(first.source); own != by_address_.end()) {
+        socket = own->second;
+    } else if (const auto shared = shared_.find(first.source); shared != shared_.end()) {
+        socket = &shared->second;
+    } else {
         return {all.size(),
                 Error{"cannot send from " + first.source.text() + ": it is not served"}};
     }
-    if (use_routing_) return socket->second->send(all, 0);
+    if (use_routing_) return socket->send(all, 0);
     const auto served = served_.find(first.interface);
-    return socket->second->send(all, served != served_.end()
-                                         ? served->second->interface.index
-                                         : if_nametoindex(first.interface.c_str()));
+    return socket->send(all, served != served_.end() ? served->second->interface.index
+                                                     : if_nametoindex(first.interface.c_str()));
 }
 
 std::vector<Error> Sockets::send_on_link(const Outgoing& outgoing) const {

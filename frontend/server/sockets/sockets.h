@@ -54,6 +54,11 @@ class Sockets {
     std::vector<ServedInterface> served() const;
     bool serves(const std::string& interface) const;
 
+    /// Opens a new socket for a shared address that this frontend is about to take. It stays open
+    /// for late replies when the address has moved on. Any thread may call these two.
+    Result<void> open_shared(const Interface& interface, const Ip& address);
+    void close_shared(const Ip& address);
+
     /// The addresses that are served, ascending, each once.
     std::vector<Ip> addresses() const;
     /// "192.0.2.1:67 on eth0 (raw), …"; "nothing yet".
@@ -82,6 +87,7 @@ class Sockets {
     };
 
     Result<std::unique_ptr<Served>> open_one(const Interface& interface, bool raw) const;
+    Result<void> watch(int descriptor, const std::string& interface) const;
     Result<void> add(std::unique_ptr<Served> served);
     ServedInterface close(const std::string& name);
     bool is_as_wanted(const Served& served, const Interface& wanted,
@@ -105,6 +111,7 @@ class Sockets {
     /// Several interfaces may have one address. The kernel then gives each datagram to any one of
     /// their sockets, and each of them can send.
     std::multimap<Ip, const UdpSocket*> by_address_;
+    std::map<Ip, UdpSocket> shared_;  ///< every access needs the lock
 };
 
 }  // namespace leasehold

@@ -22,6 +22,7 @@ struct Binding {
     Ip address;                     ///< 0.0.0.0 or ::: any
     const Interface* on = nullptr;  ///< nullptr: any interface
     bool shared = true;             ///< sets SO_REUSEADDR
+    bool is_absent = false;         ///< it may bind, and send, while the host lacks the address
 };
 
 bool set_up(const Descriptor& socket, Family family) {
@@ -51,6 +52,11 @@ Result<Descriptor> bind_udp(const Binding& binding, std::uint16_t port) {
         return system_error("cannot bind a UDP socket to interface " + interface);
     }
     if (binding.shared) set_option(socket, SOL_SOCKET, SO_REUSEADDR, 1);
+    if (binding.is_absent &&
+        !(family == Family::V4 ? set_option(socket, IPPROTO_IP, IP_TRANSPARENT, 1)
+                               : set_option(socket, IPPROTO_IPV6, IPV6_TRANSPARENT, 1))) {
+        return system_error("cannot listen on " + where);
+    }
     const SocketAddress address(binding.address, port,
                                 binding.on == nullptr ? 0 : binding.on->index);
     if (bind(number, address.get(), address.size()) == 0) return socket;
@@ -146,6 +152,13 @@ Result<UdpSocket> UdpSocket::for_address(const Interface& interface, const Ip& a
     auto bound = bind_udp({address}, port);
     if (!bound) return std::unexpected(bound.error());
     return UdpSocket(std::move(*bound), interface, address, port, false);
+}
+
+Result<UdpSocket> UdpSocket::for_shared_address(const Interface& interface, const Ip& address,
+                                                std::uint16_t port) {
+    return bind_udp({.address = address, .is_absent = true}, port).transform([&](Descriptor bound) {
+        return UdpSocket(std::move(bound), interface, address, port, false);
+    });
 }
 
 Result<void> UdpSocket::check_alone(const Interface& interface, std::uint16_t port) {

@@ -24,6 +24,10 @@ class UdpSocket {
     /// Opens a socket for unicasts to `address`, which belongs to the interface.
     static Result<UdpSocket> for_address(const Interface& interface, const Ip& address,
                                          std::uint16_t port);
+    /// The same for an address that the interface has only at times. Of several such sockets on
+    /// one host, the newest receives.
+    static Result<UdpSocket> for_shared_address(const Interface& interface, const Ip& address,
+                                                std::uint16_t port);
     /// Fails if any socket, even this process's, covers one of the interface's addresses
     /// (port_check.h).
     static Result<void> check_alone(const Interface& interface, std::uint16_t port);

@@ -1,6 +1,6 @@
 #pragma once
-// The statements of DeviceStore and OtherServerStore. Texts are stored as octets, so that every
-// database compares them alike.
+// The statements of DeviceStore, OtherServerStore and RelayStore. Clients' texts are stored as
+// octets, so that every database compares them alike.
 
 #include "store/devices/device.h"
 #include "store/sql/statement.h"
@@ -147,6 +147,33 @@ inline constexpr Statement kOtherServerDelete = {
 inline constexpr Statement kOtherServersForget = {
     {"other_servers_forget", kWrites, "until:bigint"},
     R"(DELETE FROM other_server WHERE last_seen <= $until)"};
+
+inline constexpr Statement kRelaysHeard = {
+    {"relays_heard", kReads},
+    R"(SELECT @now, relay, frontend, first_seen, last_seen, per_minute FROM relay_heard)"};
+
+inline constexpr Statement kRelayHeardAdd = {
+    {"relay_heard_add", kWrites, "relay:text frontend:text age:bigint per_minute:bigint"},
+    R"(INSERT INTO relay_heard (relay, frontend, first_seen, last_seen, per_minute)
+       VALUES ($relay, $frontend, @now - $age, @now - $age, $per_minute)
+       @on_conflict(relay, frontend) @replace(last_seen, per_minute))"};
+
+inline constexpr Statement kRelaysForget = {
+    {"relays_forget", kWrites, "age:bigint"},
+    R"(DELETE FROM relay_heard WHERE last_seen < @now - $age)"};
+
+inline constexpr Statement kRelaySubnets = {
+    {"relay_subnets", kReads},
+    R"(SELECT relay, subnet_id FROM relay_subnet ORDER BY relay, subnet_id)"};
+
+inline constexpr Statement kRelaySubnetAdd = {
+    {"relay_subnet_add", kWrites, "relay:text subnet:bigint"},
+    R"(INSERT INTO relay_subnet (relay, subnet_id, last_seen) VALUES ($relay, $subnet, @now)
+       @on_conflict(relay, subnet_id) @replace(last_seen))"};
+
+inline constexpr Statement kRelaySubnetsForget = {
+    {"relay_subnets_forget", kWrites, "age:bigint"},
+    R"(DELETE FROM relay_subnet WHERE last_seen < @now - $age)"};
 
 // clang-format on
 }  // namespace leasehold::statements

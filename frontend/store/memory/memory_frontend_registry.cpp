@@ -38,12 +38,16 @@ Registered MemoryFrontends::read() const {
     return all(clock_());
 }
 
-void MemoryFrontends::leave(const FrontendRow& own) {
+bool MemoryFrontends::leave(const FrontendRow& own) {
     const std::lock_guard lock(mutex_);
     const auto found = rows_.find(own.name);
-    if (found == rows_.end() || found->second.instance != own.instance) return;
+    if (found == rows_.end() || found->second.instance != own.instance ||
+        found->second.state == FrontendState::Left) {
+        return false;
+    }
     found->second.state = FrontendState::Left;
     found->second.seen_at = clock_();
+    return true;
 }
 
 Result<void> MemoryFrontends::configure(const FrontendRow& own,
@@ -83,10 +87,8 @@ Result<Registered> MemoryFrontendRegistry::beat(const FrontendRow& own) {
 
 Result<Registered> MemoryFrontendRegistry::read() { return frontends_->read(); }
 
-Result<void> MemoryFrontendRegistry::leave(const FrontendRow& own) {
-    if (auto fits = check_frontend_row(own); !fits) return fits;
-    frontends_->leave(own);
-    return {};
+Result<bool> MemoryFrontendRegistry::leave(const FrontendRow& own) {
+    return check_frontend_row(own).transform([&] { return frontends_->leave(own); });
 }
 
 Result<void> MemoryFrontendRegistry::configure(const FrontendRow& own,

@@ -19,7 +19,7 @@ class MemoryFrontends {
 
     Registered beat(const FrontendRow& own);
     Registered read() const;
-    void leave(const FrontendRow& own);
+    bool leave(const FrontendRow& own);
     Result<void> configure(const FrontendRow& own, std::span<const ConfiguredPool> pools);
     /// The pools of all frontends.
     std::vector<ConfiguredPool> pools() const;
@@ -43,7 +43,7 @@ class MemoryFrontendRegistry final : public FrontendRegistry {
 
     Result<Registered> beat(const FrontendRow& own) override;
     Result<Registered> read() override;
-    Result<void> leave(const FrontendRow& own) override;
+    Result<bool> leave(const FrontendRow& own) override;
     Result<void> configure(const FrontendRow& own, std::span<const ConfiguredPool> pools) override;
     Result<std::vector<Bytes>> gossip_keys() override;
     Result<std::vector<Bytes>> server_duids() override;

@@ -6,6 +6,7 @@
 #include "store/changes/change_journal.h"
 #include "store/devices/device_store.h"
 #include "store/devices/other_server_store.h"
+#include "store/devices/relay_store.h"
 #include "store/dns/sql_dns_store.h"
 #include "store/duties/sql_duty_store.h"
 #include "store/leases/sql_lease_store.h"
@@ -39,6 +40,7 @@ struct SqlStores {
     DeviceStore devices{database};
     OtherServerStore other_servers{database};
     ChangeJournal changes{database};
+    RelayStore relays{database};
     SqlLeaseStore leases{database, gate.get(), events, random, options};
 };
 
@@ -87,7 +89,8 @@ Stores sql_stores(SessionHandle session, Random random, StoreOptions options,
             &all->audit,
             &all->devices,
             &all->other_servers,
-            &all->changes};
+            &all->changes,
+            &all->relays};
 }
 
 Stores absent_stores(std::string why) {

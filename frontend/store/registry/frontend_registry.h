@@ -78,7 +78,8 @@ class FrontendRegistry {
     /// Reads only.
     virtual Result<Registered> read() = 0;
     /// Marks this frontend's row as Left, if this instance wrote it last.
-    virtual Result<void> leave(const FrontendRow& own) = 0;
+    /// Returns false if it was marked already, or is gone.
+    virtual Result<bool> leave(const FrontendRow& own) = 0;
     /// Replaces this frontend's pools, which reports count leases against. They are deleted with
     /// its row. On SQLite it writes in several calls, each with its own deadline. Also fails if the
     /// row is gone, or another instance wrote it last; call beat() and retry.

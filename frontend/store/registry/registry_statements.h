@@ -97,7 +97,7 @@ inline constexpr Statement kFrontendForget = {
 inline constexpr Statement kFrontendLeave = {
     {"frontend_leave", kWrites, "name:text instance:bigint", kRegistryFragments},
     R"(UPDATE frontend SET state = @left, seen_at = @now
-       WHERE name = $name AND instance = $instance)"};
+       WHERE name = $name AND instance = $instance AND state <> @left)"};
 
 /// Naming the kinds lets the primary key find the range of subnets.
 inline constexpr Statement kPoolsClear = {

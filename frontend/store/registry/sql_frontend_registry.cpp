@@ -151,12 +151,12 @@ SessionResult<Registered> SqlFrontendRegistry::read_rows() {
     return registered;
 }
 
-Result<void> SqlFrontendRegistry::leave(const FrontendRow& own) {
-    if (auto fits = check_frontend_row(own); !fits) return fits;
+Result<bool> SqlFrontendRegistry::leave(const FrontendRow& own) {
+    if (auto fits = check_frontend_row(own); !fits) return std::unexpected(fits.error());
     const FrontendArguments columns(own);
     const std::span<const Argument> key = std::span(columns.arguments).first(2);
     return call([&] { return session_->run(statements::kFrontendLeave, key); })
-        .transform([](const Answer&) {});
+        .transform([](const Answer& answer) { return answer.affected > 0; });
 }
 
 Result<void> SqlFrontendRegistry::configure(const FrontendRow& own,

@@ -16,7 +16,7 @@ class SqlFrontendRegistry final : public FrontendRegistry {
 
     Result<Registered> beat(const FrontendRow& own) override;
     Result<Registered> read() override;
-    Result<void> leave(const FrontendRow& own) override;
+    Result<bool> leave(const FrontendRow& own) override;
     Result<void> configure(const FrontendRow& own, std::span<const ConfiguredPool> pools) override;
     Result<void> reconfigure(const FrontendRow& own, std::span<const ConfiguredPool> stored,
                              std::span<const ConfiguredPool> pools) override;

@@ -177,6 +177,8 @@ TEST(Dialects, AreTwinsInEveryTable) {
                               "device_sighting",
                               "device_progress",
                               "other_server",
+                              "relay_heard",
+                              "relay_subnet",
                               "failover_state",
                               "failover_member",
                               "recent_change",
@@ -190,7 +192,7 @@ TEST(Dialects, AreTwinsInEveryTable) {
         EXPECT_EQ(names(columns), mysql_columns(table));
     }
     for (const char* view : {"lease4", "frontend_status", "lease_history", "reservation4",
-                             "reservation6", "audit_trail"}) {
+                             "reservation6", "audit_trail", "relay_status"}) {
         EXPECT_EQ(names(columns_of(postgres.database, view)),
                   names(columns_of(sqlite.database, view)));
     }
@@ -240,6 +242,8 @@ TEST(DbschemaReadme, ExplainsEveryColumn) {
                               "device_sighting",
                               "device_progress",
                               "other_server",
+                              "relay_heard",
+                              "relay_subnet",
                               "failover_state",
                               "failover_member",
                               "recent_change",

@@ -116,14 +116,15 @@ class Bench:
             for server in servers:
                 server.clean_up()
 
-    def measure(self, servers, seconds, series=None, profiled=False, **flags):
-        """One run of the load against these; what it counted, with CPU in it. Then P1 to P4 are checked."""
+    def measure(self, servers, seconds, series=None, profiled=False, to=None, **flags):
+        """One run of the load against these; what it counted, with CPU in it. Then P1 to P4 are checked. The load sends
+        to the addresses of `to`, if that is given."""
         database = servers[0].database
         series = series or self.load.next_series()
         samples = os.path.join(self.directory, "perf.data")
         with profile.recording(samples) if profiled else contextlib.nullcontext():
             with Meter(server=[server.pid for server in servers], database=database.cpu_pids()) as meter:
-                counted = self.load.run(servers, seconds, series=series, held_out=self.held_file, **flags)
+                counted = self.load.run(to or servers, seconds, series=series, held_out=self.held_file, **flags)
             counted["index_behind_s"] = database.index_behind_s() if servers[0].name == "ours" else None
         if profiled:
             print(f"{len(servers)} × {servers[0].name} on {database.kind}, {counted['per_second']:,.0f}/s:\n"

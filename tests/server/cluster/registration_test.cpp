@@ -36,7 +36,7 @@ class Away : public FrontendRegistry {
         return registered;
     }
     Result<Registered> read() override { return real_->read(); }
-    Result<void> leave(const FrontendRow& own) override { return real_->leave(own); }
+    Result<bool> leave(const FrontendRow& own) override { return real_->leave(own); }
     Result<void> configure(const FrontendRow& own, std::span<const ConfiguredPool> pools) override {
         if (no_pools_) return fail("no right to write configured_pool");
         return real_->configure(own, pools);

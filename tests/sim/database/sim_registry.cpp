@@ -47,15 +47,15 @@ Result<Registered> SimRegistry::read() {
     return *answer;
 }
 
-Result<void> SimRegistry::leave(const FrontendRow& own) {
+Result<bool> SimRegistry::leave(const FrontendRow& own) {
     session_.reconnect();
     const auto answer = session_.attempt<bool>([&database = database_, own] {
         FrontendRow& row = database.frontends[own.name];
-        if (row.instance == own.instance) row.state = FrontendState::Left;
-        return true;
+        return row.instance == own.instance &&
+               std::exchange(row.state, FrontendState::Left) != FrontendState::Left;
     });
     if (!answer) return lost();
-    return {};
+    return *answer;
 }
 
 Result<std::vector<Bytes>> SimRegistry::gossip_keys() {

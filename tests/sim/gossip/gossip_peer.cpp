@@ -29,11 +29,19 @@ void GossipPeer::announce(bool serving, const MemberReport& report) {
     after_call(membership_.announce(serving, report, now()), nullptr);
 }
 
+void GossipPeer::tell(const std::vector<GossipToMember>& all) {
+    for (const auto& [member, message] : all) {
+        around_.network.send(membership_.self().endpoint, membership_.way_to(member),
+                             seal_.seal(message, offset_.at(now())));
+    }
+}
+
 void GossipPeer::receive(const Bytes& datagram, const Endpoint& from) {
     const auto opened = seal_.open(datagram, offset_.at(now()));
     const std::string& self = membership_.self().name;
     if (!opened) return around_.watcher.refused(self, opened.error());
     around_.watcher.received(self, *opened);
+    around_.received(*opened);
     after_call(membership_.receive(*opened, from, now()), &*opened);
 }
 

@@ -35,6 +35,7 @@ class GossipPeer {
         std::vector<Bytes> keys;
         /// The view has changed.
         std::function<void(const MemberEvent&)> changed;
+        std::function<void(const GossipMessage&)> received = [](const GossipMessage&) {};
     };
 
     GossipPeer(Member self, Random random, Surroundings surroundings);
@@ -45,6 +46,8 @@ class GossipPeer {
     void join(std::span<const Endpoint> seeds);
     void leave();
     void announce(bool serving, const MemberReport& report);
+    /// Sends messages that are not the Membership's.
+    void tell(const std::vector<GossipToMember>& all);
     /// The database's time was that just now.
     void set_database_time(DatabaseTime then) { offset_ = ClockOffset::between(then, now()); }
 

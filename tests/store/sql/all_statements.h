@@ -71,7 +71,9 @@ inline std::span<const Statement* const> all() {
         &kDevicesCount, &kDevicesAt, &kDevicesBetween, &kDevicesWrite, &kDevicesDelete,
         &kDeviceLeases, &kDeviceNews, &kSightingsAdd, &kSightingsDelete, &kDeviceProgress,
         &kDeviceProgressWrite, &kOtherServers, &kOtherServerAdd, &kOtherServerDelete,
-        &kOtherServersForget, &kHostsLock, &kHostsLock6, &kHostsForget, &kHostsForget6};
+        &kOtherServersForget, &kRelaysHeard, &kRelayHeardAdd, &kRelaysForget, &kRelaySubnets,
+        &kRelaySubnetAdd, &kRelaySubnetsForget,
+        &kHostsLock, &kHostsLock6, &kHostsForget, &kHostsForget6};
     // clang-format on
     return kAll;
 }

@@ -1,6 +1,6 @@
-"""The clients of the bad week, behind a relay that sends to all frontends. They come, renew, change their names, decline,
-release, restart, vanish and return. They miss some answers, and often ask for the leases of others. DHCPv4 clients begin
-half of their renewals by unicast."""
+"""The clients of the bad week, behind a relay that sends to all frontends, or for every third client to a shared address.
+They come, renew, change their names, decline, release, restart, vanish and return. They miss some answers, and often ask
+for the leases of others. DHCPv4 clients begin half of their renewals by unicast."""
 import collections
 import contextlib
 import dataclasses
@@ -18,10 +18,10 @@ from lab.dns.servers import DOMAIN
 from lab.dns.site import addresses_of
 from lab.relay_sockets import SO_RCVBUFFORCE
 from week.conditions import BOTH_KEPT, LATE_COPY, NOT_SWITCHED, UNKNOWN_LEASE
-from week.ledger import Condition, Ledger
+from week.ledger import ANY_FRONTEND, Condition, Ledger
 from week.messages import Answer, Identity, Message, decode4, decode6, encode4, encode6
-from week.site import (BRIEF_SUBNET, CLIENT_NETWORKS4, CROWD_HOST, LASTING_SUBNET, LINE_LIMIT, Site, hand_set_addresses,
-                       name_server_of)
+from week.site import (BRIEF_SUBNET, CLIENT_NETWORKS4, CROWD_HOST, LASTING_SUBNET, LINE_LIMIT, SHARED_HOST, Site,
+                       hand_set_addresses, name_server_of)
 
 IP_PKTINFO = 8  # the socket module has it only from Python 3.12
 TICK = 0.05
@@ -96,6 +96,9 @@ class Crowd:
         self.switched_at: dict[tuple[str, int, int], float] = {}
         self.servers = {frontend.name: addresses_of(11 + index) for index, frontend in enumerate(site.frontends)}
         self.names = {address: name for name, both in self.servers.items() for address in (both.v4, both.v6)}
+        self.site, self.shared = site, addresses_of(SHARED_HOST)
+        self.names |= dict.fromkeys((self.shared.v4, self.shared.v6), ANY_FRONTEND)
+        self.shared_answers: collections.Counter[int] = collections.Counter()  # by family
         self.sockets = {4: host.open_socket(socket.AF_INET, socket.SOCK_DGRAM),
                         6: host.open_socket(socket.AF_INET6, socket.SOCK_DGRAM)}
         self.unicast_socket = host.open_socket(socket.AF_INET, socket.SOCK_DGRAM)
@@ -142,7 +145,7 @@ class Crowd:
         for identity in identities:
             message = Message("SOLICIT", next(self.transactions), (), f"pc{identity.number}.{DOMAIN}")
             wire = encode4(identity, message, 0, self.relay.v4) if identity.family == 4 else encode6(identity, message, 0)
-            self.send_by_relay(identity.family, wire)
+            self.send_by_relay(identity, wire)
 
     def lasting_names(self) -> list[tuple[int, str]]:
         """The clients that have a long lease, each with its name."""
@@ -261,9 +264,9 @@ class Crowd:
         if client.tries < client.unicasts:
             self.send_unicast(client.message, encode4(client.identity, client.message, waited, relay=None))
         elif family == 4:
-            self.send_by_relay(4, encode4(client.identity, client.message, waited, self.relay.v4))
+            self.send_by_relay(client.identity, encode4(client.identity, client.message, waited, self.relay.v4))
         else:
-            self.send_by_relay(6, encode6(client.identity, client.message, waited))
+            self.send_by_relay(client.identity, encode6(client.identity, client.message, waited))
         client.due = now + min(2 ** client.tries, RETRY_SECONDS_MAX) * self.random.uniform(0.8, 1.2)
         client.tries += 1
 
@@ -272,8 +275,9 @@ class Crowd:
         with contextlib.suppress(BlockingIOError):
             self.unicast_socket.sendmsg([wire], [source], 0, (socket.inet_ntoa(message.server_id), 67))
 
-    def send_by_relay(self, family: int, wire: bytes) -> None:
-        for server in self.servers.values():
+    def send_by_relay(self, identity: Identity, wire: bytes) -> None:
+        family, uses_shared = identity.family, self.site.is_upgraded and identity.number % 3 == 0
+        for server in [self.shared] if uses_shared else self.servers.values():
             with contextlib.suppress(OSError):  # packets for a host that is cut off may fill the socket's buffer
                 self.sockets[family].sendto(wire, (server.v4, 67) if family == 4 else (server.v6, 547))
 
@@ -281,6 +285,7 @@ class Crowd:
         if self.identities[answer.client].family == 6 and answer.server_id != SERVER_DUID_OCTETS:
             self.ledger.judge("", f"{frontend} answers client {answer.client} with the DUID '{answer.server_id.hex()}', "
                                   f"not with {SERVER_DUID_OCTETS.hex()}", None)
+        self.shared_answers[self.identities[answer.client].family] += frontend == ANY_FRONTEND
         if answer.transaction in self.finished:
             self.judge_unused(answer, frontend, self.finished[answer.transaction])
         client = self.clients.get(answer.client)
@@ -303,7 +308,9 @@ class Crowd:
 
     def why_unknown(self, frontend: str, identity: Identity, sent: float) -> Condition | None:
         """Why the frontend may not have known the client's subnet when it decided on a message."""
-        return NOT_SWITCHED if sent < self.switched_at.get((frontend, identity.family, identity.subnet), 0) else None
+        switched = (self.switched_at.get((one, identity.family, identity.subnet), 0)
+                    for one in (self.servers if frontend == ANY_FRONTEND else [frontend]))
+        return NOT_SWITCHED if any(sent < when for when in switched) else None
 
     def judge_unused(self, answer: Answer, frontend: str, exchange: Exchange) -> None:
         """The client has missed this answer, or has taken an earlier one, or has stopped waiting. It might as well have

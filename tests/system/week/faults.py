@@ -11,6 +11,7 @@ from typing import Any
 from lab.network import Namespace
 from week import conditions
 from week.acts import restart, wait_for_start
+from week.ledger import ANY_FRONTEND
 from week.site import BRIEF_SUBNET, GSS_KEY_SECONDS, SPARE_LINK, SPARE_PORT
 from week.story import ALARM_SECONDS, SERVICE_SECONDS, CertainViolation, Story
 
@@ -69,6 +70,19 @@ def partition(story: Story) -> Iterator[None]:
     with dropped_packets(frontend.host, peers), story.cause(f"{frontend.name} is cut off from {what}"):
         yield
     story.cut_off.discard(frontend)
+
+
+@contextlib.contextmanager
+def isolated_frontends(story: Story) -> Iterator[None]:
+    """The switch passes nothing between the frontends, not even ARP. So each of them takes the shared addresses."""
+    def isolate(state: str) -> None:
+        for frontend in story.site.frontends:
+            story.site.server_link.namespace.run("bridge", "link", "set", "dev", frontend.name, "isolated", state)
+
+    isolate("on")
+    with story.cause("the frontends are isolated from each other"):
+        yield
+    isolate("off")
 
 
 @contextlib.contextmanager
@@ -188,7 +202,8 @@ def excuse_missing_frontends(story: Story, lag_began: float) -> None:
     missing = {one.name for one in story.killed.keys() | story.absent | story.cut_off}
     story.primary_lost_at, story.earlier_reports = time.time(), story.logged_reports()
     story.unreported = dataclasses.replace(conditions.MISSING_FRONTEND, occasion=len(story.timeline))
-    story.ledger.excuse(lambda _, belief: belief.by in missing and belief.heard > lag_began - USUAL_LAG_SECONDS,
+    answerers = {*missing, ANY_FRONTEND} if missing else set()
+    story.ledger.excuse(lambda _, belief: belief.by in answerers and belief.heard > lag_began - USUAL_LAG_SECONDS,
                         story.unreported, shared=True)
     story.audit.subscriber.await_repair(missing, lag_began - USUAL_LAG_SECONDS)
     story.may_be_incomplete, story.lacks_standby = bool(missing), True
@@ -278,7 +293,7 @@ def returning_primary(story: Story) -> Iterator[None]:
     pair.other.stop()
 
 
-OF_FRONTENDS = (killed_frontend, frozen_frontend, partition, unplugged_link, failing_hook)
+OF_FRONTENDS = (killed_frontend, frozen_frontend, partition, isolated_frontends, unplugged_link, failing_hook)
 OF_DATABASE = (crashed_database, frozen_database, locked_rows, full_disk, switchover, lagging_failover, returning_primary,
                isolated_primary)
 OF_SERVICES = (absent_dns_server, absent_kdc, absent_radius, absent_webhook)

@@ -9,6 +9,9 @@ from collections.abc import Callable, Collection
 # A renewal this close to its lease's end may be too late by the time that it is decided.
 LATE_SECONDS = 5
 
+# An answer from a shared address may have been decided by any frontend.
+ANY_FRONTEND = "a shared address"
+
 
 @dataclasses.dataclass(frozen=True)
 class Condition:
@@ -132,7 +135,8 @@ class Ledger:
 
     def why_refused(self, lease: str, belief: Belief, by: str, excuse: Condition | None) -> Condition | None:
         """The frontend that gave the lease has shown that it knows its pool."""
-        refusable = (condition for applies, condition in self.refusable if applies(lease) and by != belief.by)
+        may_differ = by != belief.by or by == ANY_FRONTEND
+        refusable = (condition for applies, condition in self.refusable if applies(lease) and may_differ)
         if belief.may_be_lost and not belief.may_be_lost.allows_refusal:
             belief = dataclasses.replace(belief, may_be_lost=belief.may_be_shared)
         return self.why_lost(lease, belief) or excuse or next(refusable, None)

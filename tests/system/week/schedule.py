@@ -118,6 +118,7 @@ def play_week(database: str, seed: int, seconds: float, first: Sequence[Sequence
             raise (type(error) if isinstance(error, Violation) else LabError)(text) from None
         expect(played, "the week was too short for an episode; raise WEEK_MINUTES, or name episodes in WEEK_FIRST")
         expect(story.crowd.unicast_renewals, "no renewal by unicast was acknowledged")
+        expect(story.crowd.shared_answers[4] and story.crowd.shared_answers[6], "a shared address has never answered")
         expect(site.proxied, "no event has passed through the proxy")
         print(f"seed {seed} on {database}: {' '.join(played)}\n{story.ledger.acknowledgements} leases were acknowledged, "
               f"and {len(story.audit.subscriber.known)} events delivered")

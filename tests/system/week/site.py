@@ -13,7 +13,7 @@ from events.site import EventsLab
 from lab.dns.devices import network
 from lab.dns.kerberos import MitRealm
 from lab.dns.servers import DOMAIN, all_zones_of
-from lab.dns.site import Settings
+from lab.dns.site import Settings, addresses_of
 from lab.freeradius import FreeRadius
 from lab.frontend import Frontend
 from lab.lab import SERVER_NETWORK, Lab
@@ -33,6 +33,7 @@ LINE_LIMIT = 2
 GSS_KEY_SECONDS = 12
 # One host on the frontends' link is the relay, and has the addresses of all DHCPv4 clients too.
 CROWD_HOST, CLIENT_NETWORKS4 = 3, "10.0.0.0/8"
+SHARED_HOST = 67  # the last part of the cluster's shared addresses
 # Each frontend also serves this link, which has no clients. It loses its carrier when its switch port is down.
 SPARE_LINK, SPARE_PORT = "spare0", "port0"
 DISK_MEGABYTES = 8192  # a new replica of MariaDB stores the whole binary log twice, which grows by 15 MB a minute
@@ -156,8 +157,8 @@ class Site(EventsLab):
         settings = self.with_socket(self.settings(all_zones_of(self.dns)), number)
         for family in (4, 6):
             section = settings[f"Dhcp{family}"]
-            for shared in (f"subnet{family}", "renew-timer", "rebind-timer"):
-                del section[shared]
+            for stored in (f"subnet{family}", "renew-timer", "rebind-timer"):
+                del section[stored]
             section["interfaces-config"]["interfaces"].append(SPARE_LINK)
             section["hooks-libraries"].append({"library": "libdhcp_limits.so"})
             section.update({
@@ -172,6 +173,8 @@ class Site(EventsLab):
             settings["DhcpDdns"]["hooks-libraries"] = [self.realm.library(servers=[secure], tkey_lifetime=GSS_KEY_SECONDS)]
             settings["Dhcp4"]["additional-class-lifetimes"] = settings["Dhcp6"]["additional-class-lifetimes"] = True
             settings["Dhcp4"]["ddns-publish-reservations"] = settings["Dhcp6"]["ddns-publish-reservations"] = True
+            shared = addresses_of(SHARED_HOST)
+            settings["Dhcp4"].setdefault("cluster", {})["shared-addresses"] = [shared.v4, shared.v6]
             settings["Dhcp6"]["event-subscribers"][0]["proxy"] = f"http://{SERVER_NETWORK[80]}:3128"
             settings["Dhcp4"]["control-sockets"] = [settings["Dhcp4"].pop("control-socket"), SOCKET]
             # Short-lived answers make renewals ask too. Clients are served while RADIUS is away.

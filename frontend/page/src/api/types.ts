@@ -68,6 +68,7 @@ export interface Cluster {
   health: Health;
   "health-reason": string;
   members: Member[];
+  "shared-addresses"?: { address: string; holder?: string }[];
   dns?: Partial<Record<Service, { backlog: number; "backlog-age": number; error?: string }>>;
   "gss-tsig"?: { id: string; "valid-for": number; error?: string }[];
   radius?: Partial<
@@ -75,6 +76,15 @@ export interface Cluster {
   >;
   failover?: { time: number; state: string; restored: number; "may-be-missing": string[] };
   warnings?: string[];
+}
+
+export interface Relay {
+  service: Service;
+  relay: string;
+  "last-message": number;
+  "messages-per-minute": number;
+  subnets: { "subnet-id": number; subnet?: string }[];
+  frontends: { name: string }[];
 }
 
 export interface LogLine {

@@ -246,6 +246,13 @@ function Frontends({ cluster }: { cluster: Cluster }) {
         <>
           <Text of={name} />{" "}
           {name === cluster["server-name"] && <span class="muted">(this&nbsp;page)</span>}
+          {cluster["shared-addresses"]
+            ?.filter(({ holder }) => holder === name)
+            .map(({ address }) => (
+              <p key={address} class="remark">
+                holds {address}
+              </p>
+            ))}
         </>
       ),
     },
