@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "codec/duid.h"
+#include "domain/settings/process_settings.h"
 #include "tests/server/lab6.h"
 
 namespace leasehold {
@@ -38,12 +39,16 @@ TEST(OwnIdentifiers, LeaveToTheClusterWhatIsToBeMadeUp) {
 TEST(OwnIdentifiers, AreOfTheFamiliesThatAreServed) {
     Config config = small_config6();
     config.server_id = ServerIdConfig{ServerIdConfig::Type::Ll, hex("020000000001")};
-    const Configs alone{nullptr, std::make_shared<const Config>(config)};
+    const auto process = std::make_shared<ProcessSettings>();
+    const Configs alone{nullptr, std::make_shared<const Config>(config), process};
     const ServerIdentifiers own = own_identifiers(alone, {kServer});
     EXPECT_TRUE(own.ours.empty()) << "gossip goes by it, and nobody asks there for DHCPv4";
     EXPECT_EQ(own.duids.size(), 1U);
-    const Configs v4{std::make_shared<const Config>(), nullptr};
+    const Configs v4{std::make_shared<const Config>(), nullptr, process};
     EXPECT_EQ(own_identifiers(v4, {kServer}), (ServerIdentifiers{{kServer}}));
+    const Ip shared = kServer.plus(1);
+    process->cluster.shared_addresses = {{shared}};
+    EXPECT_EQ(own_identifiers(v4, {kServer}), (ServerIdentifiers{{kServer, shared}, {}, {shared}}));
 }
 
 }  // namespace

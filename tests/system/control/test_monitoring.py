@@ -88,7 +88,7 @@ def test_prometheus_finds_every_metric_that_the_documentation_names(database):
             run("sh", "-c", f"promtool check metrics <{file}")
             expect(get(lab.router, frontend, path)[1] == 401, f"{path} is shown to anybody")
         shown = set(re.findall(r"^# TYPE (\w+)", texts["/metrics"], re.MULTILINE))
-        only_if_configured = ("leasehold_script_", "leasehold_dns_gss_key_valid_")
+        only_if_configured = ("leasehold_script_", "leasehold_dns_gss_key_valid_", "leasehold_shared_address_")
         listed = {name for name in asked(page("reference/metrics.md")) if not name.startswith(only_if_configured)}
         expect(listed == shown, f"not in both: {listed ^ shown}")
         expressions = [(target["expr"], target["legendFormat"])

@@ -13,7 +13,8 @@ frontend/cluster/gossip_codec.h.
    extra    = 1:u8 length:u16 *( message:u64 age-ms:u16 is-answer:u8 )
             | 2:u8 length:u16 configuration:u64 first:u32
             | 3:u8 length:u16 configuration:u64 first:u32 total:u32 *key:u64
-            | 4:u8 length:u16 epoch:u64 epoch-began-at:u64 *( part:u8 level:u8 length:u16 text )
+            | 4:u8 length:u16 epoch:u64 epoch-began-at:u64 *( part:u8 level:u8 length:u16 text ) 6:u8 8:u16 count:binary64
+            | 5:u8 length:u16 *( length:u8 address fitness:u8 hold:u8 )
    endpoint = family:u8 (4 or 6) address (4 or 16 octets) port:u16
    name     = length:u8 (1 to 255), so many octets of UTF-8
    mac      = 32 octets: HMAC-SHA256 with the cluster's key over all before it
@@ -114,14 +115,16 @@ class Cursor:
             raise LabError(f"no gossip: a report of {length} octets has {self.at - start}: {self.octets.hex()}")
 
     def extra(self) -> None:
-        """Skips hashes of relayed messages or of subnets, or the sender's troubles, if the rest has their form."""
+        """Skips hashes of relayed messages or of subnets, or the sender's troubles or claims, if the rest has their form."""
         rest = self.octets[self.at:]
         if len(rest) < 4:
             return
         traces, kind, length = struct.unpack("!BBH", rest[:4])
-        fits = {1: length % 11 == 0, 2: length == 12, 3: length >= 16 and length % 8 == 0, 4: length >= 16}
+        fits = {1: length % 11 == 0, 2: length == 12, 3: length >= 16 and length % 8 == 0, 4: length >= 16, 5: True}
         if traces == 0 and fits.get(kind):
             self.take(4 + length, "an extra")
+            if kind == 4 and rest[4 + length:].startswith(b"\x06\x00\x08"):
+                self.take(3 + 8, "the count of recent answers")
 
 
 def message(datagram):
