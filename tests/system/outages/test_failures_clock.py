@@ -118,7 +118,8 @@ def test_a_frontend_whose_clock_was_set_back_finds_the_last_free_addresses(datab
         admin(lab.database, "clock confirm")
         # Another frontend gives all but 20 of them.
         lab.perfdhcp(lab.frontend(settings).start(), rate=400, clients=980).wait(PATIENCE)
-        once_ahead.process.wait_for("LEASEHOLD_CLOCK_SET_BACK")
+        # It reads the table again when it sees the earlier time, or the confirmation if it had noticed the jump before.
+        until(lambda: once_ahead.output().count("LEASEHOLD_FREE_MAP_FILLED") > 1, PATIENCE, "the table to be read again")
         time.sleep(2 * REFRESH)  # no line tells of a round, so wait for one more than it needs
         capture = lab.capture()
         lab.perfdhcp(once_ahead, rate=10, clients=20).wait(PATIENCE)

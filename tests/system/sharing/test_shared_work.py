@@ -90,12 +90,14 @@ def test_the_holder_answers_what_a_frozen_helper_has_got(database: str) -> None:
         until(lambda: site.counter(helper, ACKS), PATIENCE, "the helper to answer", pause=0.05)
         helper.process.freeze()
         until(lambda: site.counter(holder, "messages_taken_back_total"), PATIENCE, "the holder to take work back", pause=0.05)
-        helper.process.send(signal.SIGCONT)
-        before = site.counter(helper, ACKS)
-        until(lambda: site.counter(helper, ACKS) > before + 3000, PATIENCE, "the helper to return", pause=0.05)
-        load.send(signal.SIGINT)
+        load.send(signal.SIGINT)  # under a lasting overload, the backlog would let its messages expire
         said = counted(load)
         expect(said["offers_missed"] + said["acks_missed"] == 0, f"messages were lost: {said}")
+
+        helper.process.send(signal.SIGCONT)
+        before = site.counter(helper, ACKS)
+        site.load(SHARED4, "--seconds", 4 * PATIENCE)
+        until(lambda: site.counter(helper, ACKS) > before + 3000, PATIENCE, "the helper to return", pause=0.05)
 
 
 @case("sqlite")

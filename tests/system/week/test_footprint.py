@@ -16,7 +16,7 @@ from week.site import LASTING_SUBNET, Site
 
 PURPOSES = ["commands", "dns", "events 1", "events 2", "housekeeping", "queries", "registration", "worker 1", "worker 2"]
 ON_DEMAND = ["search"]
-THREADS_MAX, IDLE_TRANSACTIONS_MAX, IDLE_SECONDS = 33, 23, 20
+THREADS_MAX, IDLE_TRANSACTIONS_MAX, IDLE_SECONDS = 35, 23, 20
 
 
 def in_pool(family: int, number: int) -> Device:
