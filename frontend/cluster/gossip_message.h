@@ -71,7 +71,7 @@ enum class Fitness : std::uint8_t {
 /// Numbers on the wire: only append.
 enum class AddressHold : std::uint8_t { None, Taking, Holding };
 
-/// What the sender says about one of its shared addresses (sharing/address_holders.h).
+/// The sender's fitness for a shared address, and its hold on it (sharing/address_holders.h).
 struct AddressClaim {
     Ip address;
     Fitness fitness = Fitness::Unable;

@@ -42,7 +42,7 @@ struct AddressHolders::Contender {
 
     /// The lowest is the best holder.
     auto rank() const { return std::tuple(-static_cast<int>(fitness), of_family, in_all, lot); }
-    /// Of two claims the higher one stands. Loads are left out, because they change meanwhile.
+    /// The stronger of two claims wins. It ignores loads, which two frontends may see differently.
     auto strength() const { return std::tuple(hold, fitness, ~lot); }
 };
 

@@ -47,7 +47,7 @@ class AddressHolders {
 
     explicit AddressHolders(std::string self) : self_(std::move(self)) {}
 
-    /// `own` has this frontend's shared addresses. One that is missing from it is given up.
+    /// `own` has this frontend's shared addresses. It releases any address that `own` lacks.
     std::vector<AddressAction> step(const std::map<Ip, Fitness>& own, MonotonicTime now);
     /// Another host on the link has said that it has the address.
     void hear_neighbour(const Ip& address, std::string hardware, MonotonicTime now);

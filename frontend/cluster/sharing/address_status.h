@@ -1,5 +1,5 @@
 #pragma once
-// What one frontend knows about a shared address, for people and tools.
+// The state of a shared address as one frontend sees it, for the status, health and metrics.
 
 #include <string>
 

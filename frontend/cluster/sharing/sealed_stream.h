@@ -36,7 +36,7 @@ class SealedStream {
     bool is_proved() const { return is_open() && (is_caller_ || received_ > 0); }
     void send(ByteView payload);
 
-    /// What must be written to the connection.
+    /// The octets that the caller has yet to write to the connection.
     ByteView unsent() const { return ByteView(out_).subspan(written_); }
     void note_written(std::size_t count);
 

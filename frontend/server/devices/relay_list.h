@@ -29,7 +29,7 @@ class RelayList {
     /// The messages of each relay since the start.
     std::map<Ip, std::uint64_t> totals() const;
 
-    /// Writes a part of what is due. What fails is written with the relay's next news.
+    /// Writes some of the rows that are due. After a failure, a row waits for further messages.
     Result<void> write(RelayStore& store, MonotonicTime now);
 
   private:

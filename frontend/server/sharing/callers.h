@@ -34,7 +34,7 @@ class Callers {
     void close_all();
 
   private:
-    /// What workers have for the callers. A message may outlive this object.
+    /// Replies and acknowledgements for the callers. Queued messages keep it alive.
     struct Mail;
     struct Caller {
         WorkConnection connection;

@@ -108,7 +108,7 @@ bool Helpers::send(MonotonicTime now) {
     if (needs_help) connect(*cluster, now);
     bool has_changed = false;
     for (auto helper = helpers_.begin(); helper != helpers_.end();) {
-        // One that gossip no longer names gets no more work, but may finish what it has.
+        // A helper that has left the view gets no more work, but may finish its messages.
         const bool is_named =
             std::ranges::contains(cluster->helpers, helper->member.name, &Member::name);
         const bool is_ready = is_named && helper->connection.stream().is_open();

@@ -40,7 +40,7 @@ class SharedAddressService final : public Service {
         MonotonicTime check_due = {};
         bool is_held = false;
     };
-    /// What other threads need to know of a Place.
+    /// The part of a Place that other threads read.
     struct PlaceState {
         Ip address;
         std::string interface, error;

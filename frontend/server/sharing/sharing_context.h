@@ -1,5 +1,5 @@
 #pragma once
-// What the two sides of shared work need from the rest of the frontend.
+// Connects Helpers and Callers with the rest of the frontend.
 
 #include <functional>
 #include <optional>

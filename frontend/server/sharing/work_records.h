@@ -1,5 +1,5 @@
 #pragma once
-// What frontends that share work send each other, as the payloads of a SealedStream.
+// The records that frontends exchange to share work, as the payloads of a SealedStream.
 //
 //   payload = *( work | reply | done )
 //   work    = 1:u8 number:u32 age-us:u32 count:u16 count*packed     (queues/packed_datagram.h)

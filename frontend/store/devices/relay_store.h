@@ -17,7 +17,7 @@ inline constexpr Duration kRelayKept = seconds(7L * 86'400);
 /// An older rate counts as 0. The view relay_status has the same rule.
 inline constexpr Duration kRelayRecent = seconds(120);
 
-/// What one frontend has heard from a relay since it last wrote.
+/// A relay's traffic at one frontend since that frontend last wrote its row.
 struct RelayNews {
     Ip relay;
     Duration age = {};  ///< of the last message
